@@ -45,6 +45,7 @@ export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
 export type {
+  AssertionGap,
   LocalRead,
   NodeRecords,
   ProbeKey,

@@ -43,6 +43,8 @@ export type SeenSetUp = Readonly<{
   ignored: readonly string[];
   /** The services that have exited with status 0 during the test, and stayed down. */
   ended: readonly string[];
+  /** Whether an assertion of a driver was true, after the first fault if there was one. Absent in runs of earlier releases. */
+  hasDriverAssertion?: boolean;
 }>;
 
 /** A test command or an assertion, with its result in a run or a hunt. `kind`: `command`, or that of the assertion. */

@@ -1,8 +1,14 @@
-import type { ExactCount, SeenAssertion } from '#checker';
+import type { AssertionGap, ExactCount, SeenAssertion } from '#checker';
 import type { Endpoint } from './client.ts';
 import type { Clock } from './clock.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import type { Steering } from './steering.ts';
+
+/** What the nodes have reported through the Antithesis SDKs, and why that may not be all. */
+export type CollectedAssertions = Readonly<{
+  assertions: readonly SeenAssertion[];
+  assertionGaps: readonly AssertionGap[];
+}>;
 
 /** The status of a node of the system under test. A system may add fields. */
 export type StatusReport = Readonly<{
@@ -88,7 +94,7 @@ export interface Cluster extends AsyncDisposable {
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
   mishaps?(): readonly string[];
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */
-  assertions?(): readonly SeenAssertion[];
+  assertions?(): CollectedAssertions;
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */
   collect(signal: AbortSignal): Promise<readonly CollectedNode[]>;
 }

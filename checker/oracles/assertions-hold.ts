@@ -1,9 +1,17 @@
 import { counted } from '#foundation';
-import { held, type OracleVerdict, type RunRecords, type SeenAssertion, violated } from './oracle.ts';
+import {
+  type AssertionGap,
+  held,
+  type OracleVerdict,
+  type RunRecords,
+  type SeenAssertion,
+  violated,
+} from './oracle.ts';
 
 /** No `always` is false and no `unreachable` is reached. Each assertion that fails is a check of its own, with its own fingerprint. */
-export function assertionsHold({ assertions = [], allowedAssertions = [] }: RunRecords): readonly OracleVerdict[] {
-  if (assertions.length === 0) return [];
+export function assertionsHold(records: RunRecords): readonly OracleVerdict[] {
+  const { assertions = [], assertionGaps, allowedAssertions = [] } = records;
+  if (assertions.length === 0 && assertionGaps === undefined) return [];
   const failed = Map.groupBy(assertions.filter(isFailedAssertion), ({ message }) => message);
   const messages = [...failed.keys()].toSorted();
   const violations = messages
@@ -11,6 +19,17 @@ export function assertionsHold({ assertions = [], allowedAssertions = [] }: RunR
     .map((message) => violation(message, failed.get(message) ?? []));
   if (violations.length > 0) return violations;
   const reached = new Set(assertions.flatMap(({ result, message }) => (result === 'declared' ? [] : message)));
+  const [gap] = assertionGaps ?? [];
+  if (gap !== undefined) return [doubt(`assertion-${gap.code}`, gapSentence(gap))];
+  // A catalog of assertions that need not be reached has arrived, and expects nothing more.
+  const isExpected = assertions.length === 0 || assertions.some(({ mustHit }) => mustHit);
+  if (assertionGaps !== undefined && reached.size === 0 && isExpected) {
+    const why =
+      assertions.length === 0
+        ? 'some are allowed to fail, but none arrived'
+        : 'the nodes declared some, but reached none';
+    return [doubt('saw-nothing', `no assertion was checked: ${why}`)];
+  }
   const except = messages.length === 0 ? '' : `, except those that are allowed to: ${quoted(messages)}`;
   return [held('assertions', `The nodes reached ${counted(reached.size, 'assertion')}. None failed${except}.`)];
 }
@@ -27,6 +46,18 @@ export function assertionGoals(
 
 export function isFailedAssertion({ kind, result }: SeenAssertion): boolean {
   return kind === 'unreachable' ? result !== 'declared' : kind === 'always' && result === 'false';
+}
+
+function doubt(code: string, reason: string): OracleVerdict {
+  return { checker: 'assertions', verdict: { kind: 'unknown', code, reasons: [reason] } };
+}
+
+function gapSentence({ node, code, text }: AssertionGap): string {
+  return {
+    unclear: `${node} reported a record that is torn or has an unknown form, and may be a failed assertion: ${text}`,
+    lost: `a record of ${node} was lost, and may be a failed assertion: it could not be written, or was erased before it was read`,
+    'other-library': `the assertions of ${node} go to its /usr/lib/libvoidstar.so, which cannot be replaced here; remove that file, or use --environment sim`,
+  }[code];
 }
 
 function violation(message: string, failures: readonly SeenAssertion[]): OracleVerdict {

@@ -127,7 +127,7 @@ describe('assertions', () => {
         ...more,
       },
     });
-  const written = (...lines: readonly string[]) => ({ assertions: lines.flatMap((one) => sdkAssertions(one, 'n2')) });
+  const written = (...lines: readonly string[]) => ({ assertions: sdkAssertions(lines.join('\n'), 'n2').assertions });
 
   test('a false `always` and a reached `unreachable` fail, each as a check of its own', () => {
     const lines = [
@@ -140,7 +140,7 @@ describe('assertions', () => {
     ]);
   });
 
-  test('declarations, goals, torn lines and the complaint of the SDK for Go do not', () => {
+  test('declarations, goals and the complaint of the SDK for Go do not', () => {
     const records = written(
       line('declared', 'always', { hit: false }),
       line('dead', 'reachability', { must_hit: false, hit: false }),
@@ -148,7 +148,6 @@ describe('assertions', () => {
       line('once', 'sometimes'),
       line('once', 'sometimes', { condition: true }),
       line('reached', 'reachability', { condition: true }),
-      line('torn', 'always').slice(0, -5),
       line('Go application under test compiled with CGO enabled', 'always'),
     );
     expect(judged(records)).toBe('valid assertions: The nodes reached 3 assertions. None failed.');
@@ -167,6 +166,46 @@ describe('assertions', () => {
   test.each(['NaN', '-Infinity', 'inf'])('a record counts with %s in its details, and has one line', (number) => {
     const text = line('a NaN\nVALID', 'always', { details: { mean: 123 } }).replace('123', number);
     expect(judged(written(text))).toMatch(new RegExp(`^invalid .*"a NaN VALID" was false.*"mean":"${number}"`));
+  });
+
+  test.each([null, 0, '', [], {}])('the condition %j is false, as in Python', (condition) => {
+    expect(judged(written(line('found', 'always', { condition })))).toMatch(/^invalid/);
+    expect(judged(written(line('found', 'always', { condition: [condition] })))).toMatch(/^valid/);
+  });
+
+  test.each([
+    ['between other events', `{"a":{"b":"}"}}${line('x', 'always')}{"c":1}`],
+    ['in several lines', JSON.stringify(JSON.parse(line('x', 'always')), null, 2)],
+    ['with a raw tab', line('x', 'always', { details: 'a b' }).replace('a b', 'a\tb')],
+  ])('a record counts %s', (_, text) => {
+    expect(sdkAssertions(text, 'n2')).toMatchObject({ assertions: [{ result: 'false' }], unclear: [] });
+  });
+
+  test.each([
+    line('x', 'always').slice(0, -5),
+    line('x', 'always').slice(30),
+    line('x', 'eventually'),
+    line('x', 'always', { condition: 'false' }),
+    line('x', 'always', { condition: undefined }),
+    line('x', 'always', { hit: 1 }),
+    line('x', 'always').replace('antithesis_assert', 'antithesis_assertion'),
+  ])('%s is not understood', (text) => {
+    expect(sdkAssertions(`{"antithesis_sdk":{}}\n${text}`, 'n2')).toEqual({ assertions: [], unclear: [text] });
+  });
+
+  test('a gap, or no sight of an expected assertion, is unknown, and hides no failure', () => {
+    const codes = (records: Partial<RunRecords>): readonly string[] =>
+      oracleVerdicts({ nodes: [], ops: [], assertionGaps: [], ...records }).map(
+        ({ verdict }) => (verdict.kind === 'unknown' ? verdict.code : verdict.kind) ?? '',
+      );
+    const assertionGaps = [{ node: 'n1', code: 'lost', text: '' }] as const;
+    expect(codes({ assertionGaps, ...written(line('x', 'always', { condition: true })) })).toEqual(['assertion-lost']);
+    expect(codes({ assertionGaps, ...written(line('x', 'always')) })).toEqual(['invalid']);
+    expect(codes({ allowedAssertions: ['x'] })).toEqual(['saw-nothing']);
+    const declared = written(line('x', 'always', { hit: false }));
+    expect(codes(declared)).toEqual(['saw-nothing']);
+    expect(judged(declared)).toMatch(/^valid/); // as an earlier release has recorded it
+    expect(codes(written(line('x', 'reachability', { hit: false, must_hit: false })))).toEqual(['valid']);
   });
 
   test('a definition excuses only the messages that it lists', () => {

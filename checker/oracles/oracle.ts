@@ -64,12 +64,20 @@ export type SeenAssertion = Readonly<{
   details: string;
 }>;
 
+/**
+ * A reason why a failed assertion of a node may be missing. `unclear`: a record was not understood, and `text` is its beginning. `lost`: one
+ * could not be written, or was erased. `other-library`: the SDKs have reported to a library that is not ours.
+ */
+export type AssertionGap = Readonly<{ node: string; code: 'unclear' | 'lost' | 'other-library'; text: string }>;
+
 /** What the nodes have shown of themselves in a run. An absent part was not asked for. */
 export type NodeRecords = Readonly<{
   digests?: readonly SeenDigest[];
   localReads?: readonly LocalRead[];
   leaders?: readonly SeenLeader[];
   assertions?: readonly SeenAssertion[];
+  /** Absent also in runs of earlier releases, which therefore need not have seen an assertion. */
+  assertionGaps?: readonly AssertionGap[];
   /** Absent: an earlier release made the run, and its oracles had less to prove. */
   probes?: Probes;
 }>;

@@ -5,7 +5,7 @@ import { exitText } from '#harness/environments';
 import type { Exit, Recorder } from '#interfaces';
 import type { CommandValue } from './commands-workload.ts';
 import type { SdkOutput } from './sdk-output.ts';
-import type { TestCommand } from './test-commands.ts';
+import { isDriver, type TestCommand } from './test-commands.ts';
 
 /** `directory`: of the run. */
 export type CommandRunsParts = Readonly<{
@@ -60,14 +60,16 @@ export class CommandRuns {
     await this.idle();
   }
 
-  async #perform({ service, template, name, path }: TestCommand, process: number, stop: AbortSignal): Promise<OpType> {
+  async #perform(command: TestCommand, process: number, stop: AbortSignal): Promise<OpType> {
+    const { service, template, name, path } = command;
     const { recorder, output: sdk, directory } = this.#parts;
     const number = String(++this.#count);
     const value: CommandValue = { template, output: `${outputFolder}/${number}-${name}.log` };
     const op = { process, f: name, node: service.name };
     const start = service.life()?.start;
     recorder.record({ ...op, type: 'invoke', value });
-    const { exit, output } = await service.execute([path], sdk.open(service.directory, number), stop);
+    const variables = sdk.open(service.directory, number, { isDriver: isDriver(command) });
+    const { exit, output } = await service.execute([path], variables, stop);
     writeFileSync(join(directory, value.output), output);
     // The end of a container kills its commands. Unless a fault caused that end, the run reports it.
     const wentDown = exit !== null && 'signal' in exit && service.life()?.start !== start;

@@ -1,51 +1,81 @@
 import { readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { SeenAssertion } from '#checker';
+import { isFailedAssertion } from '#checker';
 import { orElse } from '#foundation';
-import { AssertionFiles, assertionFileNames, assertionVariables, NodeFiles } from '#harness/environments';
+import { AssertionFiles, NodeFiles, withAssertionVariables } from '#harness/environments';
+import type { CollectedAssertions } from '#interfaces';
 
 const setUpSignal = /"antithesis_setup"\s*:\s*\{(?:.*[,\s])?"status"\s*:\s*"complete"/;
 
-/**
- * The files to which the SDKs write: a pair for each service, and one for each start of a command. The simulator lets programs only append
- * to them, because each program with an SDK would erase the lines of the one before.
- */
+/** The files to which the SDKs write: some for each service, and some for each start of a command. */
 export class SdkOutput implements Disposable {
   readonly #files: AssertionFiles[] = [];
+  readonly #ofDrivers: AssertionFiles[] = [];
   readonly #folders = new Set<string>();
   /** The sizes of the files when they were last searched for the signal, by path. */
   readonly #searched = new Map<string, number>();
+  /** The sizes of the drivers' files when the faults began, by path; undefined: they have not. */
+  #beforeFaults: ReadonlyMap<string, number> | undefined;
 
   /** Creates the files of `writer` in the directory of a service. Returns the variables that name them. */
-  open(directory: string, writer: string): Readonly<Record<string, string>> {
+  open(
+    directory: string,
+    writer: string,
+    { isDriver }: Readonly<{ isDriver: boolean }> = { isDriver: false },
+  ): Readonly<Record<string, string>> {
     const { assertions } = new NodeFiles(directory);
     const folder = join(assertions, writer);
+    const files = new AssertionFiles({ node: basename(directory), folder, secrets: {}, isSimulated: true });
     this.#folders.add(assertions);
-    this.#files.push(new AssertionFiles(basename(directory), folder, {}));
-    for (const name of assertionFileNames) this.#searched.set(join(folder, name), 0);
-    return assertionVariables(folder);
+    this.#files.push(files);
+    if (isDriver) this.#ofDrivers.push(files);
+    for (const path of files.paths) this.#searched.set(path, 0);
+    return withAssertionVariables(folder);
   }
 
   /** Whether somebody has written that the set-up is complete, since the last call. */
   hasNewSignal(): boolean {
     return [...this.#searched].some(([path, searched]) => {
-      const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+      const size = sizeOf(path);
       this.#searched.set(path, size);
       return size !== searched && setUpSignal.test(orElse(() => readFileSync(path, 'latin1'), ''));
     });
   }
 
-  /** The first of each result of each assertion in each service. */
-  assertions(): readonly SeenAssertion[] {
-    const seen = this.#files.flatMap((files) => {
-      files.read({ renews: false });
-      return files.all;
-    });
-    const alike = Map.groupBy(seen, ({ node, kind, result, message }) => `${node} ${kind} ${result} ${message}`);
-    return [...alike.values()].flatMap((group) => group.slice(0, 1));
+  noteFault(): void {
+    this.#beforeFaults ??= new Map(this.#ofDrivers.flatMap(({ paths }) => paths.map((path) => [path, sizeOf(path)])));
+  }
+
+  /** Whether an assertion of a driver has been true, since the first fault if there was one. */
+  hasDriverAssertion(): boolean {
+    const late = this.#ofDrivers.flatMap((files) => files.read(this.#beforeFaults).assertions);
+    return late.some((seen) => seen.result === 'true' && !isFailedAssertion(seen));
+  }
+
+  /** The first of each result of each assertion, and of each kind of gap, in each service. */
+  collect(): CollectedAssertions {
+    const all = this.#files.map((files) => files.read());
+    return {
+      assertions: firstOfEach(
+        all.flatMap(({ assertions }) => assertions),
+        ({ node, kind, result, message }) => `${node} ${kind} ${result} ${message}`,
+      ),
+      assertionGaps: firstOfEach(
+        all.flatMap(({ assertionGaps }) => assertionGaps),
+        ({ node, code }) => `${node} ${code}`,
+      ),
+    };
   }
 
   [Symbol.dispose](): void {
     for (const folder of this.#folders) rmSync(folder, { recursive: true, force: true });
   }
+}
+
+function sizeOf(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+}
+
+function firstOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] {
+  return [...Map.groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
 }

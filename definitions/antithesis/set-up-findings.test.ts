@@ -45,10 +45,31 @@ test('a run is unknown if its last command does not run or does not end', () => 
   ]);
 });
 
-test('a driver that never ends tests something only through assertions', () => {
+test('in a run of an earlier release, any success or Always is enough', () => {
   const [endless, seen] = [[op('singleton_driver_all', 'info')], { commands: commands.slice(0, 1) }];
   expect(found(endless, seen)).toEqual(['unknown: no test command succeeded, and no Always held']);
   expect(found(endless, seen, { assertions: [held] })).toEqual([]);
+});
+
+test.each([
+  ['first_a ok, FAULT, parallel_driver_a info', 'no driver succeeded or had a true assertion after the faults began'],
+  ['parallel_driver_a ok, FAULT, anytime_a ok, parallel_driver_a info, eventually_a ok', 'no driver succeeded'],
+  ['parallel_driver_a fail, finally_a ok', 'no driver succeeded'],
+  ['singleton_driver_a ok, FAULT', 'no test command succeeded after the faults began'],
+  ['anytime_a ok, FAULT, anytime_a info', 'no anytime_ command succeeded'],
+  ['singleton_driver_a ok, FAULT, finally_a ok', null],
+  ['FAULT, parallel_driver_a ok, parallel_driver_a info', null],
+])('a driver has to be seen at work after the faults began: %s', (history, doubt) => {
+  const ops = history.split(', ').map((text): Op => {
+    const [f = '', end] = text.split(' ');
+    const type = end === 'ok' || end === 'fail' ? end : 'info';
+    return f === 'FAULT' ? { ...op('pause', type), process: 'nemesis' } : op(f, type);
+  });
+  const seen = { commands: ops.map(({ f: name }) => ({ service: 'client', template: 'main', name })) };
+  expect(found(ops, { ...seen, hasDriverAssertion: false }, { assertions: [held] })).toEqual(
+    doubt === null ? [] : [expect.stringContaining(`unknown: ${doubt}`)],
+  );
+  expect(found(ops, { ...seen, hasDriverAssertion: true })).toEqual([]);
 });
 
 test('services that end with status 0 are named, unless they are jobs, and so are mistyped commands', () => {

@@ -1,5 +1,6 @@
+import type { Op } from '#checker';
 import { seededRng } from '#foundation';
-import { exitText } from '#harness/environments';
+import { assertionRecords, exitText } from '#harness/environments';
 import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, startCluster } from '#harness/runner';
 import type { Cluster, FaultInjector, RunningService, UnexpectedExit } from '#interfaces';
@@ -20,7 +21,11 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   await using started = await startSetUp(run, execution, services);
   const cluster = withJobs(started, services);
   const { clock } = cluster;
-  using recorder = new FileRecorder(run.files.history, clock, (op) => observe({ kind: 'op', op }), true);
+  const onOp = (op: Op): void => {
+    if (op.process === 'nemesis') services.output.noteFault();
+    observe({ kind: 'op', op });
+  };
+  using recorder = new FileRecorder(run.files.history, clock, onOp, true);
 
   observe({ kind: 'phase', phase: 'workload' });
   const rng = seededRng(plan.seed).fork('commands');
@@ -47,7 +52,9 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
     ...(await Promise.all(spared.map((one) => crashOf(one, services)))).flat(),
   ];
   const ended = services.all.filter((one) => one.end !== null && services.exitsOf(one).some(isSuccess));
-  const assertions = services.output.assertions();
+  const isCommand = (allowed: string): boolean =>
+    services.commands.some(({ template, name }) => allowed === `${template}/${name}`);
+  const isExpected = execution.profile.oracles?.allowedAssertions.some((allowed) => !isCommand(allowed)) === true;
   const mishaps = started.mishaps?.() ?? [];
   writeJson(run.files.observations, {
     version: 1,
@@ -57,11 +64,12 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
     notReady: null,
     digests: null,
     alarms: [],
-    records: { assertions },
+    records: assertionRecords(services.output.collect(), { isExpected }),
     setUp: {
       commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
       ignored: ignoredFiles(services.all),
       ended: ended.map(({ name }) => name),
+      hasDriverAssertion: services.output.hasDriverAssertion(),
     },
     unexpectedExits,
     ...(mishaps.length > 0 && { mishaps }),

@@ -1,92 +1,108 @@
-import { chmodSync, closeSync, lstatSync, mkdirSync, openSync, readSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, lstatSync, openSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { type SeenAssertion, sdkAssertions } from '#checker';
+import { type AssertionGap, type SeenAssertion, sdkAssertions } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
+import type { CollectedAssertions } from '#interfaces';
+import { createSdkFiles, SdkFileFollower, sdkFiles } from './docker/holder/sdk-file-follower.ts';
 
-/** Scripts append to the first. An SDK may truncate the second. */
-export const assertionFileNames = ['sdk.jsonl', 'local.jsonl'] as const;
+/** `isSimulated`: the simulator lets the files only grow, so nobody has to follow them. */
+export type AssertionFilesParts = Readonly<{ node: string; folder: string; secrets: Secrets; isSimulated: boolean }>;
+
 const chunkBytes = 1 << 16;
+const recordLengthMax = 1 << 24;
 const detailsLengthMax = 300;
 /** Messages that contain numbers must not fill the memory. Failures have a share of their own. */
 const keptMax = 5000;
 
-/** The variables that make the Antithesis SDKs write to `folder`, which is a path as the node sees it. */
-export function assertionVariables(folder: string): Readonly<Record<string, string>> {
-  return { ANTITHESIS_OUTPUT_DIR: folder, ANTITHESIS_SDK_LOCAL_OUTPUT: `${folder}/${assertionFileNames[1]}` };
+/** `own` with the variables that make the Antithesis SDKs write to `folder`, which is a path as the node sees it. */
+export function withAssertionVariables<Value>(
+  folder: string,
+  own: Readonly<Record<string, Value>> = {},
+): Readonly<Record<string, Value | string>> {
+  const added = { ANTITHESIS_OUTPUT_DIR: folder, ANTITHESIS_SDK_LOCAL_OUTPUT: `${folder}/${sdkFiles.ofSdks}` };
+  // They come first, because a simulated run depends on the order, and they replace those of the same name.
+  return { ...added, ...own, ...added };
 }
 
-/** Creates the folder and its missing files, to which any user of a container may write. */
-export function createAssertionFiles(folder: string): void {
-  mkdirSync(folder, { recursive: true });
-  chmodSync(folder, 0o755);
-  for (const path of assertionFileNames.map((name) => join(folder, name))) {
-    if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) continue;
-    writeFileSync(path, '', { flag: 'wx' });
-    chmodSync(path, 0o666);
-  }
+/** What a run records. `isExpected`: its definition names assertions, so it also records that none arrived. */
+export function assertionRecords(
+  collected: CollectedAssertions | undefined,
+  { isExpected }: Readonly<{ isExpected: boolean }>,
+): Partial<CollectedAssertions> {
+  if (collected === undefined) return {};
+  return isExpected || collected.assertions.length + collected.assertionGaps.length > 0 ? collected : {};
 }
 
 /** Collects the assertions of a node from its files. They may contain secrets, so they are removed at the end. */
 export class AssertionFiles implements Disposable {
-  readonly #node: string;
-  readonly #folder: string;
-  readonly #secrets: Secrets;
-  readonly #seen = new Map<string, SeenAssertion>();
-  readonly #counts = new Map<string, number>();
-  #isRemoved = false;
+  /** The files that have all records. */
+  readonly paths: readonly string[];
+  readonly #parts: AssertionFilesParts;
+  #follower: SdkFileFollower | null;
 
-  constructor(node: string, folder: string, secrets: Secrets) {
-    this.#node = node;
-    this.#folder = folder;
-    this.#secrets = secrets;
-    createAssertionFiles(folder);
+  constructor(parts: AssertionFilesParts) {
+    const { folder, isSimulated } = parts;
+    this.#parts = parts;
+    this.paths = (isSimulated ? Object.values(sdkFiles) : [sdkFiles.whole]).map((name) => join(folder, name));
+    createSdkFiles(folder);
+    this.#follower = isSimulated ? null : new SdkFileFollower(folder);
   }
 
-  /** The first of each result of each assertion, up to the last `read`. */
-  get all(): readonly SeenAssertion[] {
-    return [...this.#seen.values()];
+  /** Call it before the node starts again. */
+  noteExit(): void {
+    this.#follower?.look();
   }
 
-  /** Reads the files. `renews`: the next start gets new ones, so no process may have them open. */
-  read({ renews }: Readonly<{ renews: boolean }>): void {
-    for (const path of assertionFileNames.map((name) => join(this.#folder, name))) {
-      const status = lstatSync(path, { throwIfNoEntry: false });
-      if (status?.isFile() !== true || status.size === 0) continue;
-      for (const line of linesOf(path)) for (const seen of sdkAssertions(line, this.#node)) this.#keep(seen);
-      if (renews) rmSync(path);
+  /** The first of each result of each assertion, and the first gap of each kind. `skipped`: the bytes to leave out, by path. */
+  read(skipped: ReadonlyMap<string, number> = new Map()): CollectedAssertions {
+    const { node, secrets } = this.#parts;
+    const hidden = (text: string): string => hiddenSecrets(text, secrets);
+    const kept = new Map<string, SeenAssertion>();
+    const counts = new Map<string, number>();
+    const gaps = new Map<AssertionGap['code'], string>();
+    const keep = (seen: SeenAssertion): void => {
+      const sort = `${seen.kind} ${seen.result}`;
+      const [key, count] = [`${sort} ${seen.message}`, counts.get(sort) ?? 0];
+      if (kept.has(key) || count >= keptMax) return;
+      counts.set(sort, count + 1);
+      const details = hidden(seen.details).slice(0, detailsLengthMax);
+      kept.set(key, { ...seen, message: hidden(seen.message), place: hidden(seen.place), details });
+    };
+    this.#follower?.look({ hasEnded: true });
+    for (const path of this.paths) {
+      if (lstatSync(path, { throwIfNoEntry: false })?.isFile() !== true) gaps.set('lost', '');
+      else
+        for (const piece of piecesOf(path, skipped.get(path) ?? 0)) {
+          if (piece.includes('\0')) gaps.set('lost', '');
+          const { assertions, unclear } = sdkAssertions(piece.replaceAll('\0', ''), node);
+          assertions.forEach(keep);
+          if (unclear[0] !== undefined && !gaps.has('unclear'))
+            gaps.set('unclear', hidden(unclear[0]).replaceAll(/\s+/g, ' ').slice(0, detailsLengthMax));
+        }
     }
-    if (renews && !this.#isRemoved) createAssertionFiles(this.#folder);
+    return { assertions: [...kept.values()], assertionGaps: [...gaps].map(([code, text]) => ({ node, code, text })) };
   }
 
   [Symbol.dispose](): void {
-    this.#isRemoved = true;
-    rmSync(this.#folder, { recursive: true, force: true });
-  }
-
-  #keep(seen: SeenAssertion): void {
-    const hidden = (text: string): string => hiddenSecrets(text, this.#secrets);
-    const sort = `${seen.kind} ${seen.result}`;
-    const [key, count] = [`${sort} ${seen.message}`, this.#counts.get(sort) ?? 0];
-    if (this.#seen.has(key) || count >= keptMax) return;
-    this.#counts.set(sort, count + 1);
-    const details = hidden(seen.details).slice(0, detailsLengthMax);
-    this.#seen.set(key, { ...seen, message: hidden(seen.message), place: hidden(seen.place), details });
+    this.#follower?.close();
+    this.#follower = null;
+    rmSync(this.#parts.folder, { recursive: true, force: true });
   }
 }
 
-/** A program may also write many events of its own, so the file is read in parts. */
-function* linesOf(path: string): Generator<string> {
+/** A program may also write many events of its own, so the file is read in parts. Each line that begins with a brace begins one. */
+function* piecesOf(path: string, from: number): Generator<string> {
   const [file, chunk, decoder] = [openSync(path, 'r'), Buffer.alloc(chunkBytes), new StringDecoder()];
   try {
     let rest = '';
-    for (let size = readSync(file, chunk); size > 0; size = readSync(file, chunk)) {
-      const [first = '', ...others] = decoder.write(chunk.subarray(0, size)).split('\n');
-      const lines = [rest + first, ...others];
-      rest = lines.pop() ?? '';
-      yield* lines;
+    for (let at = from, size = 1; size > 0; at += size) {
+      size = readSync(file, chunk, 0, chunkBytes, at);
+      const [first = '', ...others] = decoder.write(chunk.subarray(0, size)).split(/(?<=\n)(?=\{)/);
+      const pieces = [rest + first, ...others];
+      rest = size === 0 || (pieces.at(-1) ?? '').length > recordLengthMax ? '' : (pieces.pop() ?? '');
+      yield* pieces;
     }
-    yield rest;
   } finally {
     closeSync(file);
   }

@@ -1,9 +1,9 @@
-import type { SeenAssertion } from '#checker';
 import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
 import type {
   Clock,
   Cluster,
   ClusterNode,
+  CollectedAssertions,
   CollectedNode,
   Endpoint,
   FaultInjector,
@@ -15,7 +15,7 @@ import type {
   UnexpectedExit,
 } from '#interfaces';
 import { AdminPorts } from './admin-ports.ts';
-import { AssertionFiles } from './assertion-files.ts';
+import { ClusterAssertions } from './cluster-assertions.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './faults/node-fault-injector.ts';
 import { LogTimer } from './log-times.ts';
@@ -30,6 +30,8 @@ export type NodeClusterParts = Readonly<{
   system: System;
   runDirectory: string;
   readyTimeoutMs: number;
+  /** Default: false. */
+  isSimulated?: boolean;
 }>;
 
 const stopTimeoutMs = 5_000;
@@ -37,12 +39,13 @@ const stopTimeoutMs = 5_000;
 /** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError, UsageError */
 export async function startCluster(parts: NodeClusterParts, signal: AbortSignal): Promise<Cluster> {
   let cluster: NodeCluster | null = null;
+  const assertions = new ClusterAssertions(parts);
   try {
-    cluster = new NodeCluster(parts, await parts.driver.create(signal));
+    cluster = new NodeCluster(parts, await parts.driver.create(signal), assertions);
     await cluster.start(signal);
     return cluster;
   } catch (error) {
-    await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove());
+    await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove().finally(() => assertions[Symbol.dispose]()));
     throw error;
   }
 }
@@ -63,17 +66,18 @@ class NodeCluster implements Cluster {
   readonly #logTimers: readonly LogTimer[];
   readonly #order: StartOrder;
   readonly #adminPorts: AdminPorts;
-  readonly #assertionFiles: AssertionFiles[] = [];
+  readonly #assertions: ClusterAssertions;
   readonly #unexpectedExits: UnexpectedExit[] = [];
   readonly #wereReady = new Set<string>();
   readonly #mishaps = new Set<string>();
   #isRemoved = false;
 
-  constructor(parts: NodeClusterParts, resources: ClusterResources) {
+  constructor(parts: NodeClusterParts, resources: ClusterResources, assertions: ClusterAssertions) {
     const { system, runDirectory, readyTimeoutMs } = parts;
     const { drivers, links, badLinks = null, packets = null, steering, startsFirstAlone = false } = resources;
     this.#parts = parts;
     this.#resources = resources;
+    this.#assertions = assertions;
     this.nodes = system.nodes;
     this.hosts = resources.hosts;
     this.lost = resources.lost ?? resources.router?.broken;
@@ -138,15 +142,15 @@ class NodeCluster implements Cluster {
     return [...this.#mishaps, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.mishap?.() ?? [])];
   }
 
-  assertions(): readonly SeenAssertion[] {
-    return this.#assertionFiles.flatMap(({ all }) => all);
+  assertions(): CollectedAssertions {
+    return this.#assertions.collected;
   }
 
   async collect(): Promise<readonly CollectedNode[]> {
     this.#resources.router?.end();
     for (const { driver } of this.#members) driver.beginEnd?.();
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
-    for (const files of this.#assertionFiles) files.read({ renews: false });
+    await this.#assertions.collect(this.#resources.drivers);
     const { system, runDirectory } = this.#parts;
     const claims = await system.claims?.collect(
       await Promise.all(this.#members.map((node) => node.output())),
@@ -164,8 +168,7 @@ class NodeCluster implements Cluster {
     await Promise.all(this.#members.map((node) => node.close()));
     for (const timer of this.#logTimers) timer.close();
     this.#adminPorts[Symbol.dispose]();
-    await this.#parts.driver.remove();
-    for (const files of this.#assertionFiles) files[Symbol.dispose]();
+    await this.#parts.driver.remove().finally(() => this.#assertions[Symbol.dispose]());
     this.#isRemoved = true;
   }
 
@@ -184,8 +187,6 @@ class NodeCluster implements Cluster {
   }
 
   #member(driver: NodeDriver): Node {
-    const assertions = new AssertionFiles(driver.node, driver.files.assertions, this.#parts.system.secrets ?? {});
-    this.#assertionFiles.push(assertions);
     const member: Node = new Node({
       driver,
       system: this.#parts.system,
@@ -196,8 +197,7 @@ class NodeCluster implements Cluster {
         if (adminPort !== null) this.#adminPorts.add(node, adminPort);
       },
       onEvent: (kind) => {
-        // If somebody else restarts the node, it may already have opened its files again.
-        if (kind === 'exit') assertions.read({ renews: driver.restartTimeoutMs === undefined });
+        if (kind === 'exit') this.#assertions.noteExit(driver.node);
         this.#listeners.emit({ kind, node: driver.node });
       },
       onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),

@@ -78,6 +78,8 @@ export interface NodeDriver
   readonly logStamps?: readonly LogMark[] | undefined;
   /** The content of a file of the node, which may be stopped. */
   readFile(file: NodeFile): Promise<Buffer>;
+  /** Whether the Antithesis SDKs of the node find a library that is not ours (default: false). */
+  hasOtherSdkLibrary?(): Promise<boolean>;
   /** How far the data of the stopped node has advanced; null: the system has no such measure. */
   progress?(timeoutMs: number): Promise<number | null>;
   /** Fetches an image; null: the first one. The result gives it to the stopped node. */

@@ -1,5 +1,5 @@
 export { adminPortsOf } from './admin-ports.ts';
-export { AssertionFiles, assertionFileNames, assertionVariables } from './assertion-files.ts';
+export { AssertionFiles, assertionRecords, withAssertionVariables } from './assertion-files.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
 export { ClockFault, readClocks, tryClockPatch } from './clock/index.ts';

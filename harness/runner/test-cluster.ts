@@ -1,6 +1,7 @@
 import { NodeLost } from '#foundation';
 import type { Cluster, Environment } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
+import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
@@ -151,11 +152,10 @@ async function observeCluster(
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
   const mishaps = cluster.mishaps?.() ?? [];
-  const assertions = cluster.assertions?.() ?? [];
   const records = {
     ...reports?.records,
     ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used)) }),
-    ...(assertions.length > 0 && { assertions }),
+    ...assertionRecords(cluster.assertions?.(), { isExpected: (oracles?.allowedAssertions.length ?? 0) > 0 }),
   };
   return {
     version: 1,

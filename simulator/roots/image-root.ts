@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs';
-import { invariant, pathInRoot } from '#foundation';
+import { existsSync, writeFileSync } from 'node:fs';
+import { invariant, orElse, pathInRoot } from '#foundation';
 import type { Host } from '../machine/host.ts';
+import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
 import { userIn } from '../machine/users.ts';
 import { nodePlaces } from '../places.ts';
 import type { Container, ContainerMount } from '../protocol.ts';
@@ -24,6 +25,8 @@ export class ImageRoot extends NodeRoot {
     this.hostname = hostname;
     this.workingFolder = folder;
     tree.show(this.#source(image), '/');
+    // Programs get ours when they open it, but the SDK for Java first asks in a way that the supervisor does not see.
+    orElse(() => writeFileSync(tree.outside(sdkLibraryPath, false), sdkLibrary(''), { flag: 'wx' }), undefined);
     try {
       this.addKernel();
       for (const mount of mounts.toSorted((one, other) => one.target.length - other.target.length)) this.#mount(mount);

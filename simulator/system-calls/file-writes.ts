@@ -4,9 +4,9 @@ import { type Arguments, AT_FDCWD, lengthOf, pathAt, spansOf } from '#simulator/
 import { sectorBytes } from '../disk/file-content.ts';
 import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
+import { isAppendOnly } from '../machine/sdk-output.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
-import { isAppendOnly } from './append-only.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { diskOf, sync } from './syncs.ts';
 
@@ -31,7 +31,8 @@ export const fileWriteCalls: Handlers = handlers({
   truncate: (thread, { nameAt, size }) => {
     const path = thread.host.root.outside(pathAt(thread.tid, AT_FDCWD, nameAt), true);
     const [{ disk }, file] = [thread.host, statusAt(path)];
-    if (file?.isFile() === true && file.dev === disk?.device && size >= 0)
+    if (isAppendOnly(path) && size < (file?.size ?? 0)) thread.answer(0);
+    else if (file?.isFile() === true && file.dev === disk?.device && size >= 0)
       disk.truncate({ inode: file.ino, path }, size, () => thread.execute());
   },
   fallocate: allocate,

@@ -10,11 +10,11 @@ import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG, MS } from '../linux.ts';
 import { pathFor } from '../machine/process-files.ts';
 import { seededLibrary } from '../machine/random-device.ts';
+import { isAppendOnly, openedSdkLibrary, seenSdkLibrary } from '../machine/sdk-output.ts';
 import { places } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
 import { temporaryEntry } from '../roots/machine-root.ts';
 import { isKernelPath } from '../roots/root.ts';
-import { isAppendOnly } from './append-only.ts';
 import { openFifo } from './fifos.ts';
 import { answerMissing, type Handlers, handlers } from './handlers.ts';
 import { lock } from './locks.ts';
@@ -88,6 +88,8 @@ function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }:
     return void thread.execute({ flags: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }
   const isRead = (flags & 3) === constants.O_RDONLY;
+  const library = openedSdkLibrary(thread, path, flags);
+  if (library !== null) return void thread.execute(redirection(thread, path, library) ?? undefined);
   if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path);
   if (isRead) noteUnseen(thread, path);
   const other = isRead ? seededLibrary(root, path) : idleSettings.test(path) ? '/dev/null' : null;
@@ -164,7 +166,8 @@ function readStatus(
   const { nameAt, resultAt, folder = AT_FDCWD } = args as typeof args & AnyArguments;
   if (host.world.request.listsSeen === true && nameAt !== undefined && !thread.process.isController)
     host.noteInput(pathAt(thread.tid, folder, nameAt), host.world.seen);
-  const changes = nameAt === undefined ? undefined : redirection(thread, memory.readText(nameAt));
+  const name = nameAt === undefined ? null : memory.readText(nameAt);
+  const changes = name === null ? undefined : redirection(thread, name, seenSdkLibrary(thread, name));
   if (changes === null) thread.answer(-ERROR.ENOENT);
   if (changes === null || thread.execute(own === undefined ? changes : { ...own, ...changes }, call) < 0) return false;
   status.bytes.set(memory.read(resultAt, stat.size));

@@ -3,13 +3,20 @@ import type Docker from 'dockerode';
 import { OperatingError, type Secrets, UsageError } from '#foundation';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { createRunNetwork } from '../docker/run-network.ts';
+import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
 import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
 import { type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
 import { createFixedNetwork } from './fixed-network.ts';
 import { type PathKind, writableFolders } from './mounts.ts';
-import { ownProject, type ProjectNetwork, withOwnImage } from './own-project.ts';
+import {
+  type AssertionMounts,
+  assertionsInside,
+  ownProject,
+  type ProjectNetwork,
+  withOwnImage,
+} from './own-project.ts';
 import { projectAddresses } from './project-addresses.ts';
 import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
 
@@ -46,7 +53,13 @@ export async function startProject(start: ProjectStart): Promise<void> {
   }
   const copies = new Map(folders.map((copied, index) => [copied, `${name}-copy-${index + 1}`] as const));
   for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
-  const project = ownProject(file, { networks, copies, kindOf, labels, assertions: start.assertions });
+  const assertions = new Map<string, AssertionMounts>();
+  for (const [node, own] of start.assertions) {
+    const { image, platform } = withOwnImage(file.services[node] ?? {}, file);
+    const library = await sdkLibraryToMount(start.docker, { folder: own, inside: assertionsInside, image, platform });
+    assertions.set(node, { folder: own, library });
+  }
+  const project = ownProject(file, { networks, copies, kindOf, labels, assertions });
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;
   const perform: Perform = (args, environment = {}) =>
     runCompose(compose, {

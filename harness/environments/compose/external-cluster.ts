@@ -1,7 +1,6 @@
 import { join, resolve } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
-import { createAssertionFiles } from '../assertion-files.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
@@ -96,7 +95,6 @@ export class ExternalCluster implements ClusterDriver {
     const { secrets = {}, nodes } = this.#parts.system;
     const folderOf = (node: string): string => new NodeFiles(resolve(place.directory, 'nodes', node)).assertions;
     const assertions = new Map(nodes.map((node) => [node, folderOf(node)]));
-    for (const folder of assertions.values()) createAssertionFiles(folder);
     await startProject({
       docker,
       variables,

@@ -8,6 +8,7 @@ import { containerExit, containerLife, exitOf, signalContainer } from '../docker
 import { stampedOutput } from '../docker/container-output.ts';
 import { unlessRefused } from '../docker/engine.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
+import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
 import { logText } from '../docker/stamped-lines.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { exitText } from '../exit.ts';
@@ -149,6 +150,10 @@ export class ExternalNode implements NodeDriver {
   /** Stops the node as the engine does, with its own signal. */
   stop(timeoutMs: number): Promise<void> {
     return unlessRefused([304, 404], () => this.#network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
+  }
+
+  hasOtherSdkLibrary(): Promise<boolean> {
+    return hasOtherSdkLibrary(this.#network.container);
   }
 
   readFile({ inContainer }: NodeFile): Promise<Buffer> {

@@ -81,22 +81,28 @@ test('volumes and networks are private to the run, even external ones with fixed
   });
 });
 
-test('a node gets a folder for its assertions, and keeps its own variables', () => {
+test('a node gets a folder for its assertions, and a library, in place of its own', () => {
   const services = {
     listed: { environment: ['A', 'ANTITHESIS_OUTPUT_DIR=/own'] },
-    mapped: { environment: { A: '1' } },
+    mapped: { environment: { A: '1' }, volumes: ['/stub.so:/usr/lib/libvoidstar.so:ro'] },
     proxy: {},
   };
-  const assertions = new Map(['listed', 'mapped'].map((node) => [node, `/run/${node}`]));
+  const assertions = new Map(
+    ['listed', 'mapped'].map((node) => [node, { folder: `/run/${node}`, library: '/ours.so' }]),
+  );
   const { listed, mapped, proxy } = ownProject({ name: 'shop', services }, { ...parts, assertions }).services;
   const target = '/ballotproof-assertions';
   expect(listed?.['environment']).toEqual([
+    `ANTITHESIS_OUTPUT_DIR=${target}`,
     `ANTITHESIS_SDK_LOCAL_OUTPUT=${target}/local.jsonl`,
-    ...services.listed.environment,
+    'A',
   ]);
   expect(mapped).toMatchObject({
     environment: { A: '1', ANTITHESIS_OUTPUT_DIR: target },
-    volumes: [{ type: 'bind', source: '/run/mapped', target }],
+    volumes: [
+      { type: 'bind', source: '/run/mapped', target },
+      { source: '/ours.so', target: '/usr/lib/libvoidstar.so' },
+    ],
   });
   expect(proxy).not.toHaveProperty('volumes');
 });

@@ -1,4 +1,5 @@
-import { assertionVariables } from '../assertion-files.ts';
+import { sdkLibraryPath } from '#simulator';
+import { withAssertionVariables } from '../assertion-files.ts';
 import { buildOf, ownImage } from './built-images.ts';
 import {
   type ComposeFile,
@@ -13,14 +14,17 @@ import { listedMappings, listedPorts, portsLabel, publishedLabel } from './ports
 /** A network that was created for a run, with the address of each service. */
 export type ProjectNetwork = Readonly<{ name: string; addresses: Readonly<Record<string, string>> }>;
 
+/** The folder of this machine that gets the assertions of a node, and the library for its SDKs; null: it gets none. */
+export type AssertionMounts = Readonly<{ folder: string; library: string | null }>;
+
 export type OwnProjectParts = Readonly<{
   /** Keyed by their names in the file. */
   networks: Readonly<Record<string, ProjectNetwork>>;
   /** Maps each host folder that a container may write to, to the volume with its copy. */
   copies: ReadonlyMap<string, string>;
   kindOf(path: string): PathKind;
-  /** For each service that is a node, the folder of this machine that gets its assertions (default: none). */
-  assertions?: ReadonlyMap<string, string>;
+  /** For each service that is a node (default: none). */
+  assertions?: ReadonlyMap<string, AssertionMounts>;
   /** The labels for everything that the project creates. */
   labels: Readonly<Record<string, string>>;
 }>;
@@ -80,18 +84,28 @@ function ownService(service: ComposeService, parts: ServiceParts): ComposeServic
   };
 }
 
-const assertionsInside = '/ballotproof-assertions';
+export const assertionsInside = '/ballotproof-assertions';
 
-/** Variables that the service sets itself are kept. Its environment is a list of `name=value`, or a map. */
-function withAssertions(service: ComposeService, folder: string | undefined): ComposeService {
-  if (folder === undefined) return service;
-  const { environment: own, volumes = [] } = service;
-  const added = assertionVariables(assertionsInside);
-  const isSet = (name: string): boolean => name in labelsIn(own);
+/** They replace the variables and the library of the service. Its environment is a list of `name=value`, or a map. */
+function withAssertions(service: ComposeService, mounts: AssertionMounts | undefined): ComposeService {
+  if (mounts === undefined) return service;
+  const [{ environment: own, volumes = [] }, { folder, library }] = [service, mounts];
+  const added = withAssertionVariables<string>(assertionsInside);
   const environment = Array.isArray(own)
-    ? [...Object.entries(added).flatMap(([name, value]) => (isSet(name) ? [] : `${name}=${value}`)), ...own.map(String)]
-    : { ...added, ...labelsIn(own) };
-  return { ...service, environment, volumes: [...volumes, { type: 'bind', source: folder, target: assertionsInside }] };
+    ? [
+        ...Object.entries(added).map(([name, value]) => `${name}=${value}`),
+        ...own.map(String).filter((one) => !Object.hasOwn(added, one.replace(/=.*/s, ''))),
+      ]
+    : withAssertionVariables(assertionsInside, labelsIn(own));
+  return {
+    ...service,
+    environment,
+    volumes: [
+      ...volumes.filter((volume) => library === null || mountOf(volume).target !== sdkLibraryPath),
+      { type: 'bind', source: folder, target: assertionsInside },
+      ...(library === null ? [] : [{ type: 'bind', source: library, target: sdkLibraryPath, read_only: true }]),
+    ],
+  };
 }
 
 /** The names that the container has in the user's own project become aliases, because peers may use them. */

@@ -25,6 +25,7 @@ import {
 import type { Engine } from './engine.ts';
 import { runInContainer } from './run-in-container.ts';
 import { SavedOutput } from './saved-output.ts';
+import { hasOtherSdkLibrary } from './sdk-library-mount.ts';
 import { pulledImage } from './system-image.ts';
 
 export type ContainerDriverParts = ContainerParts &
@@ -197,6 +198,10 @@ export class ContainerDriver implements NodeDriver {
 
   async saveLog(): Promise<void> {
     await this.#output?.save(this.#container);
+  }
+
+  hasOtherSdkLibrary(): Promise<boolean> {
+    return hasOtherSdkLibrary(this.#container);
   }
 
   readFile({ inContainer }: NodeFile): Promise<Buffer> {

@@ -1,7 +1,8 @@
 import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
 import type { System } from '#interfaces';
-import { assertionVariables } from '../assertion-files.ts';
+import { sdkLibraryPath } from '#simulator';
+import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeClocks } from '../clock/index.ts';
 import { NodeDisk } from '../disk/index.ts';
 import type { NodeFiles } from '../node-files.ts';
@@ -17,6 +18,7 @@ import type { Holder } from './holder.ts';
 import { diskBinds, fillFromImage } from './image-disk.ts';
 import { refusedStart } from './refused-start.ts';
 import { removeContainer } from './remove-cluster.ts';
+import { sdkLibraryToMount } from './sdk-library-mount.ts';
 
 export type ContainerParts = ContainerStart &
   Readonly<{
@@ -33,7 +35,9 @@ export type NodeResources = Readonly<{ files: NodeFiles; clocks: NodeClocks; dis
 
 /** Creates the container of a node, with the files of its definition, and does not start it. */
 export async function createContainer(parts: ContainerParts, resources: NodeResources): Promise<Docker.Container> {
-  const container = await parts.docker.createContainer(containerOptions(parts, resources)).catch((error: unknown) => {
+  const wish = { folder: resources.files.assertions, inside: filesInside.assertions, image: parts.image };
+  const options = containerOptions(parts, resources, await sdkLibraryToMount(parts.docker, wish));
+  const container = await parts.docker.createContainer(options).catch((error: unknown) => {
     throw explainedRefusal(error, parts);
   });
   await copyFiles(container, parts.setup.files(parts.place));
@@ -90,10 +94,14 @@ export async function diskFor({ docker, image, setup: { data } }: ContainerParts
 function containerOptions(
   parts: ContainerParts,
   { files, clocks, disk }: NodeResources,
+  library: string | null,
 ): Docker.ContainerCreateOptions {
   const { holder, name, image, setup, place, labels } = parts;
   const { HostConfig, ...command } = startOptions(parts);
-  const variables = { ...assertionVariables(filesInside.assertions), ...setup.environment(place), ...clocks.variables };
+  const variables = {
+    ...withAssertionVariables(filesInside.assertions, setup.environment(place)),
+    ...clocks.variables,
+  };
   return {
     name,
     Image: image,
@@ -104,7 +112,11 @@ function containerOptions(
       ...HostConfig,
       NetworkMode: `container:${holder.id}`,
       // z: SELinux lets containers use the directory
-      Binds: [`${files.directory}:${directoryInside}:z`, ...(disk === null ? [] : diskBinds(disk, setup.data ?? []))],
+      Binds: [
+        `${files.directory}:${directoryInside}:z`,
+        ...(library === null ? [] : [`${library}:${sdkLibraryPath}:ro,z`]),
+        ...(disk === null ? [] : diskBinds(disk, setup.data ?? [])),
+      ],
       ...(setup.isConfined === true && { CapDrop: ['ALL'], SecurityOpt: ['no-new-privileges'], ReadonlyRootfs: true }),
     },
   };

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { hiddenSecrets, OperatingError, type Secrets, scriptQuoted, UsageError } from '#foundation';
+import { sdkLibraryPath } from '#simulator';
 import { filesInside } from '../docker/container-start.ts';
 import type { ImageSettings } from '../images/image-settings.ts';
 import { copyScript, findScript, packScript, unpackScript } from './job-scripts.ts';
@@ -23,7 +24,9 @@ export function nodeContainerSpec(
 ): NodeContainerSpec {
   const { settings } = image;
   const canCopy = !isConfined && /^(?:root|0|)(?::|$)/.test(settings.user);
-  const mounted = new Set([hostsFile, ...(canCopy ? [] : files.map((path) => posix.resolve('/', path)))]);
+  // All pods of a run have the architecture of the controller.
+  const library = process.arch === 'x64' ? [sdkLibraryPath] : [];
+  const mounted = new Set([hostsFile, ...library, ...(canCopy ? [] : files.map((path) => posix.resolve('/', path)))]);
   return { name, image, settings, files: [...mounted], securityContext: isConfined ? confined : {} };
 }
 
@@ -49,6 +52,10 @@ export class NodeContainer {
     const why = `if [ -e ${scriptQuoted(program)} ]; then echo permission denied; else echo not found; fi`;
     const printed = await this.#chore('find a program', `${findScript(program, variables)} >/dev/null || ${why}`);
     return printed.toString().trim() || null;
+  }
+
+  async has(path: string): Promise<boolean> {
+    return (await this.#chore(`look for ${path}`, `[ ! -e ${scriptQuoted(path)} ] || echo yes`)).length > 0;
   }
 
   read(path: string): Promise<Buffer> {

@@ -1,5 +1,7 @@
+import { sdkLibrary, sdkLibraryPath } from '#simulator';
 import { filesInside } from '../docker/container-start.ts';
 import { busybox, launcherMark, launcherPipe, outputPipe, podFolder } from '../docker/holder/pod-protocol.ts';
+import { sdkFiles } from '../docker/holder/sdk-file-follower.ts';
 import { clockAgentInImage, installedInImage, podAgent } from '../docker/node-image.ts';
 import type { NewPod, PodImage } from './pod-api.ts';
 
@@ -59,10 +61,12 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
     resources,
     securityContext,
   });
+  const library = sdkLibrary(`${filesInside.assertions}/${sdkFiles.whole}`).toString('base64');
   const prepare = [
     `cp /bin/busybox ${busybox}`,
     `mkdir -m 777 ${podFolder}/jobs ${filesInside.data}`,
     `mkfifo -m 666 ${outputPipe} ${containers.map(({ name }) => launcherPipe(name)).join(' ')}`,
+    `echo ${library} | ${busybox} base64 -d >${sharedFile(sdkLibraryPath)}`,
     'touch "$@"',
   ].join(' && ');
   const shared = containers.flatMap(({ files }) => files.map(sharedFile));

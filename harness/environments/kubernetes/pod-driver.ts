@@ -1,13 +1,15 @@
 import { mkdirSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { appendFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hiddenSecrets, UsageError } from '#foundation';
 import type { Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
-import { assertionFileNames, assertionVariables } from '../assertion-files.ts';
+import { sdkLibraryPath } from '#simulator';
+import { withAssertionVariables } from '../assertion-files.ts';
 import { NodeClocks, PatchedClocks } from '../clock/index.ts';
 import { exitOf } from '../docker/container-life.ts';
 import { type ContainerStart, directoryInside, filesInside, scriptOf } from '../docker/container-start.ts';
 import { outputPipe, podFolder } from '../docker/holder/pod-protocol.ts';
+import { sdkFiles } from '../docker/holder/sdk-file-follower.ts';
 import { noCommand, programProblem } from '../docker/refused-start.ts';
 import { scriptFailure, scriptTimeoutMs } from '../docker/run-in-container.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
@@ -47,6 +49,7 @@ export class PodDriver implements NodeDriver {
   /** The `files` of the definition that the container has, as JSON; null: none yet. */
   #givenFiles: string | null = null;
   #hasStarted = false;
+  #assertionBytes = 0;
 
   constructor(parts: PodDriverParts) {
     const { holder, secrets } = parts;
@@ -137,7 +140,6 @@ export class PodDriver implements NodeDriver {
     await this.#giveFiles();
     if (!this.#hasStarted) {
       await this.#requireProgram(command, script === null ? 'none' : typeof script === 'string' ? 'string' : 'list');
-      await this.#renewAssertions();
     }
     this.#hasStarted = true;
     if (typeof script === 'string') {
@@ -165,6 +167,10 @@ export class PodDriver implements NodeDriver {
     }
   }
 
+  async hasOtherSdkLibrary(): Promise<boolean> {
+    return !this.#container.spec.files.includes(sdkLibraryPath) && this.#container.has(sdkLibraryPath);
+  }
+
   readFile({ inContainer }: NodeFile): Promise<Buffer> {
     return this.#container.read(inContainer);
   }
@@ -177,7 +183,7 @@ export class PodDriver implements NodeDriver {
   get #variables(): Readonly<Record<string, string>> {
     const { setup, place } = this.#parts;
     const { variables } = this.#container.spec.settings;
-    return { ...variables, ...assertionVariables(filesInside.assertions), ...setup.environment(place) };
+    return { ...variables, ...withAssertionVariables(filesInside.assertions, setup.environment(place)) };
   }
 
   #launch(command: readonly string[], redirection: string): Promise<PodJob> {
@@ -201,17 +207,17 @@ export class PodDriver implements NodeDriver {
 
   async #exitOf({ ended }: PodJob): Promise<Exit> {
     const status = await ended;
-    await Promise.all([
-      this.#log.catchUp({ hasEnded: true }),
-      ...assertionFileNames.map(async (name) =>
-        writeFile(join(this.files.assertions, name), await this.#holder.read(`${filesInside.assertions}/${name}`)),
-      ),
-    ]);
-    await this.#renewAssertions();
+    await Promise.all([this.#log.catchUp({ hasEnded: true }), this.#copyAssertions()]);
     return exitOf(status);
   }
 
-  async #renewAssertions(): Promise<void> {
-    await Promise.all(assertionFileNames.map((name) => this.#holder.write(`${filesInside.assertions}/${name}`, '')));
+  /** The holder has collected them. */
+  async #copyAssertions(): Promise<void> {
+    for (;;) {
+      const part = await this.#holder.readPart(`${filesInside.assertions}/${sdkFiles.whole}`, this.#assertionBytes);
+      if (part.length === 0) return;
+      this.#assertionBytes += part.length;
+      await appendFile(join(this.files.assertions, sdkFiles.whole), part);
+    }
   }
 }

@@ -1,10 +1,12 @@
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
 import type { Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
-import { assertionVariables } from '../assertion-files.ts';
+import { sdkLibraryPath } from '#simulator';
+import { withAssertionVariables } from '../assertion-files.ts';
 import {
   type ClockAgent,
   type ClockInterposition,
@@ -151,8 +153,7 @@ export class ProcessDriver implements NodeDriver {
       ...command,
       node,
       env: {
-        ...assertionVariables(this.files.assertions),
-        ...command.env,
+        ...withAssertionVariables(this.files.assertions, command.env),
         ...owned.environment,
         ...this.clocks.variables,
         [nodeVariable]: this.#mark,
@@ -207,6 +208,10 @@ export class ProcessDriver implements NodeDriver {
 
   async saveLog(): Promise<void> {
     if (this.#latest?.hasExited === true) await this.#latest.spawned.logged;
+  }
+
+  async hasOtherSdkLibrary(): Promise<boolean> {
+    return existsSync(sdkLibraryPath);
   }
 
   readFile({ inData }: NodeFile): Promise<Buffer> {

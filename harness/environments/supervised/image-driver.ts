@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { OperatingError, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
 import { ask } from '#simulator';
-import { assertionVariables } from '../assertion-files.ts';
+import { withAssertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
 import { progressIn } from '../revival.ts';
 import type { ControllerEvents } from './controller-events.ts';
@@ -128,10 +128,16 @@ export class ImageDriver extends SupervisedDriver {
   #additions(): Additions {
     const { system, setup, upgrade, container } = this.#parts;
     const image = (system.upgrade?.nodes.has(this.node) === true ? upgrade : null) ?? container.service.image;
-    const assertions = assertionVariables(this.files.assertions);
+    // The services of a set-up have a folder in it already.
+    const own = system.services === undefined ? undefined : image.settings.variables['ANTITHESIS_OUTPUT_DIR'];
+    const folder = own ?? this.files.assertions;
     if (this.kind === 'external')
-      return { image, files: {}, variables: { ...assertions, ...image.settings.variables } };
-    return { image, files: setup.files(this.#place), variables: { ...assertions, ...setup.environment(this.#place) } };
+      return { image, files: {}, variables: withAssertionVariables(folder, image.settings.variables) };
+    return {
+      image,
+      files: setup.files(this.#place),
+      variables: withAssertionVariables(folder, setup.environment(this.#place)),
+    };
   }
 
   /** @throws UsageError */

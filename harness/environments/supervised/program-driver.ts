@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
 import type { Address, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
 import { ask } from '#simulator';
-import { assertionVariables } from '../assertion-files.ts';
+import { withAssertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { nodeVariables } from './fixed-variables.ts';
@@ -61,7 +61,7 @@ export class ProgramDriver extends SupervisedDriver {
       ),
     });
     const isUpgraded = upgrade?.version !== undefined && upgrade.nodes.has(node);
-    const env = { ...assertionVariables(this.files.assertions), ...nodeVariables(node, command, isUpgraded) };
+    const env = withAssertionVariables(this.files.assertions, nodeVariables(node, command, isUpgraded));
     ask('start', node, { ...command, env }, router !== undefined);
     const lines = router?.attach(node, (text) => ask('writeInput', node, text));
     if (lines !== undefined) events.readers.set(node, lines);

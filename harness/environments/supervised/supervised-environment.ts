@@ -2,7 +2,6 @@ import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
-import { createAssertionFiles } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
 import { recordVersions } from '../docker/record-images.ts';
 import type { ClusterResources } from '../drivers.ts';
@@ -87,7 +86,7 @@ export class SupervisedEnvironment implements Environment {
     };
     // The end of the supervisor removes everything.
     const driver = { create, remove: async (): Promise<void> => undefined };
-    return startCluster({ driver, system, runDirectory: place.directory, readyTimeoutMs }, signal);
+    return startCluster({ driver, system, runDirectory: place.directory, readyTimeoutMs, isSimulated: true }, signal);
   }
 }
 
@@ -109,7 +108,6 @@ async function imageNodes(
     .map((container) => new ImageDriver({ container, system, setup, upgrade, events }));
   if ('packages' in setup.image || 'version' in setup.image) await recordVersions(drivers);
   if ('compose' in setup.image) {
-    for (const { files } of drivers) createAssertionFiles(files.assertions);
     await composeUp(containers, signal);
     if (hooks !== undefined) return { drivers, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));

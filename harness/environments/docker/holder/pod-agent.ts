@@ -25,6 +25,7 @@ import { PodJobs } from './pod-jobs.ts';
 import { controlPort, outputPipe, type PodRequest } from './pod-protocol.ts';
 import { poll } from './poll.ts';
 import type { HolderRequest } from './protocol.ts';
+import { SdkFileFollower } from './sdk-file-follower.ts';
 
 const [tokenHash = '', logPath = '', clockAgent = ''] = process.argv.slice(2);
 const tokenTimeoutMs = 10_000;
@@ -36,6 +37,7 @@ let askClocks: ((line: string) => Promise<string>) | undefined;
 
 write(logPath, '');
 const log = openSync(logPath, 'a');
+const sdkFiles = new SdkFileFollower(`${dirname(logPath)}/assertions`);
 const output = openSync(outputPipe, constants.O_RDWR | constants.O_NONBLOCK);
 new Socket({ fd: output, writable: false }).on('data', (chunk: Buffer) => writeFileSync(log, chunk));
 
@@ -77,6 +79,7 @@ async function perform(request: PodRequest | HolderRequest): Promise<string> {
       const status = await jobs.status(request.job, request.waitMs);
       if (!jobs.areLaunchersAlive) process.exit(1); // the job has not ended by itself
       drainOutput();
+      if (status !== null) sdkFiles.look({ hasEnded: jobs.life() === null });
       return String(status ?? '');
     }
     case 'life':
