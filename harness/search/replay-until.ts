@@ -1,7 +1,8 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { shellQuoted, suggestion, UsageError, visibleText } from '#foundation';
+import { orElse, shellQuoted, suggestion, UsageError, visibleText } from '#foundation';
 import type { Core } from '#simulator';
+import { NodeFiles } from '../environments/node-files.ts';
 import { beginningDifference, changedInputs } from '../run/run-difference.ts';
 import { createRun } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -90,6 +91,9 @@ export async function replayUntil(
     if (runner.stop.aborted) return null;
     throw error;
   } finally {
+    // Only the end of a run hides the secrets in them.
+    for (const node of orElse(() => readdirSync(files.nodes), []))
+      rmSync(new NodeFiles(join(files.nodes, node)).assertions, { recursive: true, force: true });
     const others = readdirSync(files.directory).filter((entry) => !kept.includes(entry));
     for (const entry of kept.length === 0 ? [''] : others) rmSync(join(files.directory, entry), { recursive: true });
   }
