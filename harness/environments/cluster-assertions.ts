@@ -9,8 +9,8 @@ export type ClusterAssertionsParts = Readonly<{ system: System; runDirectory: st
 
 /** The assertions of all nodes. Create it before they start, which those of a Compose file do before there is a cluster. */
 export class ClusterAssertions implements Disposable {
-  /** Up to the last `collect`. */
-  collected: CollectedAssertions = { assertions: [], assertionGaps: [] };
+  /** The nodes whose SDKs find a library that is not ours. */
+  readonly #unheard = new Set<string>();
   readonly #files: ReadonlyMap<string, AssertionFiles>;
 
   constructor({ system: { nodes, secrets = {} }, runDirectory, isSimulated = false }: ClusterAssertionsParts) {
@@ -24,14 +24,14 @@ export class ClusterAssertions implements Disposable {
     this.#files.get(node)?.noteExit();
   }
 
-  /** The nodes have stopped. */
-  async collect(drivers: readonly NodeDriver[]): Promise<void> {
-    const gaps: AssertionGap[] = [];
-    for (const driver of drivers)
-      if ((await driver.hasOtherSdkLibrary?.()) === true)
-        gaps.push({ node: driver.node, code: 'other-library', text: '' });
+  async findOtherLibraries(drivers: readonly NodeDriver[]): Promise<void> {
+    for (const driver of drivers) if ((await driver.hasOtherSdkLibrary?.()) === true) this.#unheard.add(driver.node);
+  }
+
+  read(): CollectedAssertions {
     const all = [...this.#files.values()].map((files) => files.read());
-    this.collected = {
+    const gaps = [...this.#unheard].map((node): AssertionGap => ({ node, code: 'other-library', text: '' }));
+    return {
       assertions: all.flatMap(({ assertions }) => assertions),
       assertionGaps: [...gaps, ...all.flatMap(({ assertionGaps }) => assertionGaps)],
     };

@@ -143,14 +143,14 @@ class NodeCluster implements Cluster {
   }
 
   assertions(): CollectedAssertions {
-    return this.#assertions.collected;
+    return this.#assertions.read();
   }
 
   async collect(): Promise<readonly CollectedNode[]> {
     this.#resources.router?.end();
     for (const { driver } of this.#members) driver.beginEnd?.();
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
-    await this.#assertions.collect(this.#resources.drivers);
+    await this.#assertions.findOtherLibraries(this.#resources.drivers);
     const { system, runDirectory } = this.#parts;
     const claims = await system.claims?.collect(
       await Promise.all(this.#members.map((node) => node.output())),

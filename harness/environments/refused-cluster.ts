@@ -1,10 +1,10 @@
 import { UsageError } from '#foundation';
-import type { Cluster, CollectedNode, UnexpectedExit } from '#interfaces';
+import type { CollectedAssertions, CollectedNode, UnexpectedExit } from '#interfaces';
 
 /** What the nodes did until then. `unexpectedExits`: only of nodes that had become ready. `collected` absent: some node never did. */
 type Seen = Readonly<{
   unexpectedExits: readonly UnexpectedExit[];
-  assertions: ReturnType<NonNullable<Cluster['assertions']>>;
+  assertions: CollectedAssertions | undefined;
   collected?: readonly CollectedNode[];
 }>;
 

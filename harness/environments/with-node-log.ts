@@ -17,7 +17,7 @@ export async function withNodeLog<Result>(
     if (!(error instanceof UsageError)) throw error;
     const unexpectedExits = [...cluster.unexpectedExits()];
     const collected = await cluster.collect(signal);
-    const seen = { unexpectedExits, collected, assertions: cluster.assertions?.() ?? [] };
+    const seen = { unexpectedExits, collected, assertions: cluster.assertions?.() };
     const [first] = collected;
     if (first === undefined || first.log === null) throw new RefusedCluster(error.message, seen);
     const tail = hiddenSecrets(await logTail(first.log, linesMax), system.secrets ?? {});

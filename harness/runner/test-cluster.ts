@@ -77,7 +77,7 @@ function observationsUntil({ seen }: RefusedCluster, run: StoredRun, reports: No
     final: null,
     notReady: null,
     digests: null,
-    records: { ...reports?.records, ...(assertions.length > 0 && { assertions }) },
+    records: { ...reports?.records, ...assertionRecords(assertions, { isExpected: false }) },
     alarms: [],
     unexpectedExits,
     recorderLagP99Ms: 0,
