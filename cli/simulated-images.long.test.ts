@@ -78,10 +78,13 @@ describe.skipIf(!isPossible)('a simulated Compose file', () => {
     expect(hashOf(again), again.stderr).toBe(hashOf(first) ?? 'a hash');
   });
 
-  test('loses what a node has not synced to its volume', async () => {
+  test('loses what a node has not synced to its volume, which a job has too', async () => {
     const unsynced = `sed s/os.fsync/id/ /server.py >/tmp/server.py; ${serve('head').replace('/server', '/tmp/server')}`;
     const { status, stderr } = await simulate(
-      { first: { ...services.first, command: ['sh', '-c', unsynced] } },
+      {
+        first: { ...services.first, command: ['sh', '-c', unsynced] },
+        job: { ...services.job, volumes: [...services.job.volumes, 'one:/state'] },
+      },
       '--nemesis',
       'power@all',
     );

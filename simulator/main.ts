@@ -37,6 +37,7 @@ const inspected = world.inspector?.close();
 for (const host of world.hosts) killProcesses([...host.processes.values()]);
 for (const host of world.hosts) host.log.save();
 for (const { disk } of world.nodes) disk?.save();
+const offDisk = world.nodes.flatMap(({ uses }) => uses.offDisk);
 tellCommand({
   kind: 'ended',
   reason,
@@ -49,6 +50,7 @@ tellCommand({
   files: [...world.files].toSorted(),
   ...(request.listsSeen === true && { seen: [...world.seen] }),
   ...(inspected !== undefined && { inspected }),
+  ...(offDisk.length > 0 && { offDisk }),
   machine: { processor: seenProcessor, lowLimits },
   gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
 });

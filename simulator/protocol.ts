@@ -100,9 +100,14 @@ export type SimulationEnd = Readonly<{
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];
+  /** Absent: none. */
+  offDisk?: readonly OffDiskFile[];
   /** Only with an inspection. Its times are those of the history. */
   inspected?: Readonly<{ endNs: number; cores: readonly Core[] }>;
 }>;
+
+/** A file that a node has written where no fault of its disk reaches. Without `isState` it may be a log, in a volume. */
+export type OffDiskFile = Readonly<{ node: string; path: string; volume: string | null; isState: boolean }>;
 
 /**
  * Something that a program of `host` asked for and did not get, because it is not simulated. `isNotable`: it may have changed the run, so
@@ -148,13 +153,19 @@ export type Container = Readonly<{
 
 /**
  * `memory` is emptied at each start. The others begin with the files of `source`, a key of `SimulationRequest.sources`, or else with those of
- * the image. A `disk` is a folder of the node's disk. All containers that name a `volume` share it.
+ * the image, unless `isEmpty`. A `disk` is a folder on the disk of `node` (default: its own). All containers that name a `volume` share it.
  */
 export type ContainerMount = Readonly<{ target: string }> &
   (
     | Readonly<{ kind: 'memory' }>
-    | Readonly<{ kind: 'disk'; name: string; source?: string }>
-    | Readonly<{ kind: 'volume'; name: string; source?: string; isReadOnly: boolean }>
+    | Readonly<{
+        kind: 'disk' | 'volume';
+        name: string;
+        node?: string;
+        source?: string;
+        isEmpty?: boolean;
+        isReadOnly?: boolean;
+      }>
   );
 
 /** What the controller can ask of the supervisor. It takes no virtual time. */
@@ -228,6 +239,8 @@ export interface Control {
   announceHit(node: string): void;
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
+  /** Whether a program of the node has changed anything on its disk. */
+  isDiskUsed(node: string): boolean;
   /** Removes all data and all other files of a node that is down. */
   erase(node: string): void;
   /** Watches a byte of a file while the node is down. Returns the number for `wasRead`. */

@@ -29,6 +29,7 @@ export interface NodeDriver
     | 'life'
     | 'signal'
     | 'disk'
+    | 'writtenVolumes'
     | 'calls'
     | 'dataDirectory'
     | 'pid'

@@ -114,6 +114,10 @@ export class Node implements FaultyNode, StatedNode {
     };
   }
 
+  async writtenVolumes(): Promise<readonly string[]> {
+    return (await this.driver.writtenVolumes?.()) ?? [];
+  }
+
   get disk(): FaultyDisk | null {
     return this.driver.disk ?? null;
   }

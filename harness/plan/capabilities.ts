@@ -2,7 +2,7 @@ import { UsageError } from '#foundation';
 import type { Capability } from '#interfaces';
 
 const dataRemedy =
-  'Add "data" to its definition for containers, use {data} in "process", or give each Compose service a volume';
+  'Add "data" to its definition for containers, use {data} in "process", or give each Compose service a volume or an empty folder that no other running service writes to';
 
 /** What a system lacks without each capability, and how its definition supplies it. Null: no key of a definition does. */
 const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: string | null]>> = {

@@ -58,6 +58,9 @@ export async function simulationRecord(
     version: 1,
     model: simulationModel,
     ...figures,
+    ...(figures.offDisk !== undefined && {
+      offDisk: figures.offDisk.map((file) => ({ ...file, path: outsidePath(file.path, folders) })),
+    }),
     ...(notable.length > 0 && { gaps: notable }),
     machine: { kernel: release(), node: process.version, ...figures.machine },
     variables: Object.fromEntries([

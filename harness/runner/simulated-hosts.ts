@@ -12,7 +12,12 @@ type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'pre
  */
 export async function simulatedHosts(
   system: System,
-  { files, repeats, signal }: Readonly<{ files: RunFiles; repeats: string | undefined; signal: AbortSignal }>,
+  {
+    files,
+    repeats,
+    hasDiskFaults,
+    signal,
+  }: Readonly<{ files: RunFiles; hasDiskFaults: boolean; repeats: string | undefined; signal: AbortSignal }>,
 ): Promise<HostParts> {
   if (system.process !== undefined) return { nodes: system.nodes, sources: {}, prepared: null };
   const { prepareServices, upgradeName } = await import('../environments/supervised/prepare-services.ts'); // it loads the engine's client
@@ -21,6 +26,7 @@ export async function simulatedHosts(
     store: dirname(dirname(files.directory)),
     pinned: (stored ?? {}) as Readonly<Record<string, string>>,
     announce: (line) => void process.stderr.write(`${line}\n`),
+    hasDiskFaults,
     signal,
   });
   const { services, upgrade } = prepared;

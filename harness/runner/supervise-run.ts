@@ -2,7 +2,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
 import type { VersionSource } from '#interfaces';
-import type { NemesisEvent } from '#nemesis';
+import { type NemesisEvent, plannedNeeds } from '#nemesis';
 import {
   type Gap,
   homeFolder,
@@ -93,6 +93,7 @@ export async function superviseRun(
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
       ...(await simulatedHosts(system, {
         files,
+        hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
         repeats: profile.hasNewImages === true ? undefined : profile.repeats,
         signal: AbortSignal.any([stop, abandon]),
       })),

@@ -172,6 +172,7 @@ function controlOf(world: World): Control {
       world.named(node).root.loseMemory();
       return disk(node).losePower(keepsNames);
     },
+    isDiskUsed: (node) => world.named(node).uses.isDiskUsed,
     erase: (node) => {
       note(node, 'loses all its data');
       world.named(node).replaceRoot(null);

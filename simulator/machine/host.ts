@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import type { Rng } from '#foundation';
 import { HostClock } from '../clock/host-clock.ts';
 import { Disk } from '../disk/disk.ts';
+import { FileUses } from '../disk/file-uses.ts';
 import { ReadWatch } from '../disk/read-watch.ts';
 import { SECOND } from '../linux.ts';
 import { ipOf } from '../network/addresses.ts';
@@ -43,6 +44,7 @@ export class Host {
   readonly disk: Disk | null;
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);
+  readonly uses: FileUses = new FileUses(this);
   readonly identities: FileIdentities = new FileIdentities();
   readonly streams: KnownStreams = new KnownStreams();
   /** Decides when its threads lose their turn, and which of them a futex wakes. */
@@ -109,6 +111,7 @@ export class Host {
   /** Each start has random bytes of its own, whatever the one before has used. */
   beginLife(): void {
     this.isHalted = false;
+    this.uses.isServing = false;
     this.isEnding = false;
     const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.starts++}`, 'buffer');
     this.#random = createCipheriv('aes-256-ctr', key, Buffer.alloc(16));
@@ -116,6 +119,7 @@ export class Host {
 
   /** Sets the time of the last change of a file. */
   touch(device: number, inode: number): void {
+    this.uses.isDiskUsed ||= device === this.disk?.device;
     if (device === this.disk?.device) this.disk.touch(inode);
     else this.#touchedAtNs.set(`${device} ${inode}`, this.clock.wallNs);
   }

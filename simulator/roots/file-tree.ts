@@ -6,9 +6,11 @@ import {
   readdirSync,
   readFileSync,
   readlinkSync,
-  rmSync,
+  realpathSync,
+  rmdirSync,
   statSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { posix } from 'node:path';
@@ -43,7 +45,8 @@ export class FileTree {
     const status = orElse(() => statSync(from), null);
     if (status?.isFile() === true) return this.bind(from, at, { isReadOnly: true });
     if (status?.isDirectory() !== true) return;
-    const inner = mountsIn(from);
+    const real = realpathSync(from);
+    const inner = mountsIn(real).map((path) => posix.join(from, posix.relative(real, path)));
     if (this.#overlay(from, at, status.mode)) {
       const direct = inner.filter((path) => !inner.some((other) => isInside(path, other)));
       const wanted = direct.filter((path) => !leftOut.test(path) || leftOut.test(from));
@@ -73,13 +76,27 @@ export class FileTree {
   write(at: string, text: string): void {
     this.folder(posix.dirname(at));
     const path = this.outside(at, false);
-    rmSync(path, { force: true });
-    writeFileSync(path, text);
+    if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) unlinkSync(path);
+    writeFileSync(path, text, { flag: 'wx' });
   }
 
   link(at: string, target: string): void {
     this.folder(posix.dirname(at));
     symlinkSync(target, this.outside(at, false));
+  }
+
+  /** Removes the files of a folder. What is mounted in it stays, with its files. */
+  empty(at: string): void {
+    const { dev } = statSync(this.outside(at));
+    const emptyFolder = (folder: string): void => {
+      for (const path of readdirSync(folder).map((name) => `${folder}/${name}`)) {
+        const status = orElse(() => lstatSync(path), null);
+        if (status?.dev !== dev) continue;
+        if (status.isDirectory()) emptyFolder(path);
+        orElse(() => (status.isDirectory() ? rmdirSync : unlinkSync)(path), undefined);
+      }
+    };
+    emptyFolder(this.outside(at));
   }
 
   #file(at: string): string {

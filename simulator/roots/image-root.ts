@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { invariant, orElse, pathInRoot } from '#foundation';
 import type { Host } from '../machine/host.ts';
 import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
@@ -16,6 +16,7 @@ export class ImageRoot extends NodeRoot {
   override readonly origin: string;
   /** The real files and folders that it shows, by their path inside. */
   readonly #real = new Map<string, string>();
+  readonly #volumes: string[] = [];
 
   /** A folder that is on the disk already keeps its files. @throws Refusal */
   constructor(host: Host, { image, hostname, user, folder, mounts, files }: Container) {
@@ -49,6 +50,13 @@ export class ImageRoot extends NodeRoot {
     return at === undefined ? null : real + path.slice(at.length);
   }
 
+  override volumeOf(path: string): string | null {
+    const at = [...this.#volumes, ...this.inMemory]
+      .toSorted((one, other) => other.length - one.length)
+      .find((folder) => isInside(path, folder));
+    return at !== undefined && this.#volumes.includes(at) ? at : null;
+  }
+
   beginLife(): void {
     this.loseMemory();
   }
@@ -64,12 +72,18 @@ export class ImageRoot extends NodeRoot {
     const source = mount.source === undefined ? null : this.#source(mount.source);
     if (source !== null) this.#real.set(at, source);
     const { volumes } = host.world;
-    const path = mount.kind === 'disk' ? `${nodePlaces(host.name).data}/${mount.name}` : volumes.outside(mount.name);
+    const { data } = nodePlaces(mount.node ?? host.name);
+    const path = mount.kind === 'disk' ? data + pathInRoot(data, mount.name) : volumes.outside(mount.name);
     if (!existsSync(path)) {
-      if (mount.kind === 'volume' && source !== null && existsSync(source)) volumes.show(source, mount.name);
-      else copyFiles(source ?? tree.outside(at), path);
+      const image = this.#source(this.origin);
+      // A copy of a link would lead to the real folder.
+      const from = source === null ? image + pathInRoot(image, at) : orElse(() => realpathSync(source), null);
+      if (from === null || mount.isEmpty === true) mkdirSync(path, { recursive: true });
+      else if (mount.kind === 'volume' && source !== null) volumes.show(from, mount.name);
+      else copyFiles(from, path);
     }
-    tree.bind(path, at, { isReadOnly: mount.kind === 'volume' && mount.isReadOnly });
+    tree.bind(path, at, { isReadOnly: mount.isReadOnly === true });
+    this.#volumes.push(at);
     this.elsewhere = [[at, path], ...this.elsewhere];
   }
 

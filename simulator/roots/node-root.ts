@@ -1,5 +1,5 @@
-import { closeSync, existsSync, openSync, readdirSync, rmSync } from 'node:fs';
-import { orElse, pathInRoot } from '#foundation';
+import { closeSync, existsSync, openSync } from 'node:fs';
+import { pathInRoot } from '#foundation';
 import type { Command } from '#interfaces';
 import { check, type Injector } from '#simulator/tracer';
 import { CALL } from '../linux.ts';
@@ -9,10 +9,12 @@ import { type User, usualUser } from '../machine/users.ts';
 import { nodePlaces, places } from '../places.ts';
 import { detachedCopy } from '../sandbox/mounts.ts';
 import { FileTree, isInside } from './file-tree.ts';
-import { isKernelPath, type Root } from './root.ts';
+import { isKernelPath, type Root, supervisorDescriptors } from './root.ts';
 
 const CLONE_NEWIPC = 0x8000000;
 const devices = ['null', 'zero', 'full', 'random', 'urandom', 'tty'].map((name) => `/dev/${name}`);
+/** A write there would change the real kernel. */
+const kernelSettings = ['sys', 'sysrq-trigger', 'irq', 'bus', 'fs'].map((name) => `/proc/${name}`);
 const descriptorLinks = { fd: '', stdin: '/0', stdout: '/1', stderr: '/2' } as const;
 
 let roots = 0;
@@ -58,6 +60,10 @@ export abstract class NodeRoot implements Root {
     return machinePath(path);
   }
 
+  volumeOf(_path: string): string | null {
+    return null;
+  }
+
   outside(path: string, follows: boolean): string {
     if (isKernelPath(path)) return path;
     const found = pathInRoot(this.tree.top, path, follows);
@@ -84,12 +90,7 @@ export abstract class NodeRoot implements Root {
   loseMemory(): void {
     if (this.#ipcNamespace !== null) closeSync(this.#ipcNamespace);
     this.#ipcNamespace = null;
-    for (const folder of this.inMemory.map((path) => this.tree.outside(path))) {
-      for (const name of readdirSync(folder)) {
-        // What is mounted in it stays.
-        orElse(() => rmSync(`${folder}/${name}`, { recursive: true, force: true }), undefined);
-      }
-    }
+    for (const folder of this.inMemory) this.tree.empty(folder);
   }
 
   /** Call it after a new mount, while the node is down. */
@@ -102,6 +103,11 @@ export abstract class NodeRoot implements Root {
   protected addKernel(): void {
     const { tree } = this;
     tree.bind('/proc', '/proc');
+    for (const path of kernelSettings.filter((one) => existsSync(one))) tree.bind(path, path, { isReadOnly: true });
+    // Process 1 is the supervisor, so a link to /proc/1/root or /proc/1/fd/1 would lead out of the node.
+    tree.memory('/proc/1');
+    for (const name of ['root', 'cwd', 'fd']) tree.link(`/proc/1/${name}`, `/proc/thread-self/${name}`);
+    tree.bind('/proc/1/fd', supervisorDescriptors);
     tree.memory('/sys');
     tree.memory('/dev');
     // Programs can still write to them, but cannot change their modes.

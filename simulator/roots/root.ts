@@ -22,6 +22,8 @@ export interface Root {
   replacement(path: string): string | null;
   /** The file of the real machine on which the run depends if a program reads `path`; null: none. */
   input(path: string): string | null;
+  /** The mount point of the volume that has `path`; null: none has it. */
+  volumeOf(path: string): string | null;
   /** Call it before each start of the host's main process. */
   beginLife(command: Command): void;
   /** Moves a new process into it. */
@@ -29,6 +31,9 @@ export interface Root {
   /** Forgets shared memory, as a power failure does. */
   loseMemory(): void;
 }
+
+/** Where a node can open a descriptor of the supervisor. */
+export const supervisorDescriptors = '/proc/1/supervisor';
 
 /** Files there are no inputs of the run. */
 const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/(?:home|node_modules|3)\/))\//;
@@ -54,6 +59,7 @@ export function supervisorRoot(hostname: string): Root {
     outside: withoutLinks,
     replacement: machinePath,
     input: machineInput,
+    volumeOf: () => null,
     beginLife: nothing,
     enter: nothing,
     loseMemory: nothing,

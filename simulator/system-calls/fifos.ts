@@ -5,7 +5,7 @@ import { NativeBuffer, syscall } from '#simulator/tracer';
 import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, POLL, pollNow } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
-import { isKernelPath } from '../roots/root.ts';
+import { isKernelPath, supervisorDescriptors } from '../roots/root.ts';
 import { scratch } from './scratch.ts';
 import { O_PATH } from './syncs.ts';
 
@@ -64,7 +64,8 @@ export function openFifo(thread: Thread, path: string, flags: number): boolean {
 /** The name may lead to another file by now, on which the kernel could wait. */
 function openAgain(thread: Thread, fifo: string, place: number): number {
   if (statusAt(fifo)?.ino === fstatSync(place).ino) return thread.execute();
-  return thread.execute({ nameAt: scratch(thread, Buffer.from(`/proc/1/fd/${place}\0`)) });
+  const folder = thread.host.isNode ? supervisorDescriptors : '/proc/1/fd';
+  return thread.execute({ nameAt: scratch(thread, Buffer.from(`${folder}/${place}\0`)) });
 }
 
 /** Without data, a read fails only if there is a writer. */

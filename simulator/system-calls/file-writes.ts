@@ -42,6 +42,7 @@ export const fileWriteCalls: Handlers = handlers({
 /** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
 export function writeFile(thread: Thread, file: Descriptor, offset: number | null, length: number): void {
   thread.host.log.noteWrite(file);
+  thread.host.uses.noteWrite(file);
   thread.world.inspector?.atWrite(thread, file, length);
   const disk = diskOf(thread, file);
   if (disk === null) return thread.host.touch(file.device, file.inode);

@@ -176,8 +176,8 @@ function readStatus(
   if (isOnDisk) {
     status.setWord(stat.device, diskDevice);
     status.setWord(stat.links, status.word(stat.links) - (host.disk?.names.keptLinks(status.word(stat.inode)) ?? 0));
-  } else if (!host.world.hosts.some(({ disk }) => disk?.device === status.word(stat.device))) {
-    // Only the controller sees the disk of another host, and its faults name the files there by their real numbers.
+  } else if (host.isNode || !host.world.hosts.some(({ disk }) => disk?.device === status.word(stat.device))) {
+    // The faults of the controller name the files on the disk of a node by their real numbers.
     const changedMs = status.word(stat.times[2]) * 1000 + status.word(stat.times[2] + 8) / MS;
     host.identities.disguise(thread, status, changedMs < realStartMs - 20);
   }

@@ -35,7 +35,9 @@ export const readCalls: Handlers = handlers({
   },
   [watchedCalls]: runInKernel, // `ReadWatch.note` has seen them
   'pread64 preadv': (thread, args) => {
-    if (thread.inspect(args.descriptor)?.isRandom === true) readRandom(thread, args);
+    const file = thread.inspect(args.descriptor);
+    if (file?.isRandom === true) readRandom(thread, args);
+    else if (file?.isFile === true) thread.host.uses.noteRead(file);
   },
   recvfrom: (thread, args) => receive(thread, args, args.addressAt === 0 ? 0 : args.addressSizeAt),
   recvmsg: (thread, args) =>
@@ -67,6 +69,7 @@ function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg recvm
   if (known !== undefined && !mayFail(known.socket)) return countRead(thread);
   const stream = thread.inspect(descriptor);
   if (stream?.isRandom === true) return readRandom(thread, args);
+  if (stream?.isFile === true) thread.host.uses.noteRead(stream);
   if (stream === null || !stream.isStream) return;
   countRead(thread);
   const signals = stream.isSocket ? undefined : signalFiles.of(stream.copy);

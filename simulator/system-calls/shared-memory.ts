@@ -24,7 +24,10 @@ export const mappingCalls: Handlers = handlers({
   mmap: (thread, { protection, flags, descriptor }) => {
     const { host } = thread;
     const file = (flags & MAP_ANONYMOUS) === 0 ? thread.inspect(descriptor) : null;
-    if (file?.isFile !== true || file.device !== host.disk?.device) return;
+    if (file?.isFile !== true) return;
+    host.uses.noteRead(file);
+    if ((protection & PROT_WRITE) !== 0) host.uses.noteWrite(file, true);
+    if (file.device !== host.disk?.device) return;
     if ((protection & PROT_WRITE) === 0) readingHosts.add(host);
     else watch(thread, host.disk, file);
   },

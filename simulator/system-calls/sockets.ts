@@ -195,5 +195,6 @@ function accept(thread: Thread, args: Arguments<'accept'>, { queue, family }: So
   const socket = adopt(thread, number, { family, isDatagram: false }, end?.options);
   if (socket === null || end === undefined) return;
   [socket.end, socket.address, socket.hasResult] = [end, end.address, true];
+  thread.host.uses.isServing = true;
   giveAddress(thread, args, addressBytes(end.peer.address, family));
 }

@@ -18,6 +18,7 @@ export const syncCalls: Handlers = handlers({
     thread.host.rules.apply(thread, () => {
       const file = openFile(thread, descriptor);
       if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
+      thread.host.uses.noteSync(file);
       const isDataOnly = thread.callName === 'fdatasync' && file.isFile;
       sync(thread, diskOf(thread, file), { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, 0);
     }),

@@ -14,6 +14,7 @@ export function mountOf(volume: MountedVolume): Mount {
     source: first,
     target: second,
     ...(mode.split(',').includes('ro') && { read_only: true }),
+    ...(mode.split(',').includes('nocopy') && { volume: { nocopy: true } }),
   };
 }
 

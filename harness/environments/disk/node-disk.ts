@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { cp, type FileHandle, mkdir, open, readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { OperatingError, waitUntil } from '#foundation';
+import { dataFiles } from '../faults/data-files.ts';
 import { runProgram } from './run-program.ts';
 import { tryWrite } from './try-write.ts';
 import { type WatchedByte, watchRead } from './watch-read.ts';
@@ -48,6 +49,9 @@ for (;;) {
 export class NodeDisk {
   readonly mountPoint: string;
   readonly #file: string;
+  /** The files of an image are older. */
+  #createdMs = 0;
+  #isUsed = false;
   /** Ends the slowdown. */
   #thaw: (() => Promise<void>) | null = null;
 
@@ -64,6 +68,7 @@ export class NodeDisk {
     await file.truncate(sizeBytes);
     await file.close();
     await runProgram('mkfs.ext4', '-q', '-F', '-m', '0', disk.#file); // 0: root gets no reserve on a full disk
+    disk.#createdMs = (await stat(disk.#file)).mtimeMs;
     await disk.#mount();
     return disk;
   }
@@ -95,6 +100,14 @@ export class NodeDisk {
       throw error;
     });
     return found === null || found.size === 0;
+  }
+
+  /** Whether the node has ever written a file here. A broken disk cannot tell, and keeps its last answer. */
+  async isUsed(): Promise<boolean> {
+    const own = [probeName, unsyncedName, ballastName].map((name) => join(this.mountPoint, name));
+    const files = this.#isUsed ? [] : await dataFiles(this.mountPoint).catch(() => []);
+    this.#isUsed ||= files.some(({ path, status }) => status.mtimeMs >= this.#createdMs && !own.includes(path));
+    return this.#isUsed;
   }
 
   /** Makes all that was written so far survive a power failure. */
@@ -261,6 +274,6 @@ async function mountPoints(): Promise<readonly string[]> {
 /** What faults do to a disk, real or simulated. */
 export type FaultyDisk = Pick<
   NodeDisk,
-  'losePower' | 'fill' | 'empty' | 'slowDown' | 'speedUp' | 'breakDown' | 'repair' | 'tryWrite' | 'watchRead'
+  'isUsed' | 'losePower' | 'fill' | 'empty' | 'slowDown' | 'speedUp' | 'breakDown' | 'repair' | 'tryWrite' | 'watchRead'
 > &
   Partial<Pick<NodeDisk, 'requireMounted'>>;

@@ -7,6 +7,7 @@ import { containerProcess } from '../calls/index.ts';
 import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../clock/index.ts';
 import type { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
+import { dataFiles } from '../faults/data-files.ts';
 import type { NodeLife } from '../faults/faulty-node.ts';
 import { NodeFiles } from '../node-files.ts';
 import { progressIn } from '../revival.ts';
@@ -109,6 +110,18 @@ export class ContainerDriver implements NodeDriver {
   /** The digest of the image. */
   async image(): Promise<string> {
     return (await this.#container.inspect()).Image;
+  }
+
+  /** The engine makes a volume for each `VOLUME` of the image that `data` does not cover. */
+  async writtenVolumes(): Promise<readonly string[]> {
+    const { Mounts, Created } = await this.#container.inspect();
+    const written: string[] = [];
+    for (const { Type, Source, Destination } of Mounts) {
+      const files = Type === 'volume' ? await dataFiles(Source) : [];
+      if (files.some(({ status }) => status.size > 0 && status.mtimeMs > Date.parse(Created)))
+        written.push(Destination);
+    }
+    return written;
   }
 
   async hasFirstImage(): Promise<boolean> {

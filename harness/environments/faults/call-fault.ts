@@ -59,7 +59,12 @@ export class CallFault implements PreparedFault {
     await this.#work;
     const ending = await this.#ending?.probe(signal);
     const evidence = [...this.#hitTexts(), ...(ending === undefined ? [] : [ending.evidence])].join('; ');
-    return { effective: ending?.effective ?? true, healed: false, evidence };
+    return {
+      effective: ending?.effective ?? true,
+      healed: false,
+      evidence,
+      ...(ending?.isIdle === true && { isIdle: true }),
+    };
   }
 
   async heal(signal: AbortSignal): Promise<void> {

@@ -3,6 +3,7 @@ import { invariant } from '#foundation';
 import type { Fault, ProbeResult } from '#interfaces';
 import type { FaultyDisk } from '../disk/index.ts';
 import type { PreparedFault } from './begun-faults.ts';
+import { diskReach, fullReach, withinReach } from './disk-reach.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
@@ -31,6 +32,7 @@ export class DiskFault implements PreparedFault {
   readonly #nodes: readonly Readonly<{ node: FaultyNode; disk: FaultyDisk }>[];
   readonly #readyTimeoutMs: number;
   #isHealed = false;
+  #reach = fullReach;
 
   constructor(parts: NodeFaultParts & Readonly<{ trouble: DiskTrouble }>) {
     this.fault = parts.fault;
@@ -45,12 +47,14 @@ export class DiskFault implements PreparedFault {
   }
 
   async begin(): Promise<void> {
+    this.#reach = await diskReach(this.#nodes.map(({ node }) => node));
     for (const { node } of this.#nodes) node.expectEnd?.(this.fault, true);
     await Promise.all(this.#nodes.map(({ disk }) => troubles[this.#trouble].begin(disk)));
   }
 
   async probe(): Promise<ProbeResult> {
-    return combineObservations(await Promise.all(this.#nodes.map(({ node, disk }) => this.#observe(node, disk))));
+    const seen = await Promise.all(this.#nodes.map(({ node, disk }) => this.#observe(node, disk)));
+    return withinReach(combineObservations(seen), this.#reach);
   }
 
   async heal(signal: AbortSignal): Promise<void> {

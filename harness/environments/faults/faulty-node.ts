@@ -35,6 +35,8 @@ export interface FaultyNode {
   openPorts?(): Promise<readonly number[]>;
   /** Null or absent: the node uses the disk of the machine. */
   readonly disk?: FaultyDisk | null;
+  /** The mount points of the volumes outside its disk to which it has written. Absent: it has none, or the simulator reports them. */
+  writtenVolumes?(): Promise<readonly string[]>;
   /** Absent: faults cannot hit its system calls. */
   readonly calls?: NodeCalls;
   /** The directory with the data of the node on this machine; null or absent: it is not accessible. */

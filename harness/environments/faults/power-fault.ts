@@ -1,4 +1,5 @@
 import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
+import { diskReach, fullReach, withinReach } from './disk-reach.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { KillFault, type KillParts } from './kill-fault.ts';
 
@@ -12,6 +13,7 @@ export class PowerFault implements ActiveFault {
   readonly #kill: KillFault;
   readonly #keepsNames: boolean;
   readonly #lost = new Map<string, boolean>();
+  #reach = fullReach;
 
   /** `keepsNames`: as for `NodeDisk.losePower`. */
   constructor(parts: KillParts & Readonly<{ keepsNames?: boolean }>) {
@@ -24,6 +26,7 @@ export class PowerFault implements ActiveFault {
   async begin(): Promise<void> {
     await Promise.all(this.#nodes.map(async (node) => node.unplug?.()));
     await this.#kill.begin();
+    this.#reach = await diskReach(this.#nodes);
     await Promise.all(
       this.#nodes.map(async (node) => {
         if ((await node.life()) === null)
@@ -35,11 +38,12 @@ export class PowerFault implements ActiveFault {
   async probe(): Promise<ProbeResult> {
     const { effective, healed, evidence } = await this.#kill.probe();
     const losses = this.#nodes.map(({ node }) => `the disk of ${node} ${this.#hasLost(node) ? 'lost' : 'kept'} it`);
-    return {
+    const seen = {
       effective: effective && this.#nodes.every(({ node }) => this.#hasLost(node)),
       healed,
       evidence: `${evidence}; unsynced test file: ${losses.join(', ')}${this.#keepsNames ? '; unsynced names were kept' : ''}`,
     };
+    return withinReach(seen, this.#reach);
   }
 
   heal(signal: AbortSignal): Promise<void> {

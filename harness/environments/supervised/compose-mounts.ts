@@ -4,22 +4,40 @@ import { UsageError } from '#foundation';
 import type { ContainerMount } from '#simulator';
 import { type Mount, mountOf } from '../compose/mounts.ts';
 import type { UserProject } from '../compose/read-project.ts';
-import { ofMachine, stateVolumes } from '../compose/state-volumes.ts';
+import { isOfMachine, stateVolumes, volumeId } from '../compose/state-volumes.ts';
 
 /** An entry of `configs` or `secrets`, at the top of the file. */
 type Stored = Readonly<{ file?: string; content?: string; environment?: string }>;
+
+/**
+ * `data`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
+ * `hasDiskFaults`, because a sync takes time there, and the seeds of other runs would change their meaning.
+ */
+type MountRules = Readonly<{ nodes: readonly string[]; data: readonly string[]; hasDiskFaults: boolean }>;
 
 /** Decides where the mounts of each service lie in a simulation. */
 export class ProjectMounts {
   /** The real paths, by the keys that the mounts have for them. */
   readonly sources: Record<string, string> = {};
+  readonly #keys = new Map<string, string>();
   readonly #project: UserProject;
   readonly #nodes: readonly string[];
   readonly #data: readonly string[];
+  /** The folders on the disks of nodes that other services have too, by `volumeId`. */
+  readonly #shared = new Map<string | null, Readonly<{ node: string; name: string }>>();
 
-  /** `data`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. */
-  constructor(project: UserProject, { nodes, data }: Readonly<{ nodes: readonly string[]; data: readonly string[] }>) {
+  constructor(project: UserProject, { nodes, data, hasDiskFaults }: MountRules) {
     [this.#project, this.#nodes, this.#data] = [project, nodes, data];
+    for (const node of hasDiskFaults ? nodes : []) {
+      for (const mount of stateVolumes(project.file, node)) {
+        if (
+          mount.isShared &&
+          (data.length === 0 || data.some((path) => isSame(path, mount.target))) &&
+          !this.#shared.has(volumeId(mount))
+        )
+          this.#shared.set(volumeId(mount), { node, name: `shared-${this.#shared.size}` });
+      }
+    }
   }
 
   /** @throws UsageError */
@@ -27,22 +45,25 @@ export class ProjectMounts {
     const { file } = this.#project;
     const { volumes = [], tmpfs = [] } = file.services[name] ?? {};
     const given: readonly Mount[] = [
-      ...volumes.map(mountOf).filter(({ type, source = '' }) => type !== 'bind' || !ofMachine.test(source)),
+      ...volumes.map(mountOf).filter((mount) => !isOfMachine(mount)),
       ...[tmpfs].flat().map((text) => ({ type: 'tmpfs', target: String(text).replace(/:.*/, '') })),
       ...this.#stored(name).flatMap(([target, { file: source }]) =>
         source === undefined ? [] : { type: 'bind', source, target, read_only: true },
       ),
     ];
-    const isSame = (one: string, other: string): boolean => posix.resolve(one) === posix.resolve(other);
     const isFree = (path: string): boolean => !given.some(({ target }) => isSame(target, path));
-    const state = [...stateVolumes(file, name).map(({ target }) => target), ...ofImage.filter(isFree)];
-    const onDisk = this.#nodes.includes(name) ? (this.#data.length > 0 ? this.#data : state) : [];
+    const givenAt = (path: string): Mount =>
+      given.find(({ target }) => isSame(target, path)) ?? { type: 'volume', target: path };
+    const own = stateVolumes(file, name).flatMap(({ target, isShared }) => (isShared ? [] : target));
+    const wanted = this.#data.length > 0 ? this.#data : [...own, ...ofImage.filter(isFree)];
+    const onDisk = this.#nodes.includes(name)
+      ? wanted.filter((path) => !this.#shared.has(volumeId(givenAt(path))))
+      : [];
+    // A volume may be mounted twice.
+    const ids = onDisk.map((target) => volumeId(givenAt(target)) ?? `at ${target}`);
     const disks = onDisk.map((target, place): ContainerMount => {
-      const source = this.#keyOf(
-        given.find((mount) => isSame(mount.target, target)),
-        name,
-      );
-      return { kind: 'disk', name: String(place), target, ...(source !== undefined && { source }) };
+      const first = ids.findIndex((id) => id === ids[place]);
+      return { kind: 'disk', name: String(first), target, ...this.#content(givenAt(target), name) };
     });
     const others = given.filter(({ target }) => !onDisk.some((path) => isSame(path, target)));
     return [...disks, ...others.map((mount, place) => this.#mount(mount, name, place))];
@@ -59,28 +80,34 @@ export class ProjectMounts {
   #mount(mount: Mount, service: string, place: number): ContainerMount {
     const { type, target, read_only: isReadOnly = false } = mount;
     if (type === 'tmpfs') return { kind: 'memory', target };
-    if (type === 'volume' && Object.keys(mount['volume'] ?? {}).includes('subpath')) this.#refuse(service, '"subpath"');
-    if (type === 'volume')
-      return {
-        kind: 'volume',
-        name: mount.source === undefined ? `own-${service}-${place}` : `named-${mount.source}`,
-        target,
-        isReadOnly,
-      };
-    if (type !== 'bind') this.#refuse(service, `a mount of type ${type}`);
-    const source = this.#keyOf(mount, service) ?? '';
-    return { kind: 'volume', name: source, source, target, isReadOnly };
+    if (type !== 'volume' && type !== 'bind') this.#refuse(service, `a mount of type ${type}`);
+    const [content, shared] = [this.#content(mount, service), this.#shared.get(volumeId(mount))];
+    if (shared !== undefined) return { kind: 'disk', ...shared, target, isReadOnly, ...content };
+    const name = content.source ?? (mount.source === undefined ? `own-${service}-${place}` : `named-${mount.source}`);
+    return { kind: 'volume', name, target, isReadOnly, ...content };
   }
 
-  #keyOf(mount: Mount | undefined, service: string): string | undefined {
-    if (mount?.type !== 'bind' || mount.source === undefined) return undefined;
+  /** With which files it begins. */
+  #content(mount: Mount, service: string): Readonly<{ source?: string; isEmpty?: boolean }> {
+    const options = new Map(Object.entries(mount['volume'] ?? {}));
+    if (options.has('subpath')) this.#refuse(service, '"subpath"');
+    const source = this.#keyOf(mount, service);
+    return source === undefined ? { isEmpty: options.get('nocopy') === true } : { source };
+  }
+
+  #keyOf(mount: Mount, service: string): string | undefined {
+    if (mount.type !== 'bind' || mount.source === undefined) return undefined;
     const { source: path } = mount;
     const status = statSync(path, { throwIfNoEntry: false });
-    if (/^(?:\/var)?\/run\//.test(path) || (status !== undefined && !status.isFile() && !status.isDirectory()))
+    const real = volumeId(mount) ?? path;
+    if (
+      [path, real].some((one) => /^(?:\/var)?\/run\//.test(one)) ||
+      (status !== undefined && !status.isFile() && !status.isDirectory())
+    )
       this.#refuse(service, `the mount ${path}`);
-    const keys = Object.keys(this.sources);
-    const key = keys.find((known) => this.sources[known] === path) ?? `mount-${keys.length}`;
-    this.sources[key] = path;
+    const key = this.#keys.get(real) ?? `mount-${this.#keys.size}`;
+    this.#keys.set(real, key);
+    this.sources[key] ??= path;
     return key;
   }
 
@@ -105,4 +132,8 @@ export class ProjectMounts {
       `${this.#project.path}: the service ${service} cannot be simulated with ${what}. Remove it, or use --environment docker.`,
     );
   }
+}
+
+function isSame(one: string, other: string): boolean {
+  return posix.resolve(one) === posix.resolve(other);
 }

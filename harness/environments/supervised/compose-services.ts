@@ -41,7 +41,11 @@ export async function composeServices(
       );
   }
   const hosts = hostsOf(project, all);
-  const mounts = new ProjectMounts(project, { nodes, data: container?.data ?? [] });
+  const mounts = new ProjectMounts(project, {
+    nodes,
+    data: container?.data ?? [],
+    hasDiskFaults: request.hasDiskFaults,
+  });
   const [services, roots]: [Service[], Record<string, string>] = [[], {}];
   for (const [index, [name, service]] of all.entries()) {
     const { root, ...image } = await imageOf(service, project, {

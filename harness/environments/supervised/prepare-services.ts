@@ -11,7 +11,7 @@ export type Prepared = PreparedServices & Readonly<{ sources: Readonly<Record<st
 
 /** `pinned`: the ids of the images of a stored run, by container. */
 export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &
-  Readonly<{ pinned: Readonly<Record<string, string>> }>;
+  Readonly<{ pinned: Readonly<Record<string, string>>; hasDiskFaults: boolean }>;
 
 /** The name under which a run records the image of its upgrade. */
 export const upgradeName = '(upgrade)';

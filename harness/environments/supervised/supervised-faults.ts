@@ -77,6 +77,7 @@ export function supervisedDisk(node: string): FaultyDisk {
   const setting = (trouble: DiskTrouble | null) => async (): Promise<void> => ask('setDiskTrouble', node, trouble);
   return {
     losePower: async (keepsNames) => ask('losePower', node, keepsNames === true),
+    isUsed: async () => ask('isDiskUsed', node),
     fill: setting('full'),
     empty: setting(null),
     slowDown: setting('slow'),

@@ -33,6 +33,7 @@ export type Options = Readonly<{
   untilNs?: number;
   args?: readonly string[];
   networks?: HostNetworks;
+  sources?: Readonly<Record<string, string>>;
 }>;
 
 let interpreter: string | undefined;
@@ -45,7 +46,7 @@ export function python(): string {
 
 /** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
 export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
-  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [], networks = {} } = options;
+  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [], networks = {}, sources = {} } = options;
   const missing = missingSupervision();
   if (missing !== null) throw new Error(`programs cannot be simulated: ${missing}`);
   const [file = '', ...flags] = program.endsWith('.py') ? [python(), '-S'] : ['/bin/sh'];
@@ -70,7 +71,7 @@ export async function simulate(program: string, options: Options = {}): Promise<
         directory,
         folders: { home: homeFolder(), project: null },
         shown: [programs],
-        sources: {},
+        sources,
         prepared: null,
         trace: 'trace.gz',
         controller,
