@@ -93,7 +93,8 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       const settings = { ...defaultSettings(definition), ...system.set };
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
-      const unpackedVersion = isVirtual && form === 'program' ? system.set['version'] : undefined;
+      const unpackedVersion =
+        isVirtual && form === 'program' && settings['version'] !== '' ? settings['version'] : undefined;
       // Only a run with an upgrade fetches its version.
       const hasUpgrade =
         !('upgrade' in customFaultsOf(definition)) && /\bupgrade\b/.test(JSON.stringify(plan.schedule));

@@ -118,7 +118,7 @@ test.each(['etcd', 'redis', 'valkey', 'zookeeper', 'nats'])(
   async (name) => {
     const system = await loadSystem(name);
     const workload = name === 'nats' ? 'set' : 'register';
-    const requests = [{ workload }, { workload, environment: 'process', nemesis: 'power' }];
+    const requests = [{ workload }, { workload, environment: 'process', nemesis: 'power', set: ['version='] }];
     expect(requests.map((request) => planTests(system, request)[0]?.plan.environment)).toEqual(['docker', 'process']);
   },
 );

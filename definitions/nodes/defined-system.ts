@@ -43,7 +43,7 @@ export type DefinedSystemParts = Readonly<{
   image: string | null;
   /** Whether the nodes run the image, although the environment could start the program (default: false). */
   runsImage?: boolean;
-  /** The value of `--set version`, if the nodes run its unpacked programs (default: they do not). */
+  /** The setting `version`, if the nodes run its unpacked programs (default: they do not). */
   unpackedVersion?: string | undefined;
   /** The declared quorums with which the nodes start (default: none). */
   quorums?: QuorumSystem | null;
@@ -191,7 +191,9 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(definition.changeQuorums !== undefined && {
       assignQuorums: (node, next) => void assigned.set(node, { ...given.settings, ...quorumSettings(next) }),
     }),
-    ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets, chosenOf) }),
+    ...((externalNodes(definition) ?? imageSource(definition, parts.settings, null)) !== null && {
+      container: containerSetup(parts, secrets, chosenOf),
+    }),
     ...(definition.process !== undefined &&
       given.runsImage !== true && {
         process: processSetup(parts, secrets, chosenOf, (at) => (advertised = at.advertised)),

@@ -28,6 +28,29 @@ test.each([
   expect(() => planTests(system, { preset: 'register', environment: 'docker', ...options })).toThrow(message);
 });
 
+test('a default version is unpacked in the simulator, and refused where another would run', () => {
+  const opened = (keys: Partial<SystemDefinition>, options: object): unknown => {
+    const system = testedDefinition({
+      name: 'kv',
+      source: 'kv',
+      definition: { ...kv, settings: { version: '1.2' }, ...keys },
+    });
+    const [planned] = planTests(system, { preset: 'register', ...options });
+    return planned?.system.process?.version;
+  };
+  expect(opened({}, { environment: 'sim' })).toEqual({ version: '1.2', ...versions });
+  expect(() => opened({}, { environment: 'process' })).toThrow('the default version 1.2 does not work on processes');
+  expect(opened({}, { environment: 'process', set: ['version='] })).toBeUndefined();
+  expect(() => opened({ compose: 'c.yml' }, { environment: 'docker' })).toThrow('defined elsewhere');
+});
+
+test('a version that only names the image is refused for processes', () => {
+  const definition = { ...withoutImage, image: 'kv:{version}', settings: { version: '1' }, process: () => 'exec kv' };
+  const system = testedDefinition({ name: 'kv', source: 'kv', definition });
+  const request = { preset: 'register', environment: 'sim', set: ['version=2'] };
+  expect(() => planTests(system, request)).toThrow('only selects the image');
+});
+
 test.each([
   [{ versions }, 'needs a default'],
   [{ versions, settings: { version: 'latest' } }, 'takes a number'],

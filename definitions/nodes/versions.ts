@@ -3,6 +3,7 @@ import { type NodeForm } from '#harness/plan';
 import type { ImageSource } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { DefinitionData } from '../schema/key-types.ts';
+import { sampleLaunch } from './sample-launch.ts';
 
 /** The form of a version. */
 export const versionNumber: RegExp = /^\d+(\.\d+)*$/;
@@ -34,20 +35,37 @@ export function hasDefaultVersion({ versions, settings: { version = '' } = {} }:
   return versions !== undefined && version !== '';
 }
 
-/** Refuses a `--set version` that is no number, or that the nodes would not run. @throws UsageError */
+/**
+ * Refuses a version that is no number, or that the nodes would not run. `set`: the values of `--set`. With an empty version, processes run the
+ * installed program. @throws UsageError
+ */
 export function refuseVersion(
-  { versions, compose, containers }: SystemDefinition,
-  { version }: Settings,
+  definition: SystemDefinition,
+  set: Settings,
   { image, form, isVirtual }: Readonly<{ image?: string | undefined; form: NodeForm; isVirtual: boolean }>,
 ): void {
-  if (versions === undefined || version === undefined) return;
-  if (!versionNumber.test(version))
-    throw new UsageError(`--set version takes a number such as 12.3, not "${version}".`);
-  if (image !== undefined) throw new UsageError('--set version and --image cannot be combined; remove one of them.');
+  const { versions, compose, containers, settings = {} } = definition;
+  const isSet = set['version'] !== undefined;
+  const { version = '' } = { ...settings, ...set };
+  if (versions === undefined) {
+    const launchOf = (one: string): string => sampleLaunch(definition, form, { ...settings, ...set, version: one });
+    const isOfImage = isSet && form === 'program' && definition.image?.includes('{version}') === true;
+    if (isOfImage && launchOf(version) === launchOf(''))
+      throw new UsageError(
+        '--set version only selects the image, but these nodes are processes; use --environment docker.',
+      );
+    return;
+  }
+  // An image on the command line replaces the default.
+  if (version === '' ? !isSet || form === 'program' : !isSet && form === 'image' && image !== undefined) return;
+  const what = isSet ? '--set version' : `the default version ${version}`;
+  if (!versionNumber.test(version)) throw new UsageError(`${what} takes a number such as 12.3, not "${version}".`);
+  if (isSet && image !== undefined) throw new UsageError(`${what} and --image cannot be combined; remove one of them.`);
   if ((compose ?? containers) !== undefined)
-    throw new UsageError('--set version does not work for nodes that are defined elsewhere.');
-  if (form !== 'image' && !isVirtual)
-    throw new UsageError('--set version does not work on processes; use --environment docker or sim.');
+    throw new UsageError(`${what} does not work for nodes that are defined elsewhere.`);
+  if (form === 'image' || isVirtual) return;
+  const installed = isSet ? '' : ' With "--set version=", they run the installed program.';
+  throw new UsageError(`${what} does not work on processes; use --environment docker or sim.${installed}`);
 }
 
 /** The image for the settings of a run. `asked`: the value of `--image`. Null: the definition has none. */

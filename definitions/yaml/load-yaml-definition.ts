@@ -49,7 +49,11 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
     refuse(keysOfStart, 'on nodes that are defined elsewhere; remove it.');
   } else if (keys.versions !== undefined || origins.some((key) => keys[key] !== undefined)) {
-    if (keys.port === undefined) throw file.error('"port" is missing: the client port, such as "port: 8080".');
+    // `versions` also has the programs of processes, which are told their ports.
+    const isOfProcess =
+      keys.process !== undefined && [...origins, 'command' as const].every((key) => keys[key] === undefined);
+    if (keys.port === undefined && !isOfProcess)
+      throw file.error('"port" is missing: the client port, such as "port: 8080".');
   } else {
     refuse(['processes', 'files'], 'without an image. Remove it, or add an image.');
     const hints = { port: ': a node has to listen on {port}', data: ': a node keeps its data in {data}', command: '' };
