@@ -1,5 +1,7 @@
-import { join } from 'node:path';
+import { rmdirSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { AssertionGap } from '#checker';
+import { orElse } from '#foundation';
 import type { CollectedAssertions, System } from '#interfaces';
 import { AssertionFiles } from './assertion-files.ts';
 import type { NodeDriver } from './drivers.ts';
@@ -11,13 +13,21 @@ export type ClusterAssertionsParts = Readonly<{ system: System; runDirectory: st
 export class ClusterAssertions implements Disposable {
   /** The nodes whose SDKs find a library that is not ours. */
   readonly #unheard = new Set<string>();
-  readonly #files: ReadonlyMap<string, AssertionFiles>;
+  readonly #files = new Map<string, AssertionFiles>();
+  readonly #parts: ClusterAssertionsParts;
 
-  constructor({ system: { nodes, secrets = {} }, runDirectory, isSimulated = false }: ClusterAssertionsParts) {
-    const folderOf = (node: string): string => new NodeFiles(join(runDirectory, 'nodes', node)).assertions;
-    this.#files = new Map(
-      nodes.map((node) => [node, new AssertionFiles({ node, folder: folderOf(node), secrets, isSimulated })]),
-    );
+  constructor(parts: ClusterAssertionsParts) {
+    this.#parts = parts;
+    for (const node of parts.system.nodes) this.folderOf(node);
+  }
+
+  /** The folder for the assertions of a node, or of another service of a Compose file. */
+  folderOf(node: string): string {
+    const { system, runDirectory, isSimulated = false } = this.#parts;
+    const folder = new NodeFiles(resolve(runDirectory, 'nodes', node)).assertions;
+    if (!this.#files.has(node))
+      this.#files.set(node, new AssertionFiles({ node, folder, secrets: system.secrets ?? {}, isSimulated }));
+    return folder;
   }
 
   noteExit(node: string): void {
@@ -38,6 +48,12 @@ export class ClusterAssertions implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const files of this.#files.values()) files[Symbol.dispose]();
+    const { system, runDirectory, isSimulated = false } = this.#parts;
+    for (const [name, files] of this.#files) {
+      files[Symbol.dispose]();
+      // Another service has nothing else there.
+      if (!isSimulated && !system.nodes.includes(name))
+        orElse(() => rmdirSync(resolve(runDirectory, 'nodes', name)), undefined);
+    }
   }
 }

@@ -41,7 +41,7 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
   let cluster: NodeCluster | null = null;
   const assertions = new ClusterAssertions(parts);
   try {
-    cluster = new NodeCluster(parts, await parts.driver.create(signal), assertions);
+    cluster = new NodeCluster(parts, await parts.driver.create(signal, assertions), assertions);
     await cluster.start(signal);
     return cluster;
   } catch (error) {

@@ -108,9 +108,13 @@ export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks'
     startsFirstAlone?: boolean;
   }>;
 
+/** Gives the folder in which the assertions of a service are collected. */
+export type AssertionFolders = Readonly<{ folderOf(service: string): string }>;
+
 /** Creates and removes what the nodes of one cluster need. */
 export interface ClusterDriver {
-  create(signal: AbortSignal): Promise<ClusterResources>;
+  /** `assertions` is for the services that are no nodes. */
+  create(signal: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources>;
   /** Removes everything, also after `create` has failed. @throws OperatingError if something is left for `clean` */
   remove(): Promise<void>;
 }

@@ -4,6 +4,7 @@ import { OperatingError, type Secrets, UsageError } from '#foundation';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { createRunNetwork } from '../docker/run-network.ts';
 import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
+import type { AssertionFolders } from '../drivers.ts';
 import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
 import { type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
@@ -32,8 +33,7 @@ export type ProjectStart = Readonly<{
   /** The project name. With a suffix, it also names the networks and volumes. */
   name: string;
   labels: Readonly<Record<string, string>>;
-  /** For each node, the folder that gets its assertions. */
-  assertions: ReadonlyMap<string, string>;
+  assertions: AssertionFolders;
   /** An image with `cp`. */
   toolImage: string;
   run: Readonly<{ runId: string; directory: string }>;
@@ -54,10 +54,10 @@ export async function startProject(start: ProjectStart): Promise<void> {
   const copies = new Map(folders.map((copied, index) => [copied, `${name}-copy-${index + 1}`] as const));
   for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
   const assertions = new Map<string, AssertionMounts>();
-  for (const [node, own] of start.assertions) {
-    const { image, platform } = withOwnImage(file.services[node] ?? {}, file);
+  for (const [key, service] of Object.entries(file.services)) {
+    const [own, { image, platform }] = [start.assertions.folderOf(key), withOwnImage(service, file)];
     const library = await sdkLibraryToMount(start.docker, { folder: own, inside: assertionsInside, image, platform });
-    assertions.set(node, { folder: own, library });
+    assertions.set(key, { folder: own, library });
   }
   const project = ownProject(file, { networks, copies, kindOf, labels, assertions });
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;

@@ -1,4 +1,4 @@
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
 import { allOrFirstFailure } from '../cluster.ts';
@@ -10,7 +10,7 @@ import { clusterLabel } from '../docker/labels.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
 import { recordImages } from '../docker/record-images.ts';
 import { removeCluster } from '../docker/remove-cluster.ts';
-import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { NodeFiles } from '../node-files.ts';
 import { startProject } from './compose-project.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
@@ -31,7 +31,7 @@ export class ExternalCluster implements ClusterDriver {
   }
 
   /** Starts the project if there is one, and waits until each node is ready. @throws UsageError */
-  async create(signal: AbortSignal): Promise<ClusterResources> {
+  async create(signal: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources> {
     const {
       engine: { docker },
       name,
@@ -44,7 +44,7 @@ export class ExternalCluster implements ClusterDriver {
     } = this.#parts;
     const runBeganAtSeconds = Math.floor(Date.now() / 1000);
     const isAttached = 'containers' in source;
-    const containers = await this.#containers(signal);
+    const containers = await this.#containers(signal, assertions);
     signal.throwIfAborted();
     const networks: readonly NodeNetwork[] = system.nodes.map((node) => {
       const id = containers.get(node);
@@ -87,14 +87,12 @@ export class ExternalCluster implements ClusterDriver {
   }
 
   /** The id of each node's container. */
-  async #containers(signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
+  async #containers(signal: AbortSignal, assertions: AssertionFolders): Promise<ReadonlyMap<string, string>> {
     const { engine, source, name, labels, holderImage: toolImage, place, announce } = this.#parts;
     const { docker, variables } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
-    const { secrets = {}, nodes } = this.#parts.system;
-    const folderOf = (node: string): string => new NodeFiles(resolve(place.directory, 'nodes', node)).assertions;
-    const assertions = new Map(nodes.map((node) => [node, folderOf(node)]));
+    const { secrets = {} } = this.#parts.system;
     await startProject({
       docker,
       variables,

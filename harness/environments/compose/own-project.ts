@@ -23,7 +23,7 @@ export type OwnProjectParts = Readonly<{
   /** Maps each host folder that a container may write to, to the volume with its copy. */
   copies: ReadonlyMap<string, string>;
   kindOf(path: string): PathKind;
-  /** For each service that is a node (default: none). */
+  /** By service (default: none). */
   assertions?: ReadonlyMap<string, AssertionMounts>;
   /** The labels for everything that the project creates. */
   labels: Readonly<Record<string, string>>;

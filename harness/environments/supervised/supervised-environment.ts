@@ -2,9 +2,10 @@ import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
+import { withAssertionVariables } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
 import { recordVersions } from '../docker/record-images.ts';
-import type { ClusterResources } from '../drivers.ts';
+import type { AssertionFolders, ClusterResources } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
 import { linkDelays } from '../links/link-delays.ts';
 import { composeUp, settle } from './compose-up.ts';
@@ -55,7 +56,7 @@ export class SupervisedEnvironment implements Environment {
       throw new UsageError(`this command cannot simulate ${system.name}; use --environment process or docker.`);
     const ports = new Map(setup && nodes.map((node, index) => [node, portsOf(index, setup.portNames ?? [])]));
     const delays = linkDelays(nodes, place);
-    const create = async (): Promise<ClusterResources> => {
+    const create = async (_: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources> => {
       const all = [...ports].map(([node, { port, named }]) => [node, [port, ...Object.values(named)]] as const);
       ask(
         'begin',
@@ -68,7 +69,7 @@ export class SupervisedEnvironment implements Environment {
       });
       const { clients, ...members }: Members =
         setup === undefined
-          ? await imageNodes(system, { events, readyTimeoutMs }, signal)
+          ? await imageNodes(system, { events, readyTimeoutMs, assertions }, signal)
           : {
               drivers: nodes.map(
                 (node) => new ProgramDriver({ node, setup, ports, events, upgrade: system.upgrade, router }),
@@ -93,15 +94,21 @@ export class SupervisedEnvironment implements Environment {
 /** The services of a Compose file start here, as in Docker. @throws UsageError */
 async function imageNodes(
   system: System,
-  { events, readyTimeoutMs }: Readonly<{ events: ControllerEvents; readyTimeoutMs: number }>,
+  {
+    events,
+    readyTimeoutMs,
+    assertions,
+  }: Readonly<{ events: ControllerEvents; readyTimeoutMs: number; assertions: AssertionFolders }>,
   signal: AbortSignal,
 ): Promise<Members> {
   const { container: setup, nodes, services: hooks } = system;
   invariant(setup !== undefined, 'the plan has checked that the system has a program or an image');
   const { services, upgrade } = ask('prepared') as PreparedServices;
+  const variablesOf = ({ name }: Service): Readonly<Record<string, string>> =>
+    hooks?.prepare(nodePlaces(name).directory) ??
+    (nodes.includes(name) ? {} : withAssertionVariables(assertions.folderOf(name)));
   const containers = services.map(
-    (service) =>
-      new SupervisedContainer(withVariables(service, hooks?.prepare(nodePlaces(service.name).directory)), events),
+    (service) => new SupervisedContainer(withVariables(service, variablesOf(service)), events),
   );
   const drivers = containers
     .slice(0, nodes.length)
@@ -115,7 +122,7 @@ async function imageNodes(
   return { drivers, startsFirstAlone: setup.startsFirstAlone };
 }
 
-function withVariables(service: Service, variables: Readonly<Record<string, string>> = {}): Service {
+function withVariables(service: Service, variables: Readonly<Record<string, string>>): Service {
   const { settings } = service.image;
   const image = { ...service.image, settings: { ...settings, variables: { ...settings.variables, ...variables } } };
   return { ...service, image };
