@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError, Help, type ParseOptionsResult } from 'commander';
-import { errorLine, NoRoute, packageRoot, UsageError } from '#foundation';
+import { errorLine, lacksRoom, NoRoute, packageRoot, storeFull, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
@@ -32,6 +32,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     store = named.opts<{ store?: string }>().store ?? store;
     refuseUnusedCluster(program, named);
   });
+  using _full = endOnFullStore(() => store);
   try {
     await program.parseAsync(withHelpLast(argv), { from: 'user' }).catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
@@ -45,7 +46,8 @@ export async function main(argv: readonly string[]): Promise<number> {
       status = await (await import('./in-controller.ts')).inController(await engineOrThrow(), argv);
     });
     return status;
-  } catch (error) {
+  } catch (thrown) {
+    const error = (lacksRoom(thrown) ? storeFull(store, thrown) : null) ?? thrown;
     const isUsage = error instanceof CommanderError;
     if (isUsage && error.exitCode === 0) return 0; // help and version
     const sentence = isUsage ? usageLine(error) : withShippedFiles(errorLine(error));
@@ -53,6 +55,18 @@ export async function main(argv: readonly string[]): Promise<number> {
     await sendResult({ kind: 'error', sentence });
     return isUsage ? exitStatus.usage : errorStatus(error);
   }
+}
+
+/** A write may also fail in a timer, where nobody catches its error. */
+function endOnFullStore(storeOf: () => string): Disposable {
+  const end = (error: unknown): void => {
+    const full = lacksRoom(error) ? storeFull(storeOf(), error) : null;
+    if (full === null) return;
+    say(full.message);
+    process.exit(exitStatus.usage);
+  };
+  process.prependListener('uncaughtException', end).prependListener('unhandledRejection', end);
+  return { [Symbol.dispose]: () => void process.off('uncaughtException', end).off('unhandledRejection', end) };
 }
 
 /** @throws UsageError if a command would ignore the options of Kubernetes, and load this machine */

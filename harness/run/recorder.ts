@@ -1,5 +1,6 @@
 import { closeSync, fstatSync, openSync, writeSync } from 'node:fs';
 import type { Op } from '#checker';
+import { lacksRoom } from '#foundation';
 import type { Clock, Recorder } from '#interfaces';
 import { EventLoopDelay } from './adapters/event-loop-delay.ts';
 
@@ -17,6 +18,8 @@ export class FileRecorder implements Recorder, Disposable {
   #file: number | null;
   #sizeBytes: number;
   #nextIndex = 0;
+  /** The error of a full disk. Timers record too, and an error there would end the process before it has removed its nodes. */
+  #failure: unknown = null;
 
   /** `isVirtual`: the time of the clock stands still while this process computes, so it has no lag. */
   constructor(path: string, clock: Clock, observer: OpObserver, isVirtual = false) {
@@ -33,8 +36,13 @@ export class FileRecorder implements Recorder, Disposable {
     if (this.#file === null) return stamped;
     const line = Buffer.from(`${JSON.stringify(stamped)}\n`);
     // A write with a position does not stop the controller of a simulation.
-    for (let done = 0; done < line.length; )
-      done += writeSync(this.#file, line, done, line.length - done, this.#sizeBytes + done);
+    try {
+      for (let done = 0; done < line.length && this.#failure === null; )
+        done += writeSync(this.#file, line, done, line.length - done, this.#sizeBytes + done);
+    } catch (error) {
+      if (!lacksRoom(error)) throw error;
+      this.#failure = error;
+    }
     this.#sizeBytes += line.length;
     this.#nextIndex += 1;
     this.#observer(stamped);
@@ -49,9 +57,11 @@ export class FileRecorder implements Recorder, Disposable {
     return this.#loopDelay?.p99Ms() ?? 0;
   }
 
+  /** @throws the error of a full disk */
   [Symbol.dispose](): void {
     if (this.#file !== null) closeSync(this.#file);
     this.#file = null;
     this.#loopDelay?.[Symbol.dispose]();
+    if (this.#failure !== null) throw this.#failure;
   }
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { NoRoute, OperatingError, UsageError } from '#foundation';
+import { NoRoute, OperatingError, storeFull, UsageError } from '#foundation';
 import type { Environment } from '#interfaces';
 import { type Judgement, judgeRun } from '../judge/judge-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -24,24 +24,33 @@ export type RunOptions = Readonly<{
   observe?: RunObserver;
 }>;
 
+const roomEveryMs = 2000;
+
 export type ExecutedRun = Readonly<{ judgement: Judgement; files: RunFiles }>;
 
 /**
  * Executes a plan and judges the run: steps 3 to 9 of "A run in ten steps" in docs/contributing/architecture.md. The cluster is always
  * removed, and the files are always kept.
- * @throws UsageError when this machine cannot run it, or the definition is broken; OperatingError RUN_FAILED with the run directory, when the
+ * @throws UsageError when this machine cannot run it, the definition is broken, or the store is full; OperatingError RUN_FAILED with the run directory, when the
  * harness itself failed
  */
 export async function executeRun(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
   const [{ plan, profile }, { store, stop, abandon, observe = () => undefined }] = [test, options];
   const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
   await environment.reach?.(test.system, AbortSignal.any([stop, abandon])); // before the run has a directory
-  const execution = { ...test, environment, stop, abandon, observe };
+  const noRoom = new AbortController();
+  const [orFull, abandonOrFull] = [AbortSignal.any([stop, noRoom.signal]), AbortSignal.any([abandon, noRoom.signal])];
+  const execution = { ...test, environment, stop: orFull, abandon: abandonOrFull, observe };
   const source = profile.isBundled === true ? undefined : profile.source;
   const run = openRun({ storeDirectory: store, plan, source, startedAt: timeStamp(new Date()) });
   const { files } = run;
   const { directory } = files;
   observe({ kind: 'opened', directory });
+  const lookForRoom = (error?: unknown): void => {
+    const full = storeFull(store, error);
+    if (full !== null) noRoom.abort(full);
+  };
+  const looking = setInterval(lookForRoom, roomEveryMs).unref();
   try {
     const refusal = await (isSupervised(test) ? superviseRun(run, execution) : testCluster(run, execution)).then(
       () => null,
@@ -51,6 +60,9 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
         throw error;
       },
     );
+    // A node that could not write its files is not to blame.
+    lookForRoom();
+    noRoom.signal.throwIfAborted();
     if (refusal === null) observe({ kind: 'phase', phase: 'judge' });
     const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
     const judged = { files, plan, profile };
@@ -60,6 +72,8 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
     if (record !== null) await keepPrograms(record);
     return { files, judgement };
   } catch (error) {
+    lookForRoom(error);
+    noRoom.signal.throwIfAborted();
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
     if (stop.aborted && error === stop.reason)
       throw new OperatingError(
@@ -69,5 +83,7 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
     throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {
       cause: error,
     });
+  } finally {
+    clearInterval(looking);
   }
 }

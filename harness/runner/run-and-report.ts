@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { lacksRoom, storeFull } from '#foundation';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { addToIndex } from '../report/store-index.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
@@ -9,8 +10,12 @@ export type ReportedRun = ExecutedRun & Readonly<{ results: RunResults; summary:
 
 /** Executes a plan and writes its report: step 10 of "A run in ten steps". @throws the errors of `executeRun` */
 export async function runAndReport(test: PlannedTest, options: RunOptions): Promise<ReportedRun> {
-  const { judgement, files } = await executeRun(test, options);
-  const report = await writeReport({ files, profile: test.profile }, judgement, await sourceCommit());
-  addToIndex(resolve(options.store), report.results);
-  return { judgement, files, ...report };
+  try {
+    const { judgement, files } = await executeRun(test, options);
+    const report = await writeReport({ files, profile: test.profile }, judgement, await sourceCommit());
+    addToIndex(resolve(options.store), report.results);
+    return { judgement, files, ...report };
+  } catch (error) {
+    throw (lacksRoom(error) ? storeFull(options.store, error) : null) ?? error;
+  }
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { errorLine, isObject, OperatingError, shellQuoted, UsageError } from '#foundation';
+import { errorLine, isObject, OperatingError, StoreFull, shellQuoted, UsageError } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { failedCheck } from '../judge/failed-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
@@ -53,7 +53,8 @@ export function planSearch(
       return { verdict, sentence, fingerprint: fingerprintOf(judgement), directory: files.directory };
     } catch (error) {
       // A system may refuse a smaller plan. But if it refuses the first one, it cannot run here at all.
-      const isFatal = error instanceof UsageError ? !hasRun : !(error instanceof OperatingError);
+      const isFatal =
+        error instanceof UsageError ? !hasRun || error instanceof StoreFull : !(error instanceof OperatingError);
       if (isFatal && !runner.stop.aborted && !abandon.aborted) throw error;
       return { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, directory: null };
     }

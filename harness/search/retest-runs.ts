@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { readHistory } from '#checker';
-import { errorLine, OperatingError, UsageError } from '#foundation';
+import { errorLine, OperatingError, StoreFull, UsageError } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { verdictOfShortRun } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -60,6 +60,7 @@ export class RetestRuns implements Disposable {
       };
     } catch (error) {
       if (abandon.aborted) return null;
+      if (error instanceof StoreFull) throw error;
       if (!(error instanceof OperatingError) || (mustStart && error instanceof UsageError)) throw error;
       const tookMs = performance.now() - startMs;
       return {

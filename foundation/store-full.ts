@@ -1,0 +1,45 @@
+import { randomUUID } from 'node:crypto';
+import { existsSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { UsageError } from './operating-error.ts';
+import { orElse } from './or-else.ts';
+
+/** The disk of the store has no room. Nothing that a run has recorded on it can be trusted, and no further run can work. */
+export class StoreFull extends UsageError {}
+
+/** With more room than this, a write has failed on another disk. */
+const roomyBytes = 2 ** 26;
+
+/** The error for the disk of `folder` if that takes no more data, or if `error` comes from a write that it has refused; null: neither. */
+export function storeFull(folder: string, error?: unknown): StoreFull | null {
+  let at = resolve(folder);
+  while (!existsSync(at)) at = dirname(at);
+  const isTight = (): boolean => {
+    const { bavail, bsize } = statfsSync(at);
+    return bavail * bsize < roomyBytes;
+  };
+  if (!(lacksRoom(error) && orElse(isTight, false)) && !lacksRoom(errorOfWrite(at))) return null;
+  while (at !== dirname(at) && statSync(dirname(at)).dev === statSync(at).dev) at = dirname(at);
+  return new StoreFull(
+    `the disk of the store is full: it is mounted at ${at}. Make room there, or choose another --store.`,
+  );
+}
+
+/** Whether the error, or a cause of it, is that of a write to a full disk. */
+export function lacksRoom(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  const inner = 'suppressed' in error && 'error' in error ? [error.error, error.suppressed] : [error.cause];
+  return ('code' in error && ['ENOSPC', 'EDQUOT'].includes(String(error.code))) || inner.some(lacksRoom);
+}
+
+/** The free blocks would not show a quota, or a lack of inodes. */
+function errorOfWrite(folder: string): unknown {
+  const path = join(folder, `.room-${randomUUID()}`);
+  try {
+    return writeFileSync(path, Buffer.alloc(16_384));
+  } catch (error) {
+    return error;
+  } finally {
+    orElse(() => rmSync(path, { force: true }), undefined);
+  }
+}
