@@ -30,8 +30,13 @@ export type StatusReport = Readonly<{
 /** A digest of the state after `applied` instances. Nodes with the same `applied` have the same digest. `exactApplied`: its digits, if it is rounded. */
 export type StateDigest = Readonly<{ applied: number; exactApplied?: string; digest: string }>;
 
-/** How a process ended. `signal` is a name, such as `SIGKILL`. */
-export type Exit = Readonly<{ code: number }> | Readonly<{ signal: string }>;
+/**
+ * How a process ended. `signal` is a name, such as `SIGKILL`. `program`: it was this one, and not the main process of its node.
+ * `memoryLimitBytes`: it was killed because its node had more.
+ */
+export type Exit =
+  | Readonly<{ code: number }>
+  | Readonly<{ signal: string; program?: string; memoryLimitBytes?: number }>;
 
 /** The end of a node that no fault excuses. `status` describes it in words. `exit` is absent if no process was seen to end. */
 export type UnexpectedExit = Readonly<{

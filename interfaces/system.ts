@@ -98,6 +98,10 @@ export interface System {
   readonly services?: ServiceHooks;
   /** Time limit for a node to become ready after a start (default: that of the environment). */
   readonly readyTimeoutMs?: number;
+  /** The memory that a node may use (default: that of the environment). */
+  readonly memoryBytes?: number;
+  /** Where the log of a node is cut (default: nowhere). */
+  readonly logBytes?: number;
   /** Values to hide in logs, by name (default: none). */
   readonly secrets?: Readonly<Record<string, string>>;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */

@@ -1,10 +1,12 @@
 /** The supervisor of one simulated run. It is the first process of new namespaces, so everything that it starts ends with it. */
+import { storeFull } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { CommandInput } from './control/command-input.ts';
 import { Controller, tellCommand } from './control/control.ts';
 import { CALL, MS, SECOND } from './linux.ts';
 import { lowLimits } from './machine/limits.ts';
 import { seenProcessor, trapOwnCpuid } from './machine/processor.ts';
+import { places, storeFullStatus } from './places.ts';
 import { killProcesses } from './processes/lifecycle.ts';
 import type { EndReason } from './protocol.ts';
 import { Refusal } from './refusals/refusal.ts';
@@ -22,6 +24,7 @@ const lookEveryNs = 50 * MS;
 const input = new CommandInput();
 const request = input.request();
 prepareSandbox(request);
+process.on('uncaughtExceptionMonitor', (error) => storeFull(places.run, error) && process.exit(storeFullStatus));
 const core = new CoreChoice();
 const watchdog = new Watchdog(() => {
   if (input.look().hasEnded) throw new Abandoned();

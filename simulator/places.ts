@@ -3,6 +3,9 @@ import { moduleUrl, packageRoot } from '#foundation';
 
 export const supervisorProgram: URL = moduleUrl('simulator/main.ts');
 
+/** The supervisor ends with this status, and without a word, if the disk of the run is full. */
+export const storeFullStatus = 28;
+
 const root = '/run/ballotproof';
 
 /** The paths inside a simulation. They are the same in every run, because programs see them. */

@@ -25,6 +25,10 @@ export type SimulationRequest = Readonly<{
   /** The nodes, and after them the side services. */
   nodes: readonly string[];
   networks?: HostNetworks;
+  /** The limit of the hosts that do not have the usual one, by name. */
+  memoryBytes?: Readonly<Record<string, number>>;
+  /** Where the log of a node is cut (default: nowhere). */
+  logBytes?: number | undefined;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;
@@ -121,9 +125,10 @@ export type EndReason =
   | Readonly<{ kind: 'refused'; sentence: string }>
   | Readonly<{ kind: 'until' | 'abandoned' }>;
 
-/** A line of the controller's standard input. */
+/** A line of the controller's standard input. `crashed`: a server that is not the main process has died. */
 export type ControllerEvent =
   | Readonly<{ kind: 'exited'; node: string; exit: Exit }>
+  | Readonly<{ kind: 'crashed'; node: string; exit: Exit }>
   | Readonly<{ kind: 'executed'; number: number; exit: Exit }>
   | Readonly<{ kind: 'stop' }>
   | Readonly<{ kind: 'output' }>

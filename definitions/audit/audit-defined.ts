@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Op } from '#checker';
+import { isCutLog } from '#foundation';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { CollectedNode, SystemAudit } from '#interfaces';
 import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
@@ -83,7 +84,7 @@ export async function auditDefinedClaims(
     tightKinds: tightKinds(parseFaultSpecs(nemesis, nodes, names), nodes, quorumFamily(quorums)),
     source: file === null ? 'log' : `file ${file}`,
     // Only the last lines of an external container's log are read.
-    isLossy: file === null && system.isForeign === true,
+    isLossy: file === null && (system.isForeign === true || files.some(({ log }) => log !== null && isCutLog(log))),
   });
 }
 

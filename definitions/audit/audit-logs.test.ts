@@ -3,13 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { cutLog } from '#foundation';
 import { auditLogs, type LoggedRun } from './audit-logs.ts';
 
 /** The alarms and findings of one log. */
-async function audited(text: string, run: Partial<LoggedRun>): Promise<readonly string[]> {
+async function audited(text: string, run: Partial<LoggedRun>, limitBytes?: number): Promise<readonly string[]> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'logs-'));
   const log = join(folder.path, 'node.log');
   writeFileSync(log, text);
+  if (limitBytes !== undefined) cutLog(log, limitBytes);
   const files = [{ node: 'n1', log, journal: null, trace: null }];
   const { alarms, findings } = await auditLogs(files, { alarms: [], faults: [], ops: [], ...run });
   return [
@@ -60,5 +62,19 @@ test('a log names the terms that its node has led', async () => {
   const { leaders } = await auditLogs(files, { alarms: [], faults: [], ops: [], leaderLog: 'became leader at term' });
   expect(leaders.filter(({ term }) => term !== null)).toMatchObject([
     { node: 'n1', term: 3, source: 'in line 2 of its log' },
+  ]);
+});
+
+test('an alarm is found wherever a long line is divided, and the next line keeps its number', async () => {
+  const text = `${'.'.repeat(2 ** 21 - 3)}7 lost pages${'.'.repeat(2 ** 21)}\r\nWARNING: DATA RACE`;
+  expect(await audited(text, { alarms: ['7 lost pages'], allowedAlarms: [] })).toEqual([
+    expect.stringMatching(/^.{1,10000}$/),
+    'invalid: n1 has a data race in line 2 of its log: WARNING: DATA RACE',
+  ]);
+});
+
+test('a log that was cut does not pass, and has no half line', async () => {
+  expect(await audited(log, { alarms: ['WARN'], allowedAlarms: [] }, 14)).toEqual([
+    expect.stringMatching(/^unknown: .* was cut/),
   ]);
 });

@@ -1,11 +1,10 @@
-import { createReadStream } from 'node:fs';
-import { createInterface } from 'node:readline';
-import { runInNewContext } from 'node:vm';
 import { busError, crashReader, type Op, type SeenLeader } from '#checker';
+import { isCutLog } from '#foundation';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
+import { forEachLine } from './for-each-line.ts';
 import { logPattern } from './log-pattern.ts';
 import { termAfter } from './term-after.ts';
 
@@ -16,7 +15,7 @@ export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'le
 type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
 
 const quotedLengthMax = 300;
-const batchLines = 1000;
+const alarmLengthMax = 10_000;
 
 /** Searches the logs for the alarms of the definition, for elections, and for the first report of each kind of crash. */
 export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun): Promise<LogAudit> {
@@ -42,16 +41,16 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   const [messages, crashes, allowedLines] = [new Set<string>(), new Map<string, string>(), [] as string[]];
   const leaders: SeenLeader[] = [];
   let number = 0;
-  const isSearched = await forEachLine(log, timeoutMs, (line) => {
-    number += 1;
+  const isSearched = await forEachLine(log, timeoutMs, (line, place) => {
+    ({ number } = place);
     const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
     if (term !== null) leaders.push({ node, ...term, source: `in line ${number} of its log` });
-    const report = isEarlier ? null : reportIn(line);
+    const report = isEarlier || !place.isStart ? null : reportIn(line);
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return;
     const quoted = `in line ${number} of its log: ${line.trim().slice(0, quotedLengthMax)}`;
     if (allowed.some((matches) => matches(line))) allowedLines.push(quoted);
-    else if (isAlarm) messages.add(line.trim());
+    else if (isAlarm) messages.add(line.trim().slice(0, alarmLengthMax));
     else if (report !== null && !crashes.has(report.what)) crashes.set(report.what, quoted);
   });
   const findings = [...crashes].map(
@@ -65,31 +64,15 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     const sentence = `the search of the log of ${node} took too long at line ${number}; simplify the patterns in "alarms" and "allowedAlarms"`;
     findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
   }
+  if (isCutLog(log)) {
+    const sentence = `the log of ${node} was cut at its limit, so the rest was not searched; let the node log less, or raise "logMegabytes"`;
+    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
+  }
   if (allowedLines.length > 0) {
     const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;
     findings.push({ row: 'an allowed alarm', verdict: 'valid', sentence });
   }
   return { alarms: [...messages].map((message) => ({ node, message })), findings, leaders };
-}
-
-/** False: `take` was too slow, as a regular expression can be. Only a script can be given a time limit. */
-async function forEachLine(path: string, timeoutMs: number, take: (line: string) => void): Promise<boolean> {
-  const lines: string[] = [];
-  const takeAll = (): void => lines.splice(0).forEach(take);
-  const flush = (): unknown => runInNewContext('takeAll()', { takeAll }, { timeout: timeoutMs });
-  const input = createReadStream(path);
-  try {
-    for await (const line of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
-      if (lines.push(line) === batchLines) flush();
-    }
-    flush();
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false;
-    throw error;
-  } finally {
-    input.destroy();
-  }
 }
 
 /** Whether a client has sent a text, which a node may then print. */

@@ -55,6 +55,7 @@ export type DefinedSystemParts = Readonly<{
 
 const readyTimeoutMs = 3_000;
 const startSecondsDefault = 60;
+const logMegabytesDefault = 256;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
@@ -130,6 +131,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     nodes,
     quorums: quorums === null ? neededQuorums(nodes.length, definition.needs) : quorumFamily(quorums),
     readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
+    ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
+    logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
     hidesClocks: true,
     ...definedClaims(definition, nodes, secrets),

@@ -100,6 +100,16 @@ export const dataKeys: is.Shape = {
     '`first-alone`: the others start when the first node is ready (default: `together`).',
   ),
   startSeconds: optional(seconds(1, 3600), 'The time that a node may take to become ready (default: 60).'),
+  memoryMegabytes: optional(
+    wholeNumber(16, 1_048_576),
+    'A node that uses more memory is killed (default: 4096 if simulated).',
+    'It applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.',
+  ),
+  logMegabytes: optional(
+    wholeNumber(1, 2000),
+    'A longer log is cut, and the run is not valid (default: 256).',
+    'It applies to simulated nodes and to processes.',
+  ),
   needs: optional(
     wholeNumber(1, 31, 'majority'),
     'The connected nodes needed for progress (default: no progress is promised during a fault).',

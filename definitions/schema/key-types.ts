@@ -67,6 +67,13 @@ export type DefinitionData = Readonly<{
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
+  /**
+   * A node that uses more memory is killed (default: 4096 if simulated). It applies to simulated nodes and to processes, and replaces
+   * `mem_limit` of a Compose file.
+   */
+  memoryMegabytes?: number;
+  /** A longer log is cut, and the run is not valid (default: 256). It applies to simulated nodes and to processes. */
+  logMegabytes?: number;
   /** The connected nodes needed for progress (default: no progress is promised during a fault). */
   needs?: 'majority' | number;
   /** The default load. The command line overrides it. */

@@ -55,6 +55,8 @@ export interface NodeDriver
   start(occasion: () => Promise<StartOccasion>, as?: StartAs): Promise<Started>;
   /** The pids of the running node on this machine, except descendants of those. Absent: it must not be traced. */
   processes?(): Promise<readonly number[]>;
+  /** From now on, tells of each server that dies of a signal and is not the main process. Absent: the driver cannot see that. */
+  watchCrashes?(onCrash: (exit: Exit) => void): void;
   /** Called when a fault begins or ceases to excuse exits. */
   expectEnd?(isExpected: boolean): void;
   /** Completes a start, while the exit is already watched. */

@@ -11,12 +11,15 @@ const bugSignals = ['SIGSEGV', 'SIGILL', 'SIGFPE'] as const;
 
 /** For example `exited with status 1` or `was ended by SIGKILL`. */
 export function exitText(exit: Exit): string {
-  return 'code' in exit ? `exited with status ${exit.code}` : `was ended by ${exit.signal}`;
+  if ('code' in exit) return `exited with status ${exit.code}`;
+  const { signal, program, memoryLimitBytes } = exit;
+  if (memoryLimitBytes === undefined) return `${program === undefined ? '' : `its ${program} `}was ended by ${signal}`;
+  return `was ended by ${signal} for using more than ${Math.round(memoryLimitBytes / 2 ** 20)} MiB of memory; "memoryMegabytes" in a definition or "mem_limit" in a Compose file raises that limit`;
 }
 
 /** Whether `exit` is the expected result of that end. `stopCodes`: as in `System`. */
 export function isAskedEnd(asked: AskedEnd, exit: Exit, stopCodes?: readonly number[]): boolean {
-  if (asked === 'none') return false;
+  if (asked === 'none' || isOutOfMemory(exit)) return false;
   if ('signal' in exit) return exit.signal === 'SIGKILL' || (asked === 'stop' && exit.signal === 'SIGTERM');
   return (
     asked === 'stop' && (stopCodes?.includes(exit.code) ?? !isBy(exit, [...abortSignals, ...bugSignals, 'SIGBUS']))
@@ -25,7 +28,7 @@ export function isAskedEnd(asked: AskedEnd, exit: Exit, stopCodes?: readonly num
 
 /** Whether a node may end in this way under `faults`, which make it meet errors. They are words such as `disk:full`. */
 export function isExcusedEnd(faults: readonly string[], exit: Exit): boolean {
-  if (faults.length === 0 || isBy(exit, bugSignals)) return false;
+  if (faults.length === 0 || isBy(exit, bugSignals) || isOutOfMemory(exit)) return false;
   return !isBy(exit, ['SIGBUS']) || faults.some(mayFailMappedFiles);
 }
 
@@ -55,6 +58,10 @@ export function mayFailMappedFiles(fault: string): boolean {
 /** Whether a shell has not found a program, or may not run it. */
 export function isMissingProgram(exit: Exit): boolean {
   return 'code' in exit && [126, 127].includes(exit.code);
+}
+
+function isOutOfMemory(exit: Exit): boolean {
+  return 'memoryLimitBytes' in exit;
 }
 
 /** In a shell and in a container, the code after a signal is 128 plus its number. */

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { invariant, OperatingError, waitUntil } from '#foundation';
 import type {
+  Exit,
   FailedStart,
   Fault,
   NodeAddress,
@@ -43,9 +44,15 @@ type Incarnation = {
   askedEnd: AskedEnd;
   recovery: Readonly<{ from: string; logBytes: number }> | null;
   end: Pick<UnexpectedExit, 'exit' | 'status'> | null;
+  /** The report of the first crash of another process than the main one. */
+  crash?: Promise<void>;
+  /** Whether the main process has ended with an error that is reported. */
+  hasFailed?: boolean;
 };
 
 const endTimeoutMs = 2_000;
+/** A shell ends just after its last command, and then its own exit is reported. */
+const wrapperEndMs = 100;
 const replaceTimeoutMs = 10_000;
 const statusTimeoutMs = 1_000;
 
@@ -99,6 +106,7 @@ export class Node implements FaultyNode, StatedNode {
     if (calls !== undefined) this.calls = calls;
     if (driver.runBeside !== undefined) this.runBeside = driver.runBeside.bind(driver);
     if (driver.hasFirstImage !== undefined) this.hasFirstImage = driver.hasFirstImage.bind(driver);
+    driver.watchCrashes?.((exit) => void this.#noteCrash(exit));
     const prepareImage = driver.prepareImage?.bind(driver);
     if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
   }
@@ -295,6 +303,7 @@ export class Node implements FaultyNode, StatedNode {
       if (!(await this.#terminate(timeoutMs))) await this.signal('SIGKILL');
       await this.#waitForEnd(endTimeoutMs);
     }
+    await this.#current?.crash;
     await this.#reading; // so that a crash during the stop has been reported
     await driver.saveLog();
     this.#isLogSaved = true;
@@ -363,17 +372,36 @@ export class Node implements FaultyNode, StatedNode {
     );
     current.end = end;
     this.#parts.onEvent('exit');
-    const excuses = [...this.#excuses].map((fault) =>
-      'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
-    );
-    if (this.#isClosed || (end.exit === undefined && excuses.length > 0)) return;
-    const isExcused = end.exit !== undefined && isExcusedEnd(excuses, end.exit);
-    if (isExcused && end.exit !== undefined && !(await isCrashOfMember(excuses, end.exit, () => this.#logTail())))
-      return;
-    if (end.exit !== undefined && isAskedEnd(current.askedEnd, end.exit, this.#parts.system.stopCodes)) return;
+    if (await this.#isExpected(current, end.exit)) return;
+    current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;
     const { recovery } = current;
     if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))
       this.#parts.onMishap(`the shell of ${this.node} could not run its program after ${recovery.from}`);
+    await this.#report(end, recovery);
+    const { restartTimeoutMs } = this.driver;
+    if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
+  }
+
+  /** A wrapper may restart a server, or outlive it. */
+  async #noteCrash(exit: Exit): Promise<void> {
+    const current = this.#current;
+    if (current === null || (await this.#isExpected(current, exit))) return;
+    const { recovery } = current;
+    current.crash ??= waitUntil(() => current.end !== null, { timeoutMs: wrapperEndMs }).then(() =>
+      current.hasFailed === true ? undefined : this.#report({ exit, status: exitText(exit) }, recovery),
+    );
+  }
+
+  async #isExpected({ askedEnd }: Incarnation, exit: Exit | undefined): Promise<boolean> {
+    const excuses = [...this.#excuses].map((fault) =>
+      'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
+    );
+    if (this.#isClosed || exit === undefined) return this.#isClosed || excuses.length > 0;
+    if (isExcusedEnd(excuses, exit) && !(await isCrashOfMember(excuses, exit, () => this.#logTail()))) return true;
+    return isAskedEnd(askedEnd, exit, this.#parts.system.stopCodes);
+  }
+
+  async #report(end: NonNullable<Incarnation['end']>, recovery: Incarnation['recovery']): Promise<void> {
     const tail = await this.#logTail(recovery?.logBytes);
     this.#parts.onUnexpectedExit({
       node: this.node,
@@ -381,8 +409,6 @@ export class Node implements FaultyNode, StatedNode {
       ...(recovery !== null && { startsAfter: recovery.from }),
       logTail: tail,
     });
-    const { restartTimeoutMs } = this.driver;
-    if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
   }
 
   /** Takes over the node if somebody else restarts it. */

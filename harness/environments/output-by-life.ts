@@ -1,3 +1,4 @@
+import { constants } from 'node:buffer';
 import type { NodeOutput } from '#interfaces';
 
 type Life = Readonly<{ bytes: Buffer; firstLine: number; repeated: string; isReplacement: boolean }>;
@@ -45,7 +46,7 @@ function linesOf(bytes: Buffer): readonly string[] {
   for (let start = 0; start < bytes.length; ) {
     const found = bytes.indexOf(newline, start);
     const end = found < 0 ? bytes.length : found;
-    lines.push(bytes.toString('utf8', start, end));
+    lines.push(bytes.toString('utf8', Math.max(start, end - constants.MAX_STRING_LENGTH), end));
     start = end + 1;
   }
   return lines;

@@ -1,9 +1,10 @@
 import { dirname } from 'node:path';
 import type { System } from '#interfaces';
 import type { SimulationRequest } from '#simulator';
+import type { Service } from '../environments/supervised/service.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 
-type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared'>;
+type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared' | 'memoryBytes'>;
 
 /**
  * The hosts of a simulation. For nodes that run images it exports those, and records their ids in the run. `repeats`: the directory of the
@@ -19,7 +20,17 @@ export async function simulatedHosts(
     signal,
   }: Readonly<{ files: RunFiles; hasDiskFaults: boolean; repeats: string | undefined; signal: AbortSignal }>,
 ): Promise<HostParts> {
-  if (system.process !== undefined) return { nodes: system.nodes, sources: {}, prepared: null };
+  const limitsOf = (hosts: readonly Pick<Service, 'name' | 'memoryBytes'>[]): Record<string, number> =>
+    Object.fromEntries(
+      hosts.flatMap(({ name, memoryBytes }) => {
+        const bytes = system.memoryBytes ?? memoryBytes;
+        return bytes === undefined ? [] : [[name, bytes]];
+      }),
+    );
+  if (system.process !== undefined) {
+    const memoryBytes = limitsOf(system.nodes.map((name) => ({ name })));
+    return { nodes: system.nodes, memoryBytes, sources: {}, prepared: null };
+  }
   const { prepareServices, upgradeName } = await import('../environments/supervised/prepare-services.ts'); // it loads the engine's client
   const stored = repeats === undefined ? undefined : readJson(runFiles(repeats).images);
   const { sources, ...prepared } = await prepareServices(system, {
@@ -35,6 +46,7 @@ export async function simulatedHosts(
   return {
     nodes: services.map(({ name }) => name),
     networks: Object.fromEntries(services.map(({ name, address }) => [name, { address, ownLoopback: true }])),
+    memoryBytes: limitsOf(services),
     sources,
     prepared,
   };

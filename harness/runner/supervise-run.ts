@@ -97,6 +97,7 @@ export async function superviseRun(
         repeats: profile.hasNewImages === true ? undefined : profile.repeats,
         signal: AbortSignal.any([stop, abandon]),
       })),
+      logBytes: system.logBytes,
       directory: files.directory,
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],

@@ -1,4 +1,4 @@
-import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs';
 import { hiddenSecrets } from '#foundation';
 import type { Command } from '#interfaces';
 import { syscall } from '#simulator/tracer';
@@ -9,6 +9,9 @@ import { killProcesses, startBeside } from '../processes/lifecycle.ts';
 import type { Process } from '../processes/process.ts';
 
 type Execution = Readonly<{ host: Host; process: Process | null; path: string }>;
+
+/** Of a longer output, only so much of the start and of the end is kept. */
+const endBytes = 8 * 2 ** 20;
 
 /** The commands that run beside the main process of a node, such as a health check. */
 export class Executions {
@@ -30,8 +33,23 @@ export class Executions {
     this.#open.delete(number);
     if (process?.hasEnded === false)
       killProcesses([...host.processes.values()].filter(({ pid }) => syscall(CALL.getpgid, pid) === process.pid));
-    const output = readFileSync(path, 'utf8');
+    const output = endsOf(path);
     rmSync(path);
     return hiddenSecrets(output, host.world.request.secrets);
   }
+}
+
+function endsOf(path: string): string {
+  const file = openSync(path, 'r');
+  const { size } = fstatSync(file);
+  const read = (from: number, count: number): string => {
+    const bytes = Buffer.alloc(count);
+    return bytes.toString('utf8', 0, readSync(file, bytes, 0, count, from));
+  };
+  const text =
+    size <= 2 * endBytes
+      ? read(0, size)
+      : `${read(0, endBytes)}\n(${size - 2 * endBytes} bytes are left out)\n${read(size - endBytes, endBytes)}`;
+  closeSync(file);
+  return text;
 }

@@ -129,7 +129,7 @@ export class Disk {
   save(): void {
     const { data } = nodePlaces(this.#host.name);
     unmount(data);
-    execFileSync('cp', ['-R', '--sparse=always', `${this.#own}/data/.`, data]);
+    execFileSync('cp', ['-R', '--sparse=always', `${this.#own}/data/.`, data], { stdio: 'pipe' });
   }
 
   /**

@@ -1,8 +1,9 @@
 import { appendFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs';
-import { hiddenSecrets } from '#foundation';
+import { cutLog, hiddenSecrets, type Secrets, secretPartLength, storeFull } from '#foundation';
+import { callNumber, syscall } from '#simulator/tracer';
 import { Timer } from '../clock/agenda.ts';
 import { MS } from '../linux.ts';
-import { nodePlaces } from '../places.ts';
+import { nodePlaces, places } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Host } from './host.ts';
 
@@ -11,8 +12,11 @@ const gatherNs = 2 * MS;
 /** The controller hears of this much of each copy, so that its pipe never fills. */
 const announced = { lines: 4, length: 300 } as const;
 const standardError = 2;
+/** About so much output stays in memory. */
+const chunkBytes = 4 * 2 ** 20;
+const [fallocate, PUNCH_HOLE_AND_KEEP_SIZE] = [callNumber('fallocate'), 3];
 
-/** The output of a host's programs. They write to a file in memory, from which it is copied to the log without secrets. */
+/** The output of a host's programs. They write to a file in memory, from which it is copied to the log without secrets, up to its limit. */
 export class HostLog {
   /** The standard output and error of the programs. */
   readonly descriptor: number;
@@ -21,7 +25,9 @@ export class HostLog {
   readonly #timer = new Timer(() => this.#copy(false));
   #marks: [number, number][] = [];
   #readBytes = 0;
+  #freedBytes = 0;
   #logBytes = 0;
+  #isCut = false;
   #writtenAtNs = 0;
 
   constructor(host: Host) {
@@ -36,7 +42,9 @@ export class HostLog {
 
   /** Call it for each write to a file. */
   noteWrite(file: Descriptor): void {
-    if (this.#timer.isSet || !this.isOutput(file)) return;
+    if (!this.isOutput(file)) return;
+    if (file.size - this.#readBytes > chunkBytes) this.#copy(false);
+    if (this.#timer.isSet) return;
     const { agenda } = this.#host.world;
     this.#writtenAtNs = agenda.nowNs;
     agenda.set(this.#timer, agenda.nowNs + gatherNs);
@@ -49,17 +57,35 @@ export class HostLog {
   }
 
   #copy(isComplete: boolean): void {
-    const { name, isNode, clock, world } = this.#host;
-    const { secrets } = world.request;
-    let bytes = Buffer.alloc(Math.max(0, fstatSync(this.descriptor).size - this.#readBytes));
-    readSync(this.descriptor, bytes, 0, bytes.length, this.#readBytes);
+    const { size } = fstatSync(this.descriptor);
+    const { secrets } = this.#host.world.request;
     const hasSecrets = Object.keys(secrets).length > 0;
-    if (hasSecrets && !isComplete) bytes = bytes.subarray(0, bytes.lastIndexOf('\n') + 1); // the rest of a secret may follow
-    this.#readBytes += bytes.length;
-    const shown = hasSecrets ? Buffer.from(hiddenSecrets(bytes.toString(), secrets)) : bytes;
-    if (!isNode) return writeFileSync(standardError, shown);
-    appendFileSync(nodePlaces(name).log, shown);
-    this.#logBytes += shown.length;
+    for (let isLast = false; !isLast && !this.#isCut; ) {
+      let bytes = Buffer.alloc(Math.max(0, Math.min(chunkBytes, size - this.#readBytes)));
+      readSync(this.descriptor, bytes, 0, bytes.length, this.#readBytes);
+      isLast = this.#readBytes + bytes.length >= size;
+      // The rest of a secret may follow.
+      if (hasSecrets && !(isLast && isComplete))
+        bytes = bytes.subarray(0, bytes.lastIndexOf('\n') + 1 || (isLast ? 0 : endOutsideSecrets(bytes, secrets)));
+      this.#readBytes += bytes.length;
+      this.#append(hasSecrets ? Buffer.from(hiddenSecrets(bytes.toString(), secrets)) : bytes);
+    }
+    if (this.#isCut) this.#readBytes = size;
+    if (this.#readBytes - this.#freedBytes < chunkBytes) return;
+    syscall(fallocate, this.descriptor, PUNCH_HOLE_AND_KEEP_SIZE, 0, this.#readBytes);
+    this.#freedBytes = this.#readBytes;
+  }
+
+  #append(shown: Buffer): void {
+    const { name, isNode, clock, world } = this.#host;
+    const { log } = nodePlaces(name);
+    const { logBytes: limitBytes = Number.POSITIVE_INFINITY } = world.request;
+    // On a full disk, the controller may die with a stack trace that helps nobody.
+    if (!isNode)
+      return shown.length > 0 && storeFull(places.run) === null ? writeFileSync(standardError, shown) : undefined;
+    appendFileSync(log, shown);
+    this.#isCut = this.#logBytes + shown.length > limitBytes;
+    this.#logBytes = this.#isCut ? cutLog(log, limitBytes) : this.#logBytes + shown.length;
     const lines = world.control.wanted.has('log-line') ? shown.toString().split('\n', announced.lines) : [];
     for (const line of lines.filter((text) => text !== '')) {
       world.control.send({ kind: 'log-line', node: name, line: line.slice(0, announced.length) });
@@ -67,4 +93,13 @@ export class HostLog {
     if (shown.length > 0)
       this.#marks.push([this.#logBytes, clock.epochSeconds * 1000 + Math.floor(this.#writtenAtNs / MS)]);
   }
+}
+
+/** A place near the end of a very long line at which a cut leaves no secret readable. */
+function endOutsideSecrets(bytes: Buffer, secrets: Secrets): number {
+  const reach = 4 * secretPartLength;
+  const hidden = (from: number, to: number): string => hiddenSecrets(bytes.toString('utf8', from, to), secrets);
+  for (let end = bytes.length - reach; end > bytes.length / 2; end -= 1)
+    if (hidden(end - reach, end) + hidden(end, end + reach) === hidden(end - reach, end + reach)) return end;
+  return bytes.length;
 }

@@ -10,6 +10,7 @@ import { ipOf } from '../network/addresses.ts';
 import { hostAddress } from '../network/host-address.ts';
 import { UnixSockets } from '../network/unix-sockets.ts';
 import { nodePlaces } from '../places.ts';
+import { Crashes } from '../processes/crashes.ts';
 import { KnownStreams } from '../processes/known-streams.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -20,6 +21,7 @@ import { CallRules } from '../system-calls/call-rules.ts';
 import type { World } from '../world.ts';
 import { FileIdentities } from './file-identities.ts';
 import { HostLog } from './host-log.ts';
+import { HostMemory } from './host-memory.ts';
 import type { StandardPipes } from './standard-pipes.ts';
 import { Watchers } from './watchers.ts';
 
@@ -41,7 +43,9 @@ export class Host {
   readonly sockets: UnixSockets = new UnixSockets();
   readonly clock: HostClock;
   readonly log: HostLog;
+  readonly memory: HostMemory;
   readonly disk: Disk | null;
+  readonly crashes: Crashes = new Crashes();
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);
   readonly uses: FileUses = new FileUses(this);
@@ -88,6 +92,7 @@ export class Host {
       stepNs: this.isNode ? clockStepNs : 0,
     });
     this.log = new HostLog(this);
+    this.memory = new HostMemory(this);
     this.disk = this.isNode ? new Disk(this) : null;
   }
 

@@ -1,10 +1,9 @@
 /** The files of /proc and /sys that servers read, and that never change. The settings are those that servers ask for in production. */
 
-export const memoryBytes: number = 4 * 2 ** 30;
+export const usualMemoryBytes: number = 4 * 2 ** 30;
 export const kernelRelease = '6.1.0';
 export const asyncRequestsMax = 65_536;
 
-const [all, half] = [memoryBytes / 1024, memoryBytes / 2048];
 const zeros = (count: number): string => ' 0'.repeat(count);
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
@@ -51,8 +50,6 @@ const lines: Readonly<Record<string, Readonly<Record<string, string | number>>>>
     pid_max: 32_768,
     'random/entropy_avail': 256,
     sem: '32000\t1024000000\t500\t32000',
-    shmall: memoryBytes / 4096,
-    shmmax: memoryBytes,
     'threads-max': 65_536,
   },
   '/proc/sys/net': {
@@ -98,13 +95,33 @@ const lines: Readonly<Record<string, Readonly<Record<string, string | number>>>>
   },
 };
 
-const meminfo =
-  table(
-    { MemTotal: all, MemFree: half, MemAvailable: half, CommitLimit: half },
-    `Buffers Cached SwapCached Active Inactive Active(file) Inactive(file) SwapTotal SwapFree Dirty Writeback AnonPages Mapped Shmem Slab
-    SReclaimable SUnreclaim Committed_AS`,
-    inKilobytes,
-  ) + 'HugePages_Total: 0\nHugePages_Free: 0\nHugepagesize: 2048 kB\n';
+/** The files that tell how much memory a host has. Half of it is always free. `hasGroup`: a control group sets the limit. */
+export function memoryFiles(bytes: number, { hasGroup }: Readonly<{ hasGroup: boolean }>): Record<string, string> {
+  const [all, half] = [Math.floor(bytes / 1024), Math.floor(bytes / 2048)];
+  return {
+    '/proc/meminfo':
+      table(
+        { MemTotal: all, MemFree: half, MemAvailable: half, CommitLimit: half },
+        `Buffers Cached SwapCached Active Inactive Active(file) Inactive(file) SwapTotal SwapFree Dirty Writeback AnonPages Mapped Shmem Slab
+        SReclaimable SUnreclaim Committed_AS`,
+        inKilobytes,
+      ) + 'HugePages_Total: 0\nHugePages_Free: 0\nHugepagesize: 2048 kB\n',
+    '/proc/sys/kernel/shmall': `${Math.floor(all / 4)}\n`,
+    '/proc/sys/kernel/shmmax': `${bytes}\n`,
+    '/proc/vmstat': table(
+      { nr_free_pages: Math.floor(half / 4) },
+      'pgpgin pgpgout pswpin pswpout pgfault pgmajfault oom_kill',
+      (name, value) => `${name} ${String(value)}`,
+    ),
+    ...(hasGroup && {
+      '/sys/fs/cgroup/cgroup.controllers': 'memory\n',
+      '/sys/fs/cgroup/memory.current': `${1024 * half}\n`,
+      '/sys/fs/cgroup/memory.high': 'max\n',
+      '/sys/fs/cgroup/memory.max': `${bytes}\n`,
+      '/sys/fs/cgroup/memory.swap.max': '0\n',
+    }),
+  };
+}
 
 const interfaces = `Inter-|   Receive                                                |  Transmit
  face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
@@ -121,17 +138,12 @@ export const kernelFiles: Readonly<Record<string, string>> = {
   ),
   '/proc/diskstats': ` 240 0 vdb${zeros(17)}\n 241 0 vda${zeros(17)}\n`,
   '/proc/filesystems': 'nodev\tsysfs\nnodev\ttmpfs\nnodev\tproc\n\text4\n',
-  '/proc/meminfo': meminfo,
+  ...memoryFiles(usualMemoryBytes, { hasGroup: false }),
   '/proc/net/dev': interfaces,
   '/proc/partitions': 'major minor  #blocks  name\n\n 240 0 16777216 vdb\n 241 0 16777216 vda\n',
   '/proc/self/io': table(
     {},
     'rchar wchar syscr syscw read_bytes write_bytes cancelled_write_bytes',
     (name) => `${name}: 0`,
-  ),
-  '/proc/vmstat': table(
-    { nr_free_pages: half / 4 },
-    'pgpgin pgpgout pswpin pswpout pgfault pgmajfault oom_kill',
-    (name, value) => `${name} ${String(value)}`,
   ),
 };

@@ -101,7 +101,8 @@ export function pathFor(asker: Thread, path: string): string | null {
   const subject = [...host.threads()].find(({ tid }) => tid === id) ?? null;
   if (subject === null && !isZombie(id)) return null;
   const general = rest === undefined ? alias : `/proc/self${rest}`.replace('/self/net/', '/net/');
-  const text = texts[general]?.({ asker, id, subject, process: subject?.process ?? asker.process });
+  const text =
+    texts[general]?.({ asker, id, subject, process: subject?.process ?? asker.process }) ?? host.memory.files[general];
   if (text !== undefined) return staged(`${places.staged}/hosts/${host.name}${general}`, text);
   const found = host.root.replacement(general);
   if (found === null && existsSync(general)) host.world.gaps.noteHidden(asker, path);

@@ -46,7 +46,9 @@ export function startBeside(
   output: number,
   onExit: (exit: Exit) => void,
 ): Process | null {
-  return start(host, command, [noInput, output, output], onExit);
+  const process = start(host, command, [noInput, output, output], onExit);
+  if (process !== null) process.isBeside = true;
+  return process;
 }
 
 function start(host: Host, command: Command, stdio: Program['stdio'], onExit: (exit: Exit) => void): Process | null {
@@ -135,6 +137,14 @@ export function killProcesses(processes: readonly Process[]): void {
   for (const process of processes) endProcess(process, null, false);
 }
 
+/** Ends a host that has too much memory. All its processes go, as in a control group with `memory.oom.group`. */
+export function killForMemory(host: Host): void {
+  const { main, memory, world } = host;
+  if (main !== null)
+    main.onExit = () => world.control.exited(host, { signal: 'SIGKILL', memoryLimitBytes: memory.limitBytes });
+  killProcesses([...host.processes.values()]);
+}
+
 /**
  * Waits until all threads of a dying process are gone. Then its sockets are closed, and its parent has its SIGCHLD, at a fixed point of
  * the run. `known`: the end of a thread that has been seen, whose status is that of the process.
@@ -155,6 +165,8 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
   for (const cleanUp of process.cleanUps) cleanUp();
   host.processes.delete(process.pid);
   host.noteNews();
+  host.memory.noteEnd();
+  host.crashes.noteEnd(process, exitOf(ended));
   process.onExit?.(exitOf(ended));
   if (!tellsOthers) return;
   wakeRobustFutexes(host);

@@ -1,4 +1,4 @@
-import { constants, readlinkSync } from 'node:fs';
+import { constants, readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { check, Injector, resumeUntilReturn, waitFor } from '#simulator/tracer';
 import { patchCode, readVdso } from '#simulator/tracer/vdso';
@@ -24,6 +24,8 @@ export function prepareProgram(thread: Thread): void {
   const program = readlinkSync(`/proc/${tid}/exe`);
   // The node chose the name, and it ends up in a terminal.
   process.name = basename(program).replaceAll(/\p{Cc}/gu, '?');
+  process.commandLine = readFileSync(`/proc/${tid}/cmdline`, 'latin1');
+  process.beganNs = host.world.agenda.nowNs;
   if (thread.registers.load().word(codeSegment.offset) !== codeSegment.of64Bits)
     throw thread.refusal('is a 32-bit program');
   if (!process.isController) host.noteInput(program);

@@ -39,6 +39,11 @@ export class Process {
   readonly waitingForChild: Set<Thread> = new Set();
   /** The name of its program. */
   name: string;
+  commandLine: string;
+  /** When it was forked, or has started its program. */
+  beganNs: number;
+  /** Whether it comes from a command beside the main process, such as a health check. */
+  isBeside: boolean;
   space: AddressSpace;
   user: User;
   /** The soft and the hard limit of open files. */
@@ -60,6 +65,9 @@ export class Process {
     this.host = host;
     this.parent = parent;
     this.name = parent?.name ?? 'sh';
+    this.commandLine = parent?.commandLine ?? '';
+    this.beganNs = host.world.agenda.nowNs;
+    this.isBeside = parent?.isBeside ?? false;
     this.space = { clockPage: parent?.space.clockPage ?? 0, futexes: new Map() };
     this.user = parent?.user ?? host.root.user;
     this.fileLimits = parent?.fileLimits ?? [filesMax, filesMax];

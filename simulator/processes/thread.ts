@@ -56,6 +56,8 @@ export class Thread {
   /** Whether it waits for a turn or has one. */
   isAwake = false;
   hasEnded = false;
+  /** The process of its own program that has stopped it with `ptrace`. */
+  tracer: Process | null = null;
   /** Whether its call has not been looked at yet. */
   hasNewCall = false;
   /** Whether its call is complete, so that the kernel will not run it. */

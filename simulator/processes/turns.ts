@@ -6,7 +6,7 @@ export class Turns {
   readonly #rng: Rng;
   readonly #clients: Thread[] = [];
   readonly #nodes: Thread[] = [];
-  /** Threads of paused processes and halted hosts. */
+  /** Threads of paused processes and halted hosts, and traced ones. */
   #held: Thread[] = [];
   #preferred: Thread | null = null;
   #holder: Thread | null = null;
@@ -72,7 +72,7 @@ export class Turns {
 
   #canRun(thread: Thread): boolean {
     if (thread.hasEnded) return false;
-    const isHeld = thread.process.isPaused || thread.host.isHalted;
+    const isHeld = thread.process.isPaused || thread.host.isHalted || thread.tracer !== null;
     if (isHeld) this.#held.push(thread);
     return !isHeld;
   }

@@ -98,6 +98,7 @@ export class Watchdog {
     const thread = this.#thread;
     this.#onTick();
     if (thread === null) return;
+    if (this.#searchMs !== Number.POSITIVE_INFINITY) thread.host.memory.check(null);
     const stat = readFileSync(`/proc/${thread.process.pid}/task/${thread.tid}/stat`, 'latin1');
     const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const userMs = Number(fields[10]) * msPerJiffy;

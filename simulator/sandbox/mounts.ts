@@ -1,4 +1,4 @@
-import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, statfsSync } from 'node:fs';
 import { AT_FDCWD, check, NativeBuffer, syscall } from '#simulator/tracer';
 import { CALL, FLAG } from '../linux.ts';
 
@@ -8,11 +8,25 @@ const [OPEN_TREE_CLONE, AT_RECURSIVE] = [1, 0x8000];
 const O_PATH = 0x200000;
 const slotBytes = 4096;
 const texts = new NativeBuffer(4 * slotBytes);
+/** A descriptor of each file system in memory, by its path. Another mount may cover it later. */
+const inMemory = new Map<string, number>();
 
 /** A file system in memory. Its inode numbers and the order in its directories repeat, which those of a real disk do not. */
 export function mountMemory(path: string, mode: string = '755'): void {
   mkdirSync(path, { recursive: true });
   check(mount('tmpfs', path, 0, `size=16g,nr_inodes=1m,mode=${mode}`), `mounting ${path}`);
+  inMemory.set(path, openSync(path, O_PATH));
+}
+
+/** What the file systems hold that `mountMemory` has put below `folder`. */
+export function bytesInMemoryBelow(folder: string): number {
+  let bytes = 0;
+  for (const [path, descriptor] of inMemory) {
+    if (!path.startsWith(folder)) continue;
+    const { blocks, bfree, bsize } = statfsSync(`/proc/self/fd/${descriptor}`);
+    bytes += (blocks - bfree) * bsize;
+  }
+  return bytes;
 }
 
 export function bindDirectory(from: string, to: string): void {

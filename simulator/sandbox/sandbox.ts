@@ -15,6 +15,7 @@ import { bindDirectory, mountMemory } from './mounts.ts';
 const O_PATH = 0x200000;
 const F_SETFD = 2;
 const FD_CLOEXEC = 1;
+const PR_SET_THP_DISABLE = 41;
 
 /** Makes the supervisor's new namespaces look the same in every run. Nothing of this is seen outside. */
 export function prepareSandbox({ directory, folders, nodes, networks, earlierFiles = {} }: SimulationRequest): void {
@@ -43,6 +44,7 @@ export function prepareSandbox({ directory, folders, nodes, networks, earlierFil
   }
   withholdDescriptors();
   resetLimits();
+  syscall(CALL.prctl, PR_SET_THP_DISABLE, 1); // with huge pages, the memory of a node would depend on the machine
 }
 
 /** Lets a path such as `../bin/server` lead where it does outside. */

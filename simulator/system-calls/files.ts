@@ -155,6 +155,16 @@ function redirection(thread: Thread, path: string, other = pathFor(thread, path)
   return { nameAt: thread.process.space.clockPage + page.path };
 }
 
+/** The same for a name as the program has spelled it, such as `/proc/7/` or `../meminfo`. An empty one stands for the descriptor. */
+function statusRedirection(thread: Thread, folder: number, nameAt: number): AnyArguments | undefined | null {
+  const name = thread.memory.readText(nameAt);
+  // Behind a link, only the kernel knows where `..` leads.
+  if (name === '' || /\/(?:cwd|root|fd\/\d+)\/(?:.*\/)?\.\.(?:\/|$)/.test(name)) return undefined;
+  const isPlain = name.startsWith('/') && !/\/\.{0,2}(?:\/|$)/.test(name);
+  const path = isPlain ? name : pathAt(thread.tid, folder, nameAt);
+  return redirection(thread, path, seenSdkLibrary(thread, path));
+}
+
 /** Fills `status`, and returns whether the call has succeeded. Every file belongs to whoever asks. A file that has changed during the run shows virtual times. */
 function readStatus(
   thread: Thread,
@@ -166,8 +176,7 @@ function readStatus(
   const { nameAt, resultAt, folder = AT_FDCWD } = args as typeof args & AnyArguments;
   if (host.world.request.listsSeen === true && nameAt !== undefined && !thread.process.isController)
     host.noteInput(pathAt(thread.tid, folder, nameAt), host.world.seen);
-  const name = nameAt === undefined ? null : memory.readText(nameAt);
-  const changes = name === null ? undefined : redirection(thread, name, seenSdkLibrary(thread, name));
+  const changes = nameAt === undefined ? undefined : statusRedirection(thread, folder, nameAt);
   if (changes === null) thread.answer(-ERROR.ENOENT);
   if (changes === null || thread.execute(own === undefined ? changes : { ...own, ...changes }, call) < 0) return false;
   status.bytes.set(memory.read(resultAt, stat.size));

@@ -12,6 +12,7 @@ import { answering, answerMissing, type Handler, type Handlers } from './handler
 import { ipcCalls } from './ipc.ts';
 import { machineCalls } from './machine.ts';
 import { nameCalls } from './names.ts';
+import { tracingCalls } from './own-tracing.ts';
 import { pollCalls } from './polls.ts';
 import { execCalls, processCalls } from './processes.ts';
 import { readCalls } from './reads.ts';
@@ -39,7 +40,7 @@ const missingCalls: Handlers = {
     sched_getattr sched_setattr name_to_handle_at add_key request_key keyctl kcmp move_pages migrate_pages set_mempolicy_home_node
     memfd_secret process_madvise vmsplice tee fanotify_init quotactl quotactl_fd`]: missing('ENOSYS'),
   // An ordinary user may not make these, so programs expect the error.
-  [`ptrace syslog bpf pivot_root mount umount2 unshare setns fsopen open_tree sethostname setdomainname reboot swapon acct iopl
+  [`syslog bpf pivot_root mount umount2 unshare setns fsopen open_tree sethostname setdomainname reboot swapon acct iopl
     ioperm pidfd_getfd`]: missing('EPERM'),
 };
 
@@ -56,6 +57,7 @@ const quiet = byNumber(
   execCalls,
   machineCalls,
   userCalls,
+  tracingCalls,
   missingCalls,
 );
 const counted = byNumber(

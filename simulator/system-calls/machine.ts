@@ -1,6 +1,6 @@
 /** What programs ask about their machine. */
 import { ERROR, MS, SECOND } from '../linux.ts';
-import { kernelRelease, memoryBytes } from '../machine/kernel-files.ts';
+import { kernelRelease } from '../machine/kernel-files.ts';
 import { giveLimit } from '../machine/limits.ts';
 import type { Thread } from '../processes/thread.ts';
 import { answering, answerMissing, type Handlers, handlers } from './handlers.ts';
@@ -16,7 +16,8 @@ export const machineCalls: Handlers = handlers({
   },
   sysinfo: (thread, { resultAt }) => {
     const upSeconds = Math.floor(thread.host.clock.monotonicNs / SECOND);
-    thread.memory.writeWords(resultAt, upSeconds, 0, 0, 0, memoryBytes, memoryBytes / 2, 0, 0, 0, 0, 1, 0, 0, 1);
+    const { limitBytes } = thread.host.memory;
+    thread.memory.writeWords(resultAt, upSeconds, 0, 0, 0, limitBytes, limitBytes / 2, 0, 0, 0, 0, 1, 0, 0, 1);
     thread.answer(0);
   },
   sched_getaffinity: (thread, { resultAt }) => {

@@ -1,12 +1,14 @@
 /** Starting, ending and waiting for processes and threads. `processes/lifecycle.ts` handles the events that follow. */
-import { AT_FDCWD, pathAt, syscall } from '#simulator/tracer';
+import { AT_FDCWD, pathAt, placeOf, syscall } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
 import { CALL, SIGNAL } from '../linux.ts';
 import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
+import { giveTracedStop } from './own-tracing.ts';
 
 const WNOHANG = 1;
+const CLONE_UNTRACED = 0x80_0000;
 /** For each change of a child: the option that asks for it, its status for `wait4`, and its code and signal for `waitid`. */
 const changes = {
   stopped: { option: 2, status: (SIGNAL.SIGSTOP << 8) | 0x7f, code: 5, signal: SIGNAL.SIGSTOP },
@@ -29,7 +31,13 @@ export const execCalls: Handlers = handlers({
 });
 
 export const processCalls: Handlers = handlers({
-  'clone fork vfork': ({ world, host }) => world.ids.prepare(host),
+  'fork vfork': ({ world, host }) => world.ids.prepare(host),
+  clone: ({ world, host, registers }, { flags }) => {
+    world.ids.prepare(host);
+    if ((flags & CLONE_UNTRACED) === 0) return;
+    registers.setWord(placeOf(CALL.clone, 'flags').offset, (flags & ~CLONE_UNTRACED) >>> 0);
+    registers.store();
+  },
   exit_group: (thread, { status }) => {
     thread.world.inspector?.atExit(thread, status & 255);
     thread.mayEndOthers = true;
@@ -40,6 +48,7 @@ export const processCalls: Handlers = handlers({
     if (tid === process.pid) thread.waitUntil({ isReady: () => process.threads.size === 1 });
   },
   wait4: (thread, { pid: wanted, exitStatusAt, options, usageAt }) => {
+    if (giveTracedStop(thread, wanted, exitStatusAt)) return;
     waitForChild(thread, options, () => {
       const change = takeChange(thread, wanted, options);
       if (change !== null) {

@@ -44,6 +44,7 @@ export const signalCalls: Handlers = handlers({
 function send(thread: Thread, pid: number, signal: number): void {
   const targets = targetsOf(thread, pid);
   const [only] = pid > 0 ? targets : [];
+  for (const target of targets) thread.host.crashes.noteSignal(thread.process, target, signal);
   // The kernel runs the call, so that the signal names its sender.
   if (only !== undefined && signal !== 0 && !forProcess.includes(signal))
     return void (thread.execute() === 0 && noticeSignal(only));
@@ -63,6 +64,7 @@ function targetsOf({ host, process: sender }: Thread, pid: number): readonly Pro
 function signalThread(thread: Thread, { tid, signal }: Arguments<'tkill'>): void {
   const target = [...thread.host.threads()].find((candidate) => candidate.tid === tid);
   if (target === undefined) return thread.answer(-ERROR.ESRCH);
+  thread.host.crashes.noteSignal(thread.process, target.process, signal);
   if (forProcess.includes(signal)) {
     thread.answer(0);
     return signalProcess(target.process, signal);

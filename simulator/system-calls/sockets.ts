@@ -38,6 +38,7 @@ export const socketCalls: Handlers = handlers({
         `a socket of family ${family}, type ${type} and protocol ${protocol}`,
         'EPROTONOSUPPORT',
       );
+    if (isInternet) thread.host.crashes.noteSocket(thread.process);
     const number = thread.execute({ family: FAMILY.UNIX, type: typeAndFlags - type + SOCK_STREAM, protocol: 0 });
     const socket = adopt(thread, number, { family, isDatagram });
     if (socket?.family === FAMILY.NETLINK) socket.address = { ip: 0, port: thread.process.pid };

@@ -90,6 +90,7 @@ const signatures = {
   wait4: 'int pid, ptr exitStatusAt, int options, ptr usageAt',
   waitid: 'int idType, int id, ptr infoAt, int options, ptr usageAt',
   exit_group: 'int status',
+  ptrace: 'int command, int tid, long value, ptr resultAt',
   kill: 'int pid, int signal',
   tkill: 'int tid, int signal',
   tgkill: 'int pid, int tid, int signal',

@@ -5,7 +5,7 @@ import { callTable, type Words } from './call-numbers.ts';
 const ownCalls = `
   read write open close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 poll chroot epoll_create1 open_tree setns unshare epoll_ctl epoll_wait
   socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
-  execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
+  clone execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
   chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu
   rt_sigtimedwait rt_sigqueueinfo rt_tgsigqueueinfo semtimedop munmap preadv pwritev2 fsync fdatasync readv newfstatat
 `;

@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
-import type { Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
+import type { Exit, Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import {
@@ -23,6 +23,7 @@ import { NodeFiles } from '../node-files.ts';
 import { DataWitness } from './data-witness.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
 import type { NamedPort } from './named-port.ts';
+import { NodeLimits } from './node-limits.ts';
 import { nodePids, nodeVariable } from './node-pids.ts';
 import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
 
@@ -55,6 +56,8 @@ type Process = {
   /** Null until the process has printed them. */
   ports: Ports | null;
   hasExited: boolean;
+  /** The limit for which it was killed. */
+  memoryLimitBytes?: number;
   /** Whether its port was seen closed after its end. Another program may get the port then. */
   isPortClosed: boolean;
 };
@@ -76,6 +79,7 @@ export class ProcessDriver implements NodeDriver {
   /** Identifies the processes of the node in their environment, until their pid is recorded and after they have left its session. */
   readonly #mark = randomUUID();
   readonly #dataWitness: DataWitness | null;
+  readonly #limits: NodeLimits;
   #latest: Process | null = null;
 
   constructor(parts: ProcessDriverParts) {
@@ -86,6 +90,14 @@ export class ProcessDriver implements NodeDriver {
     this.#dataWitness = parts.system.records === undefined ? new DataWitness(this.files) : null;
     this.clocks = new NodeClocks({ ...parts, directory: this.files.directory });
     this.serverClocks = parts.clockAgent ? new PatchedClocks(parts.node, parts.clockAgent) : null;
+    const { logBytes, memoryBytes } = parts.system;
+    this.#limits = new NodeLimits({
+      logBytes,
+      memoryBytes,
+      log: this.files.log,
+      pids: () => this.pids(),
+      onOutOfMemory: (limitBytes) => this.#killForMemory(limitBytes),
+    });
   }
 
   /** The latest process if it is alive, running or stopped. */
@@ -173,7 +185,7 @@ export class ProcessDriver implements NodeDriver {
       this.#parts.namedPorts.get(name)?.network.retarget(node, localHost, { peer: own, client: own });
     }
     return {
-      exited: spawned.exited.finally(() => this.#onExit(latest)),
+      exited: spawned.exited.then((exit) => withCause(exit, latest)).finally(() => this.#onExit(latest)),
       ...(!hasSameData && { mishap: `${node} was restarted with another data directory than the one it had before` }),
     };
   }
@@ -208,6 +220,7 @@ export class ProcessDriver implements NodeDriver {
 
   async saveLog(): Promise<void> {
     if (this.#latest?.hasExited === true) await this.#latest.spawned.logged;
+    this.#limits.limitLog();
   }
 
   async hasOtherSdkLibrary(): Promise<boolean> {
@@ -222,6 +235,14 @@ export class ProcessDriver implements NodeDriver {
     this.signal('SIGKILL');
     await waitUntil(() => this.#latest?.hasExited !== false, { timeoutMs: endTimeoutMs });
     for (const pid of this.#parts.system.isOneProcess === true ? [] : this.pids()) signalProcess(pid, 'SIGKILL');
+    this.#limits[Symbol.dispose]();
+  }
+
+  #killForMemory(limitBytes: number): void {
+    if (this.#latest !== null) this.#latest.memoryLimitBytes = limitBytes;
+    const pids = this.pids();
+    this.signal('SIGKILL');
+    for (const pid of pids) signalProcess(pid, 'SIGKILL');
   }
 
   /** If the agent has failed, the next reading of the clocks says so. */
@@ -249,4 +270,8 @@ export class ProcessDriver implements NodeDriver {
     for (const { network } of [this.#parts, ...this.#parts.namedPorts.values()]) network.disconnect(this.node);
     if (this.disk === null) this.#dataWitness?.nodeEnded();
   }
+}
+
+function withCause(exit: Exit, { memoryLimitBytes }: Process): Exit {
+  return memoryLimitBytes === undefined ? exit : { signal: 'SIGKILL', memoryLimitBytes };
 }

@@ -14,7 +14,7 @@ import { contextDigest } from '../images/context-digest.ts';
 import { type ExportRequest, exportedImage, madeImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
 import { ProjectMounts } from './compose-mounts.ts';
-import { neededServices, objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
+import { memoryLimit, neededServices, objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
 
@@ -66,6 +66,7 @@ export async function composeServices(
         hosts.map((other) => other.name),
       ),
       restart: restartRule(service),
+      memoryBytes: memoryLimit(service),
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
     });
   }

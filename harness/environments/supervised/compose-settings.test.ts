@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { healthCheck, imageSettings } from '../images/image-settings.ts';
-import { objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
+import { memoryLimit, objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
 
 const image = imageSettings({
   config: {
@@ -46,4 +46,17 @@ test.each<[ComposeService, string | null]>([
   [{ deploy: { replicas: 2 } }, 'it has replicas'],
 ])('%j: %s', (service, objection) => {
   expect(objectionTo('db', service)).toBe(objection);
+});
+
+test('the limit of memory has the forms of both versions of Compose', () => {
+  const deploy = { resources: { limits: { memory: '64M' } } };
+  const services = [
+    { mem_limit: '1.5g' },
+    { mem_limit: '8388608' },
+    { deploy },
+    { mem_limit: 0 },
+    { mem_limit: -1 },
+    {},
+  ];
+  expect(services.map(memoryLimit)).toEqual([1.5 * 2 ** 30, 2 ** 23, 2 ** 26, undefined, undefined, undefined]);
 });

@@ -1,4 +1,5 @@
 /** What the keys of a Compose service mean in a simulation. */
+import { isObject } from '#foundation';
 import { clientsSender } from '#nemesis';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
 import { listedPorts } from '../compose/ports.ts';
@@ -6,10 +7,10 @@ import { type HealthSettings, type ImageSettings, variablesIn } from '../images/
 import type { Service, StartCondition } from './service.ts';
 
 const honoured = `image build command entrypoint environment env_file user working_dir hostname domainname container_name networks
-  network_mode links extra_hosts ports expose volumes tmpfs configs secrets depends_on healthcheck restart stop_signal profiles deploy scale`;
+  network_mode links extra_hosts ports expose volumes tmpfs configs secrets depends_on healthcheck restart stop_signal profiles deploy scale mem_limit`;
 /** Limits, rights and notes for the engine. A program that needs a right makes a system call that is refused. */
 const withoutEffect = `annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_shares
-  cpus cpuset develop dns dns_opt dns_search extends group_add init labels label_file logging mac_address mem_limit mem_reservation mem_swappiness
+  cpus cpuset develop dns dns_opt dns_search extends group_add init labels label_file logging mac_address mem_reservation mem_swappiness
   memswap_limit oom_kill_disable oom_score_adj pids_limit platform privileged pull_policy read_only runtime security_opt shm_size stdin_open
   stop_grace_period storage_opt sysctls tty ulimits userns_mode`;
 const knownKeys = new Set(`${honoured} ${withoutEffect}`.split(/\s+/));
@@ -83,6 +84,15 @@ export function restartRule({ restart, deploy }: ComposeService): Service['resta
     policy === undefined ? String(restart).split(':') : [policy.condition ?? 'any', policy.max_attempts];
   if (condition === 'on-failure') return { after: 'failure', times: Number(times) || null };
   return ['always', 'unless-stopped', 'any'].includes(String(condition)) ? { after: 'any', times: null } : null;
+}
+
+/** In bytes; undefined: it has none. Compose 1 leaves sizes such as `1.5g` as they are. */
+export function memoryLimit({ mem_limit: own, deploy }: ComposeService): number | undefined {
+  const limited = [deploy?.['resources'], 'limits', 'memory'].reduce((part, key) =>
+    isObject(part) ? part[String(key)] : undefined,
+  );
+  const [, count, unit = ''] = /^([\d.]+) ?([kmgt]?)i?b?$/.exec(String(limited ?? own).toLowerCase()) ?? [];
+  return Math.round(Number(count) * 1024 ** ['', 'k', 'm', 'g', 't'].indexOf(unit)) || undefined;
 }
 
 function healthSettings(

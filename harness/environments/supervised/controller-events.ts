@@ -8,6 +8,8 @@ export class ControllerEvents {
   readonly listeners: NodeListeners = new NodeListeners((kinds) => ask('listen', kinds));
   /** For each node with pipes, the reader of its latest start. */
   readonly readers: Map<string, NodeLines> = new Map();
+  /** For each host, who hears of the crashes of other processes than its main one. */
+  readonly crashWatchers: Map<string, (exit: Exit) => void> = new Map();
   readonly #stop = new AbortController();
   /** For each node, the starts whose end has not been reported. */
   readonly #running = new Map<string, ((exit: Exit) => void)[]>();
@@ -23,6 +25,7 @@ export class ControllerEvents {
       if (event.kind === 'stop') this.#stop.abort();
       else if (event.kind === 'output') this.#takeOutput();
       else if (event.kind === 'exited') this.#takeExit(event.node, event.exit);
+      else if (event.kind === 'crashed') this.crashWatchers.get(event.node)?.(event.exit);
       else if (event.kind === 'executed') this.#executions.get(event.number)?.(event.exit);
       else if (event.kind === 'hit') this.#takeHit(event.node);
       else this.listeners.emit(event);

@@ -3,7 +3,13 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError } from '#foundation';
-import { type SimulationEnd, type SimulationRequest, type SupervisorMessage, supervisorProgram } from '#simulator';
+import {
+  type SimulationEnd,
+  type SimulationRequest,
+  type SupervisorMessage,
+  storeFullStatus,
+  supervisorProgram,
+} from '#simulator';
 import { namespaces } from './namespaces.ts';
 
 export type SupervisorWatch = Readonly<{
@@ -47,6 +53,7 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
       onMessage(message.message);
     }
     const [code, signal] = await closed;
+    if (code === storeFullStatus) throw new OperatingError('ENOSPC', 'the simulation could not write its files.');
     throw new OperatingError(
       'SUPERVISOR_FAILED',
       `the supervisor of the simulation ended with ${signal ?? `status ${code}`}.`,

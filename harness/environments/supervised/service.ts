@@ -22,6 +22,8 @@ export type Service = Readonly<{
   needs: Readonly<Record<string, StartCondition>>;
   /** After which exits it starts again by itself, and how often. */
   restart: Readonly<{ after: 'failure' | 'any'; times: number | null }> | null;
+  /** Absent: the usual limit. */
+  memoryBytes?: number | undefined;
   /** Port on the host → its port. */
   published: Readonly<Record<number, number>>;
 }>;

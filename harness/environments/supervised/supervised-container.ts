@@ -40,6 +40,8 @@ export class SupervisedContainer implements RunningService {
     this.service = service;
     this.#events = events;
     this.#additions = { image: service.image, files: {}, variables: {} };
+    // The driver of a node takes this over.
+    events.crashWatchers.set(service.name, (exit) => void (this.#isHeld || this.exits.push(exit)));
   }
 
   get image(): ServiceImage {

@@ -1,4 +1,4 @@
-import type { FailedStart, NodeAddress, NodeCalls, NodeFile, StartAs, StartOccasion } from '#interfaces';
+import type { Exit, FailedStart, NodeAddress, NodeCalls, NodeFile, StartAs, StartOccasion } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { NodeClocks, type ServerClocks } from '../clock/index.ts';
 import type { FaultyDisk } from '../disk/index.ts';
@@ -23,6 +23,7 @@ export abstract class SupervisedDriver implements NodeDriver {
   readonly calls: NodeCalls;
   readonly fileTables: FileTables;
   readonly logStamps: LogMark[] = [];
+  readonly watchCrashes: (onCrash: (exit: Exit) => void) => void;
 
   constructor(node: string, events: ControllerEvents) {
     this.node = node;
@@ -32,6 +33,7 @@ export abstract class SupervisedDriver implements NodeDriver {
     this.serverClocks = supervisedClocks(node);
     this.disk = supervisedDisk(node);
     this.calls = supervisedCalls(node, events);
+    this.watchCrashes = (onCrash) => void events.crashWatchers.set(node, onCrash);
     this.fileTables = {
       of: async (pid) => ask('fileTable', node, pid),
       limit: async (pid, limit) => ask('limitFiles', node, pid, limit),

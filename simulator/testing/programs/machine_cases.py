@@ -142,6 +142,17 @@ def test_statx_and_the_newer_reads_agree_with_the_older_calls():
         equal([os.preadv(file.fileno(), [part], 2, os.RWF_HIPRI), part], [3, b'cde'])
 
 
+def test_a_path_in_proc_has_many_spellings():
+    pid = os.getpid()
+    folder = os.open(f'/proc/{pid}/', os.O_RDONLY)
+    for path in [f'/proc/{pid}/', f'//proc//{pid}', f'/proc/./{pid}/.', f'/proc/{pid}/task/../', '/proc/self/', '/proc/', '/proc/self/cwd/../']:
+        equal([path, os.path.isdir(path)], [path, True])
+    os.chdir('/proc')
+    for path, at in [('meminfo', None), ('./self/..//meminfo', None), ('../meminfo', folder)]:
+        equal(os.stat(path, dir_fd=at).st_size, os.stat('/proc/meminfo').st_size)
+    equal(error_of(os.stat, '/proc/31999/'), 'ENOENT')
+
+
 def test_proc_describes_the_processes_that_exist():
     child = fork(lambda: time.sleep(5))
     fields = text_of(f'/proc/{child}/stat').split()

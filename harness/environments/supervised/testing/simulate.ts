@@ -34,6 +34,8 @@ export type Options = Readonly<{
   args?: readonly string[];
   networks?: HostNetworks;
   sources?: Readonly<Record<string, string>>;
+  memoryBytes?: Readonly<Record<string, number>>;
+  logBytes?: number;
 }>;
 
 let interpreter: string | undefined;
@@ -46,7 +48,7 @@ export function python(): string {
 
 /** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
 export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
-  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [], networks = {}, sources = {} } = options;
+  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [], networks = {}, sources = {}, ...limits } = options;
   const missing = missingSupervision();
   if (missing !== null) throw new Error(`programs cannot be simulated: ${missing}`);
   const [file = '', ...flags] = program.endsWith('.py') ? [python(), '-S'] : ['/bin/sh'];
@@ -68,6 +70,7 @@ export async function simulate(program: string, options: Options = {}): Promise<
         epochSeconds: Date.UTC(2027, 0) / 1000,
         nodes,
         networks,
+        ...limits,
         directory,
         folders: { home: homeFolder(), project: null },
         shown: [programs],
