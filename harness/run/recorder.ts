@@ -19,7 +19,7 @@ export class FileRecorder implements Recorder, Disposable {
   #sizeBytes: number;
   #nextIndex = 0;
   /** The error of a full disk. Timers record too, and an error there would end the process before it has removed its nodes. */
-  #failure: unknown = null;
+  #failure: Error | null = null;
 
   /** `isVirtual`: the time of the clock stands still while this process computes, so it has no lag. */
   constructor(path: string, clock: Clock, observer: OpObserver, isVirtual = false) {
@@ -40,7 +40,7 @@ export class FileRecorder implements Recorder, Disposable {
       for (let done = 0; done < line.length && this.#failure === null; )
         done += writeSync(this.#file, line, done, line.length - done, this.#sizeBytes + done);
     } catch (error) {
-      if (!lacksRoom(error)) throw error;
+      if (!(error instanceof Error && lacksRoom(error))) throw error;
       this.#failure = error;
     }
     this.#sizeBytes += line.length;
