@@ -36,6 +36,30 @@ test('a pod gets the files that a definition names, and no others', () => {
   expect(sentOf(folder, ['run', `--system=${folder}/kv/kv.yaml`])).toEqual(expected.map((path) => `kv/${path}`));
 });
 
+test.each([
+  [
+    'c.py',
+    '# never commit .env\n"""Reads key.pem."""\ndef f():\n  \'\'\'Not\n key.pem\'\'\'\n  return g().env, open("a#b"), open("ca.pem") # key.pem',
+  ],
+  [
+    'c.mjs',
+    '// never commit .env\n/* "key.pem"\n*/ f("http://a", \'ca.pem\').env; key.pem; log(`keep your .env safe`);',
+  ],
+  ['c.sh', '# never commit .env\necho "a # b" $# ca.pem # it\'s key.pem'],
+  ['c.rb', '=begin\n".env"\n=end\nread("ca.pem") # "key.pem"'],
+  ['c', '#!/usr/bin/env python3\nkey.pem = open("ca.pem") # .env'],
+  ['c.yaml', '# never commit .env\nkey.pem: |\n  # .env\n  cat ca.pem\n'],
+])('the comments, keys and identifiers of %s name no file', (name, text) => {
+  const folder = project({ [name]: text, '.env': '', 'key.pem': '', 'ca.pem': '' });
+  expect(sentOf(folder, [join(folder, name)])).toEqual([name, 'ca.pem'].toSorted());
+});
+
+test('Python brings the modules that it imports from a package', () => {
+  const modules = { 'wire/a.py': 'from . import c', 'wire/b.py': 'from ..up import d', 'wire/c.py': '', 'up.py': '' };
+  const folder = project({ 'c.py': 'from wire import (\n  a,\n  b,\n)\nother = 1', 'other.py': '', ...modules });
+  expect(sentOf(folder, [join(folder, 'c.py')])).toEqual(['c.py', ...Object.keys(modules)].toSorted());
+});
+
 test('a module brings its imports, and their packages theirs', () => {
   const folder = project({
     'kv.mjs': "import { open } from './wire.mjs';",

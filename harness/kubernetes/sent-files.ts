@@ -4,8 +4,8 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, jsonOrNull, orElse, packageRoot } from '#foundation';
 import { definitionPlace } from '../run/definition-place.ts';
+import { namedWords } from './named-words.ts';
 
-const source = /\.(?:ya?ml|json|[cm]?[jt]s|py|sh|rb)$/;
 const importedPackage = /(?:from|import|require)\s*\(?\s*['"]((?:@[\w.-]+\/)?\w[\w.-]*)[\w./-]*['"]/g;
 const readBytesMax = 2 ** 20;
 
@@ -59,20 +59,18 @@ class SentFiles {
     this.#searched.add(path);
     this.add(path);
     const text = statSync(path).size > readBytesMax ? '' : readFileSync(path, 'utf8');
-    if (!source.test(path) && !text.startsWith('#!')) return;
+    const { code, words } = namedWords(path, text);
     const folder = dirname(path);
-    const words = new Set(text.match(/[\w@./+-]+/g));
-    const named = [...words].flatMap((word) => [
-      ...[folder, process.cwd()].flatMap((from) => [resolve(from, word), resolve(from, word, 'Dockerfile')]),
-      ...(path.endsWith('.py') ? pythonFiles(word).map((file) => resolve(folder, file)) : []),
-    ]);
+    const named = [...new Set(words)].flatMap((word) =>
+      [folder, process.cwd()].flatMap((from) => [resolve(from, word), resolve(from, word, 'Dockerfile')]),
+    );
     const isInProject = (other: string): boolean =>
       [project, folder, process.cwd()].some((root) => root !== sep && other.startsWith(root + sep));
     for (const other of named.filter((one) => isInProject(one) && isFile(one))) this.addSource(other, project);
     if (!/\.[cm]?[jt]s$/.test(path)) return;
     const manifest = lookUp(folder, 'package.json');
     if (manifest !== null) this.add(manifest);
-    for (const [, name = ''] of text.matchAll(importedPackage)) this.#addPackage(name, folder);
+    for (const [, name = ''] of code.matchAll(importedPackage)) this.#addPackage(name, folder);
   }
 
   addDependencies(folder: string, keys: readonly string[]): void {
@@ -103,14 +101,6 @@ function ownFiles(root: string): readonly string[] {
     (path) => /\.js(?:on)?$/.test(path) && !stale.has(`/${path}`),
   );
   return [join(root, 'package.json'), join(root, 'bin/ballotproof.mjs'), ...bundles.map((path) => join(dist, path))];
-}
-
-/** The files that an import of `name` may load. */
-function pythonFiles(name: string): readonly string[] {
-  const parts = name.split('.').filter((part) => part !== '');
-  return parts
-    .map((_, at) => parts.slice(0, at + 1).join('/'))
-    .flatMap((path) => [`${path}.py`, `${path}/__init__.py`]);
 }
 
 function lookUp(folder: string, name: string): string | null {
