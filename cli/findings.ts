@@ -12,9 +12,11 @@ import {
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { removeAllLeftOvers } from '#harness/runner';
+import type { ImageSource } from '#interfaces';
 import {
   type FindingReport,
   FindingUnavailable,
+  findingImages,
   findings,
   findingsVerdict,
   findingText,
@@ -97,6 +99,11 @@ export async function findingsCommand(name: string | undefined, options: Finding
   if (refused.length > 0 && verdict !== 'invalid')
     throw new UsageError(`${refused.join(', ')} could not run; see above.`);
   return exitStatus[verdict];
+}
+
+/** The images that `findingsCommand` may need. */
+export async function imagesOfFindings(name: string): Promise<readonly ImageSource[]> {
+  return (await Promise.all(findingsNamed(name).map(findingImages))).flat();
 }
 
 /** The findings that the argument names: one, or all of a system. @throws UsageError */

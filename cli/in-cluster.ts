@@ -1,30 +1,48 @@
+import { existsSync } from 'node:fs';
+import type { Command } from 'commander';
 import { OperatingError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { type ClusterPlace, runInCluster } from '#harness/kubernetes';
 import { type CommandMessage, sendResult } from '#harness/nightly';
+import type { RunResults } from '#harness/report';
+import { readJson, runFiles } from '#harness/run';
 import type { System } from '#interfaces';
+import { imagesOfFindings } from './findings.ts';
 import { Interrupts } from './interrupts.ts';
 import { say } from './print.ts';
 
 /** Runs a command line in a pod, with its output, interrupts and results passed through. Returns its exit status. */
 export async function inCluster(
   args: readonly string[],
-  parts: Readonly<{ place: ClusterPlace; system: System; store: string }>,
+  parts: Readonly<{ place: ClusterPlace; system: System; store: string; command: Command }>,
 ): Promise<number> {
   using interrupts = new Interrupts(() => undefined); // the command says that it stops
+  const failures: string[] = [];
   try {
     return await runInCluster({
       ...parts,
+      otherImages: parts.command.name() === 'findings' ? await imagesOfFindings(parts.command.args[0] ?? '') : [],
       args,
       stop: interrupts.stop,
       abandon: interrupts.abandon,
       say,
       write: (stream, text) => void process[stream].write(text),
+      onFailure: (directory) => void failures.push(directory),
       send: (result) => sendResult(result as CommandMessage),
     });
   } catch (error) {
-    if (!(error instanceof OperatingError && error.code === 'POD_LOST')) throw error;
+    if (!(error instanceof OperatingError && ['POD_LOST', 'POD_REFUSED'].includes(error.code))) throw error;
     const sentence = `the controller did not finish: ${error.message}`;
+    // For other commands, such as `shrink`, a failing run is no verdict.
+    const failure = ['run', 'hunt', 'replay'].includes(parts.command.name()) ? failures.find(existsSync) : undefined;
+    if (failure !== undefined) {
+      say(`${sentence}\nINVALID: a run had failed before that: ${failure}`);
+      await sendResult({
+        kind: 'run',
+        results: { ...(readJson(runFiles(failure).results) as RunResults), directory: failure },
+      });
+      return exitStatus.invalid;
+    }
     say(`UNKNOWN: ${sentence}`);
     await sendResult({ kind: 'empty-hunt', verdict: 'unknown', sentence });
     return exitStatus.unknown;

@@ -28,8 +28,10 @@ export async function main(argv: readonly string[]): Promise<number> {
     status = ended;
   });
   let store = storeDefault;
+  let command = program;
   program.hook('preAction', (_program, named) => {
     store = named.opts<{ store?: string }>().store ?? store;
+    command = named;
     refuseUnusedCluster(program, named);
   });
   using _full = endOnFullStore(() => store);
@@ -39,7 +41,7 @@ export async function main(argv: readonly string[]): Promise<number> {
       const { engineOrThrow, OutsideOfCluster } = await import('#harness/environments');
       if (error instanceof OutsideOfCluster) {
         const { inCluster } = await import('./in-cluster.ts');
-        status = await inCluster(argv, { place: program.opts(), system: error.system, store });
+        status = await inCluster(argv, { place: program.opts(), system: error.system, store, command });
         return;
       }
       say(`${error.fact}, so the command starts again in a container`);

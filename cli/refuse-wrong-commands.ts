@@ -4,7 +4,7 @@ import { errorLine, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { huntTrials, type Trial } from '#harness/kubernetes';
 import { commandWords, type Suite, type SuiteTest } from '#harness/nightly';
-import { traitsOf } from '#harness/plan';
+import { type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
 import { loadSystem, systemNamed } from '#systems';
 import { commandLine, usageLine } from './main.ts';
@@ -76,5 +76,7 @@ async function trialsOf(command: Command): Promise<readonly Trial[]> {
   if (traits?.isVirtual !== true) throw new UsageError('workers run this only with --environment sim.');
   const [run] = command.name() === 'run' ? await planRuns(command.args[0], { ...options, seed: '1' }) : [];
   const fixed = { ...fixedOf(options), ...(run !== undefined && { workload: run.plan.workload }) };
-  return huntTrials(await loadSystem(source), fixed);
+  const ofSeed = async ({ seed }: RunPlan): Promise<PlannedTest | undefined> =>
+    (await planRuns(command.args[0], { ...options, seed: String(seed), testCount: '1' }))[0];
+  return huntTrials(await loadSystem(source), fixed, run && ofSeed);
 }

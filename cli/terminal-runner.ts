@@ -1,3 +1,4 @@
+import { keepFailingRun } from '#harness/environments';
 import { isWorker, sendVersion } from '#harness/nightly';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { withOwnersFiles } from '#harness/search';
@@ -18,7 +19,7 @@ export function terminalRunner(
     run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {
       await sendVersion(test.profile);
       await using view = options?.isQuiet === true ? null : showProgress();
-      return await runAndReport(test, {
+      const run = await runAndReport(test, {
         store,
         ...rest,
         stop,
@@ -28,6 +29,8 @@ export function terminalRunner(
           observe?.(event);
         },
       });
+      if (run.results.verdict === 'invalid') await keepFailingRun(run.files.directory);
+      return run;
     },
   };
   return {

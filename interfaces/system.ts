@@ -94,6 +94,8 @@ export interface System {
   readonly process?: ProcessSetup;
   /** How its nodes run in containers; absent: they cannot. */
   readonly container?: ContainerSetup;
+  /** The images of all runs that a command may make of it: also those of upgrades, and of the settings that a hunt draws (default: none). */
+  possibleImages?(): readonly ImageSource[];
   /** Only for a simulated Compose file; absent: its services have no clients of their own. */
   readonly services?: ServiceHooks;
   /** Time limit for a node to become ready after a start (default: that of the environment). */

@@ -7,4 +7,4 @@ export type { PublishedBug } from './published-bug.ts';
 export { readRun, repeatableRun } from './read-run.ts';
 export type { FindingReport } from './reproduce-finding.ts';
 export { retestedSystems, type SystemChange } from './retested-systems.ts';
-export { FindingUnavailable, tryFinding } from './try-finding.ts';
+export { FindingUnavailable, findingImages, tryFinding } from './try-finding.ts';

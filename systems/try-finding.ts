@@ -2,6 +2,7 @@ import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionU
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import { verdictSentence } from '#harness/report';
 import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
+import type { ImageSource } from '#interfaces';
 import { findingArguments, findingOptions } from './findings.ts';
 import { loadSystem } from './load-system.ts';
 import type { PublishedBug } from './published-bug.ts';
@@ -38,6 +39,12 @@ export async function tryFinding(
       return tried;
     },
   });
+}
+
+/** The images of a finding and of its control. One that cannot be planned has none. */
+export async function findingImages(finding: PublishedBug): Promise<readonly ImageSource[]> {
+  const tests = await Promise.all([false, true].map((isControl) => testOf(finding, isControl).catch(() => null)));
+  return tests.flatMap((test) => test?.system.possibleImages?.() ?? []);
 }
 
 /** @throws FindingUnavailable */

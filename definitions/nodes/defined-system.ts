@@ -29,6 +29,7 @@ import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
 import { NodeDirectory } from './node-directory.ts';
 import { digestOf, statusOf, tryRequest } from './own-state.ts';
+import { possibleImages } from './possible-images.ts';
 import { ProbeErrors } from './probe-errors.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { hasDefaultVersion, imageSource } from './versions.ts';
@@ -135,6 +136,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
     hidesClocks: true,
+    possibleImages: () => possibleImages(definition, parts.settings, parts.image),
     ...definedClaims(definition, nodes, secrets),
     prepare: async (first) => {
       await prepareAt(at(first), parts, secrets);

@@ -85,8 +85,11 @@ test('after SIGKILL of the command the cluster removes its objects within 90 sec
   await cluster.ballotproof(run(namespace, '--nemesis none --time-limit 1')); // loads the images
   const command = cluster.startBallotproof(run(namespace, '--time-limit 10m'));
   await expect.poll(() => objectsIn(namespace), patiently).toHaveLength(6); // the Job, its pod, three nodes and the bystander
+  const policies = (): Promise<string> => cluster.kubectl(`get networkpolicies --namespace ${namespace} --output name`);
+  expect((await policies()).split('\n')).toHaveLength(2);
   command.kill('SIGKILL');
   await expect.poll(() => objectsIn(namespace), patiently).toEqual(['pod/bystander']);
+  await expect.poll(policies, patiently).toBe('');
   expect(await cluster.kubectl(`get pod bystander --namespace ${namespace} --no-headers`)).toMatch(
     / 1\/1 +Running +0 /,
   );
@@ -103,4 +106,17 @@ test('the loss of the controller is unknown', async () => {
     all: expect.stringMatching(/^UNKNOWN: the controller did not finish/m),
   });
   expect(await objectsIn(namespace)).toEqual([]);
+}, 900_000);
+
+test('a run that has failed before the loss of the controller is in the store, and counts', async () => {
+  const namespace = await cluster.namespace();
+  await cluster.ballotproof(run(namespace, '--nemesis none --time-limit 1'));
+  const stale = '--set reads=serializable --nemesis partition --nemesis-interval 10 --time-limit 10 --test-count 50';
+  const command = cluster.startBallotproof(run(namespace, stale));
+  let printed = '';
+  command.stdout?.on('data', (chunk: Buffer) => (printed += String(chunk)));
+  await expect.poll(() => printed, { ...patiently, timeout: 600_000 }).toMatch(/^INVALID/m);
+  await cluster.kubectl(`delete pod --namespace ${namespace} --selector batch.kubernetes.io/job-name`);
+  expect(await command).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('a run had failed before') });
+  expect((await cluster.startBallotproof(`check ${folder}/latest`)).exitCode).toBe(1);
 }, 900_000);

@@ -7,6 +7,8 @@ rules:
   - { apiGroups: [batch], resources: [jobs], verbs: [create, get, patch, delete] }
   - { apiGroups: [''], resources: [pods], verbs: [create, get, list, delete] }
   - { apiGroups: [''], resources: [pods/exec], verbs: [create, get] }
+  # Without this right, the pods of a run are open to the whole cluster.
+  - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [create] }
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -31,6 +31,7 @@ export { supportedFaults } from './faults/supported-faults.ts';
 export { waitOnClock } from './faults/wait-on-clock.ts';
 export { OutsideOfCluster } from './kubernetes/index.ts';
 export { clusterOptions } from './kubernetes/pod-api.ts';
+export { keepFailingRun } from './kubernetes/remote-pod-api.ts';
 export { hasProc, runDirectories } from './left-overs/index.ts';
 export { LinkFault } from './links/link-fault.ts';
 export { MessageGate } from './links/message-gate.ts';

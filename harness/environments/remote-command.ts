@@ -69,7 +69,7 @@ export async function followCommand(
     const report = jsonOrNull(line) as Report | null;
     if (report?.kind === 'end') return report.status ?? 128 + constants.signals[report.signal ?? 'SIGKILL'];
     if (report?.kind === 'message') command.send(report.message, tell);
-    else if (report !== null) command.write(report.kind, report.text);
+    else if (report?.kind === 'stdout' || report?.kind === 'stderr') command.write(report.kind, String(report.text));
   }
   return null;
 }

@@ -11,6 +11,7 @@ import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterPlace } from './kubectl.ts';
 import { huntTrials } from './mirrored-machine.ts';
+import { HuntPlans } from './own-plans.ts';
 import { sentFiles } from './sent-files.ts';
 import type { WorkerPod } from './worker-pod.ts';
 import { runWorkers } from './worker-pool.ts';
@@ -47,17 +48,20 @@ export async function huntOnWorkers(
 
   /** The seed of a finding is enough to make its files here. */
   const repeatHere = async (run: HuntedPlan): Promise<string | null> => {
+    const plan = new HuntPlans(system, fixed).of(run.one);
+    if (plan === null) return null;
     using runs = new HuntRuns(system, { runner, store, deadline: place.abandon });
-    const again = await runs.once(opened.combinations.plan(run.one), place.abandon);
+    const again = await runs.once(plan, place.abandon);
     if (again?.verdict !== 'invalid') return null;
     runs.settle(again.directory, true);
     return again.directory;
   };
   const fetched = async (worker: WorkerPod, run: HuntedPlan): Promise<HuntedPlan> => {
     const kept = record.keptDirectories(run);
+    if (run.directory === null || kept.length === 0) return { ...run, directory: null };
     try {
-      if (kept.length > 0) await worker.fetch(kept);
-      return run;
+      await worker.fetch(kept);
+      return { ...run, directory: worker.pathOf(run.directory) };
     } catch (error) {
       say(errorLine(error));
       return { ...run, directory: run.verdict === 'invalid' ? await repeatHere(run).catch(() => null) : null };
@@ -85,8 +89,9 @@ export async function huntOnWorkers(
         args: [...args, ...own, ...limit],
         interrupt: runner.stop,
         onMessage: (message) => {
-          if ((message as RunMessage).kind === 'hunted')
-            taking = alone(() => take(worker, part, message as RunMessage));
+          if ((message as RunMessage).kind !== 'hunted') return;
+          taking = alone(() => take(worker, part, message as RunMessage));
+          taking.catch(() => worker[Symbol.dispose]()); // it is awaited later
         },
         mayRun: async () => {
           await taking;
@@ -100,8 +105,7 @@ export async function huntOnWorkers(
       throw error;
     } finally {
       isGone = true;
-      await taking;
-      merged.leave(part);
+      await taking.finally(() => merged.leave(part));
     }
   };
   const progress = (): string => {

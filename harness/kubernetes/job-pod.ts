@@ -1,11 +1,11 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
-import { OperatingError } from '#foundation';
+import { errorLine, OperatingError } from '#foundation';
 import { installedInImage } from '../environments/docker/node-image.ts';
 import { commandStarter, followCommand, type RemoteCommand } from '../environments/remote-command.ts';
 import type { Kubectl } from './kubectl.ts';
+import type { ReceivedRuns } from './received-runs.ts';
 
 /** Variables that change the output, and name nothing of this machine. */
 const passedOn = /^(?:NO_COLOR|FORCE_COLOR|TZ|CI|BALLOTPROOF_SENDS_RESULTS)$/;
@@ -31,28 +31,38 @@ export class JobPod implements Disposable {
   async send(paths: readonly string[]): Promise<void> {
     const pack = this.#own(spawn('tar', ['-czf', '-', '-C', '/', '--null', '-T', '-'], { detached: true }));
     pack.stdin.end(paths.map((path) => `.${path}\0`).join(''));
-    await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', '/', '--no-same-owner', '--skip-old-files']), 'to');
+    await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', '/', '--no-same-owner', '--skip-old-files']));
   }
 
   /** Unpacks a gzipped archive of this machine over the files of its root. @throws OperatingError */
   async unpack(archive: string): Promise<void> {
     const pack = this.#own(spawn('cat', [archive], { detached: true }));
-    await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', `${this.#root}/`, '--no-same-owner']), 'to');
+    await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', `${this.#root}/`, '--no-same-owner']));
   }
 
   /** Runs a script outside its root. @throws OperatingError */
   async shell(script: string, args: readonly string[]): Promise<void> {
-    await this.#pipe(this.#own(spawn('true', { detached: true })), this.#exec(['sh', '-c', script, ...args]), 'to');
+    await this.#pipe(this.#own(spawn('true', { detached: true })), this.#exec(['sh', '-c', script, ...args]));
   }
 
-  /** Copies `entries` of a folder of the pod into a folder of this machine. A folder that does not exist is empty. @throws OperatingError */
-  async fetch(from: string, to: string, entries: readonly string[] = ['.']): Promise<void> {
-    await mkdir(to, { recursive: true });
+  /** Copies folders of the pod's store to the same paths here; null: all of it. @throws OperatingError POD_LOST, POD_REFUSED */
+  async fetch(into: ReceivedRuns, directories: readonly string[] | null): Promise<void> {
+    const entries = directories?.map((directory) => into.entryOf(directory)) ?? ['.'];
     // Status 1: a file has changed meanwhile.
-    const script = 'mkdir -p "$0" && cd "$0" && { tar -czf - -- "$@" || [ $? = 1 ]; }';
-    const pack = this.#exec(['sh', '-c', script, this.#root + from, ...entries]);
+    const script = 'mkdir -p "$0" && cd "$0" && { tar --hard-dereference -czf - -- "$@" || [ $? = 1 ]; }';
+    const pack = this.#exec(['sh', '-c', script, this.#root + into.store, ...entries]);
     pack.stdin.end();
-    await this.#pipe(pack, this.#own(spawn('tar', ['-xzof', '-', '-C', to], { detached: true })), 'from');
+    const timer = setTimeout(() => this[Symbol.dispose](), copyTimeoutMs);
+    const unpacking = into.unpack(pack.stdout, entries).then(
+      () => null,
+      (error: unknown) => {
+        pack.kill();
+        return error;
+      },
+    );
+    const [error, failures] = await Promise.all([unpacking, failuresOf(pack)]).finally(() => clearTimeout(timer));
+    if (error instanceof OperatingError) throw error;
+    this.#requireCopied('from', error === null ? failures : [errorLine(error), ...failures]);
   }
 
   /** Runs a command of Ballotproof, and returns its exit status. @throws OperatingError POD_LOST */
@@ -67,8 +77,9 @@ export class JobPod implements Disposable {
     };
     const silence = setTimeout(() => child.kill(), silenceMaxMs);
     child.stdout.on('data', () => silence.refresh());
-    const status = await followCommand({ input: child.stdin, output: child.stdout }, command, env);
-    clearTimeout(silence);
+    const status = await followCommand({ input: child.stdin, output: child.stdout }, command, env).finally(() =>
+      clearTimeout(silence),
+    );
     child.stdin.end();
     if (status !== null) return status;
     const said = (await complaints).trim().split('\n').at(-1) || 'it does not answer';
@@ -91,25 +102,25 @@ export class JobPod implements Disposable {
     return child.on('close', () => this.#children.delete(child));
   }
 
-  async #pipe(
-    pack: ChildProcessWithoutNullStreams,
-    unpack: ChildProcessWithoutNullStreams,
-    way: string,
-  ): Promise<void> {
+  async #pipe(pack: ChildProcessWithoutNullStreams, unpack: ChildProcessWithoutNullStreams): Promise<void> {
     pack.stdout.pipe(unpack.stdin);
     unpack.stdout.resume();
     unpack.on('close', (status) => void (status === 0 ? pack.stdout.resume() : pack.kill()));
     const timer = setTimeout(() => this[Symbol.dispose](), copyTimeoutMs);
-    const failures = await Promise.all(
-      [pack, unpack].map(async (child) => {
-        const [said, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
-        return status === 0 ? [] : [said.trim().split('\n')[0] || `${child.spawnfile} was ended`];
-      }),
-    ).finally(() => clearTimeout(timer));
-    if (failures.flat().length > 0)
+    const failures = await Promise.all([pack, unpack].map(failuresOf)).finally(() => clearTimeout(timer));
+    this.#requireCopied('to', failures.flat());
+  }
+
+  #requireCopied(way: string, failures: readonly string[]): void {
+    if (failures.length > 0)
       throw new OperatingError(
         'POD_LOST',
-        `files could not be copied ${way} pod ${this.name}: ${failures.flat().join('; ')}.`,
+        `files could not be copied ${way} pod ${this.name}: ${failures.join('; ')}.`,
       );
   }
+}
+
+async function failuresOf(child: ChildProcessWithoutNullStreams): Promise<readonly string[]> {
+  const [said, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
+  return status === 0 ? [] : [said.trim().split('\n')[0] || `${child.spawnfile} was ended`];
 }

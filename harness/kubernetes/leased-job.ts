@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { errorLine, OperatingError, waitUntil } from '#foundation';
 import type { NewPod, PodImage, PodSpec } from '../environments/kubernetes/pod-api.ts';
 import type { Kubectl } from './kubectl.ts';
+import { createNetworkPolicies } from './network-policies.ts';
 import type { ListedPod } from './pod-state.ts';
 
 /** The cluster removes a Job this long after its last renewal. */
@@ -11,7 +12,13 @@ const removeTimeoutMs = 20_000;
 const jobLabel = 'ballotproof/job';
 
 /** `replacements`: how often the Job replaces the lost pod of an index (default: 0). */
-export type JobRequest = Readonly<{ spec: PodSpec; count: number; replacements?: number; architecture: string }>;
+export type JobRequest = Readonly<{
+  spec: PodSpec;
+  count: number;
+  replacements?: number;
+  architecture: string;
+  say(line: string): void;
+}>;
 
 /** The `spec` of a pod that waits for commands. `container` adds to its only container. */
 export function waitingPod(image: PodImage, container: object = {}): PodSpec {
@@ -45,7 +52,7 @@ export class LeasedJob implements AsyncDisposable {
   /** @throws UsageError if the namespace refuses such pods */
   static async create(
     kubectl: Kubectl,
-    { spec, count, replacements = 0, architecture }: JobRequest,
+    { spec, count, replacements = 0, architecture, say }: JobRequest,
   ): Promise<LeasedJob> {
     const job = new LeasedJob(kubectl, architecture);
     const pod = job.pod({ name: 'trial', spec });
@@ -75,12 +82,20 @@ export class LeasedJob implements AsyncDisposable {
       // The next renewal may succeed. If none does, the pods end, which their users notice.
       kubectl.run(['patch', 'job', job.name, '--type=merge', `--patch=${JSON.stringify(patch)}`]).catch(() => null);
     }, renewEveryMs);
-    return job;
+    try {
+      // No pod listens yet. The policies need the Job as their owner.
+      const owner = { name: job.name, labels: { [jobLabel]: job.name }, ownerReferences: [job.#asOwner] };
+      const refusal = await createNetworkPolicies(kubectl, owner);
+      if (refusal !== null) say(refusal);
+      return job;
+    } catch (error) {
+      await job[Symbol.asyncDispose]().catch(() => null); // its lease ends too
+      throw error;
+    }
   }
 
   /** The manifest of a further pod that belongs to the Job. */
   pod({ name, labels, spec }: NewPod): Readonly<{ metadata: Readonly<Record<string, unknown>>; spec: PodSpec }> {
-    const owner = { apiVersion: 'batch/v1', kind: 'Job', name: this.name, uid: this.#uid };
     const manifest = {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -94,7 +109,7 @@ export class LeasedJob implements AsyncDisposable {
           'sidecar.istio.io/inject': 'false',
         },
         annotations: { 'linkerd.io/inject': 'disabled', 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' },
-        ...(this.#uid !== null && { ownerReferences: [owner] }),
+        ...(this.#uid !== null && { ownerReferences: [this.#asOwner] }),
       },
       spec: {
         ...spec,
@@ -106,6 +121,10 @@ export class LeasedJob implements AsyncDisposable {
       },
     };
     return manifest;
+  }
+
+  get #asOwner(): object {
+    return { apiVersion: 'batch/v1', kind: 'Job', name: this.name, uid: this.#uid };
   }
 
   /** Those of its indexes, and the further ones. */

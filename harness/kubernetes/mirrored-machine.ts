@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { OperatingError, UsageError } from '#foundation';
+import { OperatingError, UsageError, visibleText } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 import { ffiFolder } from '#simulator/tracer/availability';
 import { imageIds, imageIdsVariable } from '../environments/images/exported-image.ts';
@@ -17,24 +17,24 @@ import type { TestRunner } from '../runner/test-runner.ts';
 import { type FixedOptions, likelyCombinations } from '../search/combinations.ts';
 import { removeRun } from '../search/remove-run.ts';
 import { inTurns } from './in-turns.ts';
+import { HuntPlans, ownRun, type Planner } from './own-plans.ts';
 import { withLinks } from './sent-files.ts';
 import { WorkerFiles } from './worker-files.ts';
 
-/** `test`: a short simulation of the system. */
-export type Trial = Readonly<{ system: TestedSystem; test: PlannedTest }>;
+/** `test`: a short simulation of the system. `planners`: of the commands that simulate it. */
+export type Trial = Readonly<{ system: TestedSystem; test: PlannedTest; planners: readonly Planner[] }>;
 
-type Place = Readonly<{ runner: TestRunner; store: string }>;
+type Place = Readonly<{ runner: TestRunner; store: string; planners: readonly Planner[] }>;
 
 /**
- * The part of this machine that is the root of each worker, so that a simulation is the same run there and here. Only a run on this machine
- * adds a file to it; a worker cannot ask for one.
+ * The part of this machine that is the root of each worker, so that a simulation is the same run there and here. Only a run that this
+ * machine has planned and made adds a file to it; a worker cannot ask for one.
  */
 export class MirroredMachine implements AsyncDisposable {
   readonly files: WorkerFiles;
   /** Where programs are, and the ids of the images. */
   readonly variables: Record<string, string> = {};
   readonly #place: Place;
-  readonly #systems = new Map<string, TestedSystem>();
   readonly #alone = inTurns(1);
   readonly #ended = new AbortController();
 
@@ -54,7 +54,6 @@ export class MirroredMachine implements AsyncDisposable {
       seen.push(...value.split(':').map((part) => resolve(part)));
     };
     for (const { system, test } of trials) {
-      this.#systems.set(test.profile.source, system);
       this.#place.runner.say(`simulating ${system.name} once on this machine, to see which files it reads ...`);
       const { paths, record, error } = await this.#run(test);
       if (record === null) throw error;
@@ -78,22 +77,30 @@ export class MirroredMachine implements AsyncDisposable {
     await this.files.add({ read, seen });
   }
 
-  /** Whether the run of a worker has missed a file. If the archives lack it too, the same run on this machine adds it. @throws OperatingError */
-  async isOutdated({ paths, copies, source, plan }: Extract<Question, { about: 'outdated' }>): Promise<boolean> {
+  /**
+   * Whether the run of a worker has missed a file. If the archives lack it too, the same run on this machine adds it. `refused`: no command
+   * has that run. @throws OperatingError
+   */
+  async isOutdated({ paths, copies, plan }: Extract<Question, { about: 'outdated' }>): Promise<boolean | 'refused'> {
     const { files } = this;
     const { runner } = this.#place;
     const lacksAny = (count?: number): boolean => Object.values(files.missing(paths, count)).flat().length > 0;
     const isOver = (): boolean => runner.stop.aborted || this.#ended.signal.aborted;
-    const learn = async (): Promise<void> => {
-      const system = this.#systems.get(source);
-      if (!lacksAny() || system === undefined || isOver()) return;
-      const [first] = Object.values(files.missing(paths)).flat();
-      runner.say(`seed ${plan.seed} needs more files, such as ${first}; simulating it on this machine ...`);
-      await files.add((await this.#run(system.open(plan))).paths);
+    const learn = async (test: PlannedTest): Promise<void> => {
+      if (!lacksAny() || isOver()) return;
+      const [first = ''] = Object.values(files.missing(paths)).flat();
+      runner.say(
+        `seed ${test.plan.seed} needs more files, such as ${visibleText(first)}; simulating it on this machine ...`,
+      );
+      await files.add((await this.#run(test)).paths);
       // The worker asked for these only because it had missed others.
       if (!isOver()) files.ignore(files.missing(paths));
     };
-    if (lacksAny()) await this.#alone(learn);
+    if (lacksAny()) {
+      const test = await ownRun(this.#place.planners, plan);
+      if (test === null) return 'refused';
+      await this.#alone(() => learn(test));
+    }
     return lacksAny(copies);
   }
 
@@ -122,8 +129,12 @@ export class MirroredMachine implements AsyncDisposable {
   }
 }
 
-/** One trial for each image and version that a hunt with these options may draw. @throws UsageError if workers cannot simulate the system */
-export function huntTrials(system: TestedSystem, fixed: FixedOptions): readonly Trial[] {
+/**
+ * One trial for each image and version that a hunt with these options may draw. `planner`: of a command that is no hunt.
+ * @throws UsageError if workers cannot simulate the system
+ */
+export function huntTrials(system: TestedSystem, fixed: FixedOptions, planner?: Planner): readonly Trial[] {
+  const planners = [planner ?? new HuntPlans(system, fixed).planner];
   const { when: _when, ...ofAll } = fixed;
   const combinations = likelyCombinations(system, { ...ofAll, nemesis: 'none', nemesisInterval: '1' });
   const first = { ...combinations.draw(0), faults: [], isBusy: false };
@@ -139,7 +150,7 @@ export function huntTrials(system: TestedSystem, fixed: FixedOptions): readonly 
         `${system.name} has a Compose file, and workers have no Compose to read it. Leave out --on.`,
       );
     const sources = JSON.stringify([program?.version, container?.image, upgrade?.version, upgrade?.image]);
-    if (!trials.has(sources)) trials.set(sources, { system, test });
+    if (!trials.has(sources)) trials.set(sources, { system, test, planners });
   }
   return [...trials.values()];
 }

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { counted, decodedText, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
 import {
   beforeNight,
@@ -17,6 +17,7 @@ import { workerLines } from '../search/hunt-report.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterPlace } from './kubectl.ts';
 import type { Trial } from './mirrored-machine.ts';
+import { refused } from './refused.ts';
 import { sentFiles } from './sent-files.ts';
 import type { WorkerPod } from './worker-pod.ts';
 import { runWorkers } from './worker-pool.ts';
@@ -53,6 +54,8 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
   }
   const started = new Date();
   const files = NightFiles.open(store, decodedText(readFileSync(path)), started);
+  const regressions = files.earlier[0]?.findings.map(({ first }) => first) ?? [];
+  const ownCommands = new Set([...suite.controls, ...suite.tests, ...regressions].map(({ command }) => command));
   const done = files.records;
   if (done.length > 0) say(`continuing the night in ${files.directory}: ${done.length} commands are done`);
   const timeLimitMs = suite.timeLimitMs - done.reduce((sum, { tookMs }) => sum + tookMs, 0) / count;
@@ -72,16 +75,19 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
       },
     );
   const take = async (worker: WorkerPod, { kind, record }: RecordMessage): Promise<void> => {
-    const { directory, verdict, command } = record;
+    const { directory, verdict, command, seed } = record;
+    // The next night runs the command of a finding, perhaps on this machine.
+    if (!ownCommands.has(command) || !Number.isSafeInteger(seed))
+      throw refused(`the command "${command}", which the night does not have`);
     const hasPassed = verdict === (record.kind === 'control' ? 'invalid' : 'valid');
     const isHere = directory !== null && !hasPassed && (await fetched(worker, [directory]));
     if (kind === 'shrunk') {
-      const small = isHere ? shrunkRun(join(store, directory)) : null;
+      const small = isHere ? shrunkRun(worker.pathOf(directory)) : null;
       return void (small !== null && (await fetched(worker, [small])));
     }
     files.add({
       ...record,
-      directory: isHere ? directory : null,
+      directory: isHere ? relative(store, worker.pathOf(directory)) : null,
       systems: versions.get(command) ?? record.systems ?? [],
     });
     ended += 1;
@@ -99,8 +105,9 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
         args: ['nightly', path, ...own],
         interrupt: signal,
         onMessage: (message) => {
-          if (isObject(message) && 'record' in message)
-            taking = taking.then(() => take(worker, message as RecordMessage));
+          if (!isObject(message) || !('record' in message)) return;
+          taking = taking.then(() => take(worker, message as RecordMessage));
+          taking.catch(() => worker[Symbol.dispose]()); // it is awaited later
         },
       });
       unfinished.delete(part);
@@ -114,8 +121,10 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
   };
 
   const sent = [...sentFiles([path, ...commands], store), ...lastSummary(store)];
+  const all = [...trials.values()].flat();
+  const planners = all.flatMap((trial) => trial.planners);
   const distinct = new Map(
-    [...trials.values()].flat().map((trial) => [JSON.stringify(Reflect.get(trial.test.plan, 'system')), trial]),
+    all.map((trial) => [JSON.stringify(Reflect.get(trial.test.plan, 'system')), { ...trial, planners }]),
   );
   const { workers, refusal } = await runWorkers(
     { place, count, trials: [...distinct.values()], sent, runner, store },

@@ -1,34 +1,62 @@
+import { isDeepStrictEqual } from 'node:util';
 import { errorLine, OperatingError, UsageError, waitUntil } from '#foundation';
-import type { NewPod, PodApi, PodCall, PodReply, RunningPod } from '../environments/kubernetes/pod-api.ts';
+import type { ImageSource } from '#interfaces';
+import type { OfferedImage, PodApi, PodReply, RunningPod } from '../environments/kubernetes/pod-api.ts';
+import { wishedPod } from '../environments/kubernetes/wished-pod.ts';
 import type { ClusterImages } from './cluster-images.ts';
 import type { LeasedJob } from './leased-job.ts';
+import { type AskedNode, checkedCall } from './pod-calls.ts';
 import { type ListedPod, podState } from './pod-state.ts';
+import { refused } from './refused.ts';
 import { capabilityRefusal } from './rights.ts';
 
-type Parts = Readonly<{ job: LeasedJob; images: ClusterImages; say(line: string): void; signal: AbortSignal }>;
+type Parts = Readonly<{
+  job: LeasedJob;
+  images: Pick<ClusterImages, 'offer' | 'missing'>;
+  /** The images that the command may need, beside that of Ballotproof. */
+  sources: readonly ImageSource[];
+  /** The most nodes at the same time. */
+  nodesMax: number;
+  say(line: string): void;
+  signal: AbortSignal;
+}>;
 
 /** A cluster may have to add a host, and pull the images. */
 const startTimeoutMs = 600_000;
 const removeTimeoutMs = 20_000;
 /** After this time the user hears why a pod waits. */
 const patienceMs = 20_000;
-const methods: readonly string[] = ['image', 'create', 'remove', 'refusedCapabilities'] satisfies (keyof PodApi)[];
 
-/** The pods of one Job. No other pod can be named. */
+/** The pods of one Job. This machine writes their specifications, and no other pod or image can be named. */
 export class OwnedPods implements PodApi {
   readonly #parts: Parts;
   readonly #refusals = new Map<string, Promise<string | null>>();
+  /** The pods of nodes that may exist. */
+  readonly #names = new Set<string>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  image(source: Parameters<PodApi['image']>[0]): ReturnType<PodApi['image']> {
-    return this.#parts.images.offer(source);
+  async image(asked: unknown): Promise<OfferedImage> {
+    const { images, sources } = this.#parts;
+    const isAsked = (source: unknown): boolean => isDeepStrictEqual(JSON.parse(JSON.stringify(source)), asked);
+    const source = ['ballotproof' as const, ...sources].find(isAsked);
+    if (source === undefined) throw refused(`the image ${JSON.stringify(asked)}, which the command does not name`);
+    return images.offer(source);
   }
 
-  async create(pods: readonly NewPod[]): Promise<readonly RunningPod[]> {
-    const { job } = this.#parts;
+  async create(wishes: readonly AskedNode[]): Promise<readonly RunningPod[]> {
+    const { job, nodesMax } = this.#parts;
+    const holder = await this.image('ballotproof');
+    const pods = await Promise.all(
+      wishes.map(async (wish) => {
+        const upgraded = wish.upgrade === null ? null : await this.image(wish.upgrade);
+        return wishedPod(wish, { holder, first: await this.image(wish.image), upgraded });
+      }),
+    );
+    if (this.#names.size + pods.length > nodesMax) throw refused(`more than ${nodesMax} nodes at the same time`);
+    for (const { name } of pods) this.#names.add(name);
     await job.kubectl.create(pods.map((pod) => job.pod(pod)));
     return this.running((listed) =>
       pods.map(({ name }) => listed.find((pod) => pod.metadata.name === `${job.name}-${name}`) ?? null),
@@ -66,9 +94,10 @@ export class OwnedPods implements PodApi {
 
   async remove(names: readonly string[]): Promise<void> {
     const { job } = this.#parts;
-    const own = names.map((name) => `${job.name}-${name}`);
+    const own = names.filter((name) => this.#names.has(name)).map((name) => `${job.name}-${name}`);
     if (own.length === 0) return;
     await job.kubectl.run(['delete', 'pod', '--wait=false', '--ignore-not-found', ...own]);
+    for (const name of names) this.#names.delete(name);
     // The pod of a lost host stays in the list. The cluster removes it with the host.
     const areGone = async (): Promise<boolean> =>
       !(await job.pods()).some(({ metadata }) => own.includes(metadata.name));
@@ -82,11 +111,15 @@ export class OwnedPods implements PodApi {
     return Object.fromEntries(reasons.flatMap(([name, reason]) => (reason ? [[name, reason]] : [])));
   }
 
-  /** Never rejects. */
-  async answer({ id, method, argument }: PodCall): Promise<PodReply> {
+  /** Answers a `PodCall`. `keep` copies a run. Never rejects. */
+  async answer(message: Readonly<Record<string, unknown>>, keep: (run: string) => Promise<void>): Promise<PodReply> {
+    const id = Number(message['id']);
     try {
-      if (!methods.includes(method)) throw new Error(`there is no call "${method}"`);
-      return { id, result: await this[method](argument as never) };
+      const call = checkedCall(message);
+      if (call.method === 'keep') return { id, result: await keep(call.argument) };
+      if (call.method === 'image') return { id, result: await this.image(call.argument) };
+      if (call.method === 'create') return { id, result: await this.create(call.argument) };
+      return { id, result: await this[call.method](call.argument) };
     } catch (error) {
       return {
         id,

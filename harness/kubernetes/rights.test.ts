@@ -6,5 +6,6 @@ import { roleRules } from './rights.ts';
 
 test('the documented Role has exactly the rights that are checked', () => {
   const [role] = parseAllDocuments(readFileSync(new URL('examples/ci/kubernetes-role.yaml', packageRoot), 'utf8'));
-  expect(role?.toJS()).toMatchObject({ kind: 'Role', rules: roleRules });
+  const policies = { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: ['create'] };
+  expect(role?.toJS()).toMatchObject({ kind: 'Role', rules: [...roleRules, policies] });
 });

@@ -1,8 +1,9 @@
 import { UsageError } from '#foundation';
+import { resources } from '../environments/kubernetes/node-pod.ts';
 import { type ClusterPlace, Kubectl, lackOfRights } from './kubectl.ts';
 import { waitingPod } from './leased-job.ts';
 
-/** The rules of examples/ci/kubernetes-role.yaml. */
+/** The rules of examples/ci/kubernetes-role.yaml without which nothing runs. */
 export const roleRules = [
   { apiGroups: ['batch'], resources: ['jobs'], verbs: ['create', 'get', 'patch', 'delete'] },
   { apiGroups: [''], resources: ['pods'], verbs: ['create', 'get', 'list', 'delete'] },
@@ -35,7 +36,11 @@ export async function missingRights(kubectl: Kubectl): Promise<readonly string[]
 
 /** Why the namespace refuses a pod whose container has these fields, with the remedy. Null: it accepts it. Nothing is created. */
 export async function podRefusal(kubectl: Kubectl, container: object = {}): Promise<string | null> {
-  const spec = waitingPod({ image: 'localhost/ballotproof:trial', imagePullPolicy: 'Never' }, container);
+  // A quota may refuse a container without requests.
+  const spec = waitingPod(
+    { image: 'localhost/ballotproof:trial', imagePullPolicy: 'Never' },
+    { resources, ...container },
+  );
   try {
     await kubectl.create([{ apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'ballotproof-' }, spec }], {
       isDryRun: true,

@@ -38,11 +38,18 @@ export class WorkerFiles implements AsyncDisposable {
     return new WorkerFiles(await mkdtemp(join(tmpdir(), 'ballotproof-workers-')));
   }
 
-  /** Those of the paths that this machine has, and that the first `count` archives lack. */
+  /** Those of the paths that this machine has, and that the first `count` archives lack. A worker names them, so none is opened. */
   missing({ read, seen }: AskedPaths, count: number = this.archives.length): AskedPaths {
     const lacks = (how: keyof AskedPaths) => (path: string) =>
-      this.#entriesOf(how, path).some((entry) => !this.#has(entry, count));
+      (this.#entries.get(`${how} ${path}`) ?? unopenedEntries(path, how === 'read')).some(
+        (entry) => !this.#has(entry, count),
+      );
     return { read: read.filter(lacks('read')), seen: seen.filter(lacks('seen')) };
+  }
+
+  /** Whether the archives have the content of this file. */
+  hasSent(path: string): boolean {
+    return this.#whole.has(path) || this.#entries.get(`read ${path}`)?.some(({ isWhole }) => isWhole) === true;
   }
 
   /** No archive will get what these paths lack. */
@@ -115,6 +122,12 @@ function entriesOf(path: string, isRead: boolean, depth: number = 0): readonly E
       .map((other) => ({ path: other, isWhole: isWhole && other === real })),
     ...(loader === undefined ? [] : entriesOf(loader, true, depth + 1)),
   ];
+}
+
+/** Like `entriesOf`, from the status of the path alone. A folder that is read is always missing, because nobody has listed it. */
+function unopenedEntries(path: string, isRead: boolean): readonly Entry[] {
+  const entries = path === '/' ? [{ path }] : entriesOf(path, false);
+  return entries.map((entry, at) => ({ ...entry, isWhole: isRead && at === entries.length - 1 }));
 }
 
 function withFolders(path: string): readonly string[] {

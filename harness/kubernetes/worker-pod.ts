@@ -1,5 +1,5 @@
-import { existsSync, rmSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { OperatingError, UsageError } from '#foundation';
 import { installedInImage } from '../environments/docker/node-image.ts';
 import { exitStatus } from '../judge/exit-status.ts';
@@ -16,6 +16,7 @@ import type { inTurns } from './in-turns.ts';
 import { JobPod } from './job-pod.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { MirroredMachine } from './mirrored-machine.ts';
+import { ReceivedRuns } from './received-runs.ts';
 
 /** `machine` null: the worker simulates no definition, and only gets the paths `sent`. */
 export type WorkerSupply = Readonly<{
@@ -59,6 +60,7 @@ export class WorkerPod implements Disposable {
   readonly name: string;
   readonly #pod: JobPod;
   readonly #supply: WorkerSupply;
+  readonly #received: ReceivedRuns;
   #copies = 0;
   #copying: Promise<void> = Promise.resolve();
   #isDisposed = false;
@@ -67,6 +69,7 @@ export class WorkerPod implements Disposable {
     this.name = name;
     this.#pod = new JobPod(kubectl, name, supply.machine === null ? '' : mirrorFolder);
     this.#supply = supply;
+    this.#received = new ReceivedRuns(supply.store);
   }
 
   /** @throws OperatingError POD_LOST */
@@ -82,9 +85,9 @@ export class WorkerPod implements Disposable {
     let [said, failure]: [string, unknown] = ['', null];
     const answer = async (question: Question): Promise<AnswerMessage['answer']> => {
       if (question.about !== 'outdated') return question.about === 'copies' ? this.#copies : (mayRun?.() ?? true);
-      if ((await this.#supply.machine?.isOutdated(question)) !== true) return false;
-      await this.#catchUp();
-      return true;
+      const isOutdated = (await this.#supply.machine?.isOutdated(question)) ?? false;
+      if (isOutdated === true) await this.#catchUp();
+      return isOutdated;
     };
     const send = (message: unknown, reply: (answer: AnswerMessage) => void): void => {
       const { kind, id, question } = message as QuestionMessage;
@@ -115,20 +118,22 @@ export class WorkerPod implements Disposable {
     throw new OperatingError('POD_LOST', `pod ${this.name} was lost: ${why}`);
   }
 
-  /** Copies folders of its store to the same paths here. @throws OperatingError POD_LOST */
+  /** The absolute path of a folder that it has named. @throws OperatingError POD_REFUSED unless that is one of its own in the store */
+  pathOf(directory: string): string {
+    return join(this.#received.store, this.#received.entryOf(directory));
+  }
+
+  /** Copies folders of its store to the same paths here. @throws OperatingError POD_LOST, POD_REFUSED */
   async fetch(directories: readonly string[]): Promise<void> {
-    const store = resolve(this.#supply.store);
-    const entries = directories.map((directory) => relative(store, resolve(store, directory)));
-    if (this.#isDisposed || entries.some((entry) => entry === '' || entry.startsWith('..')))
+    if (this.#isDisposed)
       throw new OperatingError('POD_LOST', `pod ${this.name} was lost before ${directories[0]} was copied.`);
-    const fresh = entries.map((entry) => join(store, entry)).filter((path) => !existsSync(path));
-    await this.#pod.fetch(store, store, entries).catch((error: unknown) => {
-      for (const path of fresh) rmSync(path, { recursive: true, force: true });
-      throw error;
-    });
+    const fresh = directories.map((directory) => this.pathOf(directory)).filter((path) => !existsSync(path));
+    await this.#pod.fetch(this.#received, directories);
     // For `retest`, as after a failing run on this machine.
-    for (const record of fresh.flatMap((path) => readSimulationRecord(runFiles(path)) ?? []))
-      await keepPrograms(record);
+    for (const { files } of fresh.flatMap((path) => readSimulationRecord(runFiles(path)) ?? [])) {
+      const sent = Object.entries(files).filter(([path]) => this.#supply.machine?.files.hasSent(path));
+      await keepPrograms({ files: Object.fromEntries(sent) });
+    }
   }
 
   [Symbol.dispose](): void {

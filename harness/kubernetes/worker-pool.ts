@@ -51,7 +51,7 @@ const endTimeoutMs = 90_000;
 
 /** Why the namespace refuses the pods that simulate definitions; null: it accepts them. */
 export function simulatorRefusal(kubectl: Kubectl): Promise<string | null> {
-  return podRefusal(kubectl, { securityContext: simulatorRights });
+  return podRefusal(kubectl, { resources, securityContext: simulatorRights });
 }
 
 /** Lets the pods of one Job work, until all have ended and no work is left. @throws UsageError, OperatingError before any work is done */
@@ -70,7 +70,9 @@ async function runJob({ place, count, trials, sent, runner, store }: PoolRequest
   const refusal = trials.length === 0 ? null : await simulatorRefusal(kubectl);
   if (refusal !== null) throw new UsageError(`workers cannot simulate there: ${refusal}.`);
   const images = await ClusterImages.open({ ...place, store: resolve(store), say, signal: stop });
-  await using machine = trials.length === 0 ? null : new MirroredMachine(await WorkerFiles.open(), { runner, store });
+  const planners = [...new Set(trials.flatMap((trial) => trial.planners))];
+  await using machine =
+    trials.length === 0 ? null : new MirroredMachine(await WorkerFiles.open(), { runner, store, planners });
   await machine?.prepare(trials, sent);
   const { image, imagePullPolicy } = await images.offer('ballotproof');
   stop.throwIfAborted();
@@ -79,7 +81,7 @@ async function runJob({ place, count, trials, sent, runner, store }: PoolRequest
     ...waitingPod({ image, imagePullPolicy }, { resources, ...(machine !== null && mirror) }),
     ...(machine !== null && { volumes: [{ name: 'mirror', emptyDir: {} }] }),
   };
-  const job = await LeasedJob.create(kubectl, { spec, count, replacements, architecture: images.architecture });
+  const job = await LeasedJob.create(kubectl, { spec, count, replacements, architecture: images.architecture, say });
   try {
     say(`starting ${counted(count, 'worker')} as the Job ${job.name}`);
     const supply = { machine, sent, store, sending: inTurns(copiesAtOnce) };

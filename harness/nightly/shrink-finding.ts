@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
 import { resultOfCommand } from './commands/adapters/run-command.ts';
+import { commandWords } from './commands/command-words.ts';
 import type { NightRecord } from './night.ts';
 
 const scenarioSeconds = 60;
@@ -20,10 +21,11 @@ export type ShrinkPlace = Readonly<{
 
 /** Reduces a failure in the time that is left, and writes the result to the directory of its run. */
 export async function shrinkFinding(
-  { directory }: NightRecord,
+  { directory, command }: NightRecord,
   { store, leftMs, signal, shrinksPlan }: ShrinkPlace,
 ): Promise<void> {
-  if (directory === null) return;
+  // A pod has written the plan of such a run, so this machine does not run it unasked.
+  if (directory === null || commandWords(command).some((word) => /^--namespace(?:=|$)/.test(word))) return;
   const run = join(store, directory);
   const secondsMax = (await shrinksPlan(run)) ? Math.min(planSeconds, leftMs / 4000) : scenarioSeconds;
   const seconds = Math.floor(Math.min(secondsMax, leftMs / 1000 - aroundSeconds));

@@ -1,3 +1,4 @@
+import { OperatingError } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 import { askOwner } from '../nightly/commands/adapters/ask-owner.ts';
 import type { RunEvent } from '../run/run-event.ts';
@@ -30,12 +31,18 @@ export function withOwnersFiles({ run, stop, say }: TestRunner): TestRunner['run
       const running = run({ ...test, profile: { ...profile, onPaths } }, { ...options, observe });
       await running.catch(() => null);
       if (paths.read.length + paths.seen.length === 0) return running;
-      const question = { about: 'outdated', copies, paths, source: profile.source, plan } as const;
-      if ((await askOwner(question, options.abandon)) === false) {
+      const question = { about: 'outdated', copies, paths, plan } as const;
+      const answer = await askOwner(question, options.abandon);
+      if (answer === false) {
         for (const how of ['read', 'seen'] as const) for (const path of paths[how]) settled[how].add(path);
         return running;
       }
       removeRun(directory, say);
+      if (answer === 'refused')
+        throw new OperatingError(
+          'POD_REFUSED',
+          'the worker lacks a file for a run that your machine has not planned; repeat it without --on.',
+        );
       for (const signal of [stop, options.abandon]) signal?.throwIfAborted();
     }
   };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '#foundation';
-import type { ContainerSetup, System } from '#interfaces';
+import type { ContainerSetup, ImageSource, System } from '#interfaces';
 import type { NodeDriver } from '../../../harness/environments/drivers.ts';
 import { KubernetesEnvironment } from '../../../harness/environments/kubernetes/index.ts';
 import type { PodApi } from '../../../harness/environments/kubernetes/pod-api.ts';
@@ -27,8 +27,10 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-drivers-'));
   let [job, pods, images] = [] as unknown as [LeasedJob, OwnedPods, ClusterImages];
   const offered = new Set<string>();
+  const sources: ImageSource[] = [];
   const api: PodApi = {
     image: async (source) => {
+      if (source !== 'ballotproof') sources.push(source);
       const image = await pods.image(source);
       offered.add(image.image);
       return image;
@@ -48,9 +50,10 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
     const kubectl = await openNamespace({ namespace }, say);
     images = await ClusterImages.open({ store: folder, say, signal: never });
     const { image, imagePullPolicy } = await images.offer('ballotproof');
+    offered.add(image);
     const spec = waitingPod({ image, imagePullPolicy });
-    job = await LeasedJob.create(kubectl, { spec, count: 1, architecture: images.architecture });
-    pods = new OwnedPods({ job, images, say, signal: never });
+    job = await LeasedJob.create(kubectl, { spec, count: 1, architecture: images.architecture, say });
+    pods = new OwnedPods({ job, images, sources, nodesMax: 31, say, signal: never });
   }, 900_000);
   afterAll(async () => {
     rmSync(folder, { recursive: true });

@@ -26,8 +26,8 @@ export type NodePodParts = Readonly<{
 
 export const hostsFile = '/etc/hosts';
 /** A container without requests gets almost no processor time on a busy host, and is evicted first. */
-const resources = { requests: { cpu: '50m', memory: '64Mi' } };
-const clusterLabel = 'ballotproof/cluster';
+export const resources: object = { requests: { cpu: '50m', memory: '64Mi' } };
+export const clusterLabel = 'ballotproof/cluster';
 
 // Kubernetes rewrites "$$" and "$(" in commands, so these scripts have neither.
 /** A job gets a session of its own, as in a container. */
@@ -87,11 +87,12 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
         ...containers.map(launched),
         own('holder', agent, [...new Set(['KILL', 'DAC_OVERRIDE', ...capabilities])]),
       ],
-      topologySpreadConstraints: [
-        { ...spread, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' },
-        // A strict rule would exclude all hosts that have no zone.
-        { ...spread, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' },
-      ],
+      // A strict rule would count full hosts, and exclude those that have no zone.
+      topologySpreadConstraints: ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map((topologyKey) => ({
+        ...spread,
+        topologyKey,
+        whenUnsatisfiable: 'ScheduleAnyway',
+      })),
     },
   };
 }

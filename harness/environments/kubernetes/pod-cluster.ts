@@ -15,12 +15,12 @@ import { linkDelays, noDelays } from '../links/link-delays.ts';
 import { linkQuality, linkSteering } from '../links/link-steering.ts';
 import type { ProxyNetwork } from '../links/proxy-network.ts';
 import { NodeContainer, type NodeContainerSpec, nodeContainerSpec } from './node-container.ts';
-import { hostsFile, nodePod, sharedFile } from './node-pod.ts';
-import type { NewPod, PodApi, RunningPod } from './pod-api.ts';
+import { hostsFile, sharedFile } from './node-pod.ts';
+import type { NodeWish, PodApi, RunningPod } from './pod-api.ts';
 import { PodDriver } from './pod-driver.ts';
 import { PodHolder } from './pod-holder.ts';
 import { changesMembers, holderCapabilities } from './pod-needs.ts';
-import { tunnelContainer, tunnelsIn } from './pod-tunnels.ts';
+import { tunnelsIn } from './pod-tunnels.ts';
 
 export type PodClusterParts = Readonly<{
   api: PodApi;
@@ -33,7 +33,7 @@ export type PodClusterParts = Readonly<{
 
 type PlannedPod = Readonly<{
   node: string;
-  pod: NewPod;
+  wish: NodeWish;
   token: string;
   first: NodeContainerSpec;
   upgraded: NodeContainerSpec | null;
@@ -62,7 +62,7 @@ export class PodCluster implements ClusterDriver {
     const { system, setup, source, place } = this.#parts;
     const planned = await this.#plan();
     signal.throwIfAborted();
-    const pods = await this.#createPods(planned.map(({ pod }) => pod));
+    const pods = await this.#createPods(planned.map(({ wish }) => wish));
     const holders = await allOrFirstFailure(planned.map((one, index) => this.#connect(one, pods[index], signal)));
     const addresses = Object.fromEntries(holders.map(({ node, address }) => [node, address]));
     const { ports = null, startsFirstAlone } = setup;
@@ -98,9 +98,8 @@ export class PodCluster implements ClusterDriver {
 
   async #plan(): Promise<readonly PlannedPod[]> {
     const { api, system, setup, source, place } = this.#parts;
-    const [holderImage, image] = [await api.image('ballotproof'), await api.image(source)];
-    const upgradeImage = system.upgrade?.image === undefined ? null : await api.image(system.upgrade.image);
-    const tunnels = needsRelay(system, place) ? [tunnelContainer(holderImage)] : [];
+    const [image, upgrade] = [await api.image(source), system.upgrade?.image ?? null];
+    const upgradeImage = upgrade && (await api.image(upgrade));
     return system.nodes.map((node) => {
       // The paths of the files have to be known before the pod has an address.
       const files = Object.keys(setup.files(this.#placeOf(node, '0.0.0.0')));
@@ -108,21 +107,23 @@ export class PodCluster implements ClusterDriver {
       const first = nodeContainerSpec('node', image, wishes);
       const upgraded = upgradeImage && nodeContainerSpec('upgraded', upgradeImage, wishes);
       const token = randomBytes(32).toString('hex');
-      const pod = nodePod({
+      const wish = {
+        ...wishes,
         cluster: this.#name,
         node,
-        holderImage,
-        capabilities: holderCapabilities(place),
         tokenHash: createHash('sha256').update(token).digest('hex'),
-        containers: [first, ...(upgraded === null ? [] : [upgraded]), ...tunnels],
-      });
-      return { node, pod, token, first, upgraded };
+        image: source,
+        upgrade,
+        capabilities: holderCapabilities(place),
+        hasTunnel: needsRelay(system, place),
+      };
+      return { node, wish, token, first, upgraded };
     });
   }
 
-  async #createPods(pods: readonly NewPod[]): Promise<readonly RunningPod[]> {
-    this.#podNames = pods.map(({ name }) => name);
-    return this.#parts.api.create(pods).catch((error: unknown) => {
+  async #createPods(wishes: readonly NodeWish[]): Promise<readonly RunningPod[]> {
+    this.#podNames = wishes.map(({ cluster, node }) => `${cluster}-${node}`);
+    return this.#parts.api.create(wishes).catch((error: unknown) => {
       const isLost = error instanceof OperatingError && error.code === 'POD_LOST';
       throw isLost ? new NodeLost(error.message.replace(/\.$/, '')) : error;
     });

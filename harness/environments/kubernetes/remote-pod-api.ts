@@ -1,5 +1,5 @@
 import { OperatingError, UsageError } from '#foundation';
-import type { PodApi, PodCall, PodReply } from './pod-api.ts';
+import { type PodApi, type PodCall, type PodReply, podVariable } from './pod-api.ts';
 
 /** Longer than the user's machine waits for an image or a pod. */
 const answerTimeoutMs = 60 * 60_000;
@@ -8,10 +8,16 @@ let lastId = 0;
 /** The `PodApi` of a controller in its pod. */
 export const remotePodApi: PodApi = {
   image: (source) => call('image', source),
-  create: (pods) => call('create', pods),
+  create: (wishes) => call('create', wishes),
   remove: (names) => call('remove', names),
   refusedCapabilities: (names) => call('refusedCapabilities', names),
 };
+
+/** In the pod of a controller, has a failing run copied to the user's machine, because the pod may be lost before its end. */
+export async function keepFailingRun(directory: string): Promise<void> {
+  // If this copy fails, the one at the end may succeed.
+  if (process.env[podVariable] !== undefined) await call('keep', directory).catch(() => null);
+}
 
 function call<Result>(method: PodCall['method'], argument: unknown): Promise<Result> {
   const id = ++lastId;

@@ -6,14 +6,14 @@ export const workerVariable = 'BALLOTPROOF_WORKER';
 
 /**
  * `turn`: may another run begin? `copies`: how many copies of the user's files has this worker got? `outdated`: has a run that began after so
- * many copies missed a file? Then the worker has it now.
+ * many copies missed a file? Then the worker has it now. `refused`: it has, but the owner does not know its plan.
  */
 export type Question =
   | Readonly<{ about: 'turn' | 'copies' }>
-  | Readonly<{ about: 'outdated'; copies: number; paths: AskedPaths; source: string; plan: RunPlan }>;
+  | Readonly<{ about: 'outdated'; copies: number; paths: AskedPaths; plan: RunPlan }>;
 
 export type QuestionMessage = Readonly<{ kind: 'question'; id: number; question: Question }>;
-export type AnswerMessage = Readonly<{ id: number; answer: boolean | number }>;
+export type AnswerMessage = Readonly<{ id: number; answer: boolean | number | 'refused' }>;
 
 const waiting = new Map<number, (answer: AnswerMessage['answer']) => void>();
 let asked = 0;

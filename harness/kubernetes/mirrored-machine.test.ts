@@ -1,0 +1,109 @@
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { SystemDefinition } from '../../definitions/definition.ts';
+import { testedDefinition } from '../../definitions/tested-definition.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { TestRunner } from '../runner/test-runner.ts';
+import { Combinations, type FixedOptions } from '../search/combinations.ts';
+import { HuntDraws } from '../search/hunt-draws.ts';
+import { MirroredMachine } from './mirrored-machine.ts';
+import { HuntPlans, ownRun } from './own-plans.ts';
+import { WorkerFiles } from './worker-files.ts';
+
+const definition: SystemDefinition = {
+  process: ({ data }, { mode }) => `exec store --mode ${mode} ${data}`,
+  nodes: 3,
+  settings: { mode: 'fast', size: '1' },
+  hunt: { settings: { mode: ['fast', 'safe'] }, nodes: [3, 5], faults: ['power'] },
+  ready: async () => true,
+  leader: async () => true,
+  workloads: { register: () => ({ perform: async () => null }) },
+};
+const system = testedDefinition({ name: 'kv', source: 'kv', definition });
+const fixed = { environment: 'sim' };
+const combinations = new Combinations(system, fixed, null);
+const one = combinations.draw(1);
+const plan = asSent(combinations.plan(one));
+
+function asSent(value: object): RunPlan {
+  return JSON.parse(JSON.stringify(value)) as RunPlan;
+}
+
+/** Each run on this machine reads the file `library`, and none reads `private`. */
+async function machine() {
+  const store = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-owner-')));
+  const [library, secret] = [join(store, 'library'), join(store, 'private')];
+  for (const path of [library, secret]) writeFileSync(path, 'text');
+  const ran: RunPlan[] = [];
+  const run: TestRunner['run'] = async (planned) => {
+    ran.push(planned.plan);
+    planned.profile.onPaths?.({ read: [library], seen: [] });
+    throw new Error('no report');
+  };
+  const runner = { run, stop: new AbortController().signal, say: () => {} };
+  const planners = [new HuntPlans(system, fixed).planner];
+  const mirror = new MirroredMachine(await WorkerFiles.open(), { runner, store, planners });
+  onTestFinished(() => mirror[Symbol.asyncDispose]().then(() => rmSync(store, { recursive: true })));
+  const ask = (path: string, asked: RunPlan) =>
+    mirror.isOutdated({ about: 'outdated', copies: 0, paths: { read: [path], seen: [] }, plan: asked });
+  return { ask, ran, library, secret, files: mirror.files };
+}
+
+test('a worker gets a file that the same run reads on this machine, and no other that it asks for', async () => {
+  const { ask, ran, library, secret, files } = await machine();
+  expect([await ask(library, plan), await ask(secret, plan)]).toEqual([true, false]);
+  expect([files.hasSent(library), files.hasSent(secret)]).toEqual([true, false]);
+  expect(ran.map(asSent)).toEqual([plan, plan]);
+});
+
+const withSystem = (fields: object): object => ({ system: { ...Reflect.get(plan, 'system'), ...fields } });
+
+test.for<readonly [string, object]>([
+  ['a command in a drawn setting', withSystem({ set: { mode: 'fast; cat private' } })],
+  ['another setting', withSystem({ set: { ...Reflect.get(plan, 'system').set, size: '2' } })],
+  ['another image', withSystem({ image: 'private.tar' })],
+  ['another definition', withSystem({ source: 'other.mjs' })],
+  ['real processes', { environment: 'process' }],
+  ['a file of delays', { linkDelayMs: './private' }],
+  ['another schedule', { schedule: [] }],
+  ['nothing', { nemesis: null, register: null }],
+])('the plan of a worker with %s is refused', async ([, change]) => {
+  const { ask, ran, secret, files } = await machine();
+  expect(await ask(secret, asSent({ ...plan, ...change }))).toBe('refused');
+  expect([ran, files.archives]).toEqual([[], []]);
+});
+
+test.for<object>([
+  { set: ['mode=fast; cat private'] },
+  { set: [...one.set, 'size=2'] },
+  { faults: ['clock'] },
+  { dense: { nodes: '31' } },
+  { options: { environment: 'process' } },
+  { options: { linkDelay: './private' } },
+])('a lost finding with %j is not repeated', (change) => {
+  const plans = new HuntPlans(system, fixed);
+  expect([plans.of(one), plans.of({ ...one, ...change })]).toEqual([combinations.plan(one), null]);
+});
+
+test.for<FixedOptions>([
+  {},
+  { nemesis: 'kill,power', set: ['size=3'], nodes: '4' },
+  { when: 'any', rate: '7', linkDelay: '3' },
+  { nemesisInterval: '5', pipeline: '1', set: ['mode=safe'] },
+])('this machine can plan each run that a hunt with %j draws', async (given) => {
+  const options = { ...given, ...fixed };
+  const drawn = new Combinations(system, options, null, () => {});
+  const sizes = given.nodes === undefined ? [3, 5] : [];
+  const draws = new HuntDraws(drawn, { fixed: options, sizes, untriedFaults: () => [], say: () => {} });
+  const plans = new HuntPlans(system, options);
+  let last = draws.draw(0);
+  draws.dense.learn([700]);
+  for (let seed = 1; seed <= 13; seed++) {
+    last = seed % 3 === 0 ? draws.vary(last, seed) : draws.draw(seed);
+    const expected = drawn.plan(last);
+    expect(plans.of(asSent(last))).toEqual(expected);
+    expect((await ownRun([plans.planner], asSent(expected)))?.plan).toEqual(expected);
+  }
+});
