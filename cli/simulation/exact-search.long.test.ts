@@ -40,6 +40,7 @@ test('a simulated store is hunted, replayed and stopped exactly, and a changed p
   const before = ops.filter(({ timeNs }) => timeNs < untilMs * 1e6);
   expect((await readHistory(join(directory, 'history.jsonl'))).ops).toEqual(expect.arrayContaining(before));
   expect(readdirSync(join(directory, 'nodes/n1/data'))).toContainEqual(expect.stringMatching(/^value-/));
+  expect(readdirSync(join(directory, 'nodes/n1'))).not.toContain('assertions'); // they may have secrets
   const late = await call('replay', failed.directory, '--until', '1h');
   expect([late.status, late.stderr]).toEqual([254, expect.stringContaining('the run had ended by then')]);
 
