@@ -50,7 +50,7 @@ const services = {
 function simulate(changed: object, ...options: readonly string[]): Promise<Ended> {
   writeFileSync(
     join(folder, 'services.yaml'),
-    JSON.stringify({ services: { ...services, ...changed }, volumes: { shared: {}, one: {}, two: {} } }),
+    JSON.stringify({ services: { ...services, ...changed }, volumes: { shared: {}, one: {}, two: {}, blank: {} } }),
   );
   vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
   const words = 'run register --environment sim --time-limit 2 --nemesis-interval 1 --rate 30 --seed 1 --json'.split(
@@ -89,6 +89,32 @@ describe.skipIf(!isPossible)('a simulated Compose file', () => {
       'power@all',
     );
     expect(status, stderr).toBe(1);
+  });
+
+  test('has an open input, published ports at host-gateway, health checks that nobody waits for, and volumes of the image', async () => {
+    const script = [
+      ': </dev/tcp/machine/8001 && echo published',
+      'read -t 1; echo input $?',
+      'ls -d /etc/apt/apt.conf.d/* | head -1; ls /etc/default',
+      'until [ -e /checked ]; do sleep 1; done',
+      serve('second'),
+    ];
+    const second = {
+      ...services.second,
+      command: ['bash', '-c', script.join('; ').replaceAll('$', '$$$$')],
+      stdin_open: true,
+      extra_hosts: ['machine:host-gateway'],
+      healthcheck: { test: ['CMD', 'touch', '/checked'], interval: '2s' },
+      volumes: ['two:/state', './my-kv:/etc/apt', '/etc/apt/apt.conf.d', 'blank:/etc/default:nocopy'],
+      ulimits: { nofile: 999 },
+    };
+    const { status, stderr } = await simulate(
+      { first: { ...services.first, ports: ['8001:80'] }, second },
+      '--nemesis',
+      'none',
+    );
+    expect([status, stderr]).toEqual([0, expect.stringContaining('the simulator ignores ulimits.')]);
+    expect(logOf('second')).toMatch(/^published\ninput 142\n\/etc\/apt\/apt.conf.d\/\S+\nsecond listens/);
   });
 
   test('names a job that fails', async () => {

@@ -78,9 +78,12 @@ export type Core = Readonly<{
 
 /**
  * How hosts are reached, by name. `address` replaces 10.0.0.N. With `ownLoopback` a host is like a container: no packet for a loopback address
- * leaves it or reaches it. Without, it is like a process on a shared machine, and a port on 127.0.0.1 leads to the host that has it.
+ * leaves it or reaches it. Without, it is like a process on a shared machine, and a port on 127.0.0.1 leads to the host that has it. `published`: its
+ * ports, by those of `gatewayAddress`.
  */
-export type HostNetworks = Readonly<Record<string, Readonly<{ address?: string; ownLoopback: boolean }>>>;
+export type HostNetworks = Readonly<
+  Record<string, Readonly<{ address?: string; ownLoopback: boolean; published?: Readonly<Record<number, number>> }>>
+>;
 
 /** A line of the supervisor's standard output. `told` comes from the controller, and `ended` is the last line. */
 export type SupervisorMessage = Readonly<{ kind: 'told'; message: unknown }> | SimulationEnd;
@@ -152,6 +155,8 @@ export type Container = Readonly<{
   /** Where its commands begin. */
   folder: string;
   mounts: readonly ContainerMount[];
+  /** Whether the main process has an input that never ends (default: false). */
+  keepsInput?: boolean;
   /** Texts by path. */
   files: Readonly<Record<string, string>>;
 }>;

@@ -45,7 +45,9 @@ export async function simulatedHosts(
   writeJson(files.images, { ...ids, ...(upgrade !== null && { [upgradeName]: upgrade.id }) });
   return {
     nodes: services.map(({ name }) => name),
-    networks: Object.fromEntries(services.map(({ name, address }) => [name, { address, ownLoopback: true }])),
+    networks: Object.fromEntries(
+      services.map(({ name, address, published }) => [name, { address, ownLoopback: true, published }]),
+    ),
     memoryBytes: limitsOf(services),
     sources,
     prepared,

@@ -118,7 +118,7 @@ function controlOf(world: World): Control {
       note(node, 'starts');
       network.plugIn(host);
       host.pipes = pipes;
-      startProgram(host, command, pipes?.ofProgram);
+      startProgram(host, command, pipes?.ofProgram ?? host.root.standardStreams);
       for (const end of pipes?.ofProgram ?? []) syscall(CALL.close, end);
     },
     writeInput: (node, text) => world.named(node).pipes?.write(text),

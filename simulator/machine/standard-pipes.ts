@@ -81,7 +81,7 @@ export class StandardPipes {
   }
 }
 
-function newPipe(): Readonly<{ read: number; write: number }> {
+export function newPipe(): Readonly<{ read: number; write: number }> {
   check(syscall(CALL.pipe2, transfer.address, FLAG.CLOEXEC), 'pipe2');
   return { read: transfer.view.getInt32(0, true), write: transfer.view.getInt32(4, true) };
 }

@@ -13,3 +13,6 @@ export function hostAddress(name: string, index: number, networks: HostNetworks 
   }
   return address;
 }
+
+/** Stands for the machine around containers. Its ports lead to the hosts that publish them. */
+export const gatewayAddress = '169.254.1.2';

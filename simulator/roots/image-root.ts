@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { invariant, orElse, pathInRoot } from '#foundation';
 import type { Host } from '../machine/host.ts';
 import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
+import { newPipe } from '../machine/standard-pipes.ts';
 import { userIn } from '../machine/users.ts';
 import { nodePlaces } from '../places.ts';
 import type { Container, ContainerMount } from '../protocol.ts';
@@ -14,15 +15,18 @@ import { NodeRoot } from './node-root.ts';
 export class ImageRoot extends NodeRoot {
   override readonly isContainer = true;
   override readonly origin: string;
+  readonly standardStreams: readonly number[];
   /** The real files and folders that it shows, by their path inside. */
   readonly #real = new Map<string, string>();
   readonly #volumes: string[] = [];
 
   /** A folder that is on the disk already keeps its files. @throws Refusal */
-  constructor(host: Host, { image, hostname, user, folder, mounts, files }: Container) {
+  constructor(host: Host, { image, hostname, user, folder, mounts, files, keepsInput }: Container) {
     super(host);
     const { tree } = this;
     this.origin = image;
+    // Nobody writes to the pipe, or closes it.
+    this.standardStreams = keepsInput === true ? [newPipe().read] : [];
     this.hostname = hostname;
     this.workingFolder = folder;
     tree.show(this.#source(image), '/');

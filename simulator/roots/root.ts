@@ -14,6 +14,8 @@ export interface Root {
   readonly hostname: string;
   /** Where programs see the disk. */
   readonly diskFolders: readonly string[];
+  /** The first descriptors of the main process, in place of the usual ones. */
+  readonly standardStreams?: readonly number[];
   /** Of a process that the supervisor starts. */
   readonly user: User;
   /** The supervisor's path, without links in its folders, and with `follows` also in its last name. On the disk it is below the data directory. */

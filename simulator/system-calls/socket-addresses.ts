@@ -4,12 +4,14 @@ import {
   type Address,
   familyAt,
   IPV6,
+  ipOf,
   isAny,
   isIpv6,
   isLoopback,
   loopback,
   readAddress,
 } from '../network/addresses.ts';
+import { gatewayAddress } from '../network/host-address.ts';
 import type { Socket } from '../network/socket.ts';
 import { OPTION } from '../network/socket-options.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -35,5 +37,13 @@ export function destinationAt(thread: Thread, named: Named, socket: Socket): Add
   if (ip === IPV6.OTHER || isOtherVersion) return -ERROR.ENETUNREACH;
   const leavesHost = !isLoopback(ip) && ip !== socket.host.ip;
   if (socket.host.hasOwnLoopback && !isAny(own) && isLoopback(own) && leavesHost) return -ERROR.EINVAL;
-  return { ip, port: address.port };
+  return ip === ipOf(gatewayAddress) ? publishedAt(thread, address.port) : { ip, port: address.port };
+}
+
+function publishedAt({ world }: Thread, port: number): Address | number {
+  for (const { name, ip } of world.nodes) {
+    const own = world.request.networks?.[name]?.published?.[port];
+    if (own !== undefined) return { ip, port: own };
+  }
+  return -ERROR.ECONNREFUSED;
 }

@@ -1,5 +1,10 @@
 /** A command whose success shows that a container is healthy. `patienceMs`: after this time without success it is unhealthy. */
-export type HealthCheck = Readonly<{ command: readonly string[]; timeoutMs: number; patienceMs: number }>;
+export type HealthCheck = Readonly<{
+  command: readonly string[];
+  everyMs: number;
+  timeoutMs: number;
+  patienceMs: number;
+}>;
 
 /** How a container of an image starts. */
 export type ImageSettings = Readonly<{
@@ -70,7 +75,7 @@ export function imageSettings({ config }: ImageConfig): ImageSettings {
 }
 
 /** Of a list of `name=value`. */
-export function variablesIn(list: readonly string[]): Readonly<Record<string, string>> {
+function variablesIn(list: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(list.filter((text) => text.includes('=')).map((text) => text.split(/=(.*)/s, 2)));
 }
 
@@ -87,6 +92,7 @@ export function healthCheck({
   const [every, limit] = [intervalMs || usualWaitMs, timeoutMs || usualWaitMs];
   return {
     command: kind === 'CMD' ? words : ['/bin/sh', '-c', words.join(' ')],
+    everyMs: every,
     timeoutMs: limit,
     patienceMs: startMs + (retries || 3) * (every + limit),
   };

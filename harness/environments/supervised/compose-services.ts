@@ -2,7 +2,7 @@
 import { isAbsolute, resolve } from 'node:path';
 import { fileHash, UsageError } from '#foundation';
 import type { System } from '#interfaces';
-import { hostAddress } from '#simulator';
+import { gatewayAddress, hostAddress } from '#simulator';
 import { buildOf, ownImage } from '../compose/built-images.ts';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
 import { buildImage } from '../compose/compose-project.ts';
@@ -14,11 +14,22 @@ import { contextDigest } from '../images/context-digest.ts';
 import { type ExportRequest, exportedImage, madeImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
 import { ProjectMounts } from './compose-mounts.ts';
-import { memoryLimit, neededServices, objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
+import {
+  ignoredKeys,
+  memoryLimit,
+  neededServices,
+  objectionTo,
+  restartRule,
+  serviceSettings,
+  startHooks,
+} from './compose-settings.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
 
 type Host = Pick<Service, 'name' | 'hostname' | 'address' | 'aliases'>;
+
+/** The runs of a hunt share one warning about a file. */
+const warned = new Set<string>();
 
 /** @throws UsageError */
 export async function composeServices(
@@ -40,6 +51,10 @@ export async function composeServices(
         `${path}: the service ${name} cannot be simulated: ${objection}. Change that, or use --environment docker.`,
       );
   }
+  const ignored = [...new Set(all.flatMap(([, service]) => ignoredKeys(service)))];
+  if (ignored.length > 0 && !warned.has(path))
+    request.announce(`warning: ${path}: the simulator ignores ${ignored.join(', ')}.`);
+  warned.add(path);
   const hosts = hostsOf(project, all);
   const mounts = new ProjectMounts(project, {
     nodes,
@@ -67,6 +82,8 @@ export async function composeServices(
       ),
       restart: restartRule(service),
       memoryBytes: memoryLimit(service),
+      keepsInput: service['stdin_open'] === true || service['tty'] === true,
+      hooks: startHooks(service),
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
     });
   }
@@ -118,7 +135,11 @@ function givenNames(
     ? extra.map((line) => String(line).split(/[:=](.*)/))
     : Object.entries(extra as object);
   return [...linked, ...given].flatMap(([alias, address]) =>
-    /^[\d.]+$/.test(String(address)) ? `${address} ${alias}` : [],
+    address === 'host-gateway'
+      ? `${gatewayAddress} ${alias}`
+      : /^[\d.]+$/.test(String(address))
+        ? `${address} ${alias}`
+        : [],
   );
 }
 

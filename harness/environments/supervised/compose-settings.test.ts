@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { healthCheck, imageSettings } from '../images/image-settings.ts';
-import { memoryLimit, objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
+import { ignoredKeys, memoryLimit, objectionTo, restartRule, serviceSettings, startHooks } from './compose-settings.ts';
 
 const image = imageSettings({
   config: {
@@ -24,9 +24,9 @@ test.each<[ComposeService, readonly string[]]>([
 
 test('a service changes single variables and parts of the health check', () => {
   const healthcheck = { interval: '1m30s', timeout: '500ms' };
-  const { variables, health } = serviceSettings({ environment: { A: 2, B: null }, healthcheck }, image);
+  const { variables, health } = serviceSettings({ environment: { A: 2 }, healthcheck }, image);
   expect(variables).toMatchObject({ A: '2', B: '1' });
-  expect(healthCheck(health)).toEqual({ command: ['ping'], timeoutMs: 500, patienceMs: 181_000 });
+  expect(healthCheck(health)).toEqual({ command: ['ping'], everyMs: 90_000, timeoutMs: 500, patienceMs: 181_000 });
   expect(healthCheck(serviceSettings({ healthcheck: { disable: true } }, image).health)).toBeNull();
 });
 
@@ -59,4 +59,23 @@ test('the limit of memory has the forms of both versions of Compose', () => {
     {},
   ];
   expect(services.map(memoryLimit)).toEqual([1.5 * 2 ** 30, 2 ** 23, 2 ** 26, undefined, undefined, undefined]);
+});
+
+test.each([[{ A: null, C: '' }], [['A', 'C=']]])('the variables %j remove one of the image', (environment) => {
+  expect(serviceSettings({ environment }, image).variables).toEqual({ PATH: image.variables['PATH'], B: '1', C: '' });
+});
+
+test('only ignored keys that programs may notice get a warning', () => {
+  expect(ignoredKeys({ labels: {}, tty: true, read_only: false, sysctls: {}, stop_grace_period: '1m' })).toEqual([
+    'sysctls',
+    'stop_grace_period',
+  ]);
+});
+
+test('post_start has commands with variables', () => {
+  const service = { post_start: [{ command: 'mkdir "a b"', environment: ['A=1'] }] };
+  expect([objectionTo('db', service), startHooks(service)]).toEqual([
+    null,
+    [{ words: ['mkdir', 'a b'], variables: { A: '1' } }],
+  ]);
 });

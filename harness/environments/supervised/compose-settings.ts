@@ -3,17 +3,18 @@ import { isObject } from '#foundation';
 import { clientsSender } from '#nemesis';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
 import { listedPorts } from '../compose/ports.ts';
-import { type HealthSettings, type ImageSettings, variablesIn } from '../images/image-settings.ts';
+import { type HealthSettings, type ImageSettings } from '../images/image-settings.ts';
 import type { Service, StartCondition } from './service.ts';
 
 const honoured = `image build command entrypoint environment env_file user working_dir hostname domainname container_name networks
-  network_mode links extra_hosts ports expose volumes tmpfs configs secrets depends_on healthcheck restart stop_signal profiles deploy scale mem_limit`;
-/** Limits, rights and notes for the engine. A program that needs a right makes a system call that is refused. */
-const withoutEffect = `annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_shares
-  cpus cpuset develop dns dns_opt dns_search extends group_add init labels label_file logging mac_address mem_reservation mem_swappiness
-  memswap_limit oom_kill_disable oom_score_adj pids_limit platform privileged pull_policy read_only runtime security_opt shm_size stdin_open
-  stop_grace_period storage_opt sysctls tty ulimits userns_mode`;
-const knownKeys = new Set(`${honoured} ${withoutEffect}`.split(/\s+/));
+  network_mode links extra_hosts ports expose volumes tmpfs configs secrets depends_on healthcheck restart stop_signal profiles deploy scale
+  stdin_open tty post_start mem_limit`;
+/** Notes for the engine, and rights. A program that needs a right makes a system call that is refused. */
+const harmless = `annotations attach cap_add cgroup cgroup_parent develop extends group_add init labels label_file logging oom_kill_disable
+  oom_score_adj platform privileged pull_policy runtime security_opt userns_mode`;
+const noticeable = `blkio_config cap_drop cpu_count cpu_percent cpu_period cpu_quota cpu_shares cpus cpuset dns dns_opt dns_search mac_address
+  mem_reservation mem_swappiness memswap_limit pids_limit read_only shm_size stop_grace_period storage_opt sysctls ulimits`;
+const knownKeys = new Set(`${honoured} ${harmless} ${noticeable}`.split(/\s+/));
 const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, us: 0.001 };
 
 type GivenHealth = Readonly<{
@@ -29,6 +30,8 @@ type GivenHealth = Readonly<{
 export function objectionTo(name: string, service: ComposeService): string | null {
   const unknown = Object.keys(service).find((key) => !knownKeys.has(key) && !key.startsWith('x-'));
   if (unknown !== undefined) return `the simulator has no "${unknown}"`;
+  if (hooksOf(service).some((hook) => 'working_dir' in hook))
+    return 'the simulator has no "working_dir" in "post_start"';
   if (name === clientsSender) return 'its name is that of the clients';
   const { network_mode: mode = 'bridge' } = service;
   if (mode !== 'bridge') return `the simulator has no "network_mode: ${mode}"`;
@@ -47,23 +50,50 @@ export function serviceSettings(service: ComposeService, image: ImageSettings): 
     working_dir: folder,
     stop_signal: signal,
   } = service;
-  const given = Object.entries(environment ?? {}).flatMap(([name, value]) =>
-    value === null ? [] : [[name, String(value)]],
-  );
   return {
     ...image,
     entrypoint: entrypoint === null ? image.entrypoint : wordsOf(entrypoint),
     command: command === null ? (entrypoint === null ? image.command : []) : wordsOf(command),
-    variables: {
-      ...image.variables,
-      ...(Array.isArray(environment) ? variablesIn(environment) : Object.fromEntries(given)),
-    },
+    variables: withEnvironment(image.variables, environment),
     user: String((user as string | number | undefined) ?? image.user),
     folder: (folder as string | undefined) ?? image.folder,
     ports: [...new Set([...listedPorts(service), ...image.ports])],
     stopSignal: (signal as string | undefined) ?? image.stopSignal,
     health: healthSettings(service['healthcheck'] ?? {}, image.health),
   };
+}
+
+/** A variable without a value is removed. */
+function withEnvironment(variables: ImageSettings['variables'], environment: unknown): ImageSettings['variables'] {
+  const given: readonly (readonly unknown[])[] = Array.isArray(environment)
+    ? environment.map((text) => String(text).split(/=(.*)/s, 2))
+    : Object.entries(environment ?? {});
+  const all: Readonly<Record<string, string | number | boolean | null>> = {
+    ...variables,
+    ...Object.fromEntries(given.map(([name, value = null]) => [name, value])),
+  };
+  return Object.fromEntries(
+    Object.entries(all).flatMap(([name, value]) => (value === null ? [] : [[name, String(value)]])),
+  );
+}
+
+/** The keys of a service that have no effect here, although its programs may notice that. */
+export function ignoredKeys(service: ComposeService): readonly string[] {
+  const keys = Object.keys(service).filter((key) => noticeable.split(/\s+/).includes(key) && service[key] !== false);
+  const limitsCpus = JSON.stringify(service.deploy?.['resources'] ?? {}).includes('"cpus"');
+  return limitsCpus ? [...keys, 'cpus'] : keys;
+}
+
+/** The commands of `post_start`. */
+export function startHooks(service: ComposeService): Service['hooks'] {
+  return hooksOf(service).map(({ command, environment }) => ({
+    words: wordsOf(command),
+    variables: withEnvironment({}, environment),
+  }));
+}
+
+function hooksOf({ post_start: hooks }: ComposeService): readonly Readonly<Record<string, unknown>>[] {
+  return Array.isArray(hooks) ? hooks : [];
 }
 
 /** `running`: the services that start. */

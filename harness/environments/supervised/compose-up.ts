@@ -11,7 +11,7 @@ import type { SupervisedContainer } from './supervised-container.ts';
 const jobTimeoutMs = 600_000;
 const checkEveryMs = 500;
 
-/** Starts each container when what it needs is there, as `compose up` does. A health check runs only while somebody waits. @throws UsageError */
+/** Starts each container when what it needs is there, as `compose up` does. @throws UsageError */
 export async function composeUp(containers: readonly SupervisedContainer[], signal: AbortSignal): Promise<void> {
   const reached = new Map<string, Promise<void>>();
   const reach = (name: string, condition: StartCondition): Promise<void> => {
@@ -33,8 +33,30 @@ export async function composeUp(containers: readonly SupervisedContainer[], sign
     signal.throwIfAborted();
     container.install();
     void container.start(null);
+    for (const { words, variables } of container.service.hooks) {
+      await container
+        .run(words, jobTimeoutMs, `"post_start" of ${container.name}`, variables)
+        .catch((error: unknown) => {
+          throw new UsageError(errorMessage(error).replaceAll(/\s+/g, ' '));
+        });
+    }
   };
   await Promise.all(containers.map(({ service }) => reach(service.name, 'service_started')));
+}
+
+/** Runs the health checks for which nobody has waited, until it is disposed of, because a check may start a cluster. */
+export function runHealthChecks(containers: readonly SupervisedContainer[]): Disposable {
+  const timers = containers.flatMap((container) => {
+    const check = healthCheck(container.image.settings.health);
+    if (check === null || containers.some(({ service }) => service.needs[container.name] === 'service_healthy'))
+      return [];
+    const run = (): void => {
+      if (ask('life', container.name) !== null)
+        container.run(check.command, check.timeoutMs, 'its health check').catch(() => undefined);
+    };
+    return setInterval(run, check.everyMs);
+  });
+  return { [Symbol.dispose]: () => timers.forEach(clearInterval) };
 }
 
 /** Waits until a node serves clients for the first time. Until then it may exit, if it has a restart policy. @throws UsageError */

@@ -43,6 +43,8 @@ export async function prepareServices(system: System, request: PrepareRequest): 
       files: nameFiles(host, hosts),
       needs: {},
       restart: null,
+      keepsInput: false,
+      hooks: [],
       published: {},
     }),
   );

@@ -24,6 +24,10 @@ export type Service = Readonly<{
   restart: Readonly<{ after: 'failure' | 'any'; times: number | null }> | null;
   /** Absent: the usual limit. */
   memoryBytes?: number | undefined;
+  /** Whether its standard input stays open. */
+  keepsInput: boolean;
+  /** They run after its first start. */
+  hooks: readonly Readonly<{ words: readonly string[]; variables: Readonly<Record<string, string>> }>[];
   /** Port on the host → its port. */
   published: Readonly<Record<number, number>>;
 }>;

@@ -50,7 +50,7 @@ export class SupervisedContainer implements RunningService {
 
   /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
   install(additions: Additions = this.#additions, { isNew }: Readonly<{ isNew: boolean }> = { isNew: false }): void {
-    const { name, hostname, mounts, files } = this.service;
+    const { name, hostname, mounts, files, keepsInput } = this.service;
     const { id, settings } = additions.image;
     const container = {
       image: id,
@@ -58,6 +58,7 @@ export class SupervisedContainer implements RunningService {
       user: settings.user,
       folder: settings.folder,
       mounts,
+      keepsInput,
       files: { ...files, ...additions.files },
     };
     if (isNew || JSON.stringify(container) !== this.#installed) ask('install', name, container);
@@ -95,10 +96,15 @@ export class SupervisedContainer implements RunningService {
   }
 
   /** Runs a command in its root, and returns the output. @throws OperatingError unless it ends with status 0 in time */
-  async run(words: readonly string[], timeoutMs: number, what: string): Promise<string> {
+  async run(
+    words: readonly string[],
+    timeoutMs: number,
+    what: string,
+    variables: Additions['variables'] = {},
+  ): Promise<string> {
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), timeoutMs);
-    const { exit, output } = await this.execute(words, {}, late.signal);
+    const { exit, output } = await this.execute(words, variables, late.signal);
     clearTimeout(timer);
     if (exit !== null && 'code' in exit && exit.code === 0) return output;
     const how = exit === null ? `did not end within ${timeoutMs / 1000} s` : exitText(exit);

@@ -8,7 +8,7 @@ import { recordVersions } from '../docker/record-images.ts';
 import type { AssertionFolders, ClusterResources } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
 import { linkDelays } from '../links/link-delays.ts';
-import { composeUp, settle } from './compose-up.ts';
+import { composeUp, runHealthChecks, settle } from './compose-up.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { ImageDriver } from './image-driver.ts';
 import { namespaces } from './namespaces.ts';
@@ -116,6 +116,7 @@ async function imageNodes(
   if ('packages' in setup.image || 'version' in setup.image) await recordVersions(drivers);
   if ('compose' in setup.image) {
     await composeUp(containers, signal);
+    using _checks = runHealthChecks(containers);
     if (hooks !== undefined) return { drivers, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
   }
