@@ -16,8 +16,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** A definition whose node runs `start`, a line of Python, and then only reads its clock. The clients keep the data. */
-function definition(start = 'pass'): string {
+/** A definition whose node runs `start`, a line of Python, and then only reads its clock. The clients keep the data. `keys` are added. */
+function definition(start = 'pass', keys = ''): string {
   const node = `import ctypes, os, time\n${start}\nwhile True: time.time(); time.sleep(0.05)\n`;
   writeFileSync(join(folder, 'node.py'), node);
   writeFileSync(
@@ -30,16 +30,17 @@ function definition(start = 'pass'): string {
        ready: async () => true,
        without: ['cas'],
        workloads: { register: () => ({ perform }) },
+       ${keys}
      };`,
   );
   return join(folder, 'store.mjs');
 }
 
-async function check(start?: string): Promise<readonly [number | null, readonly string[]]> {
+async function check(start?: string, keys?: string): Promise<readonly [number | null, readonly string[]]> {
   const { status, stdout } = await startBallotproof(
     'systems',
     'check',
-    definition(start),
+    definition(start, keys),
     '--environment',
     'sim',
     '--store',
@@ -135,6 +136,22 @@ links = [server.accept()]`;
   test('passes "systems check" if it repeats', async () => {
     const lines = ['ok kill: "kill n1" took effect', expect.stringMatching(/^ok repeat: /)];
     expect(await check()).toEqual([0, expect.arrayContaining(lines)]);
+  });
+
+  test('"systems check" names what it has not seen at work', async () => {
+    const keys = 'actions: { flush: async () => false }, leader: async () => false';
+    const lines = [/^UNKNOWN the fault "flush" /, /^UNKNOWN the check "leader" /].map((line) =>
+      expect.stringMatching(line),
+    );
+    expect(await check('pass', keys)).toEqual([2, expect.arrayContaining(lines)]);
+  });
+
+  test('"systems check" shows a violation in another workload', async () => {
+    const keys = "workloads: { register: () => ({ perform }), 'unique-ids': () => ({ perform: async () => 7 }) }";
+    expect(await check('pass', keys)).toEqual([
+      1,
+      expect.arrayContaining([expect.stringMatching(/^INVALID Duplicate/)]),
+    ]);
   });
 
   // The link has the real inode number of the pipe, which grows from run to run.

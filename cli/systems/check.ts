@@ -1,18 +1,27 @@
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { testedDefinition } from '#definitions';
-import { NodeLost, shellQuoted, UsageError } from '#foundation';
+import { counted, NodeLost, shellQuoted, UsageError, visibleText } from '#foundation';
 import { clusterOptions } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
 import { newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
-import { type CheckFinding, checkSimulation, checkSystem, simulationCheckOptions } from '#harness/trial';
+import {
+  type CheckFinding,
+  calmCheckOptions,
+  checkDeclarations,
+  checkSimulation,
+  checkSystem,
+  simulationCheckOptions,
+  TrialRuns,
+} from '#harness/trial';
 import { loadDefinition } from '#systems';
 import { storeDefault } from '../help-texts.ts';
 import { Interrupts } from '../interrupts.ts';
 import { say } from '../print.ts';
 import { planRuns } from '../run.ts';
+import { declarationsOf } from './declarations.ts';
 
 /** The options of `systems check` as parsed by commander. */
 export type CheckSystemOptions = Readonly<{
@@ -24,7 +33,15 @@ export type CheckSystemOptions = Readonly<{
   store: string;
 }>;
 
-/** Tries each feature that a run needs once, and prints the findings. Returns the exit status. */
+const labels: Readonly<Record<CheckFinding['kind'], string>> = {
+  ok: 'ok',
+  problem: 'PROBLEM',
+  violation: 'INVALID',
+  unseen: 'UNKNOWN',
+  skipped: 'skipped',
+};
+
+/** Tries each feature that a run needs and all that the definition declares, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
   source: string,
   { environment: asked, workload: named, set, store, ...quorumOptions }: CheckSystemOptions,
@@ -33,14 +50,16 @@ export async function checkSystemCommand(
   const name = asked ?? usualEnvironment(testedDefinition(loaded));
   const workload = named ?? Object.keys(loaded.definition.workloads)[0] ?? 'register';
   const planned = async (options: RunRequest): Promise<PlannedTest> => {
-    const given = { system: source, workload, ...(set !== undefined && { set }), ...quorumOptions };
+    const given = { system: source, workload, seed: '1', ...(set !== undefined && { set }), ...quorumOptions };
     const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store, testCount: '1' });
     if (first === undefined) throw new UsageError(`${source} cannot be planned.`);
     return first;
   };
-  const withoutFaults = await planned({ nemesis: 'none' });
+  const withoutFaults = await planned(calmCheckOptions);
   const { isVirtual } = traitsOf(name);
-  const test = isVirtual ? await planned(simulationCheckOptions(withoutFaults.plan.nodes.length)) : withoutFaults;
+  const test = isVirtual
+    ? await planned(simulationCheckOptions(withoutFaults.plan.nodes.length, loaded.definition.hunt?.without))
+    : withoutFaults;
   const { plan, profile } = test;
   const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});
   using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
@@ -49,14 +68,15 @@ export async function checkSystemCommand(
   const created = [checks, resolve(store)].filter((folder) => !existsSync(folder));
   const directory = checkDirectory(checks);
   process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
-  let problems = 0;
+  const told: CheckFinding['kind'][] = [];
   const tell = ({ kind, text }: CheckFinding): void => {
-    if (kind === 'problem') problems += 1;
-    process.stdout.write(`  ${(kind === 'problem' ? 'PROBLEM' : kind).padEnd(7)}  ${text}\n`);
+    told.push(kind);
+    process.stdout.write(`  ${labels[kind].padEnd(7)}  ${visibleText(text)}\n`);
   };
-  if (isVirtual) {
-    await checkSimulation({ test, directory, tell }, interrupts.stop);
-  } else {
+  const runs = new TrialRuns(directory, tell, interrupts.stop);
+  // Only an ordinary run has oracles, and shows a violation at the start.
+  const hasRun = isVirtual ? await checkSimulation(test, runs) : (await runs.run(test)).judgement.facts.final !== null;
+  if (!isVirtual && (hasRun || !told.includes('violation'))) {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
     try {
       await checkSystem({ test, directory, tell, ...parts }, interrupts.stop);
@@ -66,11 +86,29 @@ export async function checkSystemCommand(
       return exitStatus.unknown;
     }
   }
-  if (problems > 0) {
+  if (hasRun) {
+    const declared = declarationsOf(loaded, {
+      environment: name,
+      workload,
+      isOnlyWorkload: named !== undefined,
+      set: set ?? [],
+    });
+    await checkDeclarations(declared, planned, runs);
+    runs.tellSum();
+    declared.leftOut.forEach(tell);
+  }
+  const count = (kind: CheckFinding['kind']): number => told.filter((one) => one === kind).length;
+  const [violations, problems, unseen] = [count('violation'), count('problem'), count('unseen')];
+  if (violations + problems + unseen > 0 || !hasRun) {
+    const sums = [
+      ...(violations === 0 ? [] : [counted(violations, 'violation')]),
+      ...(problems === 0 ? [] : [counted(problems, 'problem')]),
+      ...(unseen === 0 ? [] : [`${counted(unseen, 'declaration')} not seen at work`]),
+    ];
     process.stdout.write(
-      `${problems === 1 ? 'One problem' : `${problems} problems`}. The logs of the nodes are in ${directory}\n`,
+      `${sums.join(', ') || 'The first run did not end'}. The logs of the nodes are in ${directory}\n`,
     );
-    return 1;
+    return violations + problems > 0 ? exitStatus.invalid : exitStatus.unknown;
   }
   rmSync(directory, { recursive: true, force: true });
   for (const folder of created) if (readdirSync(folder).length === 0) rmdirSync(folder);

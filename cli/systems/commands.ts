@@ -24,7 +24,7 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
       '--environment <name>',
       'docker, process, sim or kubernetes (default: docker, if the definition describes containers)',
     )
-    .option('--workload <name>', 'workload whose clients are tried (default: the first one of the definition)')
+    .option('--workload <name>', 'workload whose clients are tried (default: all of the definition)')
     .option('--set <key=value>', 'a setting of the system; can be given several times', collected)
     .option('--quorums <N/L/R/F or file>', 'quorums of the nodes, instead of those in the definition')
     .option('--unsafe-quorums', 'allow unsafe quorums')
@@ -36,6 +36,8 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
 }
 
 const checkHelp = `
+It also tries each workload, fault and oracle of the definition in a short run.
 With --environment sim it simulates one seed twice, and reports whether the run repeats.
-Exit status: 0 no problems, 1 problems were found, 254 the definition does not work, 255 Ballotproof itself failed.
+Exit status: 0 no problems, 1 a problem or a violation, 2 a declaration was not seen at work,
+254 the definition does not work, 255 Ballotproof itself failed.
 Example: ballotproof systems check ./my-kv.yaml --environment sim`;

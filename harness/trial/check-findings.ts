@@ -1,8 +1,9 @@
 import type { Op } from '#checker';
+import type { RunFacts } from '../judge/run-facts.ts';
 import type { CutOutcome } from './cut-request.ts';
 
-/** A line of the report. `skipped`: something could not be checked. */
-export type CheckFinding = Readonly<{ kind: 'ok' | 'problem' | 'skipped'; text: string }>;
+/** A line of the report. `skipped`: something could not be tried. `unseen`: it was tried, and not seen at work. */
+export type CheckFinding = Readonly<{ kind: 'ok' | 'problem' | 'violation' | 'unseen' | 'skipped'; text: string }>;
 
 const good = (text: string): CheckFinding => ({ kind: 'ok', text });
 const problem = (text: string): CheckFinding => ({ kind: 'problem', text });
@@ -30,6 +31,22 @@ export function operationFindings(ops: readonly Op[]): readonly CheckFinding[] {
         `${unknown.error ?? 'no reason'}. If such a request definitely has no effect, report it as a definite failure.`,
     );
   });
+}
+
+/** The finding about the history of a run; none for a violation, which the verdict of the run reports. */
+export function answersFinding({
+  verdicts: [history],
+  ops,
+}: Pick<RunFacts, 'verdicts' | 'ops'>): readonly CheckFinding[] {
+  const { verdict } = history ?? {};
+  if (verdict?.kind === 'valid') return [good(`answers: ${ops.ok} successful operations are consistent`)];
+  if (verdict?.kind !== 'unknown') return [];
+  return [
+    {
+      kind: verdict.code === 'refused' ? 'problem' : 'unseen',
+      text: `answers: ${verdict.reasons.slice(0, 3).join(' ')}`,
+    },
+  ];
 }
 
 /** The finding about the driver's behaviour on a cut connection. */

@@ -1,5 +1,7 @@
+export { calmCheckOptions, checkDeclarations, type Declarations } from './check-declarations.ts';
 export type { CheckFinding } from './check-findings.ts';
 export { checkMachine } from './check-machine.ts';
 export { checkSimulation, simulationCheckOptions } from './check-simulation.ts';
 export { checkSystem } from './check-system.ts';
 export { SteadyLoad } from './steady-load.ts';
+export { TrialRuns } from './trial-runs.ts';

@@ -1,0 +1,62 @@
+import { join } from 'node:path';
+import { checkSubject, faultSubject, subjectText } from '../judge/proofs.ts';
+import type { PlannedTest } from '../plan/tested-system.ts';
+import { type ReportedRun, runAndReport } from '../runner/run-and-report.ts';
+import { Unproved } from '../search/unproved.ts';
+import type { CheckFinding } from './check-findings.ts';
+
+/** The ordinary runs of `systems check`. It shows their violations, and sums their proofs by the rule of a hunt. */
+export class TrialRuns {
+  readonly tell: (finding: CheckFinding) => void;
+  readonly #directory: string;
+  readonly #signal: AbortSignal;
+  readonly #unproved = new Unproved({ kinds: [], named: [] });
+  /** The first evidence of each oracle that has held, by its subject. */
+  readonly #held = new Map<string, string>();
+  #count = 0;
+
+  /** `directory` gets all runs. */
+  constructor(directory: string, tell: TrialRuns['tell'], signal: AbortSignal) {
+    this.tell = tell;
+    this.#directory = directory;
+    this.#signal = signal;
+  }
+
+  /** A run that neither proves nor reports anything. @throws like `runAndReport` */
+  execute(test: PlannedTest): Promise<ReportedRun> {
+    const store = join(this.#directory, `run-${++this.#count}`);
+    return runAndReport(test, { store, stop: new AbortController().signal, abandon: this.#signal });
+  }
+
+  /** `fault`: the name of one that has to take effect. @throws like `runAndReport` */
+  async run(test: PlannedTest, fault?: string): Promise<ReportedRun> {
+    const run = await this.execute(test);
+    const { verdict, findings, proved, facts } = run.judgement;
+    if (verdict === 'invalid') {
+      const { workload, nemesis } = test.plan;
+      const text = `${run.results.sentence} (workload ${workload}, faults: ${nemesis}; see ${run.files.report.html})`;
+      this.tell({ kind: 'violation', text });
+    }
+    const owed = findings.flatMap(({ subject, demand, sentence: why }) =>
+      subject !== undefined && (demand === 'declarations' || subject === faultSubject(fault ?? ''))
+        ? { subject, why }
+        : [],
+    );
+    this.#unproved.add({ proved, owed });
+    // The first verdict is the one on the history.
+    for (const { checker, verdict: own } of facts.verdicts.slice(1)) {
+      const subject = checkSubject(checker);
+      if (own.kind === 'invalid') this.#held.set(subject, '');
+      else if (own.kind === 'valid' && !this.#held.has(subject))
+        this.#held.set(subject, `${checker}: ${own.evidence[0] ?? 'it held'}`);
+    }
+    return run;
+  }
+
+  /** Reports the oracles that held in all runs, and everything that no run has seen at work. */
+  tellSum(): void {
+    for (const text of this.#held.values()) if (text !== '') this.tell({ kind: 'ok', text });
+    for (const { subject, why } of this.#unproved.owed)
+      this.tell({ kind: 'unseen', text: `${subjectText(subject)} was not seen at work: ${why}` });
+  }
+}
