@@ -26,7 +26,7 @@ export function cachePath(name: string): string {
 
 /** Makes the folder, closes it to other users, and returns its path without links. */
 export async function madeFolder(path: string): Promise<string> {
-  await mkdir(path, { recursive: true });
+  await mkdir(path, { recursive: true, mode: 0o700 });
   if ((await stat(path)).uid === process.getuid?.()) await chmod(path, 0o700);
   return realpath(path);
 }
