@@ -43,8 +43,8 @@ export type SeenSetUp = Readonly<{
   ignored: readonly string[];
   /** The services that have exited with status 0 during the test, and stayed down. */
   ended: readonly string[];
-  /** Whether an assertion of a driver was true, after the first fault if there was one. Absent in runs of earlier releases. */
-  hasDriverAssertion?: boolean;
+  /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent in runs of earlier releases. */
+  secondHalf?: Readonly<{ fromNs: number; hasDriverAssertion: boolean }>;
 }>;
 
 /** A test command or an assertion, with its result in a run or a hunt. `kind`: `command`, or that of the assertion. */

@@ -10,6 +10,8 @@ export type TemplateRun = Readonly<{
   plan: Pick<RunPlan, 'timeLimitMs' | 'ratePerSecond' | 'concurrency'>;
   runs: CommandRuns;
   performFaults: () => Promise<void>;
+  /** Is called once, soon after `halfNs`, which is half of the time limit. */
+  endFirstHalf: (halfNs: number) => void;
   clock: Clock;
   rng: Rng;
   signal: AbortSignal;
@@ -69,11 +71,12 @@ function loadOf(commands: readonly TestCommand[], rng: Rng): readonly TestComman
 /** Starts drivers and `anytime_` commands until the signal aborts. Returns whether a driver has started. */
 async function startCommands(
   commands: readonly TestCommand[],
-  { plan: { ratePerSecond: rate, concurrency }, runs, clock, rng, signal }: TemplateRun,
+  { plan: { ratePerSecond: rate, concurrency, timeLimitMs }, runs, endFirstHalf, clock, rng, signal }: TemplateRun,
 ): Promise<boolean> {
   const drivers = commands.filter(isDriver);
   const deck = new Deck(commands, rng, drivers.length > 0 ? drivers : commands);
   let hadDriver = false;
+  let halfNs: number | null = clock.nowNs() + (timeLimitMs / 2) * 1e6;
   let waiting: Readonly<{ serial: TestCommand; untilNs: number }> | null = null;
   const mayStart = (command: TestCommand): boolean => {
     if (command.service.life()?.isPaused !== false) return false;
@@ -84,6 +87,10 @@ async function startCommands(
     return waiting === null && busy.length < concurrency && busy.every(({ prefix }) => prefix === 'parallel_driver');
   };
   while (!signal.aborted && rate !== 0) {
+    if (halfNs !== null && clock.nowNs() >= halfNs) {
+      endFirstHalf(halfNs);
+      halfNs = null;
+    }
     if (waiting !== null && clock.nowNs() >= waiting.untilNs) waiting = null;
     const command: TestCommand = waiting !== null && mayStart(waiting.serial) ? waiting.serial : deck.deal();
     const wanted = command.prefix === 'parallel_driver' ? rng.int(1, burstMax) : 1;
@@ -99,6 +106,7 @@ async function startCommands(
     const gapMs = rate === 'max' ? 0 : (2000 * rng.fraction() * Math.max(1, started)) / rate;
     await clock.sleep(Math.max(gapMsMin, gapMs), signal).catch(() => undefined);
   }
+  if (halfNs !== null) endFirstHalf(halfNs);
   return hadDriver;
 }
 

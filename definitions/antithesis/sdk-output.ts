@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { isFailedAssertion } from '#checker';
 import { orElse } from '#foundation';
 import { AssertionFiles, NodeFiles, withAssertionVariables } from '#harness/environments';
-import type { CollectedAssertions } from '#interfaces';
+import type { CollectedAssertions, SeenSetUp } from '#interfaces';
 
 const setUpSignal = /"antithesis_setup"\s*:\s*\{(?:.*[,\s])?"status"\s*:\s*"complete"/;
 
@@ -14,8 +14,8 @@ export class SdkOutput implements Disposable {
   readonly #folders = new Set<string>();
   /** The sizes of the files when they were last searched for the signal, by path. */
   readonly #searched = new Map<string, number>();
-  /** The sizes of the drivers' files when the faults began, by path; undefined: they have not. */
-  #beforeFaults: ReadonlyMap<string, number> | undefined;
+  /** The sizes of the drivers' files after the first half of the test; null: it is not over. */
+  #firstHalf: Readonly<{ untilNs: number; sizes: ReadonlyMap<string, number> }> | null = null;
 
   /** Creates the files of `writer` in the directory of a service. Returns the variables that name them. */
   open(
@@ -42,14 +42,15 @@ export class SdkOutput implements Disposable {
     });
   }
 
-  noteFault(): void {
-    this.#beforeFaults ??= new Map(this.#ofDrivers.flatMap(({ paths }) => paths.map((path) => [path, sizeOf(path)])));
+  endFirstHalf(untilNs: number): void {
+    const paths = this.#ofDrivers.flatMap((files) => files.paths);
+    this.#firstHalf = { untilNs, sizes: new Map(paths.map((path) => [path, sizeOf(path)])) };
   }
 
-  /** Whether an assertion of a driver has been true, since the first fault if there was one. */
-  hasDriverAssertion(): boolean {
-    const late = this.#ofDrivers.flatMap((files) => files.read(this.#beforeFaults).assertions);
-    return late.some((seen) => seen.result === 'true' && !isFailedAssertion(seen));
+  secondHalf(): NonNullable<SeenSetUp['secondHalf']> {
+    const { untilNs: fromNs = 0, sizes } = this.#firstHalf ?? {};
+    const late = this.#ofDrivers.flatMap((files) => files.read(sizes).assertions);
+    return { fromNs, hasDriverAssertion: late.some((seen) => seen.result === 'true' && !isFailedAssertion(seen)) };
   }
 
   /** The first of each result of each assertion, and of each kind of gap, in each service. */

@@ -52,24 +52,27 @@ test('in a run of an earlier release, any success or Always is enough', () => {
 });
 
 test.each([
-  ['first_a ok, FAULT, parallel_driver_a info', 'no driver succeeded or had a true assertion after the faults began'],
-  ['parallel_driver_a ok, FAULT, anytime_a ok, parallel_driver_a info, eventually_a ok', 'no driver succeeded'],
+  ['first_a ok, FAULT, parallel_driver_a info', 'no driver succeeded;'],
+  [
+    'FAULT, parallel_driver_a ok, anytime_a ok, parallel_driver_a info, eventually_a ok',
+    'no driver succeeded in the second',
+  ],
   ['parallel_driver_a fail, finally_a ok', 'no driver succeeded'],
   ['singleton_driver_a ok, FAULT', 'no test command succeeded after the faults began'],
   ['anytime_a ok, FAULT, anytime_a info', 'no anytime_ command succeeded'],
   ['singleton_driver_a ok, FAULT, finally_a ok', null],
-  ['FAULT, parallel_driver_a ok, parallel_driver_a info', null],
-])('a driver has to be seen at work after the faults began: %s', (history, doubt) => {
-  const ops = history.split(', ').map((text): Op => {
+  ['FAULT, parallel_driver_a info, parallel_driver_a ok, parallel_driver_a info', null],
+])('a driver has to be seen at work late in the test: %s', (history, doubt) => {
+  const ops = history.split(', ').map((text, timeNs): Op => {
     const [f = '', end] = text.split(' ');
     const type = end === 'ok' || end === 'fail' ? end : 'info';
-    return f === 'FAULT' ? { ...op('pause', type), process: 'nemesis' } : op(f, type);
+    return f === 'FAULT' ? { ...op('pause', type), process: 'nemesis' } : { ...op(f, type), timeNs };
   });
   const seen = { commands: ops.map(({ f: name }) => ({ service: 'client', template: 'main', name })) };
-  expect(found(ops, { ...seen, hasDriverAssertion: false }, { assertions: [held] })).toEqual(
+  expect(found(ops, { ...seen, secondHalf: { fromNs: 2, hasDriverAssertion: false } }, { assertions: [held] })).toEqual(
     doubt === null ? [] : [expect.stringContaining(`unknown: ${doubt}`)],
   );
-  expect(found(ops, { ...seen, hasDriverAssertion: true })).toEqual([]);
+  expect(found(ops, { ...seen, secondHalf: { fromNs: 2, hasDriverAssertion: true } })).toEqual([]);
 });
 
 test('services that end with status 0 are named, unless they are jobs, and so are mistyped commands', () => {

@@ -31,14 +31,6 @@ export function setUpFindings(record: HarnessRecord, nodes: readonly string[]): 
         .filter(({ f }) => f.startsWith('first_') || ofEndings.test(f))
         .map((op) => `${commandOf(op)} did not end by itself: ${op.error}`),
     ],
-    [
-      'no test command succeeded',
-      'unknown',
-      untested(
-        record,
-        own.map(({ name }) => name),
-      ),
-    ],
     ['no last test command', 'unknown', lacksEnding ? [`no eventually_ or finally_ command ran${cause}`] : []],
     [
       'a target of faults ended',
@@ -47,29 +39,37 @@ export function setUpFindings(record: HarnessRecord, nodes: readonly string[]): 
     ],
     ['an executable without a prefix', 'valid', ignored.map((path) => `${path} has no known prefix, so it never runs`)],
   ];
-  return rows.flatMap(([row, verdict, sentences]) => sentences.map((sentence) => ({ row, verdict, sentence })));
+  return [
+    ...untested(
+      record,
+      own.map(({ name }) => name),
+    ),
+    ...rows.flatMap(([row, verdict, sentences]) => sentences.map((sentence) => ({ row, verdict, sentence }))),
+  ];
 }
 
 /** Why the run could not have failed. `names`: the commands of its template. */
-function untested({ ops, setUp, assertions = [] }: HarnessRecord, names: readonly string[]): readonly string[] {
-  const isOk = ({ type }: Op): boolean => type === 'ok';
-  const endsOf = (some: readonly Op[]): readonly Op[] =>
-    some.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
-  if (setUp?.hasDriverAssertion === undefined) {
-    const isTested =
-      endsOf(ops).some(isOk) || assertions.some(({ kind, result }) => kind === 'always' && result === 'true');
-    return isTested ? [] : ['no test command succeeded, and no Always held'];
+function untested({ ops, setUp, assertions = [] }: HarnessRecord, names: readonly string[]): readonly AuditFinding[] {
+  const finding = (sentence: string): AuditFinding => ({
+    row: 'no test command succeeded',
+    verdict: 'unknown',
+    sentence,
+  });
+  const isOk = ({ type, process }: Op): boolean => type === 'ok' && process !== 'nemesis';
+  if (setUp?.secondHalf === undefined) {
+    const isTested = ops.some(isOk) || assertions.some(({ kind, result }) => kind === 'always' && result === 'true');
+    return isTested ? [] : [finding('no test command succeeded, and no Always held')];
   }
-  if (setUp.hasDriverAssertion) return [];
-  const faultAt = ops.findIndex(({ process }) => process === 'nemesis');
-  const [late, since] = faultAt < 0 ? [endsOf(ops), ''] : [endsOf(ops.slice(faultAt)), ' after the faults began'];
+  const { fromNs, hasDriverAssertion } = setUp.secondHalf;
+  if (hasDriverAssertion) return [];
   const hasDrivers = names.some((name) => ofDrivers.test(name));
-  const isLoad = ({ f }: Op): boolean => (hasDrivers ? ofDrivers : /^anytime_/).test(f);
-  // A singleton driver may be done before the first fault. Then another command has to look at what the faults did.
-  const load = (late.some(isLoad) ? late : endsOf(ops)).filter(isLoad);
-  if (!load.some(isOk))
-    return [
-      hasDrivers ? `no driver succeeded or had a true assertion${since}` : `no anytime_ command succeeded${since}`,
-    ];
-  return late.some(isOk) ? [] : [`no test command succeeded${since}`];
+  const load = ops.filter(({ f, type }) => type !== 'invoke' && (hasDrivers ? ofDrivers : /^anytime_/).test(f));
+  const noun = hasDrivers ? 'driver' : 'anytime_ command';
+  if (!load.some(isOk)) return [finding(`no ${noun} succeeded; let one end with status 0 within --time-limit`)];
+  // Faults may begin at once, so a success or an assertion soon after that shows little. A singleton driver may be done by then.
+  const late = load.filter(({ timeNs }) => timeNs >= fromNs);
+  if (late.length > 0 && !late.some(isOk))
+    return [{ ...finding(`no ${noun} succeeded in the second half of the test`), demand: 'progress' }];
+  const faultAt = ops.findIndex(({ process }) => process === 'nemesis');
+  return ops.slice(faultAt + 1).some(isOk) ? [] : [finding('no test command succeeded after the faults began')];
 }

@@ -1,4 +1,3 @@
-import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import { assertionRecords, exitText } from '#harness/environments';
 import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
@@ -21,11 +20,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   await using started = await startSetUp(run, execution, services);
   const cluster = withJobs(started, services);
   const { clock } = cluster;
-  const onOp = (op: Op): void => {
-    if (op.process === 'nemesis') services.output.noteFault();
-    observe({ kind: 'op', op });
-  };
-  using recorder = new FileRecorder(run.files.history, clock, onOp, true);
+  using recorder = new FileRecorder(run.files.history, clock, (op) => observe({ kind: 'op', op }), true);
 
   observe({ kind: 'phase', phase: 'workload' });
   const rng = seededRng(plan.seed).fork('commands');
@@ -36,6 +31,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   await runTemplate(services.commands, {
     plan,
     runs,
+    endFirstHalf: (halfNs) => services.output.endFirstHalf(halfNs),
     performFaults: () => performFaults(plan, surroundings),
     clock,
     rng,
@@ -69,7 +65,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
       commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
       ignored: ignoredFiles(services.all),
       ended: ended.map(({ name }) => name),
-      hasDriverAssertion: services.output.hasDriverAssertion(),
+      secondHalf: services.output.secondHalf(),
     },
     unexpectedExits,
     ...(mishaps.length > 0 && { mishaps }),

@@ -65,7 +65,8 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
       expect(new Set(addresses)).toEqual(new Set(name.endsWith('-holder') ? ['127.0.0.1'] : []));
       expect(HostConfig.CapDrop).toEqual(['ALL']);
       // SELinux denies containers access to directories without the label that "z" sets.
-      expect(HostConfig.Binds ?? []).toEqual(name.endsWith('-holder') ? [] : [expect.stringMatching(/:\/node:z$/)]);
+      const binds = (HostConfig.Binds ?? []).filter((bind) => !bind.endsWith(':/usr/lib/libvoidstar.so:ro,z'));
+      expect(binds).toEqual(name.endsWith('-holder') ? [] : [expect.stringMatching(/:\/node:z$/)]);
       expect(HostConfig.CapAdd ?? []).toEqual(name.endsWith('-holder') ? ['NET_ADMIN'] : []);
     }
   });
