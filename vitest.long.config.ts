@@ -8,7 +8,7 @@ const computing = [
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/{antithesis,documented-steps,maelstrom}',
   'cli/quorum/simulated-paxos',
-  'cli/simulation/{debugging,dense-runs,exact-search,member-runs,operator-runs,simulation}',
+  'cli/simulation/{debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,simulation}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',

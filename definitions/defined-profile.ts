@@ -41,7 +41,7 @@ export function definedProfile(
       leaderLog: system.leaderLog,
     },
     audit: async (files, record) => {
-      const audit = await auditDefined(plan, files, record.ops);
+      const audit = await auditDefined(plan, files, record.ops, record.writesInTurn);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
     },
   };

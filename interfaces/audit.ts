@@ -33,6 +33,8 @@ export type HarnessRecord = Readonly<{
   /** Absent: none. */
   assertions?: readonly SeenAssertion[] | undefined;
   setUp?: SeenSetUp | undefined;
+  /** As in the `Probes` of the oracles. Absent: not counted. */
+  writesInTurn?: number | undefined;
 }>;
 
 /** What a run has found in the services of an Antithesis set-up. */

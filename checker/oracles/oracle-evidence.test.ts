@@ -4,7 +4,7 @@ import type { Op } from '../history/op.ts';
 import type { LocalRead, Probes, RunRecords, SeenRole } from './oracle.ts';
 import { oracles, oracleVerdicts } from './oracle-verdicts.ts';
 
-const probes: Probes = { declared: [], errors: {}, lateMs: 6000, settledMs: 8000, roles: {} };
+const probes: Probes = { declared: [], errors: {}, lateMs: 6000, settledMs: 8000, writesInTurn: 9, roles: {} };
 
 function recordsOf(records: Partial<RunRecords>, more: Partial<Probes> = {}): RunRecords {
   return { nodes: ['n1', 'n2'], ops: [], ...records, probes: { ...probes, ...more } };

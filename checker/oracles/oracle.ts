@@ -33,6 +33,8 @@ export type Probes = Readonly<{
   settledMs: number;
   /** The last writes of the run were acknowledged after this time; null: none ever was. */
   lateMs: number | null;
+  /** The most acknowledged writes of which each began after the one before had ended. No batch holds two of them. */
+  writesInTurn: number;
   roles: Readonly<Record<string, SeenRole>>;
 }>;
 

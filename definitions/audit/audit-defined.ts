@@ -20,6 +20,7 @@ export async function auditDefined(
   plan: AuditedPlan,
   files: readonly CollectedNode[],
   ops: readonly Op[],
+  writesInTurn = 0,
 ): Promise<SystemAudit> {
   const { system, nodes } = plan;
   const { name, needs, hasLeader } = system;
@@ -34,7 +35,7 @@ export async function auditDefined(
     ...(system.claims === undefined ? ['protocol claims'] : []),
   ];
   const declared = declaredQuorums(system);
-  const claims = await auditDefinedClaims(plan, files, null);
+  const claims = await auditDefinedClaims(plan, files, null, writesInTurn);
   return {
     ...claims,
     evidence: [...(await versionEvidence(files)), ...claims.evidence],
@@ -59,6 +60,7 @@ export async function auditDefinedClaims(
   plan: AuditedPlan,
   files: readonly CollectedNode[],
   asked: QuorumSystem | null,
+  writesInTurn = 0,
 ): Promise<ClaimsAudit> {
   const { system, nodes, nemesis, schedule, zones = {} } = plan;
   if (system.claims === undefined) {
@@ -85,6 +87,7 @@ export async function auditDefinedClaims(
     source: file === null ? 'log' : `file ${file}`,
     // Only the last lines of an external container's log are read.
     isLossy: file === null && (system.isForeign === true || files.some(({ log }) => log !== null && isCutLog(log))),
+    writesInTurn,
   });
 }
 

@@ -25,6 +25,8 @@ export type AuditedClaims = Readonly<{
   source: string;
   /** Whether any line of a node may be lost, not only the last ones. */
   isLossy: boolean;
+  /** The acknowledged writes of which each began after the one before had ended (default: 0). */
+  writesInTurn?: number;
 }>;
 
 /** Checks the claims that a run has collected. `files` are in the order of the nodes of the quorums. */
@@ -49,7 +51,7 @@ export async function auditClaims(files: readonly CollectedNode[], audited: Audi
     ({ checker, verdict }) => !isIncomplete || checker === 'claims' || verdict.kind === 'invalid',
   );
   const gaps = [
-    ...(obstacle === null ? [] : [obstacle]),
+    ...(obstacle === null ? unclaimedWrites(nodes, audited) : [obstacle]),
     ...(obstacle === null && silent.length > 0
       ? [
           `no claim of ${listed(silent)} was found in its ${source}, so its votes are unknown. Every node has to log its promises and votes`,
@@ -95,6 +97,19 @@ function obstacleTo(nodes: readonly NodeClaims[], { quorums, source }: AuditedCl
   }
   if (!usesFastRounds(quorums) || votes.some(({ kind }) => kind !== undefined)) return null;
   return `${systemText(quorums)} has fast rounds, but no vote says whether its round is fast, so votes were not checked. Add "kind" to the claims, or declare quorums without a fast size`;
+}
+
+/** Each write in turn needs a ballot of its own. Half are enough, because a write that changes nothing may need none. */
+function unclaimedWrites(
+  nodes: readonly NodeClaims[],
+  { writesInTurn = 0, isLossy, source }: AuditedClaims,
+): readonly string[] {
+  const votes = nodes.flatMap(({ claims }) => claims.filter((claim) => claim.event === 'vote'));
+  const ballots = new Set(votes.map(({ instance, round }) => JSON.stringify([instance, round]))).size;
+  if (isLossy || 2 * ballots >= writesInTurn) return [];
+  return [
+    `${writesInTurn} writes were acknowledged one after the other, but the ${source} of the nodes has votes in only ${ballots} ballots. Every node has to log all its votes`,
+  ];
 }
 
 function restartNotes(nodes: readonly NodeClaims[]): readonly string[] {

@@ -54,6 +54,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     alarms: observations?.alarms ?? [],
     assertions: observations?.records?.assertions,
     setUp: observations?.setUp,
+    writesInTurn: observations?.records?.probes?.writesInTurn,
   };
   const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
   const workload = await workloadOfRun(plan, profile);

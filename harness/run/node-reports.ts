@@ -17,6 +17,9 @@ export class NodeReports {
   readonly #leaders = new Map<string, SeenLeader>();
   readonly #roles = new Map<string, SeenRole>();
   readonly #writesMs: number[] = [];
+  /** The processes whose operation began after the last write in turn had ended. */
+  readonly #nextInTurn = new Set<number>();
+  #writesInTurn = 0;
   #settledMs = 0;
   /** The time of the latest line of the history. */
   #lineMs = 0;
@@ -45,8 +48,13 @@ export class NodeReports {
     const { process, type, final, timeNs } = op;
     this.#lineMs = timeNs / 1e6;
     if (process !== 'nemesis') {
+      if (type === 'invoke') this.#nextInTurn.add(process);
       if (type !== 'ok' || final === true || keysWritten(this.#workload.partOf(process), op).length === 0) return;
       this.#writesMs.push(this.#lineMs);
+      if (this.#nextInTurn.has(process)) {
+        this.#writesInTurn += 1;
+        this.#nextInTurn.clear();
+      }
     }
     this.#settledMs = this.#lineMs;
   }
@@ -62,6 +70,7 @@ export class NodeReports {
         ...(this.system.probes?.() ?? { declared: [], errors: {} }),
         settledMs: this.#settledMs,
         lateMs: writes.length === 0 ? null : (writes.at(-late - 1) ?? 0),
+        writesInTurn: this.#writesInTurn,
         roles: Object.fromEntries(this.#roles),
       },
     };

@@ -1,0 +1,147 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect } from 'vitest';
+import { shellQuoted } from '#foundation';
+import { startBallotproof } from './start-ballotproof.ts';
+
+/** The ways in which hiding-store.py hides a part: it never answers, fails after a while, always answers the same, or never matches. */
+export const hidings = ['silent', 'late', 'same', 'other'] as const;
+
+type Hiding = (typeof hidings)[number];
+
+/** The rows of a key of definitions that declares a check or an action. */
+export type DeclaredCheck = Readonly<{
+  /** The bug of hiding-store.py that the key finds, and the part of the store that it looks at. */
+  bug: string;
+  part: string;
+  /** The keys in YAML; absent: hiding-module.mjs has them. */
+  yaml?: object;
+  /** Further arguments of `run`. */
+  options?: readonly string[];
+  workload?: string;
+  /** The row of the long test. */
+  sample: Hiding;
+  /** The rows in which no run can tell the broken store from a correct one. The manual states them as limits. */
+  limits?: readonly Hiding[];
+}>;
+
+const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key}/{value}' };
+const leader = { leader: 'GET /status -> role == leader', term: 'term' };
+const operate = 'POST /operate -> done';
+const cas = { register: { ...register, cas: 'PUT /kv/{key}/{to}/{from}' } };
+const wipe = { bug: 'operator', part: 'operator', options: ['--nemesis', 'wipe'] };
+const replace = { bug: 'operator', part: 'operator', options: ['--nemesis', 'replace-member@n2'] };
+
+/** By the format and the key. */
+export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
+  'yaml leader': { bug: 'leaders', part: 'leader', yaml: leader, sample: 'late' },
+  'yaml term': { bug: 'leaders', part: 'term', yaml: leader, sample: 'late' },
+  // Only `leader` shows that an election is missing from a log.
+  'yaml leaderLog': {
+    bug: 'leaders',
+    part: 'leaderLog',
+    yaml: { leader: leader.leader, leaderLog: 'won the term' },
+    sample: 'late',
+  },
+  'yaml digest': {
+    bug: 'replica',
+    part: 'digest',
+    yaml: { digest: { request: 'GET /dump', applied: 'applied', hash: 'hash' } },
+    sample: 'same',
+  },
+  'yaml localRead': {
+    bug: 'replica',
+    part: 'localRead',
+    yaml: { localRead: 'GET /local/{key}', agreeSeconds: 0.5 },
+    sample: 'same',
+  },
+  'yaml register.revision': {
+    bug: 'revision',
+    part: 'revision',
+    yaml: { register: { ...register, revision: 'header Revision' } },
+    sample: 'late',
+  },
+  'yaml register.read': { bug: 'reads', part: 'read', yaml: {}, sample: 'late' },
+  'yaml register.write': { bug: 'reads', part: 'write', yaml: {}, sample: 'late' },
+  'yaml register.cas': { bug: 'cas', part: 'cas', yaml: cas, sample: 'late' },
+  'yaml actions': { ...wipe, yaml: { actions: { wipe: operate } }, sample: 'other' },
+  'yaml members': { ...replace, yaml: { members: { remove: operate }, nodes: 3 }, sample: 'silent' },
+  'yaml claims': { bug: 'votes', part: 'claims', yaml: { claims: 'log', needs: 'majority' }, sample: 'late' },
+  // A correct store writes no alarm either.
+  'yaml alarms': {
+    bug: 'alarm',
+    part: 'alarms',
+    yaml: { alarms: ['damaged entry'] },
+    sample: 'same',
+    limits: ['silent', 'late', 'other'],
+  },
+  'module leader': { bug: 'leaders', part: 'leader', sample: 'other' },
+  'module digest': { bug: 'replica', part: 'digest', sample: 'late' },
+  'module localRead': { bug: 'replica', part: 'localRead', sample: 'other' },
+  'module workloads': { bug: 'revision', part: 'revision', sample: 'other' },
+  'module actions': { ...wipe, sample: 'same' },
+  'module members': { ...replace, sample: 'same' },
+  'module claims': { bug: 'votes', part: 'claims', sample: 'same' },
+  'module customFaults': { ...wipe, sample: 'same' },
+  'module customWorkloads': { bug: 'reads', part: 'read', workload: 'turns', sample: 'late' },
+};
+
+/** The other keys, by the reason why they need no rows. */
+export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
+  'says which nodes there are, and how they start': [
+    ...['packages', 'image', 'dockerfile', 'versions', 'compose', 'containers', 'profiles', 'services', 'nodes'],
+    ...['zones', 'port', 'ports', 'command', 'process', 'processes', 'environment', 'files', 'secrets', 'data'],
+    ...['start', 'startSeconds', 'ready', 'prepare', 'progress', 'settings', 'choices', '$schema'],
+  ],
+  'says how clients work': [
+    ...['client', 'keys', 'headers', 'tls', 'fail', 'notLeader', 'register.version', 'load', 'without'],
+    'yaml workloads',
+  ],
+  'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums'],
+  'is a promise that another check uses': [
+    'quorums',
+    'needs',
+    'promises',
+    'promisesRecovery',
+    'agreeSeconds',
+    'deduplicates',
+  ],
+  'excuses findings of another check': ['allowedAlarms', 'allowedAssertions'],
+  'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
+};
+
+/** Simulates the store with the key, and expects one of the exit statuses. */
+export async function expectStatus(
+  name: string,
+  { hasBug, hiding }: Readonly<{ hasBug: boolean; hiding: Hiding | 'none' }>,
+  statuses: readonly number[],
+): Promise<void> {
+  const check = declaredChecks[name];
+  if (check === undefined) throw new Error(`${name} has no rows`);
+  const { bug, part, yaml, options = ['--nemesis', 'none'], workload = 'register' } = check;
+  const before = `exec python3 -S ${shellQuoted(join(import.meta.dirname, 'hiding-store.py'))}`;
+  const after = `${hasBug ? bug : 'none'} ${part}:${hiding}`;
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-hiding-'));
+  try {
+    const system = join(folder, yaml === undefined ? 'store.mjs' : 'store.json');
+    const source = pathToFileURL(join(import.meta.dirname, 'hiding-module.mjs'));
+    const given = [name.split(' ')[1], { before, after }].map((each) => JSON.stringify(each)).join(', ');
+    writeFileSync(
+      system,
+      yaml === undefined
+        ? `import { definitionWith } from '${source}';\nexport default definitionWith(${given});\n`
+        : JSON.stringify({ process: `${before} {node} {port} {nodes} {data} ${after}`, nodes: 2, register, ...yaml }),
+    );
+    const pace = ['--time-limit', '4', '--nemesis-interval', '4', '--rate', '30', '--seed', '1'];
+    const run = ['run', workload, '--system', system, '--environment', 'sim', '--store', join(folder, 'store')];
+    const { status, stdout, stderr } = await startBallotproof(...run, ...pace, ...options).ended;
+    expect(statuses, `${stdout}${stderr}`).toContain(status);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** A violation, `unknown` or a refusal. */
+export const notPassed: readonly number[] = [1, 2, 254];
