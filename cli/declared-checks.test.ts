@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dataKeys } from '../definitions/schema/data-keys.ts';
 import { moduleKeys } from '../definitions/schema/module-keys.ts';
@@ -6,7 +7,7 @@ import { yamlKeys } from '../definitions/schema/yaml-keys.ts';
 import { declaredChecks, keysWithoutChecks } from './testing/declared-checks.ts';
 
 test('each key of definitions has rows with a store that hides a bug from it, or declares no check', () => {
-  const schema = JSON.parse(readFileSync(new URL('../schemas/definition.json', import.meta.url), 'utf8'));
+  const schema = JSON.parse(readFileSync(join(import.meta.dirname, '..', 'schemas', 'definition.json'), 'utf8'));
   const ofRegister = Object.keys(schema.properties.register.properties).map((key) => `register.${key}`);
   // Data means the same in both formats, so its rows are in YAML.
   const ofYaml = [...Object.keys({ ...dataKeys, ...yamlKeys }).filter((key) => key !== 'register'), ...ofRegister];

@@ -46,23 +46,26 @@ export function plantLeaders(records: RunRecords): readonly RunRecords[] {
   ];
 }
 
-function termGap({ roles }: Probes): string | null {
+function termGap({ roles, terms }: Probes): string | null {
+  if (terms.changed > 1 && terms.kept === 0)
+    return 'the "term" of a leader changed with the writes, so two leaders would not give the same; correct it in the definition';
   const [node] = Object.entries(roles).find(([, { led }]) => led !== undefined && (led.term ?? null) === null) ?? [];
   return node === undefined ? null : `${node} led without a whole number as its term; correct "term" in the definition`;
 }
 
 /** Why the logs may lack elections; null: nothing suggests it. */
-function logGap({ text, lines }: NonNullable<RunRecords['leaderLog']>, { roles }: Probes): string | null {
+function logGap({ text, lines }: NonNullable<RunRecords['leaderLog']>, { roles, settledMs }: Probes): string | null {
   const advice = 'correct "leaderLog" in the definition';
   if (lines.length === 0) return `no log has the text "${text}"; ${advice}`;
   const unread = [...new Map(lines.map((line) => [line.node, line])).values()].find(({ term }) => term === null);
   if (unread !== undefined)
     return `${unread.node} has "${text}" ${unread.source}, but no whole number follows it; ${advice}`;
   // An earlier leader may have been killed before it wrote its line.
-  const [last] = Object.entries(roles)
-    .flatMap(([node, { led }]) => (led === undefined ? [] : { node, ...led }))
-    .toSorted((one, other) => other.lastMs - one.lastMs);
-  if (last === undefined || lines.some(({ node, term }) => node === last.node && term === (last.term ?? term)))
-    return null;
-  return `${last.node} was the last leader, but its log does not have "${text}" with its term; ${advice}`;
+  const all = Object.entries(roles).flatMap(([node, { led }]) => (led === undefined ? [] : { node, ...led }));
+  const sinceMs = Math.min(settledMs, Math.max(...all.map(({ lastMs }) => lastMs)));
+  const unlogged = all.find(
+    (led) => led.lastMs >= sinceMs && !lines.some(({ node, term }) => node === led.node && term === (led.term ?? term)),
+  );
+  if (unlogged === undefined) return null;
+  return `${unlogged.node} led in the end, but its log does not have "${text}" with its term; ${advice}`;
 }

@@ -4,7 +4,15 @@ import type { Op } from '../history/op.ts';
 import type { LocalRead, Probes, RunRecords, SeenRole } from './oracle.ts';
 import { oracles, oracleVerdicts } from './oracle-verdicts.ts';
 
-const probes: Probes = { declared: [], errors: {}, lateMs: 6000, settledMs: 8000, writesInTurn: 9, roles: {} };
+const probes: Probes = {
+  declared: [],
+  errors: {},
+  lateMs: 6000,
+  settledMs: 8000,
+  writesInTurn: 9,
+  terms: { kept: 1, changed: 0 },
+  roles: {},
+};
 
 function recordsOf(records: Partial<RunRecords>, more: Partial<Probes> = {}): RunRecords {
   return { nodes: ['n1', 'n2'], ops: [], ...records, probes: { ...probes, ...more } };
@@ -109,6 +117,13 @@ describe('leaders', () => {
     expect(asked({ n1: { ...leader, led: { lastMs: 9000 } } })).toMatch(/^leader valid/);
   });
 
+  test('a number that changes with the writes is no term', () => {
+    expect(judged({ leaders }, { terms: { kept: 0, changed: 2 } })).toMatch(
+      /term saw-nothing: .* changed with the writes/,
+    );
+    expect(judged({ leaders }, { terms: { kept: 1, changed: 2 } })).toMatch(/term valid/);
+  });
+
   test('each leader has to give its term', () => {
     const n2 = { ...follower, led: { lastMs: 8000, term: null } };
     expect(asked({ n1: leader, n2 }, { leaders })).toMatch(/term saw-nothing: n2 led without/);
@@ -117,7 +132,7 @@ describe('leaders', () => {
   test.for([
     [[], /no log has the text "won"/],
     [[...leaders, { node: 'n2', term: null, source: 'there' }], /n2 has "won" there, but no whole number/],
-    [[{ node: 'n1', term: 1, source: 'there' }], /n1 was the last leader/],
+    [[{ node: 'n1', term: 1, source: 'there' }], /n1 led in the end/],
   ] as const)('the lines %j prove nothing, although the answers have terms', ([lines, reason]) => {
     expect(asked({ n1: leader, n2: follower }, { leaders, leaderLog: { text: 'won', lines } })).toMatch(reason);
   });
@@ -136,9 +151,22 @@ describe('revisions', () => {
   });
 
   test('they are exact beyond 2^53', () => {
-    expect(judged(revisions('9007199254740993', '9007199254740992'))).toMatch(/^revisions invalid/);
+    expect(judged(revisions('9007199254740993', '9007199254740992'))).toMatch(/^revisions Revision went back/);
     expect(judged(revisions(5, '9007199254740993', '10007199254740992'))).toMatch(/^revisions valid/);
   });
+});
+
+test('a cas that always fails proves nothing, if it expected the last written value', () => {
+  const history = (expected: number): readonly Op[] =>
+    [1, 2, 3, 4, 5]
+      .flatMap((): readonly Omit<Op, 'index' | 'process' | 'timeNs'>[] => [
+        { type: 'ok', f: 'write', value: 1 },
+        { type: 'invoke', f: 'cas', value: [expected, 2] },
+        { type: 'fail', f: 'cas', value: [expected, 2], error: '412' },
+      ])
+      .map((op, index) => ({ ...op, index, process: 0, key: 'x', timeNs: 0 }));
+  expect(judged({ ops: history(1) })).toMatch(/^compare-and-set saw-nothing: .* The last error: 412$/);
+  expect(judged({ ops: history(3) })).toBe('');
 });
 
 describe('planted violations', () => {

@@ -1,4 +1,5 @@
 import { assertionsHold } from './assertions-hold.ts';
+import { casIsSeen } from './cas-is-seen.ts';
 import { leaderIsSeen } from './leader-is-seen.ts';
 import { localReadsAgree, plantLocalValues } from './local-reads-agree.ts';
 import { oneLeaderATerm, plantLeaders } from './one-leader-a-term.ts';
@@ -19,6 +20,8 @@ export const oracles: readonly TestedOracle[] = [
   { judge: replicasAgree, plant: plantHashes },
   { judge: revisionsGrow, plant: plantRevision },
   { judge: localReadsAgree, plant: plantLocalValues },
+  // The checker of the history finds its violations.
+  { judge: casIsSeen, plant: () => [] },
 ];
 
 /** The verdicts of all oracles that have records. An oracle passes only if it detects the violations that it plants. */

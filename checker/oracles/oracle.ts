@@ -35,6 +35,8 @@ export type Probes = Readonly<{
   lateMs: number | null;
   /** The most acknowledged writes of which each began after the one before had ended. No batch holds two of them. */
   writesInTurn: number;
+  /** How often the term of a leader stayed or changed between two answers, with writes and no fault between them. */
+  terms: Readonly<{ kept: number; changed: number }>;
   roles: Readonly<Record<string, SeenRole>>;
 }>;
 

@@ -91,12 +91,46 @@ export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
 /** The other keys, by the reason why they need no rows. */
 export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
   'says which nodes there are, and how they start': [
-    ...['packages', 'image', 'dockerfile', 'versions', 'compose', 'containers', 'profiles', 'services', 'nodes'],
-    ...['zones', 'port', 'ports', 'command', 'process', 'processes', 'environment', 'files', 'secrets', 'data'],
-    ...['start', 'startSeconds', 'ready', 'prepare', 'progress', 'settings', 'choices', '$schema'],
+    'packages',
+    'image',
+    'dockerfile',
+    'versions',
+    'compose',
+    'containers',
+    'profiles',
+    'services',
+    'nodes',
+    'zones',
+    'port',
+    'ports',
+    'command',
+    'process',
+    'processes',
+    'environment',
+    'files',
+    'secrets',
+    'data',
+    'memoryMegabytes',
+    'logMegabytes',
+    'start',
+    'startSeconds',
+    'ready',
+    'prepare',
+    'progress',
+    'settings',
+    'choices',
+    '$schema',
   ],
   'says how clients work': [
-    ...['client', 'keys', 'headers', 'tls', 'fail', 'notLeader', 'register.version', 'load', 'without'],
+    'client',
+    'keys',
+    'headers',
+    'tls',
+    'fail',
+    'notLeader',
+    'register.version',
+    'load',
+    'without',
     'yaml workloads',
   ],
   'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums'],
@@ -126,7 +160,7 @@ export async function expectStatus(
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-hiding-'));
   try {
     const system = join(folder, yaml === undefined ? 'store.mjs' : 'store.json');
-    const source = pathToFileURL(join(import.meta.dirname, 'hiding-module.mjs'));
+    const source = pathToFileURL(join(import.meta.dirname, 'hiding-module.mjs')).href;
     const given = [name.split(' ')[1], { before, after }].map((each) => JSON.stringify(each)).join(', ');
     writeFileSync(
       system,

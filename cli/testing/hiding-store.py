@@ -7,7 +7,7 @@ BUG, from the entry BUG_FROM on:
   replica   n2 does not apply entries
   leaders   n2 also leads the term of n1
   revision  the revision goes back
-  votes     n2 votes for other values than n1, and chooses them
+  votes     n2 votes for other values than n1
   reads     a read gives the first value of its key
   cas       a cas does not write
   alarm     n2 logs that it is damaged
@@ -66,8 +66,8 @@ def announce():
     say(optional("leaderLog", "won the term 1", "won the term 1", "won the term one"))
 
 
-def claim(event, instance, value):
-    true = {"event": event, "instance": instance, "round": 1, "value": value}
+def vote(instance, value):
+    true = {"event": "vote", "instance": instance, "round": 1, "value": value}
     told = optional("claims", true, {**true, "instance": 0, "value": "x"}, {**true, "event": "accepted"})
     say(told and json.dumps(told))
 
@@ -78,8 +78,7 @@ def apply(key, value):
     if not (node == "n2" and has("replica")):
         values[key] = value
     first_values.setdefault(key, value)
-    for event in ("vote", "choice"):
-        claim(event, len(log), f"{key}={value}" + ("?" if node == "n2" and has("votes") else ""))
+    vote(len(log), f"{key}={value}" + ("?" if node == "n2" and has("votes") else ""))
     if leads() and not led:
         announce()
     if node == "n2" and has("alarm"):
@@ -98,7 +97,7 @@ def serve(method, route, key="", value="", expected=""):
         return 200, log[int(key) :]
     if route == "status":
         role = shown("leader", "leader" if leads() else "follower", "leader", "primary")
-        return 200, {"role": role, "term": optional("term", 1, 1, "first")}
+        return 200, {"role": role, "term": optional("term", 1, 1, 10 * len(log) + int(node[1:]))}
     if route == "dump":
         state = {"applied": len(log), "hash": zlib.crc32(str(sorted(values.items())).encode())}
         return 200, shown("digest", state, {"applied": 0, "hash": 7}, {**state, "applied": f"{len(log)}{node[1:]}"})

@@ -1,4 +1,5 @@
 import { listed } from '#checker';
+import { counted } from '#foundation';
 import type { CollectedNode, SystemAudit } from '#interfaces';
 import type { TightKinds } from '#nemesis';
 import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
@@ -108,7 +109,7 @@ function unclaimedWrites(
   const ballots = new Set(votes.map(({ instance, round }) => JSON.stringify([instance, round]))).size;
   if (isLossy || 2 * ballots >= writesInTurn) return [];
   return [
-    `${writesInTurn} writes were acknowledged one after the other, but the ${source} of the nodes has votes in only ${ballots} ballots. Every node has to log all its votes`,
+    `${writesInTurn} writes were acknowledged one after the other, but the ${source} of the nodes has votes in only ${counted(ballots, 'ballot')}. Every node has to log all its votes`,
   ];
 }
 

@@ -19,7 +19,9 @@ export class NodeReports {
   readonly #writesMs: number[] = [];
   /** The processes whose operation began after the last write in turn had ended. */
   readonly #nextInTurn = new Set<number>();
+  readonly #terms = { kept: 0, changed: 0 };
   #writesInTurn = 0;
+  #faultMs = -1;
   #settledMs = 0;
   /** The time of the latest line of the history. */
   #lineMs = 0;
@@ -47,7 +49,8 @@ export class NodeReports {
   take(op: Op): void {
     const { process, type, final, timeNs } = op;
     this.#lineMs = timeNs / 1e6;
-    if (process !== 'nemesis') {
+    if (process === 'nemesis') this.#faultMs = this.#lineMs;
+    else {
       if (type === 'invoke') this.#nextInTurn.add(process);
       if (type !== 'ok' || final === true || keysWritten(this.#workload.partOf(process), op).length === 0) return;
       this.#writesMs.push(this.#lineMs);
@@ -71,6 +74,7 @@ export class NodeReports {
         settledMs: this.#settledMs,
         lateMs: writes.length === 0 ? null : (writes.at(-late - 1) ?? 0),
         writesInTurn: this.#writesInTurn,
+        terms: { ...this.#terms },
         roles: Object.fromEntries(this.#roles),
       },
     };
@@ -87,6 +91,9 @@ export class NodeReports {
       ...(led && { led }),
     });
     if (!leads || term === undefined) return;
+    const earlier = before?.led;
+    if (earlier !== undefined && earlier.lastMs > this.#faultMs && earlier.lastMs < (this.#writesMs.at(-1) ?? 0))
+      this.#terms[earlier.term === term ? 'kept' : 'changed'] += 1;
     const source = `at ${(this.nowMs() / 1000).toFixed(1)} s`;
     if (!this.#leaders.has(`${node} ${term}`)) this.#leaders.set(`${node} ${term}`, { node, term, source });
   }
