@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { invariant } from '#foundation';
 import type { System } from '#interfaces';
 import { hostAddress } from '#simulator';
@@ -39,7 +40,11 @@ export async function prepareServices(system: System, request: PrepareRequest): 
     (host): Service => ({
       ...host,
       image: withoutRoot(image),
-      mounts: data.map((target, place) => ({ kind: 'disk', name: String(place), target })),
+      mounts: diskFolders(data, request.hasDiskFaults ? image.settings.volumes : []).map((target, place) => ({
+        kind: 'disk',
+        name: String(place),
+        target,
+      })),
       files: nameFiles(host, hosts),
       needs: {},
       restart: null,
@@ -50,6 +55,12 @@ export async function prepareServices(system: System, request: PrepareRequest): 
   );
   const sources = Object.fromEntries([image, upgrade ?? image].map(({ id, root }) => [id, root]));
   return { services, upgrade: upgrade && withoutRoot(upgrade), sources };
+}
+
+/** `data`, and the volumes of the image that lie outside it. */
+export function diskFolders(data: readonly string[], volumes: readonly string[]): readonly string[] {
+  const isCovered = (volume: string): boolean => data.some((path) => !posix.relative(path, volume).startsWith('..'));
+  return [...data, ...volumes.filter((volume) => !isCovered(volume))];
 }
 
 function withoutRoot({ id, settings, hasShell }: UnpackedImage): ServiceImage {
