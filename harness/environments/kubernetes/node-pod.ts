@@ -71,7 +71,10 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
   ].join(' && ');
   const shared = containers.flatMap(({ files }) => files.map(sharedFile));
   const agent = [installedInImage.node, podAgent, tokenHash, filesInside.log, clockAgentInImage];
-  const spread = { maxSkew: 1, labelSelector: { matchLabels: labels }, nodeTaintsPolicy: 'Honor' };
+  const apart = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map((topologyKey) => ({
+    weight: 100,
+    podAffinityTerm: { topologyKey, labelSelector: { matchLabels: labels } },
+  }));
   return {
     name: `${cluster}-${node}`,
     labels,
@@ -87,12 +90,8 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
         ...containers.map(launched),
         own('holder', agent, [...new Set(['KILL', 'DAC_OVERRIDE', ...capabilities])]),
       ],
-      // A strict rule would count full hosts, and exclude those that have no zone.
-      topologySpreadConstraints: ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map((topologyKey) => ({
-        ...spread,
-        topologyKey,
-        whenUnsatisfiable: 'ScheduleAnyway',
-      })),
+      // A strict spread would wait for full hosts, and a lenient one ignores hosts that have no zone.
+      affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: apart } },
     },
   };
 }
