@@ -44,16 +44,6 @@ export type SystemProfile = Readonly<{
   source: string;
   /** Whether `source` names a bundled system, even if a file has that name; absent: no. */
   isBundled?: boolean;
-  /** The directory of the stored run from which the plan comes; absent: the plan is new. */
-  repeats?: string;
-  /** Present if the run has the programs and search paths of that stored run: the copies of those files that have changed since, by path. */
-  earlierFiles?: Readonly<Record<string, string>>;
-  /** Called at the end of a simulation, also if it has failed. */
-  onPaths?(paths: AskedPaths): void;
-  /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
-  hasNewImages?: boolean;
-  /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */
-  capture?: string;
   /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */
   version?(): Promise<SystemVersion>;
   /** The options of `run` that choose this system and its setting. */

@@ -2,7 +2,7 @@
 
 import type { DefinedRunPlan } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
-import type { RunPlan, TestedSystem } from '#harness/plan';
+import { type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
 import { isSupervised } from '#harness/runner';
 import type { RepeatableRun } from '#harness/search';
 import { plannedSystem, storedSource } from './load-definition.ts';
@@ -22,8 +22,7 @@ export function repeatableDefinedRun(
     source ??= storedSource(run.files, run.plan.system.source);
     system ??= isSetUp === true ? plannedSystem(run.plan, source) : loadSystem(source);
     const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
-    const test = (await system).open(plan);
-    return { ...test, profile: { ...test.profile, repeats: run.files.directory } };
+    return simulatedWith((await system).open(plan), { repeats: run.files.directory });
   };
   // Declared quorums and external containers fix the number of nodes.
   const resize = (one: RunPlan, count: number) =>

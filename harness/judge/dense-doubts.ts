@@ -1,7 +1,8 @@
 import { counted } from '#foundation';
 import { isRefusedAction } from './action-windows.ts';
 import { faultSubject, type Shortfall } from './proofs.ts';
-import type { RunFacts, WindowFacts } from './run-facts.ts';
+import type { RunFacts } from './run-facts.ts';
+import { isEffective } from './window-outcomes.ts';
 
 /** Fewer faults may be one episode, in which no operation has to succeed. */
 const faultsOfEpisodes = 7;
@@ -63,8 +64,4 @@ function missedKinds({ windows, declaredFaults }: RunFacts): readonly Shortfall[
     const sentence = `${name} had no effect in ${tries.length} tries (${tries.at(-1)?.evidence})`;
     return [{ demand: 'each-kind', subject: faultSubject(name), sentence }];
   });
-}
-
-function isEffective({ outcome }: WindowFacts): boolean {
-  return outcome === 'effective';
 }

@@ -1,6 +1,7 @@
 /** Earlier releases stored some facts only as sentences. No other code may decide anything by reading a sentence of ours. */
 
 import type { UnexpectedExit } from '#interfaces';
+import type { LeaderSpan } from '../run/leader-spans.ts';
 
 /** Adds `exit` from the sentence `status`. */
 export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): Omit<UnexpectedExit, 'atNs'> {
@@ -12,4 +13,9 @@ export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): 
 /** Whether a problem of healing says no more than that a node is not ready. A node in state T is still paused. */
 export function wasUnready(sentence: string): boolean {
   return sentence.includes('not ready') && !sentence.includes('in state T');
+}
+
+/** The node that led. Its name begins the text. */
+export function leaderOfSpan({ node, text }: LeaderSpan): string | undefined {
+  return node ?? text.split(' ')[0];
 }

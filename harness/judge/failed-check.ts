@@ -1,5 +1,6 @@
+import { isCrash } from './node-exits.ts';
 import type { RunFacts } from './run-facts.ts';
-import { isCrash, type RuleResult } from './verdict-table.ts';
+import type { RuleResult } from './verdict-table.ts';
 
 const stuckRows: readonly string[] = ['no write after all faults', 'silent node after all faults'];
 

@@ -2,6 +2,13 @@ import { counted } from '#foundation';
 import type { Outage } from '../run/outages.ts';
 import type { RunFacts } from './run-facts.ts';
 
+/** Time without a successful operation after the final heal that counts as a stall when every node answers. */
+export const stallMs = 20_000;
+/** Completions that are recorded later than this (p99) blur the order of operations too much for `valid`. */
+export const recorderLagMaxMs = 250;
+/** Above this load per processor, nodes wait noticeably. */
+export const hostLoadUsual = 3;
+
 /** The sentence about a cluster that takes no write after all faults have ended, if it does not. */
 export function noWriteIn(facts: RunFacts): readonly string[] {
   // Wrong data can be the reason why writes are refused, as in a bank that has lost its money.
@@ -19,6 +26,38 @@ export function silentNodesIn(facts: RunFacts): readonly string[] {
     (outage) =>
       `${outage.nodes.join()} answered nothing ${during(outage)}: ${failures(outage, 'request')}${lastError(outage)}`,
   );
+}
+
+/** The rule for runs that have no facts about outages. */
+export function stallIn({ final, alarms, notHealed, outages }: RunFacts): readonly string[] {
+  if (outages !== undefined) return [];
+  if (alarms.length > 0 || notHealed.length > 0) return []; // other rows name these causes
+  return final !== null && final.wanted > 0 && final.ok === 0 && final.waitedMs >= stallMs
+    ? [
+        `no final read succeeded within ${Math.round(final.waitedMs / 1000)} s although everything was healed and every node answered`,
+      ]
+    : [];
+}
+
+/** Recovery is required only if the record is consistent and shows that everything was healed. */
+export function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): boolean {
+  return system.promisesRecovery && contradictions.length === 0 && notHealed.length === 0;
+}
+
+/** Why a cluster that is stuck may not have violated anything; null: it has. */
+export function recoveryDoubt(facts: RunFacts): string | null {
+  const { system, contradictions, isFaultLeft, outages, hostLoad, recorderLagP99Ms: lagMs } = facts;
+  if (!system.promisesRecovery) return 'With "promisesRecovery: true" in the definition, this is a violation';
+  const despite = 'Despite "promisesRecovery", this is no proof, because';
+  if (contradictions.length > 0) return `${despite} the record of the run is wrong`;
+  if (isFaultLeft === true) return `${despite} a fault may still have been in force`;
+  const isQuiet = hostLoad !== null && hostLoad <= hostLoadUsual && lagMs !== null && lagMs <= recorderLagMaxMs;
+  return outages?.isSimulated === true || isQuiet ? null : `${despite} this machine may have been overloaded`;
+}
+
+export function withRecoveryDoubt(sentences: readonly string[], facts: RunFacts): readonly string[] {
+  const doubt = recoveryDoubt(facts);
+  return doubt === null ? [] : sentences.map((sentence) => `${sentence}. ${doubt}`);
 }
 
 /** A node that has stopped is a finding of its own. */

@@ -39,7 +39,7 @@ async function machine() {
   const ran: RunPlan[] = [];
   const run: TestRunner['run'] = async (planned) => {
     ran.push(planned.plan);
-    planned.profile.onPaths?.({ read: [library], seen: [] });
+    planned.simulation?.onPaths?.({ read: [library], seen: [] });
     throw new Error('no report');
   };
   const runner = { run, stop: new AbortController().signal, say: () => {} };

@@ -10,6 +10,7 @@ import { archiveOf } from '../environments/images/image-cache.ts';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import type { Question } from '../nightly/commands/adapters/ask-owner.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
+import { simulatedWith } from '../plan/tested-system.ts';
 import { isReadable } from '../run/definition-place.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
@@ -119,7 +120,7 @@ export class MirroredMachine implements AsyncDisposable {
     const observe = (event: RunEvent): void => void (event.kind === 'opened' && (directory = event.directory));
     const options = { store: join(store, triesFolder), observe, abandon: this.#ended.signal };
     try {
-      const { files } = await runner.run({ ...test, profile: { ...test.profile, onPaths } }, options);
+      const { files } = await runner.run(simulatedWith(test, { onPaths }), options);
       return { paths, record: readSimulationRecord(files), error: new Error('the run has no record') };
     } catch (error) {
       return { paths, record: null, error };

@@ -15,3 +15,4 @@ export { type RunRequest, runOptions } from './run-options.ts';
 export type { RunPlan } from './run-plan.ts';
 export { startDateFor, type Validity } from './start-date.ts';
 export type { AskedRun, OptionHelp, PlannedTest, SystemPlan, TestedSystem } from './tested-system.ts';
+export { simulatedWith } from './tested-system.ts';

@@ -1,5 +1,6 @@
 import type {
   AppendOptions,
+  AskedPaths,
   Capability,
   HuntOffer,
   QuorumFamily,
@@ -38,7 +39,31 @@ export type TestedSystem<Asked = object, Own extends object = object> = Readonly
 }>;
 
 /** A plan, and the system that it tests. */
-export type PlannedTest = Readonly<{ plan: RunPlan; system: System; profile: SystemProfile }>;
+export type PlannedTest = Readonly<{
+  plan: RunPlan;
+  system: System;
+  profile: SystemProfile;
+  simulation?: SimulationOptions;
+}>;
+
+/** How one simulation of a plan differs from a new run of it. */
+export type SimulationOptions = Readonly<{
+  /** The directory of the stored run from which the plan comes; absent: the plan is new. */
+  repeats?: string;
+  /** Present if the run has the programs and search paths of that stored run: the copies of those files that have changed since, by path. */
+  earlierFiles?: Readonly<Record<string, string>>;
+  /** Called at the end of a simulation, also if it has failed. */
+  onPaths?(paths: AskedPaths): void;
+  /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
+  hasNewImages?: boolean;
+  /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */
+  capture?: string;
+}>;
+
+/** The test with further options for its simulation. */
+export function simulatedWith(test: PlannedTest, more: SimulationOptions): PlannedTest {
+  return { ...test, simulation: { ...test.simulation, ...more } };
+}
 
 /** The system's part of a plan. */
 export type SystemPlan<Own> = Readonly<{

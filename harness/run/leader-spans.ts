@@ -1,7 +1,7 @@
 import type { StatusReport } from '#interfaces';
 
-/** The first and the last time at which a leader was seen, in milliseconds since the run began. */
-export type LeaderSpan = Readonly<{ text: string; startMs: number; endMs: number }>;
+/** The first and the last time at which a leader was seen, in milliseconds since the run began. Earlier releases stored no `node`. */
+export type LeaderSpan = Readonly<{ node?: string; text: string; startMs: number; endMs: number }>;
 
 /** Tracks the leaders over time, from the nodes' reports. */
 export class LeaderSpans {
@@ -14,9 +14,10 @@ export class LeaderSpans {
 
   take(reports: readonly StatusReport[], atMs: number): void {
     const text = leaderText(reports);
-    if (text !== null) {
+    const node = leaderIn(reports)?.node;
+    if (text !== null && node !== undefined) {
       const continued = text === this.#last ? this.#spans.pop() : undefined;
-      this.#spans.push({ text, startMs: continued?.startMs ?? atMs, endMs: atMs });
+      this.#spans.push({ node, text, startMs: continued?.startMs ?? atMs, endMs: atMs });
     }
     this.#last = text;
   }
@@ -24,9 +25,13 @@ export class LeaderSpans {
 
 /** For example `n2 in fast round 3`; null: there is no leader. Leaders of lower rounds are stale and are ignored. */
 export function leaderText(reports: readonly StatusReport[]): string | null {
-  const [first] = reports
-    .filter(({ leads }) => leads)
-    .toSorted((one, other) => (other.round?.number ?? 0) - (one.round?.number ?? 0));
+  const first = leaderIn(reports);
   if (first === undefined) return null;
   return first.roundText === undefined ? first.node : `${first.node} in ${first.roundText}`;
+}
+
+function leaderIn(reports: readonly StatusReport[]): StatusReport | undefined {
+  return reports
+    .filter(({ leads }) => leads)
+    .toSorted((one, other) => (other.round?.number ?? 0) - (one.round?.number ?? 0))[0];
 }

@@ -39,7 +39,7 @@ type Inputs = Readonly<{
 }>;
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
-export const simulationModel = 3;
+export const simulationModel = 4;
 
 export async function simulationRecord(
   { kind: _kind, reason: _reason, inspected: _inspected, seen: _seen, files: paths, gaps, ...figures }: SimulationEnd,

@@ -68,7 +68,9 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
     const judged = { files, plan, profile };
     const judgement = await (refusal === null ? judgeRun(judged, limits) : earlyViolation(judged, refusal, limits));
     const record =
-      judgement.verdict === 'invalid' && profile.earlierFiles === undefined ? readSimulationRecord(files) : null;
+      judgement.verdict === 'invalid' && test.simulation?.earlierFiles === undefined
+        ? readSimulationRecord(files)
+        : null;
     if (record !== null) await keepPrograms(record);
     return { files, judgement };
   } catch (error) {

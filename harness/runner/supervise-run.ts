@@ -58,18 +58,18 @@ export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'prof
  */
 export async function superviseRun(
   { files }: StoredRun,
-  { plan, system, profile, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
+  { plan, system, profile, simulation = {}, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
   early: EarlyEnd | null = null,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
+  const { repeats, earlierFiles, hasNewImages = false, capture, onPaths } = simulation;
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
   const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
-  const stored = profile.repeats === undefined ? null : readSimulationRecord(runFiles(profile.repeats));
+  const stored = repeats === undefined ? null : readSimulationRecord(runFiles(repeats));
   const place = profile.isBundled === true ? null : definitionPlace(profile.source, stored?.definition);
   const folders = { home: homeFolder(), project: place?.project ?? null };
   const { PATH, BALLOTPROOF_UNPACKED } = variablesOf(upgrade, folders, null);
   const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify({ PATH, BALLOTPROOF_UNPACKED }) };
-  const { earlierFiles } = profile;
   const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, stored);
   const args = [
     // One thread and one seed, so that the clients repeat too.
@@ -94,7 +94,7 @@ export async function superviseRun(
       ...(await simulatedHosts(system, {
         files,
         hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
-        repeats: profile.hasNewImages === true ? undefined : profile.repeats,
+        repeats: hasNewImages ? undefined : repeats,
         signal: AbortSignal.any([stop, abandon]),
       })),
       logBytes: system.logBytes,
@@ -102,7 +102,7 @@ export async function superviseRun(
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],
       ...(earlierFiles !== undefined && { earlierFiles }),
-      ...(profile.onPaths !== undefined && { listsSeen: true }),
+      ...(onPaths !== undefined && { listsSeen: true }),
       trace: basename(files.trace),
       controller: {
         file: process.execPath,
@@ -111,8 +111,8 @@ export async function superviseRun(
       },
       secrets: system.secrets ?? {},
       untilNs: early?.untilMs === undefined ? null : Math.round(early.untilMs * 1e6),
-      ...((early ?? profile.capture) !== undefined && {
-        inspection: { capture: profile.capture, stop: early?.stop, cores: early?.cores },
+      ...((early ?? capture) !== undefined && {
+        inspection: { capture, stop: early?.stop, cores: early?.cores },
       }),
     },
     { onMessage, stop, abandon },
@@ -120,7 +120,7 @@ export async function superviseRun(
   abandon.throwIfAborted();
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
   const ofVersions = [unpacked, upgrade].flatMap((version) => (version ? [version.folder, ...version.programs] : []));
-  profile.onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions] });
+  onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions] });
   const { reason } = end;
   if (reason.kind === 'refused') {
     const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';

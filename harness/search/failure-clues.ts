@@ -1,5 +1,6 @@
 import { pairOps, readHistory } from '#checker';
 import type { ListedOp } from '#workloads';
+import { leaderOfSpan } from '../judge/earlier-releases.ts';
 import { faultWindows } from '../judge/fault-windows.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -55,7 +56,7 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
     (windows.findLast(({ injectedNs }) => injectedNs <= atNs)?.number ?? 1) - 1;
   const spans = observations?.leaders ?? [];
   const [first, atSuspect] = [spans[0], spans.findLast((span) => span.startMs <= injectedMs)].map((span) =>
-    plan.nodes.find((node) => node === span?.text.split(' ')[0]),
+    plan.nodes.find((node) => span !== undefined && node === leaderOfSpan(span)),
   );
   return {
     issued,

@@ -1,6 +1,6 @@
 import { firstErrorLine } from '../judge/first-error-line.ts';
 import type { Judgement } from '../judge/judge-run.ts';
-import { isCrash } from '../judge/verdict-table.ts';
+import { isCrash } from '../judge/node-exits.ts';
 
 /**
  * What tells the failures of one check apart: the name of the anomaly, or the words of the error line of a node that crashed. One bug may

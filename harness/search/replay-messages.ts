@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { orElse } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
+import { simulatedWith } from '../plan/tested-system.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
 import { runDifference } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
@@ -61,7 +62,7 @@ export function messageLines({ page, text, packets }: MessageFiles): readonly st
 }
 
 function capturing(test: PlannedTest): PlannedTest {
-  return { ...test, profile: { ...test.profile, capture: rawName } };
+  return simulatedWith(test, { capture: rawName });
 }
 
 async function addCapture(

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
+import { simulatedWith } from '../plan/tested-system.ts';
 import { changedPrograms } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -60,9 +61,9 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
   if (fingerprint === null || record === null)
     throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
   const earlierFiles = await earlierProgram(files, record, (await run.open(plan)).profile);
-  const old = async (one: RunPlan): Promise<PlannedTest> => withProfile(await run.open(one), { earlierFiles });
+  const old = async (one: RunPlan): Promise<PlannedTest> => simulatedWith(await run.open(one), { earlierFiles });
   const current = async (one: RunPlan): Promise<PlannedTest> =>
-    withProfile(await changedSystem.open(one), { hasNewImages: true });
+    simulatedWith(await changedSystem.open(one), { hasNewImages: true });
   using runs = new RetestRuns({
     runner,
     store,
@@ -179,10 +180,6 @@ function laterSeed({ seed }: RunPlan, count: number): number {
 function planBeforeShrinking({ shrink }: RunFiles): RunPlan | null {
   const { from } = (readJson(shrink) ?? {}) as Partial<ShrunkPlan>;
   return from !== undefined && existsSync(runFiles(from).plan) ? readPlan(runFiles(from)) : null;
-}
-
-function withProfile(test: PlannedTest, more: Partial<PlannedTest['profile']>): PlannedTest {
-  return { ...test, profile: { ...test.profile, ...more } };
 }
 
 export function retestedText({

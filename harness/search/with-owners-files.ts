@@ -1,6 +1,7 @@
 import { OperatingError } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 import { askOwner } from '../nightly/commands/adapters/ask-owner.ts';
+import { simulatedWith } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { isSupervised } from '../runner/supervise-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
@@ -14,7 +15,7 @@ export function withOwnersFiles({ run, stop, say }: TestRunner): TestRunner['run
   const settled = { read: new Set<string>(), seen: new Set<string>() };
   return async (test, options = {}) => {
     if (!isSupervised(test)) return run(test, options);
-    const { plan, profile } = test;
+    const { plan } = test;
     for (;;) {
       const copies = Number(await askOwner({ about: 'copies' }));
       let [directory, paths]: [string | null, AskedPaths] = [null, { read: [], seen: [] }];
@@ -28,7 +29,7 @@ export function withOwnersFiles({ run, stop, say }: TestRunner): TestRunner['run
         if (event.kind === 'opened') directory = event.directory;
         options.observe?.(event);
       };
-      const running = run({ ...test, profile: { ...profile, onPaths } }, { ...options, observe });
+      const running = run(simulatedWith(test, { onPaths }), { ...options, observe });
       await running.catch(() => null);
       if (paths.read.length + paths.seen.length === 0) return running;
       const question = { about: 'outdated', copies, paths, plan } as const;
