@@ -1,10 +1,11 @@
 import { describe, test } from 'vitest';
 import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
-import { declaredChecks, expectStatus, notPassed } from '../testing/declared-checks.ts';
+import { declaredChecks, expectStatus } from '../testing/declared-checks.ts';
 
-// One row of each key. The acceptance case `declared-checks` has all rows, and the controls.
+// One row of each key. The acceptance case `declared-checks` has all rows, and the controls. No sample is refused, so a
+// refusal would show a wrong definition.
 const samples = Object.entries(declaredChecks).map(([name, { sample }]) => [name, sample] as const);
 
 describe.skipIf(isSupervisorAbsent)('a broken store does not pass', () => {
-  test.for(samples)('%s, hidden as "%s"', ([name, hiding]) => expectStatus(name, { hasBug: true, hiding }, notPassed));
+  test.for(samples)('%s, hidden as "%s"', ([name, hiding]) => expectStatus(name, { hasBug: true, hiding }, [1, 2]));
 });

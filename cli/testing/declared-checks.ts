@@ -176,6 +176,3 @@ export async function expectStatus(
     rmSync(folder, { recursive: true, force: true });
   }
 }
-
-/** A violation, `unknown` or a refusal. */
-export const notPassed: readonly number[] = [1, 2, 254];

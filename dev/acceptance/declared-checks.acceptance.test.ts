@@ -1,5 +1,8 @@
-import { declaredChecks, expectStatus, hidings, notPassed } from '../../cli/testing/declared-checks.ts';
+import { declaredChecks, expectStatus, hidings } from '../../cli/testing/declared-checks.ts';
 import { longTest as test } from './testing/acceptance-test.ts';
+
+/** A violation, `unknown` or a refusal. */
+const notPassed = [1, 2, 254];
 
 for (const [name, { limits = [] }] of Object.entries(declaredChecks)) {
   test(`${name} accepts the correct store`, () => expectStatus(name, { hasBug: false, hiding: 'none' }, [0]));
