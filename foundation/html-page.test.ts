@@ -8,7 +8,8 @@ test('the title and the texts of the body are escaped, and the style is not', ()
     htmlList(['<i>']),
     htmlList([]),
   ]);
-  expect(page).toContain('<title>&lt;/title&gt;</title>\n<style>a>b{}</style>');
+  expect(page).toContain('<title>&lt;/title&gt;</title>\n<style>.page');
+  expect(page).toContain('\na>b{}</style>');
   expect(page).toContain('<body>\n<h1>Runs</h1>\n<ul><li>&lt;i&gt;</li></ul>\n</body>');
 });
 

@@ -1,13 +1,15 @@
 import { type Content, type Markup, markup, trusted } from './markup.ts';
+import { styleOf } from './style.ts';
 
-/** A complete page in one file. `style` is CSS, and is not escaped. */
-export function htmlPage({ title, style }: Readonly<{ title: string; style: string }>, body: Content): string {
+/** A complete page in one file. `style` is CSS beyond that of every page, and is not escaped. */
+export function htmlPage({ title, style = '' }: Readonly<{ title: string; style?: string }>, body: Content): string {
   return markup`<!doctype html>
-<html lang="en">
+<html lang="en" class="page">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width,initial-scale=1">
 <title>${title}</title>
-<style>${trusted(style)}</style>
+<style>${trusted(styleOf('palette', 'page'))}
+${trusted(style)}</style>
 <body>
 ${body}
 </body>

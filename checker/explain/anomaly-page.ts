@@ -1,7 +1,6 @@
-import { htmlPage, htmlRow, htmlTable, markup, trusted } from '#foundation';
+import { htmlPage, htmlRow, htmlTable, markup, styleOf, trusted } from '#foundation';
 import { contents, cycleSvg, header } from './cycle-svg.ts';
 import type { TransactionsExplanation } from './explain-transactions.ts';
-import { pageStyle } from './page-style.ts';
 import { transactionsHeadline } from './transactions-headline.ts';
 
 /**
@@ -36,7 +35,7 @@ export function anomalyPage(explanation: TransactionsExplanation, heading?: stri
     return htmlRow([header(transaction), contents(transaction), why]);
   });
   return htmlPage(
-    { title: `${anomaly} in ${model}`, style: pageStyle },
+    { title: `${anomaly} in ${model}`, style: styleOf('explanation') },
     markup`<h1>${heading ?? `${anomaly} (${model})`}</h1>
 <p class="lead">${transactionsHeadline(explanation)}</p>
 <p>${lead}</p>

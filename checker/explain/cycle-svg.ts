@@ -1,7 +1,6 @@
-import { type Content, type Markup, markup, svgDocument, trusted } from '#foundation';
+import { type Content, drawingStyle, type Markup, markup, svgDocument } from '#foundation';
 import type { ExplainedTransaction, TransactionsExplanation } from './explain-transactions.ts';
 import { shortened } from './shortened.ts';
-import { timelineStyle } from './timeline-svg.ts';
 
 const boxPx = 48;
 const gapPx = 66;
@@ -49,8 +48,8 @@ export function cycleSvg(explanation: TransactionsExplanation): string {
 <text x="${leftPx + 36}" y="${from + 44}">${shortened(reason, charactersMax)}</text>`;
   });
   return svgDocument([widthPx, heightPx], markup`class="timeline" role="img" aria-label="${title}"`, [
-    markup`<title>${title}</title><style>${trusted(timelineStyle)}</style>`,
-    [arrowHead('forth', 'var(--path)'), arrowHead('back', 'var(--bad)')],
+    markup`<title>${title}</title>${drawingStyle('timeline')}`,
+    [arrowHead('forth', 'var(--ok)'), arrowHead('back', 'var(--bad)')],
     boxes.map((transaction, place) => box(transaction, y(place), widthPx - leftPx - 20)),
     arrows,
     backArrow(cycle.at(-1), y(0) + boxPx / 2, y(boxes.length - 1)),

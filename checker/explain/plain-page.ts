@@ -1,7 +1,6 @@
-import { htmlList, htmlPage, htmlRow, htmlTable, markup } from '#foundation';
+import { htmlList, htmlPage, htmlRow, htmlTable, markup, styleOf } from '#foundation';
 import type { PlainExplanation } from './explain-plainly.ts';
 import { minimalHistory } from './minimal-history.ts';
-import { pageStyle } from './page-style.ts';
 
 /** Renders a plain checker's findings as a self-contained page with the sentences and the operations. */
 export function plainPage(
@@ -13,7 +12,7 @@ export function plainPage(
   );
   const head = ['Process', 'Key', 'Function', 'Asked', 'Answered', 'Ended in'];
   return htmlPage(
-    { title: `a violation of ${model}`, style: pageStyle },
+    { title: `a violation of ${model}`, style: styleOf('explanation') },
     markup`<h1>${heading ?? `Violation of the ${model} model`}</h1>
 <p class="lead">${operations.length} of ${operationCount} operations are enough to show the violation.</p>
 ${htmlList(sentences)}

@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup, svgDocument, trusted } from '#foundation';
+import { type Content, drawingStyle, type Markup, markup, svgDocument, trusted } from '#foundation';
 import type { ExplainedOperation, LinearizabilityExplanation } from './explain-linearizability.ts';
 import type { PartialOrder } from './partial-orders.ts';
 import { shortened } from './shortened.ts';
@@ -13,19 +13,6 @@ const columnMaxPx = 170;
 const openEndPx = 70;
 /** The maximum length of the state shown beside a step. */
 const stateLengthMax = 16;
-
-/** Colours for light mode, dark mode and print. No information is conveyed by colour alone. */
-export const timelineStyle = `
-.timeline{font:13px system-ui,sans-serif;--ink:#1b1f24;--faint:#8a929c;--line:#d4d9df;--box:#eef2f7;--edge:#6b7683;--path:#1f5fa8;--bad:#b3261e;--badbox:#fbe4e2;--paper:#fff}
-@media (prefers-color-scheme:dark){.timeline{--ink:#e6e9ed;--faint:#8f99a5;--line:#3a424c;--box:#2a3139;--edge:#8f99a5;--path:#7fb4f0;--bad:#ff8a80;--badbox:#4a2523;--paper:#14181d}}
-@media print{.timeline{--ink:#000;--faint:#555;--line:#ccc;--box:#fff;--edge:#000;--path:#000;--bad:#b3261e;--badbox:#fff;--paper:#fff}}
-.timeline text{fill:var(--ink)}.timeline .faint{fill:var(--faint);font-size:11px}
-.timeline .grid{stroke:var(--line)}.timeline .box{fill:var(--box);stroke:var(--edge)}.timeline .origin{stroke-dasharray:2 2}
-.timeline .open{fill:none;stroke:var(--edge);stroke-dasharray:6 4}
-.timeline .path{fill:none;stroke:var(--path);stroke-width:1.5}.timeline .step{fill:var(--paper);stroke:var(--path);stroke-width:1.5}
-.timeline .number{font-size:11px;fill:var(--path);font-weight:600}.timeline .state{font-size:11px;fill:var(--path)}
-.timeline .misfit{fill:var(--badbox);stroke:var(--bad);stroke-width:2.5}
-.timeline .bad{fill:var(--bad);font-weight:600;font-size:12px}`;
 
 /**
  * Draws the operations of an explanation over time as an SVG document, one row per process. Boxes show the operations,
@@ -48,8 +35,7 @@ export function timelineSvg(
   order: PartialOrder | undefined = explanation.orders[0],
 ): string {
   const drawing = new Drawing(explanation);
-  const style = markup`<style>${trusted(timelineStyle)}\n.timeline{background:var(--paper)}</style>`;
-  return drawing.svg([style, drawing.body(), order !== undefined && drawing.order(order)]);
+  return drawing.svg([drawingStyle('timeline'), drawing.body(), order !== undefined && drawing.order(order)]);
 }
 
 /** The timeline for a page: each order is a separate group (`order-0`, `order-1`, …), and the page shows one at a time. */

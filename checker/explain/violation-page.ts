@@ -1,11 +1,10 @@
-import { htmlPage, htmlRow, htmlTable, type Markup, markup } from '#foundation';
+import { htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
 import type { LinearizabilityExplanation } from './explain-linearizability.ts';
 import { explanationSentences } from './explanation-sentences.ts';
 import { headline } from './headline.ts';
-import { pageStyle } from './page-style.ts';
 import type { PartialOrder } from './partial-orders.ts';
 import { processName } from './timeline-layout.ts';
-import { timelineStyle, timelineWithOrders } from './timeline-svg.ts';
+import { timelineWithOrders } from './timeline-svg.ts';
 
 /**
  * Renders a violation as a self-contained page without scripts: the timeline, a choice of the longest legal orders
@@ -33,7 +32,7 @@ export function violationPage(explanations: readonly LinearizabilityExplanation[
       return `${chosen}{display:revert}`;
     }),
   );
-  const style = `${pageStyle}${timelineStyle}\n.order{display:none}\n${rules.join('\n')}`;
+  const style = [styleOf('explanation', 'timeline'), ...rules].join('\n');
   return htmlPage({ title: 'Not linearizable', style }, sections);
 }
 

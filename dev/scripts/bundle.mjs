@@ -83,6 +83,18 @@ const lazyNodeModules = {
   },
 };
 
+const styleFile = 'foundation/style.css';
+
+/** Puts the text of the style into the bundles. So they read no file for it, and users can bundle the library again. */
+const embeddedStyle = {
+  name: 'embedded-style',
+  load: {
+    filter: { id: /[\\/]foundation[\\/]style-file\.ts$/ },
+    handler: () =>
+      `export function styleFile() { return ${JSON.stringify(readFileSync(join(root, styleFile), 'utf8'))}; }`,
+  },
+};
+
 /** Old chunks are kept for a day, because a running command may still have to load one. */
 const chunkLifeMs = 24 * 3_600_000;
 
@@ -113,7 +125,7 @@ export async function makeBundles() {
         [...group, ...(isShared ? [fileNames] : [])].map((source) => [source.replace(/\.ts$/, ''), join(root, source)]),
       ),
       platform: 'node',
-      plugins: oftenStarted.includes(group[0]) ? [lazyNodeModules] : [],
+      plugins: oftenStarted.includes(group[0]) ? [embeddedStyle, lazyNodeModules] : [embeddedStyle],
       external: Object.keys({ ...dependencies, ...peerDependencies }),
       resolve: { alias: Object.fromEntries(leftOut.map((name) => [name, leftOutModule])) },
       transform: {
@@ -173,6 +185,7 @@ function changeTimes(sources, startedMs) {
   return Object.fromEntries(
     [
       ...own,
+      styleFile,
       'package.json',
       'node_modules/.package-lock.json',
       'dev/scripts/bundle.mjs',

@@ -21,6 +21,7 @@ afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 test('a command runs the current sources, and rebuilds bundles only when a source has changed', async () => {
   expect(await run('bin/ballotproof.mjs', 'list')).toMatch(/^register /m);
   const record = join(checkout, 'dist/sources.json');
+  expect(readFileSync(record, 'utf8')).toContain('"foundation/style.css"');
   const madeMs = statSync(record).mtimeMs;
   await run('bin/ballotproof.mjs', 'list');
   expect(statSync(record).mtimeMs).toBe(madeMs);

@@ -1,7 +1,6 @@
 import { dirname, join } from 'node:path';
 import { htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, shellQuoted, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
-import { pageStyle } from '../report/page/page-style.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 import { testedSystems } from './tested-systems.ts';
 
@@ -100,7 +99,7 @@ export function summaryMarkdown(summary: NightSummary): string {
 
 /** All nights of a store as one page, newest first. */
 export function indexOfNights(nights: readonly NightSummary[]): string {
-  return htmlPage({ title: 'Nights', style: pageStyle }, [markup`<h1>Nights</h1>`, nights.map(nightSection)]);
+  return htmlPage({ title: 'Nights' }, [markup`<h1>Nights</h1>`, nights.map(nightSection)]);
 }
 
 function nightSection(night: NightSummary): Markup {

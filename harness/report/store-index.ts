@@ -2,7 +2,6 @@ import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } f
 import { join, relative } from 'node:path';
 import type { VerdictKind } from '#checker';
 import { htmlPage, htmlRow, htmlTable, jsonOrNull, markup } from '#foundation';
-import { pageStyle } from './page/page-style.ts';
 import type { RunResults } from './write-report.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */
@@ -59,7 +58,7 @@ export function indexPage(runs: readonly IndexedRun[]): string {
   });
   const count = (verdict: VerdictKind): number => runs.filter((run) => run.verdict === verdict).length;
   return htmlPage(
-    { title: 'Runs', style: pageStyle },
+    { title: 'Runs' },
     markup`<h1>Runs</h1>
 <p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.</p>
 <p class="tools"><label>Search <input id="search" type="search"></label></p>

@@ -1,4 +1,4 @@
-import { type Content, markup } from '#foundation';
+import { type Content, lightColour, markup } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
 
 /** A node of a diagram: its name, the label above its column, and its row or zone. */
@@ -60,7 +60,7 @@ export function nodeNamesSvg(nodes: readonly DrawnNode[], lanesPx: number): Cont
     const place = isSlanted(nodes)
       ? markup`transform="translate(${x} ${baseline}) rotate(-45)"`
       : markup`x="${x}" y="${baseline}" text-anchor="middle"`;
-    return markup`<line x1="${x}" y1="${baseline + 6}" x2="${x}" y2="${baseline + 8 + lanesPx}" stroke="#cccccc"/>
+    return markup`<line x1="${x}" y1="${baseline + 6}" x2="${x}" y2="${baseline + 8 + lanesPx}" stroke="${lightColour('grid')}"/>
 <text ${place}>${node.label}</text>`;
   });
   return [names, groupsSvg(nodes)];

@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup, svgDocument } from '#foundation';
+import { type Content, lightColour, type Markup, markup, svgDocument } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, ReportedRequirement } from './check-report.ts';
 import { columnX, type DrawnNode, drawnNodes, namesHeightPx, nodeNamesSvg, nodesRightPx } from './diagram-nodes.ts';
@@ -52,7 +52,7 @@ export function intersectionSvg(system: QuorumSystem, report: CheckReport): stri
 
 function hatch(id: string, line: string): Markup {
   return markup`<pattern id="${id}" width="8" height="8" patternUnits="userSpaceOnUse"><rect width="8" height="8" fill="white"/>
-<path d="${line}" stroke="#888888" stroke-width="1"/></pattern>`;
+<path d="${line}" stroke="${lightColour('fail')}" stroke-width="1"/></pattern>`;
 }
 
 type Panel = Readonly<{ svg: Content; heightPx: number }>;
@@ -124,7 +124,7 @@ function lane({ label, pattern, quorum, common, nodes, y }: Lane): Content {
     ...runsOf(members, nodes).map(([from, to]) => {
       const left = columnX(nodes, from) - capsulePx / 2;
       const width = columnX(nodes, to) - columnX(nodes, from) + capsulePx;
-      const fill = pattern === 'plain' ? '#eeeeee' : `url(#${pattern})`;
+      const fill = pattern === 'plain' ? lightColour('box') : `url(#${pattern})`;
       return markup`<rect x="${left}" y="${y - capsulePx / 2}" width="${width}" height="${capsulePx}" rx="${capsulePx / 2}" fill="${fill}" stroke="black"/>`;
     }),
     ...members.map((node) => memberSvg(node, columnX(nodes, node), y, common.includes(node.name))),

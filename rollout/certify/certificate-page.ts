@@ -1,6 +1,5 @@
-import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup } from '#foundation';
+import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { pageStyle } from '#harness/report';
 import { zonesText } from '#quorums/report';
 import { inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
@@ -18,7 +17,7 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
   const { proof, counterexample, contestedPicks } = certificate;
   const failed = trials.find((trial) => trial.verdict === 'invalid');
   return htmlPage(
-    { title: `${today} → ${candidate}`, style: pageStyle },
+    { title: `${today} → ${candidate}`, style: styleOf('certificate') },
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>

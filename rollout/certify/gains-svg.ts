@@ -25,7 +25,7 @@ export function gainsSvg({ rows, a, b }: Comparison): Markup {
     { title: 'Message delays', hint: 'fewer is better', rows: writeDelays(a, b), isCount: true },
   ];
   const pictures = panels.filter((panel) => panel.rows.length > 0).map(panelSvg);
-  return markup`<div style="display:flex;flex-wrap:wrap;gap:1rem;align-items:flex-start">${pictures}</div>`;
+  return markup`<div class="gains">${pictures}</div>`;
 }
 
 /** The delays of a write on the best path of each setting. Empty if they are the same. */
@@ -39,7 +39,7 @@ function panelSvg(panel: Panel): Content {
   const { title, hint, rows } = panel;
   const height = layout.top + rows.length * layout.row;
   const inWords = rows.map(({ name, texts }) => `${name}: today ${texts[0]}, new ${texts[1]}`).join('; ');
-  return markup`<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${title}. ${inWords}" viewBox="0 0 ${layout.width} ${height}" width="${layout.width}" style="max-width:100%;background:var(--card);border-radius:6px" font-size="13" fill="var(--ink)">
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${title}. ${inWords}" viewBox="0 0 ${layout.width} ${height}" width="${layout.width}" font-size="13" fill="var(--ink)">
 ${text(12, 22, title, markup`font-weight="600" font-size="14"`)}${text(12, 38, hint, markup`fill="var(--faint)" font-size="12"`)}
 ${rows.map((row, place) => markup`<g transform="translate(12 ${layout.top + place * layout.row})">${rowSvg(row, panel)}</g>`)}
 </svg>`;

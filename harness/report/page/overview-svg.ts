@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup, trusted } from '#foundation';
+import { type Content, drawingStyle, type Markup, markup } from '#foundation';
 import type { PageData } from './page-data.ts';
 
 const widthPx = 960;
@@ -10,16 +10,6 @@ const countPx = 60;
 const gapPx = 26;
 const lanePx = 16;
 const topPx = 24;
-
-/** Colours that work on light and dark backgrounds, and in print. */
-const style = `
-.overview{font:12px system-ui,sans-serif;--ink:#1b1f24;--faint:#6b7683;--line:#d4d9df;--ok:#2f6fb3;--slow:#9bbbe0;--fail:#8a929c;--info:#c77700;--fault:#b3261e;--paper:#fff}
-@media (prefers-color-scheme:dark){.overview{--ink:#e6e9ed;--faint:#8f99a5;--line:#3a424c;--ok:#7fb4f0;--slow:#3f6a9c;--fail:#8f99a5;--info:#f0a840;--fault:#ff8a80;--paper:#14181d}}
-@media print{.overview{--ink:#000;--faint:#444;--line:#bbb;--ok:#1f5fa8;--slow:#9bbbe0;--fail:#888;--info:#c77700;--fault:#b3261e;--paper:#fff}}
-.overview text{fill:var(--ink)}.overview .faint{fill:var(--faint)}.overview line{stroke:var(--line)}
-.overview .gap{fill:var(--line)}.overview .band{fill:var(--fault);opacity:.1}.overview .lane{fill:var(--fault);opacity:.55}
-.overview .p50{fill:none;stroke:var(--ok);stroke-width:1.5}.overview .p99{fill:none;stroke:var(--info);stroke-width:1.5}
-.overview .ok{fill:var(--ok)}.overview .fail{fill:var(--fail)}.overview .info{fill:var(--info)}`;
 
 /**
  * A standalone timeline of a run: latencies, outcomes and the faults on each node. Used in other programs' reports, and
@@ -45,7 +35,7 @@ export function overviewSvg(data: PageData): Markup {
       markup`<text x="${leftPx - 6}" y="${lanesTopPx + place * lanePx + 12}" text-anchor="end">${node}</text>`,
   );
   const parts = [
-    markup`<style>${trusted(style)}</style><rect width="${widthPx}" height="${heightPx}" fill="var(--paper)"/>`,
+    markup`${drawingStyle('overview')}<rect width="${widthPx}" height="${heightPx}" fill="var(--paper)"/>`,
     bands,
     latencyLines(slices, x),
     countBars(slices, x, countTopPx),

@@ -1,9 +1,19 @@
 import type { ExplanationForms } from '#checker';
-import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, trusted } from '#foundation';
+import {
+  type Content,
+  htmlList,
+  htmlPage,
+  htmlRow,
+  htmlTable,
+  type Markup,
+  markup,
+  styleOf,
+  trusted,
+} from '#foundation';
 import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { coverageTable } from '../coverage-rows.ts';
-import { messagesSection, messagesStyle } from '../messages/messages-section.ts';
+import { messagesSection } from '../messages/messages-section.ts';
 import type { PageMessages } from '../messages/page-messages.ts';
 import { operationRows } from '../operation-rows.ts';
 import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
@@ -12,7 +22,6 @@ import { browserScript } from './browser-script.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
-import { pageStyle } from './page-style.ts';
 import { violationContext } from './violation-context.ts';
 
 export type ReportPageParts = Readonly<{
@@ -42,7 +51,8 @@ export function reportPage(parts: ReportPageParts): string {
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
-  return htmlPage({ title, style: pageStyle + (messages === null ? '' : messagesStyle) }, [
+  const style = messages === null ? styleOf('run') : styleOf('run', 'run-messages');
+  return htmlPage({ title, style }, [
     markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${verdictSentence(judgement)}</h1>
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
