@@ -1,7 +1,6 @@
 import type { VerdictKind } from '#checker';
-import { seededRng } from '#foundation';
+import { inOrder, type Job, seededRng } from '#foundation';
 import type { Rng } from '#interfaces';
-import { inOrder, type Job } from './in-order.ts';
 import type { HuntAttempt, HuntSearch } from './search.ts';
 
 /** `number` counts from 1. `parent`: the number of the run that it varies; null: it was drawn. */

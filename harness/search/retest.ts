@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
+import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
@@ -9,7 +9,6 @@ import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { earlierProgram } from './earlier-program.ts';
-import { inOrder, type Job } from './in-order.ts';
 import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
 import { type NamedPlan, retestPlans } from './retest-plans.ts';
 import { type RetestAttempt, RetestRuns } from './retest-runs.ts';

@@ -1,8 +1,8 @@
+import { inOrder, type Job } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { runFiles } from '../run/run-store.ts';
 import { workloadOfRun } from '../run/workloads.ts';
 import { failureClues } from './failure-clues.ts';
-import { inOrder, type Job } from './in-order.ts';
 import { operationCount, type RepeatableRun } from './plan-search.ts';
 import type { Smaller } from './search.ts';
 import type { ShrunkCase } from './shrink-case.ts';

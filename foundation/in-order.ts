@@ -4,8 +4,13 @@ export type Job<Result> = (unwanted: AbortSignal) => Promise<Result>;
 /**
  * Performs up to `atOnce` jobs at the same time, and yields their results in the order of the jobs. Which results the caller has seen when a
  * job is taken from `jobs` does not depend on timing. When the caller stops or a job throws, the others are aborted and awaited.
+ * `takenMax` limits the jobs that are taken and not yet yielded.
  */
-export async function* inOrder<Result>(jobs: Iterator<Job<Result>>, atOnce: number): AsyncGenerator<Result> {
+export async function* inOrder<Result>(
+  jobs: Iterator<Job<Result>>,
+  atOnce: number,
+  takenMax: number = 2 * atOnce - 1,
+): AsyncGenerator<Result> {
   const unwanted = new AbortController();
   const taken: Promise<Result>[] = [];
   const waiting: (() => void)[] = [];
@@ -25,7 +30,7 @@ export async function* inOrder<Result>(jobs: Iterator<Job<Result>>, atOnce: numb
   try {
     for (;;) {
       // More jobs are taken than can run, so that one slow job leaves no core idle.
-      while (taken.length < 2 * atOnce - 1) {
+      while (taken.length < takenMax) {
         const next = jobs.next();
         if (next.done === true) break;
         const result = perform(next.value);
