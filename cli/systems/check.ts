@@ -2,11 +2,6 @@ import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { testedDefinition } from '#definitions';
 import { counted, NodeLost, shellQuoted, UsageError, visibleText } from '#foundation';
-import { clusterOptions } from '#harness/environments';
-import { exitStatus } from '#harness/judge';
-import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
-import { newDirectory, workloadOfRun } from '#harness/run';
-import { environmentNamed, timeStamp } from '#harness/runner';
 import {
   type CheckFinding,
   calmCheckOptions,
@@ -15,7 +10,12 @@ import {
   checkSystem,
   simulationCheckOptions,
   TrialRuns,
-} from '#harness/trial';
+} from '#harness/doctor';
+import { clusterOptions } from '#harness/environments';
+import { exitStatus } from '#harness/judge';
+import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
+import { newDirectory, workloadOfRun } from '#harness/run';
+import { environmentNamed, timeStamp } from '#harness/runner';
 import { loadDefinition } from '#systems';
 import { storeDefault } from '../help-texts.ts';
 import { Interrupts } from '../interrupts.ts';

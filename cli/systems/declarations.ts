@@ -1,5 +1,5 @@
 import { type LoadedDefinition, testedDefinition } from '#definitions';
-import type { CheckFinding, Declarations } from '#harness/trial';
+import type { CheckFinding, Declarations } from '#harness/doctor';
 
 /** `workload`: the one that is tried anyway. `isOnlyWorkload`: the user has named it. */
 type Asked = Readonly<{ environment: string; workload: string; isOnlyWorkload: boolean; set: readonly string[] }>;

@@ -1,6 +1,6 @@
 import { UsageError } from '#foundation';
+import type { Requirement } from '../doctor/check-machine.ts';
 import { findEngine, isEngine } from '../environments/docker/engine.ts';
-import type { Requirement } from '../trial/check-machine.ts';
 import type { ClusterPlace, Kubectl } from './kubectl.ts';
 import { createNetworkPolicies } from './network-policies.ts';
 import { capabilityRefusal, openNamespace, podRefusal } from './rights.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { OperatingError } from '#foundation';
+import { SteadyLoad } from '#harness/doctor';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
-import { SteadyLoad } from '#harness/trial';
 import type { Environment } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
 import { observeFast } from './observe-fast.ts';

@@ -1,5 +1,5 @@
 import type { ClaimFacts } from '#definitions';
-import type { SteadyLoad } from '#harness/trial';
+import type { SteadyLoad } from '#harness/doctor';
 import type { Cluster, SystemProfile } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { livingForFast, type ObservedRow, patience, rowOf } from './observe-paths.ts';
