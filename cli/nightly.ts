@@ -3,7 +3,6 @@ import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { askedWorkers, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { type ClusterPlace, nightOnWorkers, type Trial } from '#harness/kubernetes';
 import {
   mergeNights,
   type NightlyOptions,
@@ -12,6 +11,7 @@ import {
   runNight,
   summaryForLog,
 } from '#harness/nightly';
+import { type ClusterPlace, nightOnWorkers, type Trial } from '#harness/remote';
 import { runFiles } from '#harness/run';
 import { repeatableRun } from '#systems';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';

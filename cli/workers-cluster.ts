@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { oneOf, UsageError } from '#foundation';
-import type { ClusterPlace } from '#harness/kubernetes';
+import type { ClusterPlace } from '#harness/remote';
 
 export const onOption = [
   '--on <place>',

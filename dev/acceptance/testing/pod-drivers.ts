@@ -9,10 +9,10 @@ import { KubernetesEnvironment } from '../../../harness/environments/kubernetes/
 import type { PodApi } from '../../../harness/environments/kubernetes/pod-api.ts';
 import { PodCluster } from '../../../harness/environments/kubernetes/pod-cluster.ts';
 import { contractServer, nodeContract } from '../../../harness/environments/testing/node-contract.ts';
-import { ClusterImages } from '../../../harness/kubernetes/cluster-images.ts';
-import { LeasedJob, waitingPod } from '../../../harness/kubernetes/leased-job.ts';
-import { OwnedPods } from '../../../harness/kubernetes/owned-pods.ts';
-import { openNamespace } from '../../../harness/kubernetes/rights.ts';
+import { ClusterImages } from '../../../harness/remote/cluster-images.ts';
+import { LeasedJob, waitingPod } from '../../../harness/remote/leased-job.ts';
+import { OwnedPods } from '../../../harness/remote/owned-pods.ts';
+import { openNamespace } from '../../../harness/remote/rights.ts';
 import type { TestCluster } from '../kubernetes-cluster.ts';
 
 /** Set for a test process in the network of the cluster. */
