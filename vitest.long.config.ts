@@ -8,7 +8,7 @@ const computing = [
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/{antithesis,documented-steps,maelstrom}',
   'cli/quorum/simulated-paxos',
-  'cli/simulation/{debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,simulation}',
+  'cli/search/{debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,simulation}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
@@ -24,7 +24,7 @@ const computing = [
 /** Files whose real nodes mostly wait. They measure no speed, and need no leftovers of a killed run, which any other run removes. */
 const waiting = [
   'cli/{append,call-faults,custom-faults,installed-package,local-reads,own-system,secrets,versions}',
-  'cli/simulation/{hunt-system,stored-plan}',
+  'cli/search/{hunt-system,stored-plan}',
   'cli/systems/check',
   'cluster-node/specification/check-records',
   'definitions/yaml/program-client',

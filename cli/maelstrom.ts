@@ -10,7 +10,7 @@ import { loadSystem } from '#systems';
 import { exitStatuses, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { say } from './print.ts';
 import { runTests } from './run.ts';
-import { huntSystemCommand, systemHuntLimit } from './simulation/hunt-system.ts';
+import { huntSystemCommand, systemHuntLimit } from './search/hunt-system.ts';
 
 type OwnOptions = Readonly<{
   seed?: string;

@@ -10,7 +10,7 @@ import { loadSystem, systemNamed } from '#systems';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
-import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './simulation/hunt-system.ts';
+import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './search/hunt-system.ts';
 
 /**
  * Parses and plans every command of a suite, as `planRuns` does. `ownTests`: the tests of this shard. `trials`: if workers run
