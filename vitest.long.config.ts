@@ -14,7 +14,7 @@ const computing = [
   'cluster-node/system/replay/play/shrink-for-nodes',
   'dev/scripts/*',
   'harness/environments/compose/read-project',
-  'harness/environments/supervised/{native-comparison,system-calls}',
+  'harness/environments/simulated/{native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/report/page/*',
   'harness/run/data-bugs',

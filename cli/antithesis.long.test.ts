@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { findCompose, findEngine, isEngine } from '#harness/environments';
-import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
 const isPossible = !isSupervisorAbsent && isEngine(await findEngine()) && (await findCompose()) !== null;

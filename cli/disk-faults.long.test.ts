@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent, python } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent, python } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const store = join(import.meta.dirname, '../harness/environments/faults/testing/log_store.py');

@@ -8,7 +8,7 @@ import type { TestedSystem } from '#harness/plan';
 import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
 import { loadSystem } from '#systems';
 import { testedDefinition } from '../definitions/tested-definition.ts';
-import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 // Derives each cell of the tables in docs/features.md and docs/paxos/features.md. Nothing is started.

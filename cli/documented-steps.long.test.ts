@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { documentedDefinitions, makeExampleProject, manual } from './testing/documented-definitions.ts';
 
 const root = join(import.meta.dirname, '..');

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
 const node = join(import.meta.dirname, '../definitions/maelstrom/testing/node.py');

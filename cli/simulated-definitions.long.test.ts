@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 let folder = '';

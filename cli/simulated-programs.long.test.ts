@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fileTextOrNull } from '#foundation';
-import { isSupervisorAbsent, programs, python } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent, programs, python } from '../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { RunResults } from '#cli';
 import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
-import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 
 const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { type Patch, patchedExample, wrongRules } from './testing/broken-examples.ts';
 

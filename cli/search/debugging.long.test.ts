@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { findBrowser, isBrowserAbsent } from '../../harness/report/page/testing/find-browser.ts';
 import type { StoppedReplay } from '../../harness/search/replay-until.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';

@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { declaredChecks, expectStatus } from '../testing/declared-checks.ts';
 
 // One row of each key. The acceptance case `declared-checks` has all rows, and the controls. No sample is refused, so a

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import type { HuntedSystem } from '../../harness/search/hunt-report.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 

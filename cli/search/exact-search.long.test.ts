@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
 import { runFiles } from '#harness/run';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 // documented-steps.long.test.ts shrinks the same store, as the tutorial does.

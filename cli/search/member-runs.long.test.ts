@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** n1 has the values and the list of members, and the others pass requests on to it. Each start logs its settings and its data. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** The clients keep the data, so only the end of the node can fail a run. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 
 // Installs the package into user projects with each package manager, and runs it on the system's Node. Needs the npm registry. All
 // installed and cached files are in one temporary directory.

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorLine } from '#foundation';
 import { exitText } from '../environments/exit.ts';
-import { missingSupervision, runSupervisor } from '../environments/supervised/index.ts';
+import { missingSupervision, runSupervisor } from '../environments/simulated/index.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 
 const timeLimitMs = 30_000;

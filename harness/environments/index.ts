@@ -37,4 +37,4 @@ export { LinkFault } from './links/link-fault.ts';
 export { MessageGate } from './links/message-gate.ts';
 export { PartitionFault } from './links/partition-fault.ts';
 export { NodeFiles } from './node-files.ts';
-export { missingSupervision, SupervisedEnvironment } from './supervised/index.ts';
+export { missingSupervision, SupervisedEnvironment } from './simulated/index.ts';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { sdkLibrary } from '#simulator';
 import { planRuns } from '../../cli/run.ts';
-import { isSupervisorAbsent, programs } from '../environments/supervised/testing/simulate.ts';
+import { isSupervisorAbsent, programs } from '../environments/simulated/testing/simulate.ts';
 import { executeRun } from '../runner/execute-run.ts';
 
 const never = new AbortController().signal;

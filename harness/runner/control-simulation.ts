@@ -1,6 +1,6 @@
 import { errorLine, seededRng, UsageError } from '#foundation';
 import { ask, places } from '#simulator';
-import { ControllerEvents, SupervisedEnvironment } from '../environments/supervised/index.ts';
+import { ControllerEvents, SupervisedEnvironment } from '../environments/simulated/index.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';

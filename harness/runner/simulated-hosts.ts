@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import type { System } from '#interfaces';
 import type { SimulationRequest } from '#simulator';
-import type { Service } from '../environments/supervised/service.ts';
+import type { Service } from '../environments/simulated/service.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 
 type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared' | 'memoryBytes'>;
@@ -31,7 +31,7 @@ export async function simulatedHosts(
     const memoryBytes = limitsOf(system.nodes.map((name) => ({ name })));
     return { nodes: system.nodes, memoryBytes, sources: {}, prepared: null };
   }
-  const { prepareServices, upgradeName } = await import('../environments/supervised/prepare-services.ts'); // it loads the engine's client
+  const { prepareServices, upgradeName } = await import('../environments/simulated/prepare-services.ts'); // it loads the engine's client
   const stored = repeats === undefined ? undefined : readJson(runFiles(repeats).images);
   const { sources, ...prepared } = await prepareServices(system, {
     store: dirname(dirname(files.directory)),

@@ -20,8 +20,8 @@ import {
   passedVariables,
   runSupervisor,
   upgradeVariable,
-} from '../environments/supervised/index.ts';
-import type { UnpackedVersion } from '../environments/supervised/unpacked-version.ts';
+} from '../environments/simulated/index.ts';
+import type { UnpackedVersion } from '../environments/simulated/unpacked-version.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -200,7 +200,7 @@ async function unpack(
   signal: AbortSignal,
 ): Promise<UnpackedVersion | null> {
   if (source === undefined) return null;
-  const { unpackedVersion } = await import('../environments/supervised/unpacked-version.ts'); // few runs need it
+  const { unpackedVersion } = await import('../environments/simulated/unpacked-version.ts'); // few runs need it
   const announce = (line: string): void => void process.stderr.write(`${line}\n`);
   return unpackedVersion({ system: name, source, announce, signal });
 }
