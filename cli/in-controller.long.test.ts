@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { engineOrThrow, runInController } from '#harness/environments';
 import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
-import { sendsResultsVariable } from '../harness/nightly/commands/adapters/command-result.ts';
+import { sendsResultsVariable } from '../harness/subcommand/command-result.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 /** Two subnets that no other run uses. */

@@ -1,6 +1,6 @@
 import { type Engine, runInController } from '#harness/environments';
-import { type CommandMessage, sendResult } from '#harness/nightly';
 import { removeAllLeftOvers } from '#harness/runner';
+import { type CommandMessage, sendResult } from '#harness/subcommand';
 import { storeDefault } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { say } from './print.ts';

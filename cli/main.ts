@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { Command, CommanderError, Help, type ParseOptionsResult } from 'commander';
 import { errorLine, lacksRoom, NoRoute, packageRoot, storeFull, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { sendResult } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
+import { sendResult } from '#harness/subcommand';
 import { addWhenNamed } from './add-when-named.ts';
 import {
   builtInHeading,

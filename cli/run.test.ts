@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { type PaxosRunPlan, paxosTest } from '#cluster-node/system';
 import { expectedMs } from '../harness/nightly/choose-test.ts';
-import { commandWords } from '../harness/nightly/commands/command-words.ts';
 import type { RunPlan } from '../harness/plan/run-plan.ts';
 import { reproduceLine } from '../harness/report/reproduce-line.ts';
+import { commandWords } from '../harness/subcommand/command-words.ts';
 import { commandLine } from './main.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
 

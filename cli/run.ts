@@ -1,10 +1,10 @@
 import { errorLine, NoRoute, UsageError } from '#foundation';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
-import { sendResult } from '#harness/nightly';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type TestRequest, type TestRunner } from '#harness/runner';
+import { sendResult } from '#harness/subcommand';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';

@@ -1,7 +1,7 @@
 import { keepFailingRun } from '#harness/environments';
-import { isWorker, sendVersion } from '#harness/nightly';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { withOwnersFiles } from '#harness/search';
+import { isWorker, sendVersion } from '#harness/subcommand';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
 import { showProgress } from './show-progress.ts';

@@ -1,5 +1,5 @@
 import { type TestContext, test } from 'vitest';
-import { runCommand } from '#harness/nightly';
+import { runCommand } from '#harness/subcommand';
 
 export type TortureOptions = Readonly<{
   /** After this time the run is interrupted, and the test fails. Default: 15 minutes. */

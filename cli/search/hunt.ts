@@ -2,7 +2,7 @@ import { huntText, simulatedText, situations } from '#cluster-node/simulator';
 import { type HuntOptions, type HuntPlace, performHunt, planHunt } from '#cluster-node/system';
 import { SystemClock } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { sendResult } from '#harness/nightly';
+import { sendResult } from '#harness/subcommand';
 import { type Clock } from '#interfaces';
 import { Interrupts } from '../interrupts.ts';
 import { clearLine, printResult, say } from '../print.ts';

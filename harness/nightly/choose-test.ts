@@ -1,5 +1,5 @@
 import { durationIn } from '#foundation';
-import { commandWords } from './commands/command-words.ts';
+import { commandWords } from '../subcommand/command-words.ts';
 import type { NightRecord } from './night.ts';
 import type { SuiteTest } from './suite.ts';
 

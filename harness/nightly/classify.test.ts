@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { fingerprintOfSentence } from '../subcommand/fingerprint.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
-import { fingerprintOfSentence } from './commands/fingerprint.ts';
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
 import { junitXml, summaryMarkdown } from './night-reports.ts';
 

@@ -1,4 +1,4 @@
-import type { CommandOutcome } from './commands/adapters/run-command.ts';
+import type { CommandOutcome } from '../subcommand/run-command.ts';
 
 /** One command of a night and how it ended: a line of `night.jsonl`. */
 export type NightRecord = CommandOutcome &

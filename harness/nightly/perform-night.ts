@@ -1,5 +1,5 @@
+import type { CommandOutcome, CommandRequest } from '../subcommand/run-command.ts';
 import { chooseTest } from './choose-test.ts';
-import type { CommandOutcome, CommandRequest } from './commands/adapters/run-command.ts';
 import type { NightRecord } from './night.ts';
 import type { Suite, SuiteTest } from './suite.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
-import { resultOfCommand } from './commands/adapters/run-command.ts';
-import { commandWords } from './commands/command-words.ts';
+import { commandWords } from '../subcommand/command-words.ts';
+import { resultOfCommand } from '../subcommand/run-command.ts';
 import type { NightRecord } from './night.ts';
 
 const scenarioSeconds = 60;

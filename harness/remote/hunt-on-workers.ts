@@ -1,5 +1,4 @@
 import { counted, errorLine, visibleText, waitUntil } from '#foundation';
-import { askOwner } from '../nightly/commands/adapters/ask-owner.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
 import type { FixedOptions } from '../search/combinations.ts';
@@ -8,6 +7,7 @@ import type { HuntedPlan, HuntedSystem } from '../search/hunt-report.ts';
 import { HuntRuns } from '../search/hunt-runs.ts';
 import { type HuntPlace, openHunt, type WholeHunt } from '../search/hunt-system.ts';
 import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
+import { askOwner } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterPlace } from './kubectl.ts';
 import { huntTrials } from './mirrored-machine.ts';

@@ -8,7 +8,6 @@ import { ffiFolder } from '#simulator/tracer/availability';
 import { imageIds, imageIdsVariable } from '../environments/images/exported-image.ts';
 import { archiveOf } from '../environments/images/image-cache.ts';
 import { triesFolder } from '../environments/left-overs/index.ts';
-import type { Question } from '../nightly/commands/adapters/ask-owner.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { isReadable } from '../run/definition-place.ts';
@@ -17,6 +16,7 @@ import { readSimulationRecord, type SimulationRecord } from '../run/simulation-r
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type FixedOptions, likelyCombinations } from '../search/combinations.ts';
 import { removeRun } from '../search/remove-run.ts';
+import type { Question } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
 import { HuntPlans, ownRun, type Planner } from './own-plans.ts';
 import { withLinks } from './sent-files.ts';

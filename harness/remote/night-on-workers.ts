@@ -9,11 +9,11 @@ import {
   progressLine,
   type RecordMessage,
 } from '../nightly/adapters/run-night.ts';
-import { commandWords } from '../nightly/commands/command-words.ts';
 import type { NightRecord, NightSummary } from '../nightly/night.ts';
 import { NightFiles } from '../nightly/night-files.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { workerLines } from '../search/hunt-report.ts';
+import { commandWords } from '../subcommand/command-words.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterPlace } from './kubectl.ts';
 import type { Trial } from './mirrored-machine.ts';

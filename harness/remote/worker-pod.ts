@@ -3,15 +3,10 @@ import { join } from 'node:path';
 import { OperatingError, UsageError } from '#foundation';
 import { installedInImage } from '../environments/docker/node-image.ts';
 import { exitStatus } from '../judge/exit-status.ts';
-import {
-  type AnswerMessage,
-  type Question,
-  type QuestionMessage,
-  workerVariable,
-} from '../nightly/commands/adapters/ask-owner.ts';
 import { keepPrograms } from '../run/kept-programs.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
+import { type AnswerMessage, type Question, type QuestionMessage, workerVariable } from '../subcommand/ask-owner.ts';
 import type { inTurns } from './in-turns.ts';
 import { JobPod } from './job-pod.ts';
 import type { Kubectl } from './kubectl.ts';

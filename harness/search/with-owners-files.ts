@@ -1,10 +1,10 @@
 import { OperatingError } from '#foundation';
 import type { AskedPaths } from '#interfaces';
-import { askOwner } from '../nightly/commands/adapters/ask-owner.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { isSupervised } from '../runner/supervise-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
+import { askOwner } from '../subcommand/ask-owner.ts';
 import { removeRun } from './remove-run.ts';
 
 /**

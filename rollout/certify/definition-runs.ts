@@ -1,8 +1,8 @@
 import { UsageError } from '#foundation';
-import { resultOfCommand } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
 import { readObservations, runFiles } from '#harness/run';
 import { environmentNamed, faultsOfPlan, removeAllLeftOvers } from '#harness/runner';
+import { resultOfCommand } from '#harness/subcommand';
 import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { measureNodes } from '../measure/measure-nodes.ts';

@@ -1,5 +1,5 @@
 import { type ContestedPicks, firstViolation } from '#definitions';
-import { type CommandResult, verdictOfResult } from '#harness/nightly';
+import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import type { NamedVerdict } from '#interfaces';
 import type { Trial } from './certificate.ts';
 

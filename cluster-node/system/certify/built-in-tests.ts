@@ -1,7 +1,7 @@
 import { mutants } from '#cluster-node';
-import { resultOfCommand, verdictOfResult } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
 import { defaultEnvironment, environmentNamed } from '#harness/runner';
+import { resultOfCommand, verdictOfResult } from '#harness/subcommand';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
 import {
   type Certificate,

@@ -4,12 +4,12 @@ import { execa } from 'execa';
 import { type VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
 import type { SystemVersion } from '#interfaces';
-import { strongestOutcome } from '../../../judge/exit-status.ts';
-import { failedCheck } from '../../../judge/failed-check.ts';
-import { commandWords } from '../command-words.ts';
-import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
+import { strongestOutcome } from '../judge/exit-status.ts';
+import { failedCheck } from '../judge/failed-check.ts';
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
+import { commandWords } from './command-words.ts';
+import { fingerprintOfRun, fingerprintOfSentence } from './fingerprint.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { failedCheck } from '../../judge/failed-check.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
-import { factsOfAGoodRun } from '../../judge/testing/facts-of-a-good-run.ts';
-import { findings } from '../../judge/verdict-table.ts';
+import { failedCheck } from '../judge/failed-check.ts';
+import type { RunFacts } from '../judge/run-facts.ts';
+import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
+import { findings } from '../judge/verdict-table.ts';
 import { fingerprintOfRun } from './fingerprint.ts';
 
 function rejectedBy(...checkers: readonly string[]): Partial<RunFacts> {

@@ -1,5 +1,5 @@
 import type { AskedPaths } from '#interfaces';
-import type { RunPlan } from '../../../plan/run-plan.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
 
 /** Set for the commands of a worker. Its owner is the command on the user's machine. */
 export const workerVariable = 'BALLOTPROOF_WORKER';

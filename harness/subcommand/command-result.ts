@@ -1,6 +1,6 @@
 import type { SystemProfile, SystemVersion } from '#interfaces';
-import { type RunOutcome } from '../../../judge/exit-status.ts';
-import { type RunResults } from '../../../report/write-report.ts';
+import { type RunOutcome } from '../judge/exit-status.ts';
+import { type RunResults } from '../report/write-report.ts';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
 export type CommandResult =
