@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { fileTextOrNull } from '#foundation';
-import { missingTracing } from '../harness/environments/calls/index.ts';
-import { missingDisks } from '../harness/environments/disk/index.ts';
 import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { identifyProcess } from '../harness/environments/left-overs/index.ts';
+import { missingTracing } from '../harness/injectors/calls/index.ts';
+import { missingDisks } from '../harness/injectors/disk/index.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');

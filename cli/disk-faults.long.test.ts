@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { isSupervisorAbsent, python } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
-const store = join(import.meta.dirname, '../harness/environments/faults/testing/log_store.py');
+const store = join(import.meta.dirname, '../harness/injectors/testing/log_store.py');
 
 async function summaryOf(nemesis: string, flaw: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-disk-faults-'));

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, type TestContext, test, vi } from 'vitest';
-import { missingTracing } from '../../harness/environments/calls/index.ts';
 import { findCompose } from '../../harness/environments/compose/index.ts';
-import { missingDisks } from '../../harness/environments/disk/index.ts';
 import { imageId } from '../../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImages } from '../../harness/environments/docker/node-image.ts';
 import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
+import { missingTracing } from '../../harness/injectors/calls/index.ts';
+import { missingDisks } from '../../harness/injectors/disk/index.ts';
 import {
   type DocumentedDefinition,
   documentedDefinitions,

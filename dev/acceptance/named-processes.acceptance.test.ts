@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { kept, run, storeWithAgent, useStores } from '../../cli/testing/container-runs.ts';
-import { missingTracing } from '../../harness/environments/calls/index.ts';
 import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
+import { missingTracing } from '../../harness/injectors/calls/index.ts';
 
 useStores();
 

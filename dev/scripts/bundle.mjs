@@ -36,7 +36,7 @@ export const entryGroups = [
   // Every check starts this thread, and one file loads faster than many chunks.
   ['checker/check-worker.ts'],
   // The tracer of a node, which starts in the middle of a run.
-  ['harness/environments/calls/main.ts'],
+  ['harness/injectors/calls/main.ts'],
   // The supervisor of a simulated run, and the controller that runs under it.
   ['simulator/main.ts'],
   ['systems/simulated-controller.ts'],
@@ -44,7 +44,7 @@ export const entryGroups = [
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],
   ['harness/environments/docker/holder/pod-agent.ts'],
-  ['harness/environments/clock/agent/main.ts'],
+  ['harness/injectors/clock/agent/main.ts'],
   // These are embedded in a page.
   ['harness/report/page/browser.ts'],
   ['harness/report/page/log-browser.ts'],

@@ -13,11 +13,10 @@ import {
   missingTunnels,
   reachContainers,
   SupervisedEnvironment,
-  tryClockPatch,
-  tryTracing,
   workingPacketFilter,
 } from '../environments/index.ts';
 import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
+import { tryClockPatch, tryTracing } from '../injectors/index.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { environments } from '../runner/environment-named.ts';
 import { trySimulation } from './try-simulation.ts';

@@ -14,10 +14,10 @@ import type {
   System,
   UnexpectedExit,
 } from '#interfaces';
+import { NodeFaultInjector } from '../injectors/node-fault-injector.ts';
 import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
-import { NodeFaultInjector } from './faults/node-fault-injector.ts';
 import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';

@@ -9,11 +9,11 @@ import type {
   StartAs,
   StartOccasion,
 } from '#interfaces';
-import type { NodeClocks, ServerClocks } from './clock/index.ts';
-import type { FaultyNode } from './faults/faulty-node.ts';
-import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
-import type { ProxyNetwork } from './links/proxy-network.ts';
-import type { LinkSteering } from './links/steered-link.ts';
+import type { NodeClocks, ServerClocks } from '../injectors/clock/index.ts';
+import type { FaultyNode } from '../injectors/faulty-node.ts';
+import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
+import type { LinkSteering } from '../injectors/links/steered-link.ts';
+import type { NodeFaultInjectorParts } from '../injectors/node-fault-injector.ts';
 import type { LogMark } from './log-times.ts';
 import type { NodeFiles } from './node-files.ts';
 import type { NodeListeners } from './node-listeners.ts';

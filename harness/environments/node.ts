@@ -15,12 +15,12 @@ import type {
   System,
   UnexpectedExit,
 } from '#interfaces';
-import { TracedCalls } from './calls/index.ts';
-import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
-import type { FaultyDisk } from './disk/index.ts';
+import { TracedCalls } from '../injectors/calls/index.ts';
+import type { NodeClocks, ServerClocks, StatedNode } from '../injectors/clock/index.ts';
+import type { FaultyDisk } from '../injectors/disk/index.ts';
+import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from '../injectors/faulty-node.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isMissingProgram } from './exit.ts';
-import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from './faults/faulty-node.ts';
 import { logSizeBytes, logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 

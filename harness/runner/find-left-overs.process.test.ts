@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { missingDisks, NodeDisk, removeDisks } from '../environments/disk/index.ts';
+import { missingDisks, NodeDisk, removeDisks } from '../injectors/disk/index.ts';
 import { findLeftOvers } from './find-left-overs.ts';
 
 let store = '';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { mountedBelow } from '../environments/disk/index.ts';
 import { clustersOfThisHost } from '../environments/docker/index.ts';
 import { liveRunDirectories, orphans } from '../environments/left-overs/index.ts';
+import { mountedBelow } from '../injectors/disk/index.ts';
 
 /**
  * Describes the resources that dead runs in `store` left on this machine: processes, mounts, loop devices, containers and

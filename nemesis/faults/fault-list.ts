@@ -35,7 +35,7 @@ export type FaultList = Readonly<{
   quorums: typeof quorumChange;
 }>;
 
-/** Every kind of fault, by its name in stored files. Each has an injector in `harness/environments/faults/node-fault-injector.ts`. */
+/** Every kind of fault, by its name in stored files. Each has an injector in `harness/injectors/node-fault-injector.ts`. */
 export const faultList: FaultList = {
   partition,
   kill: nodeFault('kill', { effect: 'down', state: 'down', isDense: true, risk: () => 'memory' }),

@@ -1,6 +1,6 @@
 import { OperatingError } from '#foundation';
 import type { SteadyLoad } from '#harness/doctor';
-import { waitOnClock } from '#harness/environments';
+import { waitOnClock } from '#harness/injectors';
 import type { Cluster } from '#interfaces';
 import { namesInWords } from './measure-results.ts';
 

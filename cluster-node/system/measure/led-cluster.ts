@@ -1,6 +1,6 @@
 import type { RoundKind } from '#cluster-node';
 import { invariant, OperatingError } from '#foundation';
-import { waitOnClock } from '#harness/environments';
+import { waitOnClock } from '#harness/injectors';
 import type { Cluster, Steering } from '#interfaces';
 
 const patienceMs = 10_000;

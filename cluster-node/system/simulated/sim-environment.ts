@@ -1,5 +1,5 @@
 import type { SimObserver } from '#cluster-node/simulator';
-import { supportedFaults } from '#harness/environments';
+import { supportedFaults } from '#harness/injectors';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { optionsOf } from '../recorded-node.ts';
 import { unsimulatedKinds } from './sim-fault-injector.ts';

@@ -19,7 +19,7 @@ import {
   sentenceWords,
 } from '#cluster-node/simulator';
 import { invariant, OperatingError, seededRng } from '#foundation';
-import { MessageGate } from '#harness/environments';
+import { MessageGate } from '#harness/injectors';
 import type {
   Cluster,
   CollectedNode,

@@ -1,5 +1,5 @@
 import { leaderAmong, paxosSystem, preparePaxosRun, putLeaderInPlace } from '#cluster-node/system';
-import { waitOnClock } from '#harness/environments';
+import { waitOnClock } from '#harness/injectors';
 import { environmentNamed } from '#harness/runner';
 import type { Cluster, Endpoint } from '#interfaces';
 import { temporaryDirectory } from '../temporary-directory.ts';

@@ -1,5 +1,5 @@
 import { PassThrough } from 'node:stream';
-import { ClockAgent } from '../clock/index.ts';
+import { ClockAgent } from '../../injectors/clock/index.ts';
 import type { EngineClusterParts } from './docker-cluster.ts';
 import { agentStream } from './filter-agent.ts';
 import { clockAgentInImage, installedInImage } from './node-image.ts';

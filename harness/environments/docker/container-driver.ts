@@ -3,17 +3,17 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
-import { containerProcess } from '../calls/index.ts';
-import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../clock/index.ts';
-import type { NodeDisk } from '../disk/index.ts';
+import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../../injectors/clock/index.ts';
+import { dataFiles } from '../../injectors/data-files.ts';
+import type { NodeDisk } from '../../injectors/disk/index.ts';
+import type { NodeLife } from '../../injectors/faulty-node.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
-import { dataFiles } from '../faults/data-files.ts';
-import type { NodeLife } from '../faults/faulty-node.ts';
 import { NodeFiles } from '../node-files.ts';
 import { progressIn } from '../revival.ts';
 import { imageId } from './build-image.ts';
 import { containerFile } from './container-file.ts';
 import { containerExit, containerLife, containerState, signalContainer } from './container-life.ts';
+import { containerProcess } from './container-process.ts';
 import { directoryInside, engineKeepsOutput, fixedLaunch, scriptOf, writeScript } from './container-start.ts';
 import {
   type ContainerParts,

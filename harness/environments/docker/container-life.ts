@@ -1,6 +1,6 @@
 import type Docker from 'dockerode';
 import type { Exit, System } from '#interfaces';
-import type { NodeLife } from '../faults/faulty-node.ts';
+import type { NodeLife } from '../../injectors/faulty-node.ts';
 import { unlessRefused } from './engine.ts';
 
 /** The engine's information about a container's process. */

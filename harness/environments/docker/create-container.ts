@@ -2,9 +2,9 @@ import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
 import type { System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
+import type { NodeClocks } from '../../injectors/clock/index.ts';
+import { NodeDisk } from '../../injectors/disk/index.ts';
 import { withAssertionVariables } from '../assertion-files.ts';
-import type { NodeClocks } from '../clock/index.ts';
-import { NodeDisk } from '../disk/index.ts';
 import type { NodeFiles } from '../node-files.ts';
 import {
   type ContainerStart,

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, readlink, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { missingDisks, NodeDisk, removeDisks } from '../disk/index.ts';
+import { missingDisks, NodeDisk, removeDisks } from '../../injectors/disk/index.ts';
 import { buildImage } from './build-image.ts';
 import { engineOrThrow } from './engine.ts';
 import { fillFromImage } from './image-disk.ts';

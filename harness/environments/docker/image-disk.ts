@@ -5,7 +5,7 @@ import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { invariant, OperatingError } from '#foundation';
-import type { NodeDisk } from '../disk/index.ts';
+import type { NodeDisk } from '../../injectors/disk/index.ts';
 import { refusalStatus } from './engine.ts';
 import { removeContainer } from './remove-cluster.ts';
 

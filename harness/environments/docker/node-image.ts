@@ -131,7 +131,7 @@ async function contextFiles(): Promise<readonly ContextFile[]> {
   const folders = {
     ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums', 'simulator/tracer': 'simulator/tracer' }), // a bundle already includes them
     'cluster-node': 'cluster-node',
-    'clock-agent': 'harness/environments/clock/agent',
+    'clock-agent': 'harness/injectors/clock/agent',
     holder: 'harness/environments/docker/holder',
   };
   const sources = await Promise.all(

@@ -1,6 +1,6 @@
 import { OperatingError, waitUntil } from '#foundation';
 import type { NodePorts } from '#interfaces';
-import { ProxyNetwork, type ProxyNetworkOptions } from '../links/proxy-network.ts';
+import { ProxyNetwork, type ProxyNetworkOptions } from '../../injectors/links/proxy-network.ts';
 import type { FilteredNetwork } from './link-filter.ts';
 import { addressPool } from './run-network.ts';
 

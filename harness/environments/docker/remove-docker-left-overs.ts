@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import type Docker from 'dockerode';
 import { waitUntil } from '#foundation';
-import { removeDisks } from '../disk/index.ts';
+import { removeDisks } from '../../injectors/disk/index.ts';
 import { hasProc, hasSurelyEnded } from '../left-overs/index.ts';
 import { findEngine, isEngine } from './engine.ts';
 import { clusterLabel, ownerOf, runLabel } from './labels.ts';

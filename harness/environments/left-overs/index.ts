@@ -1,5 +1,3 @@
-export { orphans } from './orphans.ts';
-export { OwnedProcesses } from './owned-processes.ts';
 export {
   hasProc,
   hasSurelyEnded,
@@ -8,7 +6,9 @@ export {
   isProcessIdentity,
   type ProcessIdentity,
   readProcessStat,
-} from './process-identity.ts';
+} from '../../injectors/process-identity.ts';
+export { orphans } from './orphans.ts';
+export { OwnedProcesses } from './owned-processes.ts';
 export {
   liveRunDirectories,
   removeLeftOvers,

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileTextOrNull } from '#foundation';
+import { hasProc, readProcessStat } from '../../injectors/process-identity.ts';
 import { directoryVariable } from './owned-processes.ts';
-import { hasProc, readProcessStat } from './process-identity.ts';
 
 /** The processes of runs in `store` whose controller is gone: their parent is the init process. */
 export function orphans(store: string): readonly number[] {

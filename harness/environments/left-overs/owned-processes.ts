@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { invariant } from '#foundation';
-import { identifyProcess, type ProcessIdentity } from './process-identity.ts';
+import { identifyProcess, type ProcessIdentity } from '../../injectors/process-identity.ts';
 
 /** Name of a file in a run's directory. It exists as long as the run may have live processes. */
 export const ownedFileName = 'owned.jsonl';

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
+import { identifyProcess, isAlive, type ProcessIdentity } from '../../injectors/process-identity.ts';
 import { ownedFileName } from './owned-processes.ts';
-import { identifyProcess, isAlive, type ProcessIdentity } from './process-identity.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
 import { asAnotherUser, foreignUser, isRoot } from './testing/as-another-user.ts';
 

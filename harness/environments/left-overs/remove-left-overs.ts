@@ -1,8 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage, fileTextOrNull, isObject, jsonOrNull, waitUntil } from '#foundation';
-import { removeDisks } from '../disk/index.ts';
-import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
+import { removeDisks } from '../../injectors/disk/index.ts';
 import {
   hasProc,
   hasSurelyEnded,
@@ -10,7 +9,8 @@ import {
   isAlive,
   isProcessIdentity,
   type ProcessIdentity,
-} from './process-identity.ts';
+} from '../../injectors/process-identity.ts';
+import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
 
 /** A terminated process of a killed run. `name`: the node, or null when only the mark of the run identified it. */
 export type LeftOver = Readonly<{ runDirectory: string; runId: string; name: string | null; pid: number }>;

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { invariant } from '#foundation';
 import { clientsSender } from '#nemesis';
-import { turnAway } from '../links/link-proxy.ts';
-import type { ProxyNetwork } from '../links/proxy-network.ts';
+import { turnAway } from '../../injectors/links/link-proxy.ts';
+import type { ProxyNetwork } from '../../injectors/links/proxy-network.ts';
 import { localHost } from './local-ports.ts';
 
 export type NamedPortParts = Readonly<{

@@ -6,19 +6,19 @@ import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
 import type { Exit, Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
-import { withAssertionVariables } from '../assertion-files.ts';
 import {
   type ClockAgent,
   type ClockInterposition,
   NodeClocks,
   PatchedClocks,
   removeFaketimeMemory,
-} from '../clock/index.ts';
-import { NodeDisk } from '../disk/index.ts';
+} from '../../injectors/clock/index.ts';
+import { NodeDisk } from '../../injectors/disk/index.ts';
+import type { NodeLife } from '../../injectors/faulty-node.ts';
+import type { ProxyNetwork } from '../../injectors/links/proxy-network.ts';
+import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
-import type { NodeLife } from '../faults/faulty-node.ts';
 import { isAlive, type OwnedProcesses, type ProcessIdentity, readProcessStat } from '../left-overs/index.ts';
-import type { ProxyNetwork } from '../links/proxy-network.ts';
 import { NodeFiles } from '../node-files.ts';
 import { DataWitness } from './data-witness.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';

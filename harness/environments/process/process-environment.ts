@@ -1,11 +1,16 @@
 import { mkdir } from 'node:fs/promises';
 import { invariant, OperatingError } from '#foundation';
 import type { Capabilities, ClockMode, Cluster, Environment, RunPlace, System } from '#interfaces';
-import { missingTracing } from '../calls/index.ts';
-import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary, missingClockPatch } from '../clock/index.ts';
+import { missingTracing } from '../../injectors/calls/index.ts';
+import {
+  type ClockInterposition,
+  faketimeRemedy,
+  findFaketimeLibrary,
+  missingClockPatch,
+} from '../../injectors/clock/index.ts';
+import { missingDisks } from '../../injectors/disk/index.ts';
+import { noFaults, supportedFaults, unsupervised } from '../../injectors/supported-faults.ts';
 import { startCluster } from '../cluster.ts';
-import { missingDisks } from '../disk/index.ts';
-import { noFaults, supportedFaults, unsupervised } from '../faults/supported-faults.ts';
 import { hasProc } from '../left-overs/index.ts';
 import { ProcessCluster } from './process-cluster.ts';
 

@@ -1,5 +1,5 @@
 import type { CuttableLinks } from '#interfaces';
-import type { ProxyNetwork } from '../links/proxy-network.ts';
+import type { ProxyNetwork } from '../../injectors/links/proxy-network.ts';
 import type { NodeProcesses } from './connection-senders.ts';
 import { directConnections } from './direct-connections.ts';
 

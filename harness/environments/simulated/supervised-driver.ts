@@ -1,10 +1,10 @@
 import type { Exit, FailedStart, NodeAddress, NodeCalls, NodeFile, StartAs, StartOccasion } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
-import { NodeClocks, type ServerClocks } from '../clock/index.ts';
-import type { FaultyDisk } from '../disk/index.ts';
+import { NodeClocks, type ServerClocks } from '../../injectors/clock/index.ts';
+import type { FaultyDisk } from '../../injectors/disk/index.ts';
+import type { NodeLife } from '../../injectors/faulty-node.ts';
+import type { FileTables } from '../../injectors/file-table.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
-import type { NodeLife } from '../faults/faulty-node.ts';
-import type { FileTables } from '../faults/file-table.ts';
 import type { LogMark } from '../log-times.ts';
 import { NodeFiles } from '../node-files.ts';
 import type { ControllerEvents } from './controller-events.ts';

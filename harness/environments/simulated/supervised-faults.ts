@@ -3,9 +3,9 @@ import { SystemClock } from '#foundation';
 import type { CuttableLinks, Interferences, NodeCalls } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
-import type { ServerClocks } from '../clock/index.ts';
-import { type FaultyDisk, tryWrite } from '../disk/index.ts';
-import type { PacketLinks, TroubledLinks } from '../links/link-fault.ts';
+import type { ServerClocks } from '../../injectors/clock/index.ts';
+import { type FaultyDisk, tryWrite } from '../../injectors/disk/index.ts';
+import type { PacketLinks, TroubledLinks } from '../../injectors/links/link-fault.ts';
 import type { ControllerEvents } from './controller-events.ts';
 
 /** `clients`: the services that a cut of the clients hits too. */

@@ -1,9 +1,7 @@
 import type Docker from 'dockerode';
 import { fileTextOrNull } from '#foundation';
+import { controllerVariable } from '../../../injectors/controller-variable.ts';
 import { refusalStatus, unlessRefused } from '../engine.ts';
-
-/** Names the container that `runInController` has started for this command. */
-export const controllerVariable = 'BALLOTPROOF_CONTROLLER';
 
 /** The address of this process in a network that its container has joined. Disposal leaves the network, unless it was in it before. */
 export type Membership = AsyncDisposable & Readonly<{ address: string }>;

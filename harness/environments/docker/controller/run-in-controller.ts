@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { PassThrough } from 'node:stream';
 import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
+import { controllerVariable } from '../../../injectors/controller-variable.ts';
 import { commandStarter, followCommand, type RemoteCommand } from '../../remote-command.ts';
 import type { Engine } from '../engine.ts';
 import { agentStream } from '../filter-agent.ts';
@@ -9,7 +10,6 @@ import { labelsOf } from '../labels.ts';
 import { nodeUser } from '../node-user.ts';
 import { removeContainer } from '../remove-cluster.ts';
 import { type ControllerPlace, controllerPlace, socketInController } from './controller-place.ts';
-import { controllerVariable } from './own-container.ts';
 
 export type ControllerRequest = RemoteCommand & Readonly<{ announce(line: string): void }>;
 

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { LinkTrouble } from '#interfaces';
 import { BadLinks } from '#nemesis';
-import { noDelays } from '../../links/link-delays.ts';
+import { noDelays } from '../../../injectors/links/link-delays.ts';
 import { badLinkProbePort, probePort } from '../rule-set.ts';
 import { PacketRelay, tunnelPort } from './packet-relay.ts';
 

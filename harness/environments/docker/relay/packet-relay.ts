@@ -2,7 +2,7 @@ import { createSocket, type RemoteInfo } from 'node:dgram';
 import { once } from 'node:events';
 import type { Address } from '#interfaces';
 import type { BadLinks, Link } from '#nemesis';
-import type { LinkDelays } from '../../links/link-delays.ts';
+import type { LinkDelays } from '../../../injectors/links/link-delays.ts';
 import { probePort } from '../rule-set.ts';
 import { destinationOf, opensConnectionTo } from './ip-packet.ts';
 

@@ -1,4 +1,0 @@
-export { containerProcess } from './container-process.ts';
-export { TracedCalls } from './traced-calls.ts';
-export { missingTracing } from './tracing-remedy.ts';
-export { tryTracing } from './try-tracing.ts';

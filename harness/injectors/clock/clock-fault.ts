@@ -1,0 +1,208 @@
+import { assertNever } from '#foundation';
+import type { Clock, ClockObservation, ClockSkew, Fault, ProbeResult } from '#interfaces';
+import type { PreparedFault } from '../begun-faults.ts';
+import { combineObservations, type NodeObservation } from '../node-fault.ts';
+import type { ClockSetting } from './clock-file.ts';
+import type { ClockReading } from './clock-reading.ts';
+import { clockState, measuredRate } from './clock-state.ts';
+
+/** A node whose clocks can be changed, and read from inside the node. */
+export interface ClockedNode {
+  readonly node: string;
+  /** Whether its readings are the server's own calls for the time, which cannot be requested (default: false). */
+  readonly isOverheard?: boolean;
+  turnClock(setting: ClockSetting): void;
+  /** Null if the node does not respond. */
+  readClocks(): Promise<ClockReading | null>;
+}
+
+export type ClockFaultParts = Readonly<{
+  fault: Extract<Fault, { kind: 'clock' }>;
+  /** All nodes of the cluster. The clocks of the others are recorded too. */
+  nodes: readonly ClockedNode[];
+  clock: Clock;
+}>;
+
+const proofTimeoutMs = 4_000;
+const readAgainMs = 50;
+/** Limits for a single reading: it is repeated until the error is below the bound. */
+const readingsMax = 10;
+const goodBoundMs = 3;
+
+/**
+ * Changes clocks of nodes. The proof is the time that the nodes themselves read. Healing corrects wall clocks and restores
+ * the normal rate.
+ */
+export class ClockFault implements PreparedFault {
+  readonly fault: Extract<Fault, { kind: 'clock' }>;
+  readonly #nodes: readonly ClockedNode[];
+  readonly #clock: Clock;
+  /** Readings before the fault, without nodes that did not respond. */
+  readonly #before = new Map<ClockedNode, ClockReading>();
+  readonly #healed = new AbortController();
+  #strobes: Promise<unknown> = Promise.resolve();
+
+  constructor({ fault, nodes, clock }: ClockFaultParts) {
+    this.fault = fault;
+    this.#nodes = nodes;
+    this.#clock = clock;
+  }
+
+  async begin(): Promise<void> {
+    await Promise.all(this.#nodes.map((node) => this.#readBefore(node)));
+    const strobes: Promise<void>[] = [];
+    for (const { node, skew } of this.#victims()) {
+      if (skew.kind === 'jump') node.turnClock({ kind: 'offset', offsetMs: skew.offsetMs });
+      if (skew.kind === 'rate') node.turnClock({ kind: 'rate', rate: skew.rate });
+      if (skew.kind === 'strobe') strobes.push(this.#strobe(node, skew));
+    }
+    this.#strobes = Promise.allSettled(strobes);
+  }
+
+  async probe(signal: AbortSignal): Promise<ProbeResult> {
+    const victims = this.#victims();
+    const seen = await Promise.all(victims.map(({ node, skew }) => this.#observe(node, skew, signal)));
+    const bystanders = this.#nodes.filter((node) => victims.every((victim) => victim.node !== node));
+    const others = await Promise.all(bystanders.map((node) => this.#glance(node)));
+    const clocks = [...seen.map(({ clock }) => clock), ...others].filter((clock) => clock !== null);
+    return { ...combineObservations(seen), clocks };
+  }
+
+  async heal(): Promise<void> {
+    this.#healed.abort();
+    await this.#strobes;
+    for (const { node, skew } of this.#victims()) {
+      node.turnClock(skew.kind === 'rate' ? { kind: 'rate', rate: 1 } : { kind: 'offset', offsetMs: 0 });
+    }
+  }
+
+  #victims(): readonly Readonly<{ node: ClockedNode; skew: ClockSkew }>[] {
+    return this.#nodes.flatMap((node) => {
+      const skew = this.fault.skews[node.node];
+      return skew === undefined ? [] : [{ node, skew }];
+    });
+  }
+
+  /** Ends when the fault is healed, or when the clock cannot be changed; the probe detects the latter. */
+  async #strobe(node: ClockedNode, { offsetsMs, everyMs }: Extract<ClockSkew, { kind: 'strobe' }>): Promise<void> {
+    for (;;) {
+      for (const offsetMs of offsetsMs) {
+        node.turnClock({ kind: 'offset', offsetMs });
+        await this.#clock.sleep(everyMs, this.#healed.signal);
+      }
+    }
+  }
+
+  async #readBefore(node: ClockedNode): Promise<void> {
+    const reading = await goodReading(node);
+    if (reading !== null) this.#before.set(node, reading);
+  }
+
+  async #observe(
+    node: ClockedNode,
+    skew: ClockSkew,
+    signal: AbortSignal,
+  ): Promise<NodeObservation & Readonly<{ clock: ClockObservation | null }>> {
+    const before = this.#before.get(node);
+    if (before === undefined) {
+      const evidence = `${node.node} did not report its clocks before the fault`;
+      return { inForce: false, healed: false, evidence, clock: null };
+    }
+    const readings: ClockReading[] = [];
+    const untilNs = this.#clock.nowNs() + proofTimeoutMs * 1e6;
+    for (;;) {
+      const reading = await node.readClocks();
+      if (reading !== null) readings.push(reading);
+      const state = clockState(skew, before, readings);
+      if (state !== 'undecided' || this.#clock.nowNs() >= untilNs) {
+        const clock = observation(node.node, { before, readings, skew });
+        const rate = measuredRate(before, readings);
+        const evidence =
+          node.isOverheard === true
+            ? overheardSentence(node.node, { skew, readings, rate })
+            : sentence(node.node, { skew, clock, rate });
+        return { inForce: state === 'skewed', healed: state === 'true', evidence, clock };
+      }
+      await this.#clock.sleep(readAgainMs, signal);
+    }
+  }
+
+  async #glance(node: ClockedNode): Promise<ClockObservation | null> {
+    const before = this.#before.get(node);
+    const reading = await goodReading(node);
+    if (before === undefined || reading === null) return null;
+    return observation(node.node, { before, readings: [reading], skew: null });
+  }
+}
+
+/** A reading with a small error; null if the node does not respond. */
+async function goodReading(node: ClockedNode): Promise<ClockReading | null> {
+  const readings: ClockReading[] = [];
+  for (let count = 0; count < readingsMax; count += 1) {
+    const reading = await node.readClocks();
+    if (reading === null) break;
+    readings.push(reading);
+    if (reading.boundMs <= goodBoundMs) break;
+  }
+  return tightest(readings) ?? null;
+}
+
+type Readings = Readonly<{ before: ClockReading; readings: readonly ClockReading[]; skew: ClockSkew | null }>;
+
+/** The most precise reading; for a strobe the one with the greatest offset. */
+function observation(node: string, { before, readings, skew }: Readings): ClockObservation | null {
+  const farthest = readings.toSorted((a, b) => Math.abs(b.wallMs - before.wallMs) - Math.abs(a.wallMs - before.wallMs));
+  const reading = skew?.kind === 'strobe' ? farthest[0] : tightest(readings);
+  if (reading === undefined) return null;
+  return {
+    node,
+    wallMs: Math.round(reading.wallMs - before.wallMs),
+    monotonicMs: Math.round(reading.monotonicMs - before.monotonicMs),
+    leaseReads: reading.leaseReads,
+  };
+}
+
+function tightest(readings: readonly ClockReading[]): ClockReading | undefined {
+  return readings.toSorted((a, b) => a.boundMs - b.boundMs)[0];
+}
+
+function sentence(
+  node: string,
+  { skew, clock, rate }: Readonly<{ skew: ClockSkew; clock: ClockObservation | null; rate: number | null }>,
+): string {
+  if (clock === null) return `${node} did not report its clocks`;
+  // stored runs are replayed byte for byte, so these words must not change
+  const monotonic = `its monotonic clock is ${aheadOrBehind(clock.monotonicMs)}`;
+  switch (skew.kind) {
+    case 'jump':
+    case 'strobe': {
+      const asked = skew.kind === 'jump' ? [skew.offsetMs] : skew.offsetsMs;
+      return `${node}'s wall clock is ${aheadOrBehind(clock.wallMs)} (asked: ${asked.join(' and ')}), ${monotonic}`;
+    }
+    case 'rate':
+      return `${node}'s clocks run at ${rate?.toFixed(3) ?? 'an unknown rate'} (asked: ${skew.rate}), ${monotonic}`;
+    default:
+      return assertNever(skew);
+  }
+}
+
+function overheardSentence(
+  node: string,
+  { skew, readings, rate }: Readonly<{ skew: ClockSkew; readings: readonly ClockReading[]; rate: number | null }>,
+): string {
+  const last = readings.at(-1);
+  if (skew.kind === 'rate') {
+    if (last === undefined) return `the server of ${node} did not read its clocks while their rate was wrong`;
+    const ran = `ran at ${rate?.toFixed(3) ?? 'an unknown rate'} (asked: ${skew.rate})`;
+    return last.reader === undefined ? `${node}'s clocks ${ran}` : `${last.reader} on ${node} read clocks that ${ran}`;
+  }
+  if (last === undefined) return `the server of ${node} did not read its wall clock while that was wrong`;
+  if (last.reader === undefined) return `${node}'s wall clock is correct`;
+  const seen = [...new Set(readings.map(({ wallMs }) => wallMs))].sort((a, b) => a - b);
+  const asked = skew.kind === 'strobe' ? skew.offsetsMs.join(' and ') : skew.offsetMs;
+  return `${last.reader} on ${node} read a wall clock that was ${seen.map(aheadOrBehind).join(' and ')} (asked: ${asked})`;
+}
+
+function aheadOrBehind(ms: number): string {
+  return ms < 0 ? `${-ms} ms behind` : `${ms} ms ahead`;
+}

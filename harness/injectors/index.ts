@@ -1,0 +1,17 @@
+export type { Injectors, PreparedFault } from './begun-faults.ts';
+export { BegunFaults } from './begun-faults.ts';
+export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
+export type { ClockedNode, ClockSetting } from './clock/index.ts';
+export { ClockFault, readClocks, tryClockPatch } from './clock/index.ts';
+export type { FaultyNode, NodeLife } from './faulty-node.ts';
+export { LinkFault } from './links/link-fault.ts';
+export { MessageGate } from './links/message-gate.ts';
+export { PartitionFault } from './links/partition-fault.ts';
+export type { NodeFaultParts, NodeObservation } from './node-fault.ts';
+export { combineObservations } from './node-fault.ts';
+export { QuorumChangeFault } from './quorum-change-fault.ts';
+export { QuorumChanger } from './quorum-changer.ts';
+export { RestartFault } from './restart-fault.ts';
+export { StarveFault } from './starve-fault.ts';
+export { supportedFaults } from './supported-faults.ts';
+export { waitOnClock } from './wait-on-clock.ts';

@@ -1,0 +1,128 @@
+import { invariant } from '#foundation';
+import type { Clock, ClusterNode, CuttableLinks, Interferences, QuorumNode, System } from '#interfaces';
+import { ActionFault } from './action-fault.ts';
+import { BegunFaults, type Injectors } from './begun-faults.ts';
+import { CallFault } from './call-fault.ts';
+import { ClockFault, clockedNode, type StatedNode } from './clock/index.ts';
+import { DefinedFault } from './custom-fault.ts';
+import { DamagedData } from './damaged-data.ts';
+import { DiskFault } from './disk-fault.ts';
+import { doNotWait } from './faulty-node.ts';
+import { FullFileTable } from './full-file-table.ts';
+import { InterferenceFault } from './interference-fault.ts';
+import { KillFault } from './kill-fault.ts';
+import { LinkFault, type PacketLinks, type TroubledLinks } from './links/link-fault.ts';
+import { PartitionFault } from './links/partition-fault.ts';
+import type { MemberChange } from './member-change.ts';
+import { MemberFault } from './member-fault.ts';
+import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
+import { PauseFault } from './pause-fault.ts';
+import { PowerFault } from './power-fault.ts';
+import { QuorumChangeFault } from './quorum-change-fault.ts';
+import { QuorumChanger } from './quorum-changer.ts';
+import { RestartFault } from './restart-fault.ts';
+import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';
+import { StarveFault } from './starve-fault.ts';
+import { UpgradeFault } from './upgrade-fault.ts';
+
+export type NodeFaultInjectorParts = Readonly<{
+  nodes: readonly (RollingNode & StatedNode)[];
+  /** Custom faults from the system's definition, and their view of the nodes. */
+  system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums' | 'members' | 'upgrade'>;
+  places?: () => readonly ClusterNode[];
+  /** The nodes, if their quorums can be changed. */
+  quorumNodes?: readonly QuorumNode[];
+  /** Each environment cuts links in its own way. */
+  links: CuttableLinks;
+  /** Links that can be bad; null or absent: the run has no such faults. */
+  badLinks?: TroubledLinks | null;
+  /** Null or absent: bad links affect messages. */
+  packets?: PacketLinks | null;
+  /** Only a simulation has them. */
+  interferences?: Interferences | undefined;
+  /** Time limit for a node to answer `/health` after a heal. */
+  readyTimeoutMs: number;
+  /** The controller's clock, with which those of the nodes are compared. */
+  clock: Clock;
+}>;
+
+/** As long as `docker stop` waits. */
+const stopGraceMs = 10_000;
+/** An operator waits at least this long for a new or upgraded member, also in a dense run. */
+const patienceMsMin = 60_000;
+
+/** Injects faults into real processes: signals, wrong clocks and cut links. */
+export class NodeFaultInjector extends BegunFaults {
+  constructor(parts: NodeFaultInjectorParts) {
+    const shared = { begun: [], patienceMs: Math.max(patienceMsMin, parts.readyTimeoutMs) };
+    super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: doNotWait }, shared));
+  }
+}
+
+/** The injector of each kind of fault. The compiler reports a kind that has none. */
+function injectors(
+  parts: NodeFaultInjectorParts,
+  shared: Readonly<{ begun: MemberChange[]; patienceMs: number }>,
+): Injectors {
+  const { nodes, links, badLinks = null, packets = null, clock, readyTimeoutMs } = parts;
+  const changer = new QuorumChanger(parts.quorumNodes ?? [], clock);
+  const on = <F extends Readonly<{ nodes: readonly string[] }>>(fault: F): NodeFaultParts<F> => ({
+    fault,
+    nodes: fault.nodes.map((name) => nodeNamed(name, nodes)),
+    clock,
+    readyTimeoutMs,
+  });
+  const { members, upgrade } = parts.system ?? {};
+  const changeMember = (fault: MemberFault['fault']): MemberFault => {
+    invariant(members !== undefined, 'the plan has checked that the members can change');
+    return new MemberFault({ ...on(fault), ...shared, all: nodes, members });
+  };
+  return {
+    partition: (fault) => new PartitionFault(fault, links),
+    kill: (fault) => new KillFault(on(fault)),
+    stop: (fault) => new KillFault({ ...on(fault), graceMs: stopGraceMs }),
+    pause: (fault) => new PauseFault(on(fault)),
+    restart: (fault) => new RestartFault(on(fault)),
+    power: (fault) => new PowerFault(on(fault)),
+    disk: (fault) => {
+      const { variant: trouble } = fault;
+      return trouble === 'flipped' || trouble === 'short' || trouble === 'torn'
+        ? new DamagedData({ ...on(fault), trouble })
+        : new DiskFault({ ...on(fault), trouble });
+    },
+    starve: (fault) => (fault.variant === 'cpu' ? new StarveFault(on(fault)) : new FullFileTable(on(fault))),
+    delay: (fault) => new CallFault(on(fault)),
+    crash: (fault) => new CallFault(on(fault)),
+    error: (fault) => new CallFault(on(fault)),
+    stall: (fault) => new InterferenceFault(fault, parts.interferences, clock),
+    connection: (fault) => new InterferenceFault(fault, parts.interferences, clock),
+    link: (fault) => {
+      invariant(badLinks !== null, 'a run with link faults has links that can be bad');
+      return new LinkFault({ fault, links: badLinks, packets, clock });
+    },
+    action: (fault) => new ActionFault(on(fault)),
+    'remove-member': changeMember,
+    'replace-member': changeMember,
+    upgrade: (fault) => {
+      invariant(upgrade !== undefined, 'the plan has checked that there is an upgrade');
+      return new UpgradeFault({ ...on(fault), ...shared, upgrade, graceMs: stopGraceMs });
+    },
+    own: (fault, prepare) => {
+      const { customFaults = {}, settings = {} } = parts.system ?? {};
+      const [definition, places] = [customFaults[fault.name], parts.places?.() ?? []];
+      // In the stored plans of earlier releases, these two are custom faults of a bundled system.
+      if (definition === undefined && fault.name === 'replace-member' && members !== undefined)
+        return prepare({ kind: 'replace-member', variant: 'dead', nodes: fault.nodes });
+      if (definition === undefined && fault.name === 'upgrade' && upgrade !== undefined)
+        return prepare({ kind: 'upgrade', variant: 'rollback', nodes: fault.nodes });
+      return new DefinedFault({ fault, definition, nodes, places, settings, readyTimeoutMs });
+    },
+    clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),
+    quorums: (fault, prepare) => {
+      const assign = parts.system?.assignQuorums;
+      return assign === undefined
+        ? new QuorumChangeFault({ fault, changer, clock, prepare })
+        : new RollingChangeFault({ fault, nodes, assign, prepare, clock, readyTimeoutMs });
+    },
+  };
+}
