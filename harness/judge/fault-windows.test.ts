@@ -117,10 +117,11 @@ test('a clean end has no healing problems; failed audits and healing errors are 
   const audit = (healed: boolean) =>
     line(9, { phase: 'audit', window: 0, fault: kill, healed, evidence: 'n2 is gone' });
   expect(healingProblems([heal, line(8, { phase: 'heal-all' }), audit(true)])).toEqual([]);
-  expect(healingProblems([line(8, { phase: 'heal-all', error: 'n2 did not start' }), audit(false)])).toEqual([
-    'n2 did not start',
-    'kill n2, n4: n2 is gone',
-  ]);
+  expect(
+    healingProblems([line(8, { phase: 'heal-all', error: 'n2 did not start' }), audit(false)]).map(
+      ({ sentence }) => sentence,
+    ),
+  ).toEqual(['n2 did not start', 'kill n2, n4: n2 is gone']);
 });
 
 test('a clock fault window includes the clock readings from its probes', () => {
