@@ -50,14 +50,14 @@ test('a worker rejects the same input as the checker', async () => {
 });
 
 test('past the time limit the verdict is unknown, and the caller receives progress updates', async () => {
-  const told: Progress[] = [];
+  const reported: Progress[] = [];
   const verdict = await checkInWorker(hardHistory, {
     ...asQueue,
     timeLimitMs: 1_200,
-    onProgress: (progress) => told.push(progress),
+    onProgress: (progress) => reported.push(progress),
   });
   expect(verdict).toMatchObject({ kind: 'unknown', undecided: [{ limit: 'time' }] });
-  expect(told.at(-1)).toMatchObject({ total: 2000, operationsPerSecond: expect.any(Number) });
+  expect(reported.at(-1)).toMatchObject({ total: 2000, operationsPerSecond: expect.any(Number) });
 });
 
 test('past the memory limit the verdict is unknown', async () => {

@@ -28,8 +28,8 @@ test('a read of a value that was never written gets a hint about --initial', () 
     kind: 'invalid',
     evidence: expect.arrayContaining([hint]),
   });
-  const told = checkHistory(table, { model: 'multi-register', initial: { x: 5 } });
-  expect(told).toMatchObject({ kind: 'invalid', evidence: expect.not.arrayContaining([hint]) });
+  const reported = checkHistory(table, { model: 'multi-register', initial: { x: 5 } });
+  expect(reported).toMatchObject({ kind: 'invalid', evidence: expect.not.arrayContaining([hint]) });
 });
 
 test('there is no hint if every value was written', () => {

@@ -90,6 +90,6 @@ export { checkTransactions } from './transactions/check-transactions.ts';
 export { anomaliesForbiddenBy, consistencyModel } from './transactions/consistency-models.ts';
 export { TransactionError } from './transactions/transaction-error.ts';
 export type { TransactionWorkload } from './transactions/transaction-table.ts';
-export { toldAnomalies } from './transactions/transaction-verdict.ts';
+export { anomalySentences } from './transactions/transaction-verdict.ts';
 export { strongestVerdict, type Verdict, type VerdictKind } from './verdict.ts';
 export { pollOf } from './watch/poll.ts';

@@ -26,8 +26,8 @@ export function uncheckedResult(table: OperationTable, model: string): string | 
     const result = values[output[row] ?? -1];
     if (name === acquire && Number.isSafeInteger(result)) continue;
     // False may say that a key was not there. Other operations that answer false were read as failed, or are those of a set.
-    const isNews = result === false && model !== 'set' && /^(?:del|remove)/i.test(functions[name] ?? '');
-    if (!isNews && isAcknowledgement(result)) continue;
+    const isInformative = result === false && model !== 'set' && /^(?:del|remove)/i.test(functions[name] ?? '');
+    if (!isInformative && isAcknowledgement(result)) continue;
     const operation = operationOfRow(table, row);
     return `${operationText(operation.f, operation)}, ${printed(result)}`;
   }

@@ -97,7 +97,7 @@ export interface Cluster extends AsyncDisposable {
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   unexpectedExits(): readonly UnexpectedExit[];
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
-  mishaps?(): readonly string[];
+  deviations?(): readonly string[];
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */
   assertions?(): CollectedAssertions;
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */

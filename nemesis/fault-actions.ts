@@ -42,8 +42,8 @@ export class FaultActions {
     if (seen === null || outdated?.aborted === true) return;
     const { effective, evidence, clocks, isIdle } = seen;
     if (outdated !== undefined && effective) this.audit(window, active);
-    const told = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
-    this.record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...told });
+    const reported = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
+    this.record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...reported });
   }
 
   async heal(window: number, active: WindowActive): Promise<void> {

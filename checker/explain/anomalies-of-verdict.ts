@@ -2,14 +2,14 @@ import { isObject } from '#foundation';
 import type { Verdict } from '../verdict.ts';
 
 /** An anomaly reported in a transaction verdict, with its first example. */
-export type ToldAnomaly = Readonly<{ type: string; example: unknown }>;
+export type ReportedAnomaly = Readonly<{ type: string; example: unknown }>;
 
 /** The anomalies of an `invalid` verdict, from the cycle checker, the session checker or both. */
-export function anomaliesOf({ kind, ...rest }: Verdict): readonly ToldAnomaly[] {
+export function anomaliesOf({ kind, ...rest }: Verdict): readonly ReportedAnomaly[] {
   return kind === 'invalid' && 'details' in rest ? anomaliesIn(rest.details) : [];
 }
 
-function anomaliesIn(details: unknown): readonly ToldAnomaly[] {
+function anomaliesIn(details: unknown): readonly ReportedAnomaly[] {
   if (!isObject(details)) return [];
   const { anomalies, cycles, sessions } = details;
   if (!isObject(anomalies)) return [...anomaliesIn(cycles), ...anomaliesIn(sessions)];

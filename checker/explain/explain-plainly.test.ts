@@ -52,12 +52,12 @@ describe('a violation found by a plain checker', () => {
     ['sequential', [...numbers(30).map((): Done => ['read', null, [1, 1]]), ['read', null, [2, null]]], 1, /^bad: /],
     ['monotonic', numbers(30).map((n): Done => ['read', null, n === 20 ? 3 : n]), 2, /^regressions: /],
     ['jepsen-counter', [...numbers(30).map((): Done => ['add', 1]), ['read', null, 3]], 5, /^errors: \[\[4,3,4\]\]$/],
-  ])('of %s shrinks to a few operations that fail for the same reason', (model, operations, size, told) => {
+  ])('of %s shrinks to a few operations that fail for the same reason', (model, operations, size, reported) => {
     const { explanations } = checkHistory(historyOf(operations), { model, explain: true });
     expect(explanations).toMatchObject([{ kind: 'plain', model, isMinimal: true }]);
     const [explanation] = explanations ?? [];
     expect(explanation?.kind === 'plain' && explanation.operations.length).toBeLessThanOrEqual(size);
-    expect(explanation?.kind === 'plain' && explanation.sentences).toContainEqual(expect.stringMatching(told));
+    expect(explanation?.kind === 'plain' && explanation.sentences).toContainEqual(expect.stringMatching(reported));
   });
 
   test('of a counter keeps every add when the read was too high', () => {

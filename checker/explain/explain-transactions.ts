@@ -144,8 +144,8 @@ function explanation(
   );
   const sentences = fieldOf(example, 'explanation');
   const steps = fieldOf(example, 'steps');
-  const told = Array.isArray(sentences) ? sentences.map(String) : [`${anomaly}: ${JSON.stringify(example)}`];
-  const reasons = told.slice(-inCycle.length);
+  const reported = Array.isArray(sentences) ? sentences.map(String) : [`${anomaly}: ${JSON.stringify(example)}`];
+  const reasons = reported.slice(-inCycle.length);
   return {
     kind: 'transactions',
     model: question.workload,
@@ -159,7 +159,7 @@ function explanation(
       type: typeOf(Array.isArray(steps) ? steps[place] : null),
       reason: (reasons[place] ?? '').replace(/^However, /, '').replace(/: a contradiction\.$/, '.'),
     })),
-    sentences: told,
+    sentences: reported,
   };
 }
 

@@ -43,10 +43,10 @@ export function explainedEvidence(
   { evidence, violations }: LinearizabilityResult & Readonly<{ kind: 'invalid' }>,
   explanations: readonly Explanation[],
 ): readonly string[] {
-  const told = explanations.flatMap((each) => (each.kind === 'linearizability' ? [headline(each)] : []));
-  if (told.length === 0) return evidence;
-  const others = violations.slice(told.length).map(({ key }) => JSON.stringify(key));
-  return others.length === 0 ? told : [...told, notLinearizableEither(others)];
+  const reported = explanations.flatMap((each) => (each.kind === 'linearizability' ? [headline(each)] : []));
+  if (reported.length === 0) return evidence;
+  const others = violations.slice(reported.length).map(({ key }) => JSON.stringify(key));
+  return others.length === 0 ? reported : [...reported, notLinearizableEither(others)];
 }
 
 /** The operation that the first explanation blames. */

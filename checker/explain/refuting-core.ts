@@ -8,9 +8,9 @@ export type Core = Readonly<{ calls: readonly number[]; isMinimal: boolean }>;
 
 type Order = Extract<GapAnswer, { kind: 'order' }>;
 
-/** Limits per query: `hasty` while growing the core, when most queries are futile; `thorough` when an answer is needed. */
+/** Limits per query: `quick` while growing the core, when most queries are futile; `thorough` when an answer is needed. */
 const effort = {
-  hasty: { stepsMax: 2_048, opensMax: 200_000 },
+  quick: { stepsMax: 2_048, opensMax: 200_000 },
   thorough: { stepsMax: 40_960, opensMax: 1_000_000 },
 } as const;
 
@@ -96,7 +96,7 @@ class CoreSearch {
       const against = this.#contradicting(core, order);
       const [latest] = against;
       if (latest === undefined) return null;
-      core = [...core, against.find((call) => this.#orderOf([...core, call], 'hasty') === null) ?? latest];
+      core = [...core, against.find((call) => this.#orderOf([...core, call], 'quick') === null) ?? latest];
     }
     return null;
   }

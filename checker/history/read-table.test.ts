@@ -25,7 +25,7 @@ async function read(content: string | Uint8Array, options?: ReadOptions): Promis
 }
 
 /** The events in short form, one word each: `1:write(3)`, `1=3`. */
-function told({ table }: HistoryFile): string {
+function reported({ table }: HistoryFile): string {
   return [...opsOfTable(table)]
     .map(({ process, type, f, key, value }) => {
       const subject = key === undefined ? '' : `${key}.`;
@@ -88,7 +88,7 @@ test.each<[string, Format, string]>([
 ])('%s are read', async (_what, format, text) => {
   const file = await read(text);
   expect(file).toMatchObject({ format, tornTail: false, hasRealTime: true });
-  expect(told(file)).toBe(writeThenRead);
+  expect(reported(file)).toBe(writeThenRead);
 });
 
 test.each([
@@ -108,7 +108,7 @@ test.each([
     '0:push("?<0,1>") 0="?<0,1>" 1:pop(null) 1="?<0,1>"',
   ],
 ])('calls and returns of %s are read', async (_what, text, expected) => {
-  expect(told(await read(text))).toBe(expected);
+  expect(reported(await read(text))).toBe(expected);
 });
 
 test('session transactions are read and marked as having no real-time order', async () => {
@@ -116,8 +116,8 @@ test('session transactions are read and marked as having no real-time order', as
     '0:txn([["w",0,1]]) 0=[["w",0,1]] 0:txn([["r",0,null],["w",1,2]]) 0=[["r",0,1],["w",1,2]] 1:txn([["r",1,null]]) 1=[["r",1,2]]';
   const sessions = await read('w 0 1\n-----\nr 0 1\nw 1 2\n=====\nr 1 2\n');
   const plume = await read('w(0,1,0,0)\nr(0,1,0,1)\nw(1,2,0,1)\nr(1,2,1,0)\n');
-  expect(told(sessions)).toBe(expected);
-  expect(told(plume)).toBe(expected);
+  expect(reported(sessions)).toBe(expected);
+  expect(reported(plume)).toBe(expected);
   expect([sessions, plume]).toMatchObject([
     { format: 'sessions', hasRealTime: false },
     { format: 'plume', hasRealTime: false },
@@ -144,25 +144,25 @@ test('in the Plume format, transaction -1 holds all aborted writes, and 0 is the
 test('micro-operations need no function name', async () => {
   const text =
     '{:type :invoke :process 1 :value [[:append 3 1] [:r 4 nil]]}{:type :ok :process 1 :value [[:append 3 1] [:r 4 [1 2]]]}';
-  expect(told(await read(text))).toBe('1:txn([["append",3,1],["r",4,null]]) 1=[["append",3,1],["r",4,[1,2]]]');
+  expect(reported(await read(text))).toBe('1:txn([["append",3,1],["r",4,null]]) 1=[["append",3,1],["r",4,[1,2]]]');
 });
 
 test('pairs are split into keys on request, or when every value is a pair', async () => {
   const pairs = '{:process 0 :type :invoke :f :write :value [:x 3]}{:process 0 :type :ok :f :write :value [:x 3]}';
-  expect(told(await read(pairs))).toBe('0:write(["x",3]) 0=["x",3]');
-  expect(told(await read(pairs, { byKey: 'auto' }))).toBe('0:x.write(3) 0=3');
-  expect(told(await read(pairs, { byKey: true }))).toBe('0:x.write(3) 0=3');
+  expect(reported(await read(pairs))).toBe('0:write(["x",3]) 0=["x",3]');
+  expect(reported(await read(pairs, { byKey: 'auto' }))).toBe('0:x.write(3) 0=3');
+  expect(reported(await read(pairs, { byKey: true }))).toBe('0:x.write(3) 0=3');
   const others = '{:process 0 :type :invoke :f :write :value 3}';
-  expect(told(await read(others, { byKey: 'auto' }))).toBe('0:write(3)');
+  expect(reported(await read(others, { byKey: 'auto' }))).toBe('0:write(3)');
   await expect(read(others, { byKey: true })).rejects.toThrow('expected a pair of a key and a value');
 });
 
 test('gzipped files are read', async () => {
-  expect(told(await read(gzipSync('[0] call push(1)\n[0] return')))).toBe('0:push(1) 0=1');
+  expect(reported(await read(gzipSync('[0] call push(1)\n[0] return')))).toBe('0:push(1) 0=1');
 });
 
 test('a byte order mark and multi-byte characters are read', async () => {
-  expect(told(await read('\uFEFF{"process":0,"type":"invoke","f":"write","value":"é😀"}'))).toBe('0:write("é😀")');
+  expect(reported(await read('\uFEFF{"process":0,"type":"invoke","f":"write","value":"é😀"}'))).toBe('0:write("é😀")');
 });
 
 describe('a history that spans many file chunks', () => {
@@ -212,7 +212,7 @@ describe('the history of a run', () => {
 
   test('keeps a complete last line that lacks its newline', async () => {
     const file = await read(`${invoke}\n${ok}`);
-    expect([file.tornTail, told(file)]).toEqual([false, '0:read(null) 0=3']);
+    expect([file.tornTail, reported(file)]).toEqual([false, '0:read(null) 0=3']);
   });
 
   test.each([
@@ -221,7 +221,7 @@ describe('the history of a run', () => {
   ])('drops a last line that is %s, and reports it', async (_how, text) => {
     const file = await read(text);
     expect(file.tornTail).toBe(true);
-    expect(told(file)).toBe('0:read(null)');
+    expect(reported(file)).toBe('0:read(null)');
   });
 
   test('has no gaps', async () => {
@@ -240,7 +240,7 @@ describe("Jepsen's log", () => {
     'INFO  jepsen.util - 0\t:ok\t:read\t[1 2',
   ])('drops a last line that may be incomplete, and reports it: %j', async (cut) => {
     const file = await read(begin + cut);
-    expect([file.tornTail, told(file)]).toEqual([true, '1:write(12) 0:read(null)']);
+    expect([file.tornTail, reported(file)]).toEqual([true, '1:write(12) 0:read(null)']);
   });
 
   test.each([
@@ -250,7 +250,7 @@ describe("Jepsen's log", () => {
     ['nil', 'null'],
   ])('keeps a last line without a newline if it cannot be a prefix of another: %s', async (value, answer) => {
     const file = await read(`${begin}INFO  jepsen.util - 0\t:ok\t:read\t${value}`);
-    expect([file.tornTail, told(file)]).toEqual([false, `1:write(12) 0:read(null) 0=${answer}`]);
+    expect([file.tornTail, reported(file)]).toEqual([false, `1:write(12) 0:read(null) 0=${answer}`]);
   });
 });
 
@@ -259,7 +259,7 @@ test.each([
   ['sessions', 'w 0 1', '0:txn([["w",0,1]]) 0=[["w",0,1]]'],
 ])('a last line of %s without a newline is accepted as is', async (_what, text, expected) => {
   const file = await read(text);
-  expect([file.tornTail, told(file)]).toEqual([false, expected]);
+  expect([file.tornTail, reported(file)]).toEqual([false, expected]);
 });
 
 const invocation = '{"process":0,"type":"invoke","f":"read"}';

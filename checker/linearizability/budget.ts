@@ -34,7 +34,7 @@ export class Budget {
   readonly #now: () => number;
   readonly #onProgress: ((progress: Progress) => void) | undefined;
   readonly #startMs: number;
-  #toldMs: number;
+  #reportedMs: number;
   #heldBytes = 0;
   #peakBytes = 0;
   #finished = 0;
@@ -48,7 +48,7 @@ export class Budget {
     this.#now = now;
     this.#onProgress = onProgress;
     this.#startMs = now();
-    this.#toldMs = this.#startMs;
+    this.#reportedMs = this.#startMs;
     this.deadlineMs = this.#startMs + timeLimitMs;
     this.memoryLimitBytes = memoryLimitBytes;
     this.stepsMax = stepsMax ?? Number.MAX_SAFE_INTEGER;
@@ -82,8 +82,8 @@ export class Budget {
   /** Reads the clock. `done` is the length of the longest linearized prefix of the current part. */
   limitReached(done: number): Limit | null {
     const nowMs = this.#now();
-    if (this.#onProgress && nowMs - this.#toldMs >= progressEveryMs) {
-      this.#toldMs = nowMs;
+    if (this.#onProgress && nowMs - this.#reportedMs >= progressEveryMs) {
+      this.#reportedMs = nowMs;
       this.#onProgress(this.#progress(nowMs, done));
     }
     return nowMs > this.deadlineMs ? 'time' : null;

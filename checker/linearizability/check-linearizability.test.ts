@@ -124,22 +124,22 @@ test('a table larger than the memory limit gives unknown without a search', () =
 
 test('past the time limit the verdict is unknown, and the caller receives progress updates', () => {
   let nowMs = 0;
-  const told: Progress[] = [];
+  const reported: Progress[] = [];
   const result = checkLinearizability(hard, 'fifo-queue', {
     now: () => (nowMs += 100),
     timeLimitMs: 5_000,
-    onProgress: (progress) => told.push(progress),
+    onProgress: (progress) => reported.push(progress),
   });
   expect(result).toMatchObject({ kind: 'unknown', undecided: [{ limit: 'time' }] });
-  expect(told.length).toBeGreaterThan(3);
-  expect(told.length).toBeLessThan(12);
-  expect(told.at(-1)).toMatchObject({ total: 2000 });
+  expect(reported.length).toBeGreaterThan(3);
+  expect(reported.length).toBeLessThan(12);
+  expect(reported.at(-1)).toMatchObject({ total: 2000 });
 });
 
 /** 300 sequential operations, or 300 concurrent reads, on a model whose step takes 20 ms. */
 test.each(['write', 'look'])('a slow model does not overrun the time limit: %s', (f) => {
   let nowMs = 0;
-  const told: Progress[] = [];
+  const reported: Progress[] = [];
   const slow = defineModel<{ last: unknown }, { f: string; value: unknown }, unknown>({
     name: 'slow',
     initial: { last: null },
@@ -158,11 +158,11 @@ test.each(['write', 'look'])('a slow model does not overrun the time limit: %s',
   const result = checkLinearizability(historyOf(text.join('')), slow, {
     now: () => nowMs,
     timeLimitMs: 1_000,
-    onProgress: (progress) => told.push(progress),
+    onProgress: (progress) => reported.push(progress),
   });
   expect(result).toMatchObject({ kind: 'unknown', undecided: [{ limit: 'time' }] });
   expect(nowMs).toBeLessThanOrEqual(1_020);
-  expect(told.length).toBeGreaterThan(0);
+  expect(reported.length).toBeGreaterThan(0);
 });
 
 test('a violation in one key is found even if another key exceeds every limit', () => {

@@ -60,9 +60,9 @@ type Context = Readonly<{
   limits: Readonly<{ timeLimitMs: number; memoryLimitBytes: number }>;
 }>;
 
-const violationsTold = 3;
+const violationsShownMax = 3;
 /** How many operations to list in each group: before the misfit, concurrent with it, and after it. */
-const neighboursTold = 4;
+const neighboursShownMax = 4;
 
 /** Combines the decisions for all parts. An empty list means there was nothing to check. */
 export function judgement(decisions: readonly PartDecision[], context: Context): LinearizabilityResult {
@@ -126,9 +126,9 @@ function usesOf(decisions: readonly PartDecision[]): LinearizabilityResult['deci
 }
 
 function evidenceOf(violations: readonly PartViolation[], model: AnyModel): readonly string[] {
-  const told = violations.slice(0, violationsTold).flatMap((violation) => sentencesOf(violation, model));
-  const others = violations.slice(violationsTold).map(({ key }) => JSON.stringify(key));
-  return others.length === 0 ? told : [...told, notLinearizableEither(others)];
+  const reported = violations.slice(0, violationsShownMax).flatMap((violation) => sentencesOf(violation, model));
+  const others = violations.slice(violationsShownMax).map(({ key }) => JSON.stringify(key));
+  return others.length === 0 ? reported : [...reported, notLinearizableEither(others)];
 }
 
 /** The sentence that lists the invalid parts that are not explained. `keys` are JSON texts. */
@@ -141,11 +141,11 @@ function sentencesOf({ key, operations, why }: PartViolation, model: AnyModel): 
   const reason = why === null ? '' : ` (${why})`;
   if (misfit === undefined) return [`${partName(key)} is not linearizable${reason}.`];
   const before = others.filter((other) => precedes(other, misfit)).slice(-neighboursTold);
-  const after = others.filter((other) => precedes(misfit, other)).slice(0, neighboursTold);
+  const after = others.filter((other) => precedes(misfit, other)).slice(0, neighboursShownMax);
   const beside = others.filter((other) => !precedes(other, misfit) && !precedes(misfit, other));
   const groups = [
     ['Before it', before],
-    ['At the same time', beside.slice(0, neighboursTold)],
+    ['At the same time', beside.slice(0, neighboursShownMax)],
     ['After it', after],
   ] as const;
   return [

@@ -15,10 +15,10 @@ test.each<[ModelName, string, string]>([
   ['stack', '1 invoke pop\n1 ok pop "empty"', 'pop nothing'],
   ['priority-queue', '1 invoke insert 1\n1 ok insert 1', 'insert 1'],
   ['priority-queue', '1 invoke delete-min\n1 ok delete-min 1', 'delete-min 1'],
-])('the %s model describes operations with the names used in the history: %s', (name, text, told) => {
+])('the %s model describes operations with the names used in the history: %s', (name, text, reported) => {
   const { model } = namedModels[name];
   const { input, output } = model.parse(attemptOf(tableOfOps(historyOf(text)), 0));
-  expect(model.describe(input, output)).toBe(told);
+  expect(model.describe(input, output)).toBe(reported);
 });
 
 test('a queue violation is described with the names used in the history', () => {

@@ -27,9 +27,9 @@ function registerIn(hold: (value: unknown) => unknown): object {
     name: 'mine',
     initial: { held: hold(null), value: null },
     parse,
-    step: (state: { value: unknown }, { f, value }: Words, told: unknown) => {
+    step: (state: { value: unknown }, { f, value }: Words, answer: unknown) => {
       if (f === 'write') return { held: hold(value), value };
-      return told === undefined || told === state.value ? state : null;
+      return answer === undefined || answer === state.value ? state : null;
     },
   };
 }
@@ -74,9 +74,9 @@ test('with a key, a state may be a Map and is checked against the laws', () => {
     initial: { values: new Map<string, unknown>() },
     key: ({ values }: Values) => JSON.stringify([...values]),
     parse,
-    step: (state: Values, { f, value }: Words, told: unknown): Values | null => {
+    step: (state: Values, { f, value }: Words, answer: unknown): Values | null => {
       if (f === 'write') return { values: new Map([['x', value]]) };
-      return told === undefined || told === state.values.get('x') ? state : null;
+      return answer === undefined || answer === state.values.get('x') ? state : null;
     },
   };
   const model = defineModel<Values, Words, unknown>(definition);

@@ -35,15 +35,15 @@ export const fencedLockModel: Model<FencedLockState, FencedLockInput, number> = 
     if (f === 'write' && Number.isSafeInteger(input)) return { input: { f, token: Number(input) }, output: undefined };
     throw refused('fenced-lock', operation, 'acquire, release, or write of a fence');
   },
-  describe(input, told) {
+  describe(input, answer) {
     if (input.f === 'write') return `write with fence ${input.token}`;
-    return told === undefined ? input.f : `${input.f} with fence ${told}`;
+    return answer === undefined ? input.f : `${input.f} with fence ${answer}`;
   },
-  step(state, input, told) {
+  step(state, input, answer) {
     const { holder, fence, written = 0 } = state;
     if (input.f === 'write') return input.token < written ? null : { ...state, written: input.token };
     if (input.f === 'release') return holder === input.process ? { ...state, holder: null } : null;
-    if (holder !== null || (told !== undefined && told <= fence)) return null;
-    return { ...state, holder: input.process, fence: told ?? fence };
+    if (holder !== null || (answer !== undefined && answer <= fence)) return null;
+    return { ...state, holder: input.process, fence: answer ?? fence };
   },
 });

@@ -62,9 +62,9 @@ test.each([
   ['1 invoke write 3\n1 ok write 3', 'write 3'],
   ['1 invoke cas [1,2]\n1 ok cas [1,2]', 'cas 1 to 2'],
   ['1 invoke cas [1,2]\n1 fail cas [1,2]', 'failed cas 1 to 2'],
-])('etcd-cas describes operations like a register: %s', (text, told) => {
+])('etcd-cas describes operations like a register: %s', (text, reported) => {
   const { input, output } = etcdCasModel.parse(attemptOf(tableOfOps(historyOf(text)), 0));
-  expect(etcdCasModel.describe(input, output)).toBe(told);
+  expect(etcdCasModel.describe(input, output)).toBe(reported);
 });
 
 test('a register holds lists and objects, compared by content', () => {

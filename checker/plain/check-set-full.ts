@@ -52,7 +52,7 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
     ({ input }) => nameOf(input),
   );
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
-  const sightings = sightingsOf(adds, reads);
+  const elementReads = readsByElement(adds, reads);
   const fates = new Map<Fate, unknown[]>([
     ['stable', []],
     ['stale', []],
@@ -60,7 +60,7 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
     ['never-read', []],
   ]);
   const unexpected: unknown[] = [];
-  for (const [name, here] of sightings) {
+  for (const [name, here] of elementReads) {
     const own = adds.get(name) ?? [];
     const isAdded = own.some(({ type, invokeIndex }) => type !== 'fail' && invokeIndex < here.seenBy);
     if (here.lastPresent >= 0 && !isAdded) unexpected.push(JSON.parse(name));
@@ -96,19 +96,22 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
 }
 
 /** Positions for one element: the first completion of a read that saw it, and the last invocations of reads that saw and missed it. */
-type Sightings = { seenBy: number; lastPresent: number; lastAbsent: number };
+type ElementReads = { seenBy: number; lastPresent: number; lastAbsent: number };
 
-function sightingsOf(adds: ReadonlyMap<string, unknown>, reads: readonly Operation[]): ReadonlyMap<string, Sightings> {
-  const sightings = new Map<string, Sightings>();
-  for (const name of adds.keys()) sightings.set(name, unseen());
-  const neverMissed = new Map(sightings); // elements that no later read missed; the loop begins with the last read
+function readsByElement(
+  adds: ReadonlyMap<string, unknown>,
+  reads: readonly Operation[],
+): ReadonlyMap<string, ElementReads> {
+  const elementReads = new Map<string, ElementReads>();
+  for (const name of adds.keys()) elementReads.set(name, unseen());
+  const neverMissed = new Map(elementReads); // elements that no later read missed; the loop begins with the last read
   for (const read of reads.toSorted((a, b) => b.invokeIndex - a.invokeIndex)) {
     const elements = new Set(itemsOf(read.output).map(nameOf));
     for (const name of elements) {
-      let here = sightings.get(name);
+      let here = elementReads.get(name);
       if (here === undefined) {
         here = unseen();
-        sightings.set(name, here);
+        elementReads.set(name, here);
       }
       here.seenBy = Math.min(here.seenBy, endOf(read));
       here.lastPresent = Math.max(here.lastPresent, read.invokeIndex);
@@ -119,14 +122,14 @@ function sightingsOf(adds: ReadonlyMap<string, unknown>, reads: readonly Operati
       neverMissed.delete(name);
     }
   }
-  return sightings;
+  return elementReads;
 }
 
-function unseen(): Sightings {
+function unseen(): ElementReads {
   return { seenBy: Number.POSITIVE_INFINITY, lastPresent: -1, lastAbsent: -1 };
 }
 
-function fateOf(adds: readonly Operation[], { seenBy, lastPresent, lastAbsent }: Sightings): Fate {
+function fateOf(adds: readonly Operation[], { seenBy, lastPresent, lastAbsent }: ElementReads): Fate {
   const knownAt = adds.reduce((first, add) => (add.type === 'ok' ? Math.min(first, endOf(add)) : first), seenBy);
   if (lastPresent > lastAbsent) return lastAbsent > knownAt ? 'stale' : 'stable';
   return lastAbsent > knownAt ? 'lost' : lastPresent === -1 ? 'never-read' : 'stable';

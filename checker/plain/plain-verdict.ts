@@ -10,7 +10,7 @@ import type { PlainResult } from './plain-result.ts';
 export type JepsenResult = Readonly<Record<string, unknown>>;
 
 const shownLength = 200;
-const keysTold = 5;
+const keysShownMax = 5;
 const examplesMax = 5;
 
 /**
@@ -32,19 +32,19 @@ export function plainVerdict(table: OperationTable, checker: PlainChecker, initi
   });
   const kind = strongestVerdict(results.map(({ result }) => result.kind));
   const failures = results.filter(({ result }) => result.kind === 'invalid').map(({ key }) => key);
-  const worst = results.filter(({ result }) => result.kind === kind).slice(0, keysTold);
+  const worst = results.filter(({ result }) => result.kind === kind).slice(0, keysShownMax);
   const details = {
     'valid?': validOf(kind),
     results: Object.fromEntries(results.map(({ key, result }) => [key, jepsenResult(result)])),
     failures,
   };
-  const told =
+  const reported =
     kind === 'valid'
       ? [
           `${table.size} operations were checked.`,
           ...results
             .flatMap(({ key, result: { note } }) => (note === undefined ? [] : `Key ${key}: ${note}`))
-            .slice(0, keysTold),
+            .slice(0, keysShownMax),
         ]
       : worst.flatMap(({ key, result }) => factsOf(result).map((fact) => `Key ${key}: ${fact}`));
   return verdictOf(
@@ -52,7 +52,7 @@ export function plainVerdict(table: OperationTable, checker: PlainChecker, initi
     [
       ...worst.flatMap(({ key, errors }) => errors.map((error) => `Key ${key}: ${error}`)),
       `${results.length} ${results.length === 1 ? 'key' : 'keys'}, of which ${failures.length} ${failures.length === 1 ? 'fails' : 'fail'}.`,
-      ...told,
+      ...reported,
     ],
     details,
   );

@@ -26,7 +26,7 @@ export function plantStaleListRead(ops: readonly Op[], choose: Choice): Planting
     const last = read.list.at(-1);
     const append = list.appends.find(({ element }) => element === last);
     if (append === undefined || !isBefore(append, read)) continue;
-    const sentence = `${told(list, read)} lacks ${JSON.stringify(last)}, whose append was acknowledged at ${append.transaction.completeIndex}.`;
+    const sentence = `${describe(list, read)} lacks ${JSON.stringify(last)}, whose append was acknowledged at ${append.transaction.completeIndex}.`;
     return planted(ops, list, { reads: [read], change: (elements) => elements.slice(0, -1), sentence });
   }
   return { kind: 'no-place', reason: 'no read began after the append of its last element was acknowledged' };
@@ -91,7 +91,7 @@ export function plantSwappedAppends(ops: readonly Op[], choose: Choice): Plantin
     const [last, before] = read.list.toReversed();
     const other = list.reads.find((each) => each !== read && each.list.length >= read.list.length);
     if (read.list.length < 2 || other === undefined) continue;
-    const sentence = `${told(list, read)} shows ${JSON.stringify(last)} before ${JSON.stringify(before)}, and the read at ${other.transaction.completeIndex} the other way round.`;
+    const sentence = `${describe(list, read)} shows ${JSON.stringify(last)} before ${JSON.stringify(before)}, and the read at ${other.transaction.completeIndex} the other way round.`;
     const change = (elements: readonly unknown[]): readonly unknown[] => [...elements.slice(0, -2), last, before];
     return planted(ops, list, { reads: [read], change, sentence });
   }
@@ -102,7 +102,7 @@ function readsAlone(ops: readonly Op[]): readonly Readonly<{ read: ListRead; lis
   return listsOf(ops).flatMap((list) => list.reads.filter(({ isAlone }) => isAlone).map((read) => ({ read, list })));
 }
 
-function told({ key }: AppendedList, { transaction }: ListRead): string {
+function describe({ key }: AppendedList, { transaction }: ListRead): string {
   return `Key ${JSON.stringify(key)}: the read at ${transaction.completeIndex}`;
 }
 

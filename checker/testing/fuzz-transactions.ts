@@ -64,8 +64,8 @@ function judgeTiny(seed: number, workload: TransactionWorkload, random: Random, 
     const isConvicted = kind === 'invalid';
     const isAllKnown = workload === 'list-append' && isReadWhole && areListsOrdered(rows);
     if (expected === 'valid' ? isConvicted : isAllKnown && !isConvicted) {
-      const told = `it is ${expected} for ${model} by trial, and ${kind} for ${consistency}: ${anomalyTypes.join()}`;
-      throw new Disagreement(`${workload}, seed ${seed}: ${told}\n${rows.map(lineOf).join('\n')}`);
+      const reported = `it is ${expected} for ${model} by trial, and ${kind} for ${consistency}: ${anomalyTypes.join()}`;
+      throw new Disagreement(`${workload}, seed ${seed}: ${reported}\n${rows.map(lineOf).join('\n')}`);
     }
   }
   const count = (counts[workload] ??= { valid: 0, invalid: 0, deciders: {} });

@@ -198,19 +198,19 @@ type Judgement = Omit<
 
 function judge(findings: Findings, forbidden: ReadonlySet<string>, isStopped: boolean): Judgement {
   const found = findings.types;
-  const told = found.filter((type) => forbidden.has(type) || hindrances.has(type));
-  const shownOtherwise = modelsRuledOutBy(told.filter((type) => !isBareExistence(type)));
+  const reported = found.filter((type) => forbidden.has(type) || hindrances.has(type));
+  const shownOtherwise = modelsRuledOutBy(reported.filter((type) => !isBareExistence(type)));
   const disproved = new Set([...shownOtherwise.not, ...shownOtherwise.alsoNot]);
   // `cycle-exists` is reported only if no other anomaly already implies it.
-  const anomalyTypes = told.filter((type) => !isBareExistence(type) || !disproved.has(modelOfExistence(type)));
+  const anomalyTypes = reported.filter((type) => !isBareExistence(type) || !disproved.has(modelOfExistence(type)));
   const ruledOut = modelsRuledOutBy(found);
-  const isBad = told.some((type) => forbidden.has(type));
+  const isBad = reported.some((type) => forbidden.has(type));
   return {
     kind: isBad ? 'invalid' : isStopped || anomalyTypes.length > 0 ? 'unknown' : 'valid',
     anomalyTypes,
     anomalies: Object.fromEntries(anomalyTypes.map((type) => [type, findings.casesOf(type)])),
     counts: Object.fromEntries(anomalyTypes.map((type) => [type, findings.countOf(type)])),
-    allowedAnomalyTypes: found.filter((type) => !told.includes(type) && !isBareExistence(type)),
+    allowedAnomalyTypes: found.filter((type) => !reported.includes(type) && !isBareExistence(type)),
     ...ruledOut,
     notRuledOut: modelsLeftBy(ruledOut),
   };

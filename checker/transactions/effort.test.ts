@@ -50,16 +50,16 @@ test.each(workloads)('%s: without memory for the arrays, the verdict is unknown 
 });
 
 test('progress is reported', () => {
-  const told: Progress[] = [];
+  const reported: Progress[] = [];
   const table = randomTransactions({ ...shape, workload: 'list-append' });
   let looks = 0;
   checkTransactions(table, {
     workload: 'list-append',
     now: () => 500 * looks++,
     timeLimitMs: 1e9,
-    onProgress: (progress) => told.push(progress),
+    onProgress: (progress) => reported.push(progress),
   });
-  const shares = told.map(({ done, total }) => done / total);
+  const shares = reported.map(({ done, total }) => done / total);
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
   expect([...new Set(shares)]).toEqual([0, 0.2, 0.4, 0.6, 0.8]);
 });

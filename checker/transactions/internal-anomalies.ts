@@ -18,24 +18,24 @@ type Known = { before: readonly unknown[] | null; appended: unknown[]; reads: Mi
 export function findInternalListAnomalies(table: TransactionTable, findings: Findings): void {
   forEachWithRepeatedKey(table, (t) => {
     const known = new Map<string | number, Known>();
-    let isInternalTold = false;
-    let isFutureTold = false;
+    let isInternalReported = false;
+    let isFutureReported = false;
     for (const mop of microOperationsOf(table, t)) {
       const [f, key, value] = mop;
       const here = known.get(key) ?? { before: null, appended: [], reads: [] };
       known.set(key, here);
       if (f === 'append') {
         const early = here.reads.find(([, , list]) => itemsOf(list).some((element) => isSameValue(element, value)));
-        if (early && !isFutureTold) {
-          isFutureTold = true;
+        if (early && !isFutureReported) {
+          isFutureReported = true;
           findings.add('future-read', () => ({ op: shownTransaction(table, t), mop: early, element: value }));
         }
         here.appended.push(value);
         continue;
       }
       const list = itemsOf(value);
-      if (!isInternalTold && !continues(list, here)) {
-        isInternalTold = true;
+      if (!isInternalReported && !continues(list, here)) {
+        isInternalReported = true;
         const expected = [...(here.before ?? [unknownBeginning]), ...here.appended];
         findings.add('internal', () => ({ op: shownTransaction(table, t), mop, expected }));
       }
@@ -53,22 +53,22 @@ export function findInternalRegisterAnomalies(table: TransactionTable, findings:
     const known = new Map<string | number, unknown>();
     const written = new Set<string | number>(); // keys; later reads of them can only be internal anomalies
     const early: MicroOperation[] = []; // reads of keys that the transaction had not written
-    let isInternalTold = false;
-    let isFutureTold = false;
+    let isInternalReported = false;
+    let isFutureReported = false;
     for (const mop of microOperationsOf(table, t)) {
       const [f, key, given] = mop;
       const value = given ?? null;
       const expected = known.get(key);
       if (f !== 'r') {
         const future = early.find(([, of, seen]) => of === key && isSameValue(seen, value));
-        if (future && !isFutureTold) {
-          isFutureTold = true;
+        if (future && !isFutureReported) {
+          isFutureReported = true;
           findings.add('future-read', () => ({ op: shownTransaction(table, t), mop: future, element: value }));
         }
         written.add(key);
       } else {
-        if (expected !== undefined && !isSameValue(expected, value) && !isInternalTold) {
-          isInternalTold = true;
+        if (expected !== undefined && !isSameValue(expected, value) && !isInternalReported) {
+          isInternalReported = true;
           findings.add('internal', () => ({ op: shownTransaction(table, t), mop, expected }));
         }
         if (!written.has(key)) early.push(mop);

@@ -69,9 +69,9 @@ describe('registers with real time are also checked for session order', () => {
       let now = 0;
       return judgeTransactions(table, question, { now: () => now++, timeLimitMs });
     });
-    const isToldOf = (verdict: Verdict): boolean =>
+    const isReported = (verdict: Verdict): boolean =>
       /order of sessions was not fully checked/.test(JSON.stringify(verdict));
-    const outcomes = verdicts.map((verdict) => `${verdict.kind} ${isToldOf(verdict) ? 'in part' : ''}`.trim());
+    const outcomes = verdicts.map((verdict) => `${verdict.kind} ${isReported(verdict) ? 'in part' : ''}`.trim());
     expect([...new Set(outcomes)]).toEqual(['unknown', 'valid in part', 'valid']);
   });
 });
@@ -212,13 +212,13 @@ describe('register versions follow real time', () => {
 
 describe('keys with an unknown version order are counted', () => {
   const rows = [done(0, w('x', 1), w('y', 1)), done(0, r('x', 1)), done(0, w('x', 2)), done(1, r('x', 2), r('y', 1))];
-  const isTold = (verdict: Verdict): boolean => JSON.stringify(verdict).includes('The version order of 1 key');
+  const hasAnswer = (verdict: Verdict): boolean => JSON.stringify(verdict).includes('The version order of 1 key');
 
   test.each([{}, { sequentialKeys: true }, { linearizableKeys: true }])('with %j', (asked) => {
     const verdict = judge(rows, { consistency: 'serializable', ...asked });
     const isUnknown = Object.keys(asked).length === 0;
     expect(verdict).toMatchObject({ kind: 'valid', details: { unorderedKeyCount: isUnknown ? 1 : 0 } });
-    expect(isTold(verdict)).toBe(isUnknown);
+    expect(hasAnswer(verdict)).toBe(isUnknown);
   });
 
   test('and a transaction that reads and writes a key implies no order without the assumption', () => {

@@ -16,7 +16,7 @@ export function findListAnomalies(
 ): void {
   const incompatible = new Set(orders.incompatible);
   const flaws = orders.longest.map((list, key) => flawsOf(table, key, list));
-  const isGarbageTold = new Set<number>();
+  const isGarbageReported = new Set<number>();
   const last = lastAppends(table);
   for (let place = 0; place < table.kind.length; place++) {
     if (table.kind[place] !== microOperationKinds.read) continue;
@@ -34,8 +34,8 @@ export function findListAnomalies(
     }
     for (const { at, version } of flawsHere?.garbage ?? []) {
       if (at >= list.length) break;
-      if (isGarbageTold.has(version)) continue;
-      isGarbageTold.add(version);
+      if (isGarbageReported.has(version)) continue;
+      isGarbageReported.add(version);
       findings.add('garbage-read', () => ({ ...show(), element: list[at] }));
     }
     if ((flawsHere?.firstDuplicateAt ?? Number.POSITIVE_INFINITY) < list.length) {

@@ -3,9 +3,9 @@ import type { TransactionsResult } from './check-transactions.ts';
 import type { JudgedTransactions } from './judge-by-sessions.ts';
 import { ordersVersionsInRealTime } from './versions-in-real-time.ts';
 
-const namesTold = 8;
+const namesShownMax = 8;
 /** The number of sentences shown from the start and from the end of an explanation. */
-const sentencesTold = 12;
+const sentencesShownMax = 12;
 /** Length of an example in characters. */
 const exampleMax = 2_000;
 
@@ -29,11 +29,11 @@ export function transactionVerdict(result: JudgedTransactions): Verdict {
       details: result,
     };
   }
-  const shown = toldAnomalies(anomalyTypes, { counts, anomalies });
-  const told = stopped === null ? shown : [...shown, stoppedAt(stopped, transactionCount)];
-  if (kind === 'unknown') return { kind, reasons: told, details: result };
+  const shown = anomalySentences(anomalyTypes, { counts, anomalies });
+  const reported = stopped === null ? shown : [...shown, stoppedAt(stopped, transactionCount)];
+  if (kind === 'unknown') return { kind, reasons: reported, details: result };
   const ruledOut = `Ruled out: ${[...not, ...alsoNot].join(', ')}.`;
-  return { kind, evidence: [...told, ruledOut, standing(notRuledOut)], details: result };
+  return { kind, evidence: [...reported, ruledOut, standing(notRuledOut)], details: result };
 }
 
 function independent({ dependencyCount }: TransactionsResult): readonly string[] {
@@ -63,7 +63,7 @@ function sessionsLookedAt({ sessions }: JudgedTransactions): readonly string[] {
 const nothingDepends = 'no transaction could be shown to depend on another, so nothing is known.';
 
 /** The anomalies in sentences: the number of cases, and an example of each. */
-export function toldAnomalies(
+export function anomalySentences(
   types: readonly string[],
   { counts, anomalies }: Pick<TransactionsResult, 'counts' | 'anomalies'>,
 ): readonly string[] {
@@ -81,8 +81,8 @@ function stoppedAt({ limit, stage }: NonNullable<TransactionsResult['stopped']>,
 }
 
 function standing(notRuledOut: readonly string[]): string {
-  const shown = notRuledOut.slice(0, namesTold).join(', ');
-  return `Not ruled out: ${shown || 'none'}${notRuledOut.length > namesTold ? ', …' : ''}.`;
+  const shown = notRuledOut.slice(0, namesShownMax).join(', ');
+  return `Not ruled out: ${shown || 'none'}${notRuledOut.length > namesShownMax ? ', …' : ''}.`;
 }
 
 /** Cycles have an explanation in sentences. Other cases are shown as JSON. */
@@ -91,9 +91,9 @@ function explanationOf(anomaly: Readonly<Record<string, unknown>> | undefined): 
   const { explanation } = anomaly;
   if (Array.isArray(explanation)) {
     const sentences = explanation.map(String);
-    if (sentences.length <= 2 * sentencesTold) return sentences;
-    const left = `… (${sentences.length - 2 * sentencesTold} sentences left out)`;
-    return [...sentences.slice(0, sentencesTold), left, ...sentences.slice(-sentencesTold)];
+    if (sentences.length <= 2 * sentencesShownMax) return sentences;
+    const left = `… (${sentences.length - 2 * sentencesShownMax} sentences left out)`;
+    return [...sentences.slice(0, sentencesShownMax), left, ...sentences.slice(-sentencesTold)];
   }
   const text = JSON.stringify(anomaly);
   return [`For example: ${text.length <= exampleMax ? text : `${text.slice(0, exampleMax)}…`}`];

@@ -2,7 +2,7 @@ import { firstWhere } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import { endOf, identity, onNode, precedes, valueText } from '../naming/words.ts';
 import { isCompaction } from './poll.ts';
-import type { RecordedPoll, Sighting, WatchHistory } from './watch-history.ts';
+import type { RecordedPoll, SeenChange, WatchHistory } from './watch-history.ts';
 
 /** A violation. `index`: the invocation of the operation that shows it; the last one of a stalled subscriber. */
 export type WatchError = Readonly<{ type: string; index: number; revision: number; sentence: string }>;
@@ -30,7 +30,7 @@ function earlyProgress(history: WatchHistory): readonly WatchError[] {
   return notices.flatMap(({ after, reached, by }) => {
     const due = known[firstAbove(known, after)];
     if (due === undefined || due.revision > reached) return [];
-    const sentence = `Progress ahead of events${onNode(by)}: ${who(by)} was at revision ${after} and was told that it had all changes up to ${reached}, although ${told(due)}.`;
+    const sentence = `Progress ahead of events${onNode(by)}: ${who(by)} was at revision ${after} and was told that it had all changes up to ${reached}, although ${describe(due)}.`;
     return error('early-progress', by, due.revision, sentence);
   });
 }
@@ -59,15 +59,15 @@ function stepsBack({ polls }: WatchHistory): readonly WatchError[] {
 
 /** A revision with two values, or a value with two revisions. */
 function conflicts(history: WatchHistory): readonly WatchError[] {
-  const byRevision = new Map<number, Sighting>();
-  const byValue = new Map<string, Sighting>();
-  return sightings(history).flatMap((seen) => {
+  const byRevision = new Map<number, SeenChange>();
+  const byValue = new Map<string, SeenChange>();
+  return changes(history).flatMap((seen) => {
     const { revision, value, by } = seen;
     const name = identity(value);
     const [ofRevision, ofValue] = [byRevision.get(revision) ?? seen, byValue.get(name) ?? seen];
     byRevision.set(revision, ofRevision);
     byValue.set(name, ofValue);
-    const both = (other: Sighting): string => `${told(seen)}, but ${told(other)}${onNode(other.by)}.`;
+    const both = (other: SeenChange): string => `${describe(seen)}, but ${describe(other)}${onNode(other.by)}.`;
     if (identity(ofRevision.value) !== name)
       return error('conflict', by, revision, `Two changes with one revision${onNode(by)}: ${both(ofRevision)}`);
     if (ofValue.revision === revision) return [];
@@ -78,7 +78,7 @@ function conflicts(history: WatchHistory): readonly WatchError[] {
 function failedWrites({ polls, attempts }: WatchHistory): readonly WatchError[] {
   return polls.flatMap(received).flatMap((seen) => {
     if (attempts.get(identity(seen.value))?.type !== 'fail') return [];
-    const sentence = `Event of a failed write${onNode(seen.by)}: ${told(seen)}, although its publish failed.`;
+    const sentence = `Event of a failed write${onNode(seen.by)}: ${describe(seen)}, although its publish failed.`;
     return error('failed-write', seen.by, seen.revision, sentence);
   });
 }
@@ -91,7 +91,7 @@ function gaps(history: WatchHistory): readonly WatchError[] {
     for (const [revision] of changes) {
       const missed = known[next];
       if (missed !== undefined && missed.revision < revision) {
-        const sentence = `Missed event${onNode(by)}: ${who(by)} went from revision ${last} to ${revision}, although ${told(missed)}${onNode(missed.by)}.`;
+        const sentence = `Missed event${onNode(by)}: ${who(by)} went from revision ${last} to ${revision}, although ${describe(missed)}${onNode(missed.by)}.`;
         return error('gap', by, missed.revision, sentence);
       }
       if (missed?.revision === revision) next += 1;
@@ -103,10 +103,10 @@ function gaps(history: WatchHistory): readonly WatchError[] {
 
 /** A change has a lower revision than one that was acknowledged or received before its publish began. */
 function reorderedWrites(history: WatchHistory): readonly WatchError[] {
-  const all = sightings(history);
+  const all = changes(history);
   const byValue = new Map(all.map((seen) => [identity(seen.value), seen]));
   const byEnd = all.toSorted((one, other) => endOf(one.by) - endOf(other.by));
-  let newest: Sighting | undefined;
+  let newest: SeenChange | undefined;
   let next = 0;
   return [...history.attempts].flatMap(([name, publish]) => {
     for (let over = byEnd[next]; over !== undefined && precedes(over.by, publish); over = byEnd[++next]) {
@@ -114,7 +114,7 @@ function reorderedWrites(history: WatchHistory): readonly WatchError[] {
     }
     const seen = byValue.get(name);
     if (seen === undefined || newest === undefined || seen.revision >= newest.revision) return [];
-    const sentence = `Changes out of order${onNode(publish)}: ${valueText(seen.value)} got revision ${seen.revision}, although ${told(newest)} before its publish began.`;
+    const sentence = `Changes out of order${onNode(publish)}: ${valueText(seen.value)} got revision ${seen.revision}, although ${describe(newest)} before its publish began.`;
     return error('reordered', publish, seen.revision, sentence);
   });
 }
@@ -122,7 +122,7 @@ function reorderedWrites(history: WatchHistory): readonly WatchError[] {
 /** A compaction covers the revision of a change whose publish began later. The subscriber continues after it, and never gets the change. */
 function earlyCompactions(history: WatchHistory): readonly WatchError[] {
   const compactions = history.polls.filter(isCompaction).toSorted((one, other) => endOf(one.by) - endOf(other.by));
-  const byValue = new Map(sightings(history).map((seen) => [identity(seen.value), seen]));
+  const byValue = new Map(changes(history).map((seen) => [identity(seen.value), seen]));
   let highest: RecordedPoll | undefined;
   let next = 0;
   return [...history.attempts].flatMap(([name, publish]) => {
@@ -150,7 +150,7 @@ function stalls({ polls, subscribers, acknowledged }: WatchHistory): readonly Wa
     if (first === undefined || last.by.invokeNs - first.by.invokeNs < silenceMs * 1e6) return [];
     const due = acknowledged.find(({ revision, by }) => revision > last.after && precedes(by, first.by));
     if (due === undefined) return [];
-    const sentence = `Event never delivered${onNode(last.by)}: ${who(last.by)} stayed at revision ${last.after} for over ${silenceMs / 1000} s at the end, without an error, although ${told(due)}.`;
+    const sentence = `Event never delivered${onNode(last.by)}: ${who(last.by)} stayed at revision ${last.after} for over ${silenceMs / 1000} s at the end, without an error, although ${describe(due)}.`;
     return error('stalled', last.by, last.after, sentence);
   });
 }
@@ -160,33 +160,33 @@ function unwritten({ polls, attempts }: WatchHistory): readonly WatchError[] {
     const publish = attempts.get(identity(seen.value));
     if (publish !== undefined && !precedes(seen.by, publish)) return [];
     const when = publish === undefined ? 'ever tried' : 'had yet tried';
-    const sentence = `Event from nowhere${onNode(seen.by)}: ${told(seen)}, although no client ${when} to publish it.`;
+    const sentence = `Event from nowhere${onNode(seen.by)}: ${describe(seen)}, although no client ${when} to publish it.`;
     return error('from-nowhere', seen.by, seen.revision, sentence);
   });
 }
 
-/** The first sighting of each revision that a publish has made, in the order of the revisions. */
-function knownChanges(history: WatchHistory): readonly Sighting[] {
-  const published = sightings(history).filter(({ value }) => history.attempts.has(identity(value)));
+/** The first change of each revision that a publish has made, in the order of the revisions. */
+function knownChanges(history: WatchHistory): readonly SeenChange[] {
+  const published = changes(history).filter(({ value }) => history.attempts.has(identity(value)));
   return [...new Map(published.toReversed().map((seen) => [seen.revision, seen])).values()].toSorted(
     (one, other) => one.revision - other.revision,
   );
 }
 
-function sightings({ acknowledged, polls }: WatchHistory): readonly Sighting[] {
+function changes({ acknowledged, polls }: WatchHistory): readonly SeenChange[] {
   return [...acknowledged, ...polls.flatMap(received)];
 }
 
-function received({ changes, by }: RecordedPoll): readonly Sighting[] {
+function received({ changes, by }: RecordedPoll): readonly SeenChange[] {
   return changes.map(([revision, value]) => ({ revision, value, by }));
 }
 
 /** The place of the first of the sorted changes whose revision is above `revision`. */
-export function firstAbove(sorted: readonly Sighting[], revision: number): number {
+export function firstAbove(sorted: readonly SeenChange[], revision: number): number {
   return firstWhere(0, sorted.length, (at) => (sorted[at]?.revision ?? 0) > revision);
 }
 
-function told({ revision, value, by }: Sighting): string {
+function describe({ revision, value, by }: SeenChange): string {
   const change =
     by.f === 'publish'
       ? `the publish of ${valueText(value)} was acknowledged`

@@ -4,7 +4,7 @@ import { identity, valueText } from '../naming/words.ts';
 import { type Poll, pollOf } from './poll.ts';
 
 /** A change, and the operation that reported it: its `publish`, or a `watch`. */
-export type Sighting = Readonly<{ revision: number; value: unknown; by: Operation }>;
+export type SeenChange = Readonly<{ revision: number; value: unknown; by: Operation }>;
 
 export type RecordedPoll = Poll & Readonly<{ by: Operation }>;
 
@@ -12,7 +12,7 @@ export type RecordedPoll = Poll & Readonly<{ by: Operation }>;
 export type WatchHistory = Readonly<{
   /** Every `publish`, by the identity of its value. */
   attempts: ReadonlyMap<string, Operation>;
-  acknowledged: readonly Sighting[];
+  acknowledged: readonly SeenChange[];
   polls: readonly RecordedPoll[];
   /** Every `watch`, by its process. */
   subscribers: ReadonlyMap<number, readonly Operation[]>;
@@ -21,7 +21,7 @@ export type WatchHistory = Readonly<{
 /** Parses the operations. Returns a sentence instead if one of them cannot be checked. */
 export function watchHistory(operations: readonly Operation[]): WatchHistory | string {
   const attempts = new Map<string, Operation>();
-  const acknowledged: Sighting[] = [];
+  const acknowledged: SeenChange[] = [];
   const polls: RecordedPoll[] = [];
   for (const by of operations) {
     const { f, type, input, output, invokeIndex } = by;

@@ -68,15 +68,15 @@ export async function checkSystemCommand(
   const created = [checks, resolve(store)].filter((folder) => !existsSync(folder));
   const directory = checkDirectory(checks);
   process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
-  const told: CheckFinding['kind'][] = [];
+  const reported: CheckFinding['kind'][] = [];
   const tell = ({ kind, text }: CheckFinding): void => {
-    told.push(kind);
+    reported.push(kind);
     process.stdout.write(`  ${labels[kind].padEnd(7)}  ${visibleText(text)}\n`);
   };
   const runs = new TrialRuns(directory, tell, interrupts.stop);
   // Only an ordinary run has oracles, and shows a violation at the start.
   const hasRun = isVirtual ? await checkSimulation(test, runs) : (await runs.run(test)).judgement.facts.final !== null;
-  if (!isVirtual && (hasRun || !told.includes('violation'))) {
+  if (!isVirtual && (hasRun || !reported.includes('violation'))) {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
     try {
       await checkSystem({ test, directory, tell, ...parts }, interrupts.stop);
@@ -97,7 +97,7 @@ export async function checkSystemCommand(
     runs.tellSum();
     declared.leftOut.forEach(tell);
   }
-  const count = (kind: CheckFinding['kind']): number => told.filter((one) => one === kind).length;
+  const count = (kind: CheckFinding['kind']): number => reported.filter((one) => one === kind).length;
   const [violations, problems, unseen] = [count('violation'), count('problem'), count('unseen')];
   if (violations + problems + unseen > 0 || !hasRun) {
     const sums = [

@@ -56,7 +56,7 @@ export const learnerMutants: readonly Mutant[] = [
     number: 38,
     wrongStep: 'a node uses only the instance of a reported decision, and treats its own vote as the value',
     system: sizes(3, 2, 2),
-    rules: broken({ toldValue: (told, vote) => vote?.value ?? told }),
+    rules: broken({ announcedValue: (announced, vote) => vote?.value ?? announced }),
   },
   {
     name: 'applies-past-a-hole',

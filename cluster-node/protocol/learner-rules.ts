@@ -24,8 +24,8 @@ export type LearnerRules = Readonly<{
   reportedBallot(vote: Ballot): Ballot | null;
   /** Is a value chosen when `voters` voted for it in `round`? */
   isChosen(round: Round, voters: NodeSet, rounds: Rounds): boolean;
-  /** The chosen value, when another node reports `told` and the acceptor of this node voted `vote`. */
-  toldValue(told: Value, vote: Vote | null): Value;
+  /** The chosen value, when another node reports `announced` and the acceptor of this node voted `vote`. */
+  announcedValue(announced: Value, vote: Vote | null): Value;
   /** Selects which of the `others` other nodes to ask for missing decisions in this turn. Every second turn asks the leader. */
   nodeToAsk(turn: number, others: number): number;
   /** The instance to execute after `applied`. */
@@ -56,7 +56,7 @@ export const learnerRules: LearnerRules = {
   voter: (sender) => sender,
   reportedBallot: (vote) => vote,
   isChosen: (round, voters, rounds) => rounds.isQuorumOf(round, voters),
-  toldValue: (told) => told,
+  announcedValue: (announced) => announced,
   nodeToAsk: (turn, others) => Math.floor(turn / 2) % others,
   nextToApply: (applied) => applied + 1,
   executes: () => true,

@@ -158,7 +158,7 @@ export class Learner {
 
   /** The chosen values according to another node. `voteIn`: returns the vote of this node's acceptor. */
   believed(entries: readonly ChosenEntry[], voteIn: (instance: number) => Vote | null): readonly ChosenEntry[] {
-    return entries.map(([instance, value]) => [instance, this.#rules.toldValue(value, voteIn(instance))]);
+    return entries.map(([instance, value]) => [instance, this.#rules.announcedValue(value, voteIn(instance))]);
   }
 
   /** Records that `value` is chosen in `instance`. The first known value stays. */

@@ -26,11 +26,11 @@ function deliverAll(): void {
 
 /** The events of rounds since the last call, as `n1 began`. */
 function roundEvents(): string[] {
-  const told = effects.flatMap(({ node, effect }) =>
+  const reported = effects.flatMap(({ node, effect }) =>
     effect.kind === 'trace' && effect.event.kind === 'round' ? [`n${node + 1} ${effect.event.what}`] : [],
   );
   effects = [];
-  return told;
+  return reported;
 }
 
 function timersSet(): string[] {

@@ -26,11 +26,11 @@ export function runStory(story: string): string {
   return `${story
     .trimEnd()
     .split(/\n{2,}/)
-    .map((block) => toldBlock(block, teller))
+    .map((block) => formattedBlock(block, teller))
     .join('\n\n')}\n`;
 }
 
-function toldBlock(block: string, teller: StoryTeller): string {
+function formattedBlock(block: string, teller: StoryTeller): string {
   const lines = block.split('\n');
   const end = lines.indexOf(separator);
   const given = end === -1 ? lines : lines.slice(0, end);

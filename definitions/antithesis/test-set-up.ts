@@ -51,7 +51,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   const isCommand = (allowed: string): boolean =>
     services.commands.some(({ template, name }) => allowed === `${template}/${name}`);
   const isExpected = execution.profile.oracles?.allowedAssertions.some((allowed) => !isCommand(allowed)) === true;
-  const mishaps = started.mishaps?.() ?? [];
+  const deviations = started.deviations?.() ?? [];
   writeJson(run.files.observations, {
     version: 1,
     isInterrupted: signal.aborted,
@@ -68,7 +68,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
       secondHalf: services.output.secondHalf(),
     },
     unexpectedExits,
-    ...(mishaps.length > 0 && { mishaps }),
+    ...(deviations.length > 0 && { mishaps: deviations }),
     recorderLagP99Ms: 0,
     hostClockMovedMs: 0,
     collected: relativeTo(directory, await started.collect(execution.abandon)),

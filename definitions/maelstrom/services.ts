@@ -44,14 +44,14 @@ function sequentialStore(states: number, rng: Rng): Service {
 
 /** Each request goes to one of two replicas. Before half of them, that one learns the writes of the other. */
 function lastWriteWinsStore(rng: Rng): Service {
-  const newReplica = () => ({ clock: 0, versions: new Map<string, Version>(), untold: new Map<string, Version>() });
+  const newReplica = () => ({ clock: 0, versions: new Map<string, Version>(), unsent: new Map<string, Version>() });
   const [one, other] = [newReplica(), newReplica()];
   return (request) => {
     const [own, peer] = rng.fraction() < 0.5 ? [one, other] : [other, one];
     if (rng.fraction() < 0.5) {
-      for (const [key, version] of peer.untold)
+      for (const [key, version] of peer.unsent)
         if (version.time > (own.versions.get(key)?.time ?? -1)) own.versions.set(key, version);
-      peer.untold.clear();
+      peer.unsent.clear();
       own.clock = Math.max(own.clock, peer.clock);
     }
     const key = canonicalText(request['key']);
@@ -59,7 +59,7 @@ function lastWriteWinsStore(rng: Rng): Service {
     if (written === undefined) return reply;
     // The half breaks ties, so that the replicas converge.
     const version = { ...written, time: ++own.clock + (own === one ? 0 : 0.5) };
-    for (const versions of [own.versions, own.untold]) versions.set(key, version);
+    for (const versions of [own.versions, own.unsent]) versions.set(key, version);
     return reply;
   };
 }

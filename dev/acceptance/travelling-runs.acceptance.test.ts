@@ -31,8 +31,8 @@ function newProject(name: string): string {
   cpSync(join(root, 'examples/systems'), at(name), { recursive: true });
   // The node logs what it can tell about its place, and does not sync.
   const server = at(`${name}/my-kv/server.py`);
-  const told = `import os; print(os.getcwd(), __file__, os.stat(__file__), os.path.realpath(os.environ["HOME"]), id([]), flush=True)\n`;
-  writeFileSync(server, told + readFileSync(server, 'utf8').replace('os.fsync(log.fileno())', 'pass'));
+  const reported = `import os; print(os.getcwd(), __file__, os.stat(__file__), os.path.realpath(os.environ["HOME"]), id([]), flush=True)\n`;
+  writeFileSync(server, reported + readFileSync(server, 'utf8').replace('os.fsync(log.fileno())', 'pass'));
   const process = 'process: exec python3 my-kv/server.py {node} {port} {nodes} {data}';
   writeFileSync(at(`${name}/client.yaml`), `${process}\nclient: python3 client.py {address} {port}\n`);
   return at(name);

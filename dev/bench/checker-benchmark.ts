@@ -41,11 +41,11 @@ export type CellTask = Readonly<{ cell: CheckerCell; folder: string; options: Ch
 export function benchmarkChecker(
   options: CheckerBenchOptions,
   folder: string,
-  told: (measurement: CheckerMeasurement) => void,
+  report: (measurement: CheckerMeasurement) => void,
 ): void {
   const recorded = recordedCells.filter(({ file }) => folder !== '' && existsSync(join(folder, file)));
   for (const cell of [...recorded, ...checkerCells]) {
-    if (cellName(cell).includes(options.only)) told(measuredElsewhere({ cell, folder, options }));
+    if (cellName(cell).includes(options.only)) report(measuredElsewhere({ cell, folder, options }));
   }
 }
 

@@ -26,12 +26,12 @@ const ceilingAppendBytes = 256;
  * Runs all requested measurements in sequence, and reports each result immediately. The data directory is on the same disk as the
  * checkout. The directory and the processes are always removed when the benchmark ends.
  */
-export async function benchmarkNode(options: BenchOptions, told: (measurement: Measurement) => void): Promise<void> {
+export async function benchmarkNode(options: BenchOptions, report: (measurement: Measurement) => void): Promise<void> {
   await using children = new Children();
   using directory = temporaryDirectory();
   const { clusterSizes, protocols, profileDirectory, recordsInputs, linkDelayMs } = options;
 
-  told({
+  report({
     system: 'raw append and sync',
     nodes: 1,
     quorums: '',
@@ -65,7 +65,7 @@ export async function benchmarkNode(options: BenchOptions, told: (measurement: M
   ): Promise<void> {
     const { secondsPerLoad: seconds, warmUpSeconds } = options;
     for (const clients of options.clientCounts) {
-      told({ ...about, clients, throughput: await measure({ kind, clientPorts, clients, seconds, warmUpSeconds }) });
+      report({ ...about, clients, throughput: await measure({ kind, clientPorts, clients, seconds, warmUpSeconds }) });
     }
   }
 }

@@ -53,7 +53,7 @@ const marginMs = 1_000;
  */
 export async function benchmarkQuorums(
   { settings, seconds, clients }: QuorumBenchOptions,
-  told: (measurement: QuorumMeasurement) => void,
+  report: (measurement: QuorumMeasurement) => void,
 ): Promise<void> {
   await using children = new Children();
   using directory = temporaryDirectory();
@@ -64,7 +64,7 @@ export async function benchmarkQuorums(
       const used: QuorumSizes = kind === 'fast' ? sizes : { ...sizes, fast: null };
       const protocol = kind === 'fast' ? 'fast-flexible' : 'flexible';
       await using cluster = await startPaxosCluster(children, path, { protocol, nodes, sizes: used });
-      told({ kind, nodes, sizes: used, ...(await watch(cluster, seconds, clients)) });
+      report({ kind, nodes, sizes: used, ...(await watch(cluster, seconds, clients)) });
     }
   }
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { benchmarkRecording, type SlicePair } from './record-benchmark.ts';
 
 test('both clusters of a pair receive load and spend CPU time on their commits', async () => {
-  const told: (readonly [string, readonly SlicePair[]])[] = [];
+  const reported: (readonly [string, readonly SlicePair[]])[] = [];
   await benchmarkRecording(
     {
       protocols: ['fast-flexible'],
@@ -13,10 +13,10 @@ test('both clusters of a pair receive load and spend CPU time on their commits',
       secondsPerSlice: 0.5,
       warmUpSeconds: 0.2,
     },
-    (protocol, pairs) => told.push([protocol, pairs]),
+    (protocol, pairs) => reported.push([protocol, pairs]),
   );
-  expect(told.map(([protocol, pairs]) => [protocol, pairs.length])).toEqual([['fast-flexible', 2]]);
-  for (const { recording, plain } of told.flatMap(([, pairs]) => pairs)) {
+  expect(reported.map(([protocol, pairs]) => [protocol, pairs.length])).toEqual([['fast-flexible', 2]]);
+  for (const { recording, plain } of reported.flatMap(([, pairs]) => pairs)) {
     for (const { cpuMs } of [recording, plain]) {
       // each client waits for its last write, so a slice has a write at any speed; with none, the cost would be infinite
       expect(cpuMs).toBeGreaterThan(0);

@@ -37,14 +37,14 @@ const leadInSeconds = 0.2;
  */
 export async function benchmarkRecording(
   options: RecordBenchOptions,
-  told: (protocol: Protocol, pairs: readonly SlicePair[]) => void,
+  report: (protocol: Protocol, pairs: readonly SlicePair[]) => void,
 ): Promise<void> {
   await using children = new Children();
   using directory = temporaryDirectory();
   for (const protocol of options.protocols) {
     for (let number = 0; number < options.clusters; number += 1) {
       const path = join(directory.path, `${protocol}-${number}`);
-      told(protocol, await comparedPairs(children, path, protocol, options));
+      report(protocol, await comparedPairs(children, path, protocol, options));
     }
   }
 }

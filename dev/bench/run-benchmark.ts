@@ -26,7 +26,7 @@ const widths = [10, 12, 14, 9, 21];
  */
 export async function benchmarkRun(
   { seconds, clients, repetitions }: RunBenchOptions,
-  told: (readings: RunReadings) => void,
+  report: (readings: RunReadings) => void,
 ): Promise<void> {
   const program = join(root, 'bin/ballotproof.mjs');
   await execa(process.execPath, [program, '--version'], { timeout: marginMs }); // makes the bundles
@@ -47,7 +47,7 @@ export async function benchmarkRun(
       env: { BENCH_READINGS: path },
       timeout: seconds * 1_000 + marginMs,
     });
-    told(JSON.parse(readFileSync(path, 'utf8')));
+    report(JSON.parse(readFileSync(path, 'utf8')));
   }
 }
 

@@ -111,10 +111,10 @@ async function startEngine(): Promise<void> {
     if ((await engineVersion()) !== null) return;
     await sleep(waitMs);
   }
-  const told = existsSync(engineLog)
+  const reported = existsSync(engineLog)
     ? await $`tail -n 5 ${engineLog}`
     : await $({ nothrow: true, quiet: true })`journalctl -u docker -n 5`;
-  throw new Error(`Docker did not respond within ${(engineWaitsMax * waitMs) / 1000} s. Output:\n${told.stdout}`);
+  throw new Error(`Docker did not respond within ${(engineWaitsMax * waitMs) / 1000} s. Output:\n${reported.stdout}`);
 }
 
 /** A minimal Debian image with the programs for holders and clock faults. Root can build it without a registry. */

@@ -69,7 +69,7 @@ class NodeCluster implements Cluster {
   readonly #assertions: ClusterAssertions;
   readonly #unexpectedExits: UnexpectedExit[] = [];
   readonly #wereReady = new Set<string>();
-  readonly #mishaps = new Set<string>();
+  readonly #deviations = new Set<string>();
   #isRemoved = false;
 
   constructor(parts: NodeClusterParts, resources: ClusterResources, assertions: ClusterAssertions) {
@@ -138,8 +138,8 @@ class NodeCluster implements Cluster {
     return this.#unexpectedExits;
   }
 
-  mishaps(): readonly string[] {
-    return [...this.#mishaps, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.mishap?.() ?? [])];
+  deviations(): readonly string[] {
+    return [...this.#deviations, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.deviation?.() ?? [])];
   }
 
   assertions(): CollectedAssertions {
@@ -201,7 +201,7 @@ class NodeCluster implements Cluster {
         this.#listeners.emit({ kind, node: driver.node });
       },
       onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),
-      onMishap: (sentence) => void this.#mishaps.add(sentence),
+      onDeviation: (sentence) => void this.#deviations.add(sentence),
     });
     return member;
   }

@@ -18,8 +18,8 @@ import type { LogMark } from './log-times.ts';
 import type { NodeFiles } from './node-files.ts';
 import type { NodeListeners } from './node-listeners.ts';
 
-/** A running process. `exited` rejects if the process can no longer be watched. `mishap`: what did not happen as planned. */
-export type Started = Readonly<{ exited: Promise<Exit>; mishap?: string }>;
+/** A running process. `exited` rejects if the process can no longer be watched. `deviation`: what did not happen as planned. */
+export type Started = Readonly<{ exited: Promise<Exit>; deviation?: string }>;
 
 /** All that differs between a process, a container and an external container. `Node` owns the life cycle. */
 export interface NodeDriver

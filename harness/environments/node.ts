@@ -36,7 +36,7 @@ export type NodeParts = Readonly<{
   onEvent(kind: 'start' | 'exit'): void;
   onUnexpectedExit(end: Omit<UnexpectedExit, 'atNs'>): void;
   /** Called when a kill or a restart did not happen as planned. */
-  onMishap(sentence: string): void;
+  onDeviation(sentence: string): void;
 }>;
 
 /** One start of a node. `end` is null while it runs. `recovery`, until it is ready: what it recovers from, and where its log begins. */
@@ -290,7 +290,7 @@ export class Node implements FaultyNode, StatedNode {
       return ports.some((port) => !open.includes(port));
     };
     if (ports.length === 0 || (await waitUntil(hasClosedPort, { timeoutMs: endTimeoutMs }))) return;
-    this.#parts.onMishap(
+    this.#parts.onDeviation(
       `${this.node} was killed, but its port stayed open. Its command must run the server in the foreground, and in the same process group`,
     );
   }
@@ -357,7 +357,7 @@ export class Node implements FaultyNode, StatedNode {
     const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     void this.#watch(this.#current, started);
-    if (started.mishap !== undefined) this.#parts.onMishap(started.mishap);
+    if (started.deviation !== undefined) this.#parts.onDeviation(started.deviation);
     await this.driver.afterStart?.();
     this.#parts.onEvent('start');
   }
@@ -376,7 +376,7 @@ export class Node implements FaultyNode, StatedNode {
     current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;
     const { recovery } = current;
     if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))
-      this.#parts.onMishap(`the shell of ${this.node} could not run its program after ${recovery.from}`);
+      this.#parts.onDeviation(`the shell of ${this.node} could not run its program after ${recovery.from}`);
     await this.#report(end, recovery);
     const { restartTimeoutMs } = this.driver;
     if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);

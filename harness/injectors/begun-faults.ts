@@ -18,18 +18,18 @@ type Prepare = (fault: Fault) => PreparedFault;
 /** Tracks the faults of a cluster from injection to healing. Each is healed once, even if it was only partly injected. */
 export class BegunFaults implements FaultInjector {
   readonly #injectors: Partial<Injectors>;
-  readonly #hasty: Partial<Injectors>;
+  readonly #overlapping: Partial<Injectors>;
   readonly #begun = new Set<PreparedFault>();
 
-  /** `hasty`: the injectors whose faults wait for no node. */
-  constructor(injectors: Partial<Injectors>, hasty: Partial<Injectors> = injectors) {
-    this.#hasty = hasty;
+  /** `overlapping`: the injectors whose faults wait for no node. */
+  constructor(injectors: Partial<Injectors>, overlapping: Partial<Injectors> = injectors) {
+    this.#overlapping = overlapping;
     this.#injectors = injectors;
   }
 
-  async inject(fault: Fault, signal: AbortSignal, how?: Readonly<{ isHasty: boolean }>): Promise<ActiveFault> {
+  async inject(fault: Fault, signal: AbortSignal, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault> {
     signal.throwIfAborted();
-    const prepared = this.#prepare(fault, how?.isHasty === true ? this.#hasty : this.#injectors);
+    const prepared = this.#prepare(fault, how?.mayOverlap === true ? this.#overlapping : this.#injectors);
     this.#begun.add(prepared); // added first, so that a partly injected fault is healed too
     await prepared.begin(signal);
     return {

@@ -96,7 +96,7 @@ export class CallFault implements PreparedFault {
     const startNs = clock.nowNs();
     while (!(await this.#isHit())) {
       if (this.#isHealing || this.#victims.length === 0) return;
-      // Looks are skipped until there is news. The pause after a hit stays, so that the last packets of a node can arrive or not.
+      // Looks are skipped until something happens. The pause after a hit stays, so that the last packets of a node can arrive or not.
       await Promise.race(this.#victims.map(async ({ calls }) => calls.untilHit?.()));
       await clock.sleep(lookEveryMs - (Math.round((clock.nowNs() - startNs) / 1e6) % lookEveryMs));
     }

@@ -1,7 +1,7 @@
 import type { NamedVerdict, SystemAudit } from '#interfaces';
 
 /** The checkers' verdicts, and the contradictions in the run's record. */
-export type Testimony = Readonly<{
+export type UncheckedVerdicts = Readonly<{
   /** The verdict on the clients' history. */
   history: NamedVerdict;
   audit: Pick<SystemAudit, 'verdicts' | 'alarms' | 'witness'>;
@@ -10,7 +10,7 @@ export type Testimony = Readonly<{
   /** Contradictions in the record itself. */
   contradictions: readonly string[];
   /** Kills and restarts that did not happen as planned (default: none). */
-  mishaps?: readonly string[];
+  deviations?: readonly string[];
 }>;
 
 /**
@@ -26,10 +26,10 @@ export type SupportedVerdicts = Readonly<{
  * If the record of the harness is wrong, a violation in the history or by an oracle says nothing about the system, and that verdict
  * becomes `unknown`. Violations in the nodes' own files still count, unless the harness misconfigured or damaged the nodes.
  */
-export function discountUnsupported(testimony: Testimony): SupportedVerdicts {
-  const { history, audit, oracles = [], contradictions, mishaps = [] } = testimony;
+export function discountUnsupported(given: UncheckedVerdicts): SupportedVerdicts {
+  const { history, audit, oracles = [], contradictions, deviations = [] } = given;
   const { contradictions: seen = [], explainsHistory = null } = audit.witness ?? {};
-  const mistreatedNodes = [...(audit.witness?.mistreatedNodes ?? []), ...mishaps];
+  const mistreatedNodes = [...(audit.witness?.mistreatedNodes ?? []), ...deviations];
   const isRefuted = history.verdict.kind === 'invalid' && explainsHistory === true;
   const isTooLenient = history.verdict.kind === 'valid' && explainsHistory === false;
   const found = [

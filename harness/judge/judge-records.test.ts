@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import { discountUnsupported, type Testimony } from './discount-unsupported.ts';
+import { discountUnsupported, type UncheckedVerdicts } from './discount-unsupported.ts';
 import { judgeRecords } from './judge-records.ts';
 
 const values = { n1: '1', n2: '2' };
@@ -19,9 +19,9 @@ test('local reads do not count if a fault may still have been in force', () => {
   expect(judgeRecords({ ...run, ops: [unhealed] })).toEqual([]);
 });
 
-test.for<[Partial<Testimony>, string]>([
+test.for<[Partial<UncheckedVerdicts>, string]>([
   [{}, 'invalid'],
-  [{ mishaps: ['n1 was restarted with another data directory'] }, 'unknown'],
+  [{ deviations: ['n1 was restarted with another data directory'] }, 'unknown'],
   [{ contradictions: ['all clients talked to n1'] }, 'unknown'],
 ])('after %j of the harness, a violation that an oracle found is %s', ([errors, kind]) => {
   const { verdicts } = discountUnsupported({

@@ -67,12 +67,12 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     clientsView.kind === 'invalid'
       ? []
       : await runSelfTests(ops, { workload, rng: seededRng(plan.seed).fork('self-tests'), limits });
-  const testimony = discountUnsupported({
+  const supported = discountUnsupported({
     history: { checker: workload.checker, verdict: clientsView },
     audit,
     oracles: judgeRecords({ nodes: plan.nodes, ops, records: observations?.records ?? {}, profile, audit }),
     contradictions: checkRecord({ plan, profile, ops, observations }),
-    mishaps: loss === null ? (observations?.mishaps ?? []) : [loss],
+    deviations: loss === null ? (observations?.mishaps ?? []) : [loss],
   });
   const { facts, summary } = gatherFacts({
     plan,
@@ -83,7 +83,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     simulation: readSimulationRecord(files),
     audit,
     selfTests,
-    ...testimony,
+    ...supported,
   });
   // All other findings may follow from the loss.
   const found: readonly RuleResult[] =

@@ -67,9 +67,9 @@ test('an interrupted run is marked as interrupted', () => {
 
 test('clock skews are reported, with the lease reads served during them', () => {
   const clocks = { greatestSkews: [{ node: 'n2', wallMs: -1250, monotonicMs: 3 }], leaseReads: 812 };
-  const told = text({ clocks });
-  expect(told).toContain('  - 812 lease reads were served in windows with confirmed clock skew.');
-  expect(told).toMatch(/^ {2}n2 +-1250 +3$/m);
+  const reported = text({ clocks });
+  expect(reported).toContain('  - 812 lease reads were served in windows with confirmed clock skew.');
+  expect(reported).toMatch(/^ {2}n2 +-1250 +3$/m);
 });
 
 test('each fault window is a row with its fault, its evidence and the client results', () => {

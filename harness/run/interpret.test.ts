@@ -62,7 +62,7 @@ async function run(
 }
 
 const byNumber = (a: Op['process'], b: Op['process']): number => Number(a) - Number(b);
-const told = (ops: readonly Op[]): string[] =>
+const reported = (ops: readonly Op[]): string[] =>
   ops.map(({ process, type, value }) => `${process} ${type} ${String(value)}`);
 
 test('every invocation is recorded before its op is performed, and every op completes', async () => {
@@ -106,7 +106,7 @@ test('a read carries the value that was read, a write the one that was written',
     { f: 'write', key: 'r0', value: 7, rules: { access: 'write', records: 'request' } },
   ];
   const { ops } = await run(each(intents), ok, [0]);
-  expect(told(ops)).toEqual(['0 invoke null', '0 ok read-value', '0 invoke 7', '0 ok 7']);
+  expect(reported(ops)).toEqual(['0 invoke null', '0 ok read-value', '0 invoke 7', '0 ok 7']);
 });
 
 test('a rejection and an op that was never sent are fail; a lost answer is info, for a read too', async () => {

@@ -33,7 +33,7 @@ export type RunObservations = Readonly<{
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];
   /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
   receipts?: readonly ReceiptCount[];
-  /** Kills and restarts that did not happen as planned, in sentences. Absent: none. */
+  /** The deviations from the plan in kills and restarts, in sentences. Absent: none. */
   mishaps?: readonly string[];
   /** The host of each node. Absent: all ran on one machine. */
   hosts?: Readonly<Record<string, string>>;

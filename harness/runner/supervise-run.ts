@@ -81,8 +81,8 @@ export async function superviseRun(
   ];
   const failures: Extract<ControllerMessage, { kind: 'failed' }>[] = [];
   let hasUpgraded = false;
-  const onMessage = (told: unknown): void => {
-    const message = told as ControllerMessage;
+  const onMessage = (reported: unknown): void => {
+    const message = reported as ControllerMessage;
     if (message.kind === 'failed') return void failures.push(message);
     hasUpgraded ||= message.events.some(provesUpgrade);
     for (const event of message.events) observe(event);
@@ -189,8 +189,8 @@ function hasNewFile({ folder }: UnpackedVersion, hashes: Readonly<Record<string,
 
 function provesUpgrade(event: RunEvent): boolean {
   if (event.kind !== 'op' || event.op.process !== 'nemesis' || event.op.f !== 'upgrade') return false;
-  const told = event.op.value as NemesisEvent;
-  return told.phase === 'probe' && told.effective && told.isIdle !== true;
+  const reported = event.op.value as NemesisEvent;
+  return reported.phase === 'probe' && reported.effective && reported.isIdle !== true;
 }
 
 /** A version that nodes run; null: there is none. */

@@ -151,7 +151,7 @@ async function observeCluster(
 
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
-  const mishaps = cluster.mishaps?.() ?? [];
+  const deviations = cluster.deviations?.() ?? [];
   const records = {
     ...reports?.records,
     ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used)) }),
@@ -169,7 +169,7 @@ async function observeCluster(
     leaders: watch.leaders.all,
     unexpectedExits: cluster.unexpectedExits(),
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
-    ...(mishaps.length > 0 && { mishaps }),
+    ...(deviations.length > 0 && { mishaps: deviations }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),
     hostClockMovedMs: guard.movedMs,

@@ -28,7 +28,7 @@ function standIn(outcome: (one: Case) => Partial<HuntAttempt> | null): HuntSearc
   };
 }
 
-test('without news it draws consecutive seeds, and stops at the first violation', async () => {
+test('without new situations it draws consecutive seeds, and stops at the first violation', async () => {
   const search = standIn(({ family }) => (family >= 13 ? { verdict: 'invalid' } : {}));
   const hunted = await huntCases(search, { firstSeed: 10 });
   expect(search.ran).toEqual([10, 11, 12, 13].map((family) => ({ family, depth: 0 })));

@@ -6,8 +6,10 @@ import type { HuntAttempt, HuntSearch } from './search.ts';
 /** `number` counts from 1. `parent`: the number of the run that it varies; null: it was drawn. */
 export type HuntStep<Case> = Readonly<{ number: number; one: Case; parent: number | null }>;
 
-/** `news`: the number of situations that no earlier run had reached. */
-export type HuntedRun<Case, Ended = HuntAttempt> = HuntStep<Case> & Omit<Ended, 'reached'> & Readonly<{ news: number }>;
+/** `freshCount`: the number of situations that no earlier run had reached. */
+export type HuntedRun<Case, Ended = HuntAttempt> = HuntStep<Case> &
+  Omit<Ended, 'reached'> &
+  Readonly<{ freshCount: number }>;
 
 export type HuntRequest<Case, Ended> = Readonly<{
   firstSeed: number;
@@ -63,9 +65,9 @@ export async function huntCases<Case, Ended extends HuntAttempt>(
     const known = reached.size;
     const fresh = situations.filter((situation) => !reached.has(situation));
     for (const situation of fresh) reached.add(situation);
-    const run = { ...step, ...ended, news: reached.size - known };
+    const run = { ...step, ...ended, freshCount: reached.size - known };
     // Everything is new to the first run.
-    if (known > 0) queue.reward({ ...step, verdict: attempt.verdict, news: run.news });
+    if (known > 0) queue.reward({ ...step, verdict: attempt.verdict, freshCount: run.freshCount });
     counts[attempt.verdict] += 1;
     onEnd?.(run, fresh);
     if (attempt.verdict !== 'invalid') continue;
@@ -108,8 +110,8 @@ class CaseQueue<Case> {
   }
 
   /** The variations of an `unknown` run may prove as little, and those of a failed one would find the same again. */
-  reward(run: HuntStep<Case> & Pick<HuntedRun<Case>, 'verdict' | 'news'>): void {
-    const earned = Math.min(run.news, variationsMax[run.verdict]);
+  reward(run: HuntStep<Case> & Pick<HuntedRun<Case>, 'verdict' | 'freshCount'>): void {
+    const earned = Math.min(run.freshCount, variationsMax[run.verdict]);
     for (let left = earned; left > 0; left--) this.#earned.push(run);
   }
 }

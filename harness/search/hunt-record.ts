@@ -65,12 +65,12 @@ export class HuntRecord {
   }
 
   add(ended: HuntedPlan): void {
-    const { number, verdict, news, second, one, injected, tried = nothingTried } = ended;
+    const { number, verdict, freshCount, second, one, injected, tried = nothingTried } = ended;
     if (this.#isEarlyUnknown(ended)) this.#unknown.push(ended);
     this.#finished.push({ faults: one.faults, workload: one.workload, injected });
     this.#unproved.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
-    if (news > 0) this.#lastNewsRun = number;
+    if (freshCount > 0) this.#lastNewsRun = number;
     if (second !== undefined) this.#repeats.twice += 1;
     if (second?.difference) {
       this.#repeats.different += 1;

@@ -137,7 +137,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
     ...(failures.length === 0
-      ? [...triedLines(hunted.tried), ...untriedLines(hunted), ...assertionLines(hunted), ...newsLines(hunted)]
+      ? [...triedLines(hunted.tried), ...untriedLines(hunted), ...assertionLines(hunted), ...lastFreshLines(hunted)]
       : []),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
     ...repeatLines(hunted),
@@ -186,7 +186,7 @@ function assertionLines({ assertions, properties }: HuntedSystem): readonly stri
   ];
 }
 
-function newsLines({ lastNewsRun, runs }: HuntedSystem): readonly string[] {
+function lastFreshLines({ lastNewsRun, runs }: HuntedSystem): readonly string[] {
   const total = runs.valid + runs.unknown;
   if (total < 2) return [];
   const advice = lastNewsRun > total * 0.75 ? ', so a longer hunt may reach more' : '';

@@ -97,13 +97,13 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         );
       },
       onEnd: (ended, fresh) => {
-        const { number, verdict, sentence, news, directory, second } = ended;
+        const { number, verdict, sentence, freshCount, directory, second } = ended;
         const differs = second !== undefined && second.difference !== null;
         const again = second === undefined ? '' : `; a second run ${differs ? 'differed' : 'was the same'}`;
         const owed = (ended.owed ?? []).map(({ subject }) => subjectText(subject));
         const lack = owed.length === 0 ? '' : `, but another run has to prove ${[...new Set(owed)].join(', ')}`;
         const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
-        say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
+        say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(freshCount, 'new situation')}${again})`);
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
         const [isFinding, kept] = [record.isNewFailure(ended), record.keptDirectories(ended)];

@@ -7,7 +7,7 @@ import { MergedRuns, seedsOfPart } from './merged-runs.ts';
 function run(verdict: VerdictKind, seed: number, fingerprint: string | null = null): HuntedPlan {
   const one = { workload: 'register', set: [], faults: ['kill'], intervalS: 10, seed };
   const ended = { verdict, sentence: `Stale read on n${seed}: r0`, fingerprint, directory: `run-${seed}`, tookMs: 1 };
-  return { ...ended, number: 1, one, parent: null, news: 9 };
+  return { ...ended, number: 1, one, parent: null, freshCount: 9 };
 }
 
 test('each part has its own seeds, also after another has left', () => {
@@ -31,8 +31,8 @@ test('the parts share the total of runs, and the unfinished run of a lost part g
 
 test('a situation is new only for the first part that reaches it', () => {
   const merged = new MergedRuns(1, null);
-  expect(merged.add(merged.join(), run('valid', 1), ['log: a', 'log: b'])).toMatchObject({ number: 1, news: 2 });
-  expect(merged.add(merged.join(), run('valid', 2), ['log: b', 'log: c'])).toMatchObject({ number: 2, news: 1 });
+  expect(merged.add(merged.join(), run('valid', 1), ['log: a', 'log: b'])).toMatchObject({ number: 1, freshCount: 2 });
+  expect(merged.add(merged.join(), run('valid', 2), ['log: b', 'log: c'])).toMatchObject({ number: 2, freshCount: 1 });
 });
 
 test('a hunt without a run is unknown', () => {

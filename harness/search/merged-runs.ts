@@ -53,13 +53,13 @@ export class MergedRuns {
     this.#running.delete(part);
   }
 
-  /** Returns the run with its number and its news in the whole hunt. `fresh`: the situations that were new to its part. */
+  /** Returns the run with its number and its count of new situations in the whole hunt. `fresh`: the situations that were new to its part. */
   add(part: number, run: HuntedPlan, fresh: readonly string[]): HuntedPlan {
     const known = this.#reached.size;
     for (const situation of fresh) this.#reached.add(situation);
     this.leave(part);
     this.#counts[run.verdict] += 1;
-    const merged = { ...run, number: this.count, parent: null, news: this.#reached.size - known };
+    const merged = { ...run, number: this.count, parent: null, freshCount: this.#reached.size - known };
     if (run.verdict === 'invalid') this.#failure ??= merged;
     return merged;
   }

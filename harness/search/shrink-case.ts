@@ -28,8 +28,8 @@ export async function shrinkCase<Case>(first: Case, request: ShrinkRequest<Case>
     const tookMs = trials.attemptsOf(best).at(-1)?.tookMs ?? Number.POSITIVE_INFINITY;
     return !trials.isOver && leftMs() > Math.min(reserveMaxMs, (search.tries + 3) * tookMs);
   };
-  const hasty = await descend(first, { ...request, hasTime, missesMax: 1 });
-  const found = { ...(await mostReliable(hasty.kept, request)), isComplete: hasty.isComplete };
+  const quick = await descend(first, { ...request, hasTime, missesMax: 1 });
+  const found = { ...(await mostReliable(quick.kept, request)), isComplete: quick.isComplete };
   const isRare = found.one === first && found.tally.same > 0 && rateOf(found.tally) < wantedRate;
   if (!isRare) return found;
   const { kept, isComplete } = await descend(first, { ...request, hasTime, missesMax: search.tries });

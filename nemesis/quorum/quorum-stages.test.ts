@@ -95,7 +95,7 @@ describe.each(settings)('with N/L/R/F = %s/%s/%s/%s', (...sizes) => {
     const pause = asleep?.faults.find(({ kind }) => kind === 'pause');
     expect(sets?.shared).toEqual(expect.arrayContaining(pause?.kind === 'pause' ? [...pause.nodes] : ['nobody']));
     expect(asleep?.faults[0]).toEqual(exact?.faults[0]);
-    expectUntold(last, sets);
+    expectUnannounced(last, sets);
   });
 
   test('tight-fast: first the voters without the leader, then exactly the reporters, without the decision', () => {
@@ -111,10 +111,10 @@ describe.each(settings)('with N/L/R/F = %s/%s/%s/%s', (...sizes) => {
       const mute = node === leader ? [] : [leader];
       expect([...(grudge[node] ?? [])].sort()).toEqual([...deafTo, ...mute].sort());
     }
-    expectUntold(last, sets);
+    expectUnannounced(last, sets);
   });
 
-  function expectUntold(stage: FaultStage | undefined, sets: ReturnType<typeof tightSets>): void {
+  function expectUnannounced(stage: FaultStage | undefined, sets: ReturnType<typeof tightSets>): void {
     const grudge = grudgeOf(stage);
     const { voters = [], reporters = [] } = sets ?? {};
     for (const node of reporters) {

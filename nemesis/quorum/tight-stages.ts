@@ -59,7 +59,7 @@ function tightClassic(quorums: NamedQuorums, leader: string, sets: TightSets): r
     ...(quorums.has('fast') && nodes.length > 2 ? [noFastDecisionStage(quorums, leader)] : []),
     { name: 'an exact classic quorum', faults: [exact], forMs: exactQuorumMs },
     { name: 'one voter sleeps', faults: [exact, { kind: 'pause', nodes: [sleeper] }], forMs: asleepMs },
-    untoldStage('tight-classic', nodes, sets),
+    unannouncedStage('tight-classic', nodes, sets),
   ];
 }
 
@@ -83,11 +83,11 @@ function tightFast({ nodes }: NamedQuorums, leader: string, sets: TightSets): re
       faults: [clientless, quorumPartition('tight-fast', muted)],
       forMs: muteMs,
     },
-    untoldStage('tight-fast', nodes, sets),
+    unannouncedStage('tight-fast', nodes, sets),
   ];
 }
 
-function untoldStage(variant: TightVariant, nodes: readonly string[], sets: TightSets): FaultStage {
+function unannouncedStage(variant: TightVariant, nodes: readonly string[], sets: TightSets): FaultStage {
   const faults = [quorumPartition(variant, untold(nodes, sets))];
   return { name: 'an exact phase-1 quorum', faults, forMs: null, untilLedBy: sets.reporters };
 }

@@ -1,7 +1,7 @@
 import { OperatingError } from '#foundation';
 import { nodeNames, nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import type { AvailabilityRow } from './measure-results.ts';
-import type { ObservedCluster, Sighting } from './observed-cluster.ts';
+import type { ObservedCluster, WaitResult } from './observed-cluster.ts';
 
 /** A row without the columns that all rows of a path share. */
 export type ObservedRow = Omit<AvailabilityRow, 'path' | 'survives'>;
@@ -30,7 +30,7 @@ export async function observeLeaderChange(
   const old = await cluster.settledLeader(patience.progressMs);
   const others = cluster.alive.filter((node) => node !== old);
   // Some systems call a candidate the leader. So a write is the better proof, where only a leader can perform it.
-  const newLeader = (timeoutMs: number): Promise<Sighting> =>
+  const newLeader = (timeoutMs: number): Promise<WaitResult> =>
     holds(system, 'classic', cluster.alive) && !holds(system, 'fast', cluster.alive)
       ? cluster.writes(timeoutMs)
       : cluster.leader(timeoutMs);
@@ -71,7 +71,7 @@ export function livingForFast(
 export function rowOf(
   { killed }: Pick<ObservedCluster, 'killed'>,
   predicted: ObservedRow['predicted'],
-  { isSeen, sentence }: Pick<Sighting, 'isSeen' | 'sentence'>,
+  { isSeen, sentence }: Pick<WaitResult, 'isSeen' | 'sentence'>,
 ): ObservedRow {
   return {
     killed,
@@ -81,7 +81,7 @@ export function rowOf(
   };
 }
 
-function longerThan({ afterMs }: Sighting): number {
+function longerThan({ afterMs }: WaitResult): number {
   return Math.max(patience.noProgressMs, afterMs * patience.factor);
 }
 

@@ -5,7 +5,7 @@ import type { Cluster } from '#interfaces';
 import { namesInWords } from './measure-results.ts';
 
 /** What a wait for progress saw. `isSeen` is null if the wait proves nothing. */
-export type Sighting = Readonly<{ isSeen: boolean | null; afterMs: number; sentence: string }>;
+export type WaitResult = Readonly<{ isSeen: boolean | null; afterMs: number; sentence: string }>;
 
 /** Time for messages of killed nodes to arrive. */
 const drainMs = 500;
@@ -92,7 +92,7 @@ export class ObservedCluster {
   }
 
   /** Waits until `wanted` writes that begin from now on have succeeded. */
-  async writes(timeoutMs: number, wanted: number = 1): Promise<Sighting> {
+  async writes(timeoutMs: number, wanted: number = 1): Promise<WaitResult> {
     if (this.#alive.length === 0) return { isSeen: false, afterMs: 0, sentence: 'no nodes remain' };
     const counts = this.#load.countFromNow(this.#alive);
     const afterMs = await this.#wait(timeoutMs, () => counts().written >= wanted);
@@ -103,7 +103,7 @@ export class ObservedCluster {
   }
 
   /** Waits until a living node reports that it leads. */
-  async leader(timeoutMs: number): Promise<Sighting> {
+  async leader(timeoutMs: number): Promise<WaitResult> {
     if (this.#alive.length === 0) return { isSeen: false, afterMs: 0, sentence: 'no nodes remain' };
     let leaders: readonly string[] = [];
     const afterMs = await this.#wait(timeoutMs, async () => {

@@ -101,7 +101,8 @@ export function readAnswer(found: Found, context: Context): Answer {
   const usable = isTelling ? undefined : answer;
   const source = usable !== undefined && (value === undefined || !isEmpty(usable.value)) ? usable : value;
   const isFound = !isAsking || taken(found.found, 'output') !== false;
-  const told = source === value && !isEvent && !isAsking ? input : taken(source, source === value ? 'value' : 'output');
+  const reported =
+    source === value && !isEvent && !isAsking ? input : taken(source, source === value ? 'value' : 'output');
   let ending = readEnding(statements, kind, words);
   // The request was answered, and the answer is that the condition did not hold.
   const refusal = kind === 'conditional' ? statements.find(isRefusal) : undefined;
@@ -116,7 +117,7 @@ export function readAnswer(found: Found, context: Context): Answer {
     basis: ending.basis,
     by: ending.by,
     objections: ending.objections,
-    output: isFound ? (told ?? (isEvent || isAsking ? null : input)) : null,
+    output: isFound ? (reported ?? (isEvent || isAsking ? null : input)) : null,
     source: source ?? (isFound ? null : (found.found ?? null)),
     rival:
       source !== value &&

@@ -29,7 +29,7 @@ function stepBack(answered: readonly Answered[]): string | null {
       if (over.revision > (newest?.revision ?? 0)) newest = over;
     }
     if (newest !== undefined && later.revision < newest.revision + Number(isChange(later)))
-      return `Revision ${later.revision < newest.revision ? 'went back' : 'used twice'}: ${told(later)}, although ${told(newest)} before it began.`;
+      return `Revision ${later.revision < newest.revision ? 'went back' : 'used twice'}: ${describe(later)}, although ${describe(newest)} before it began.`;
   }
   return null;
 }
@@ -37,7 +37,7 @@ function stepBack(answered: readonly Answered[]): string | null {
 function sharedRevision(answered: readonly Answered[]): string | null {
   const changes = Map.groupBy(answered.filter(isChange), ({ revision }) => revision);
   const [one, other] = [...changes.values()].find(({ length }) => length > 1) ?? [];
-  return one && other ? `Two changes with one revision: ${told(one)}, and ${told(other)}.` : null;
+  return one && other ? `Two changes with one revision: ${describe(one)}, and ${describe(other)}.` : null;
 }
 
 /** In the order of the revisions, each answer agrees with the last change of its key, unless a write of `unknown` can explain it. */
@@ -63,7 +63,7 @@ function wrongState(answered: readonly Answered[], unknown: readonly EtcdOperati
       f === 'read'
         ? `${JSON.stringify(output)}${modRevision === null ? '' : ` of revision ${modRevision}`}`
         : `${deleted} keys`;
-    return `Wrong answer for its revision: ${told(one)} and found ${found}, although ${last === undefined ? 'the key had not been written' : told(last)}.`;
+    return `Wrong answer for its revision: ${describe(one)} and found ${found}, although ${last === undefined ? 'the key had not been written' : describe(last)}.`;
   }
   return null;
 }
@@ -72,7 +72,7 @@ function isChange({ f, input, deleted }: EtcdOperation): boolean {
   return f === 'write' && (input !== null || (deleted ?? 0) > 0);
 }
 
-function told({ f, key, input, revision, place }: Answered): string {
+function describe({ f, key, input, revision, place }: Answered): string {
   const name = f === 'read' ? 'read' : input === null ? 'delete' : 'put';
   return `the ${name} of ${JSON.stringify(key)} (${placeText(place)}) returned revision ${revision}`;
 }

@@ -1,6 +1,6 @@
 import { itemsOf } from '#foundation';
 import { malformed, type Place } from './place.ts';
-import { type Fields, plainFields, type Told } from './plain-fields.ts';
+import { type Fields, type OperationFields, plainFields } from './plain-fields.ts';
 import { printed } from './printed.ts';
 
 const requestTypes: ReadonlySet<unknown> = new Set([
@@ -46,7 +46,7 @@ export function etcdRevisions(output: unknown): EtcdRevisions {
  * error that names them.
  * @throws HistoryError HISTORY_MALFORMED
  */
-export function etcdOperation(input: unknown, output: unknown, place: Place): Told {
+export function etcdOperation(input: unknown, output: unknown, place: Place): OperationFields {
   const request = plainFields(input) ?? {};
   const response = plainFields(output) ?? {};
   const type = outcomeOf(response);
@@ -74,7 +74,12 @@ export function etcdOperation(input: unknown, output: unknown, place: Place): To
   return { f: 'write', key, input: written, output: written, type: type === 'fail' ? 'info' : type };
 }
 
-function readOf(range: Fields, answer: unknown, type: Told['type'], refused: (what: string) => Error): Told {
+function readOf(
+  range: Fields,
+  answer: unknown,
+  type: OperationFields['type'],
+  refused: (what: string) => Error,
+): OperationFields {
   const { start: key = range['key'], end = '', revision = 0 } = range;
   if (typeof key !== 'string') throw refused('no key');
   if (end !== '' || range['withprefix'] === true) throw refused('a range of keys');
@@ -86,7 +91,7 @@ function readOf(range: Fields, answer: unknown, type: Told['type'], refused: (wh
 }
 
 /** A persisted request whose response was lost is `info`, because its end time is unknown. */
-function outcomeOf({ error = '', persisted = false, clienterror = '' }: Fields): Told['type'] {
+function outcomeOf({ error = '', persisted = false, clienterror = '' }: Fields): OperationFields['type'] {
   if (clienterror !== '') return 'fail';
   return error === '' && persisted === false ? 'ok' : 'info';
 }

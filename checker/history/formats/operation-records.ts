@@ -11,7 +11,7 @@ import { isTransaction, withoutAnswers } from '../transaction-answer.ts';
 import { type EtcdOperation, etcdContradictions } from './etcd-contradictions.ts';
 import { etcdOperation, etcdRevisions } from './etcd-operation.ts';
 import { malformed, type Place } from './place.ts';
-import type { Told } from './plain-fields.ts';
+import type { OperationFields } from './plain-fields.ts';
 import { printed } from './printed.ts';
 import { type TimedOperation, TimedOperations } from './timed-operations.ts';
 
@@ -51,17 +51,17 @@ export class OperationRecords {
       begun.field.unitNs === null || (ended?.field.unitNs ?? null) === null ? 1n : BigInt(field.unitNs ?? 1);
     const start = timeOf(taken(begun, 'start'), place);
     const isOpen = isNever(taken(ended, 'end'), start);
-    const told = this.#isEtcd
+    const reported = this.#isEtcd
       ? etcdOperation(taken(found.input, 'input'), taken(found.output, 'output'), place)
-      : this.#told(found, isOpen, place);
+      : this.#reported(found, isOpen, place);
     const process = readProcess(found, place);
     if (this.#isEtcd) this.#clients.add(process);
     const operation: TimedOperation = {
-      f: told.f,
-      key: told.key ?? null,
-      input: told.input,
-      output: told.output,
-      type: isOpen && (this.#isEtcd || told.type !== 'fail') ? 'info' : told.type,
+      f: reported.f,
+      key: reported.key ?? null,
+      input: reported.input,
+      output: reported.output,
+      type: isOpen && (this.#isEtcd || reported.type !== 'fail') ? 'info' : reported.type,
       process,
       start: start * scale(begun),
       end: isOpen || ended === undefined ? start * scale(begun) : timeOf(ended.value, place) * scale(ended),
@@ -88,7 +88,7 @@ export class OperationRecords {
     return this.#operations.addTo(builder);
   }
 
-  #told(found: Found, isOpen: boolean, place: Place): Told {
+  #reported(found: Found, isOpen: boolean, place: Place): OperationFields {
     const observed = this.#observed;
     const statements: Statement[] = [];
     const key = readKey(found, place);

@@ -4,7 +4,7 @@ import type { TimedOperation } from './timed-operations.ts';
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** An operation without its process and times. */
-export type Told = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output' | 'type'>;
+export type OperationFields = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output' | 'type'>;
 
 /** Lowercases field names and strips hyphens and underscores, because conventions differ: `ClientId`, `client_id`. */
 export function plainFields(record: unknown): Fields | null {

@@ -16,8 +16,8 @@ export function isOnceAddedLegal(calls: Calls, own: Int32Array): boolean | null 
   if (facts === null) return null;
   const { add, remove, presents } = facts;
   const mustHappen = (each: number): boolean => each !== -1 && calls.ret[each] !== neverReturned;
-  const isTold = remove !== -1 && calls.kind[remove] === setKind.remove;
-  const isNeverThere = presents === 0 && !mustHappen(add) && !(mustHappen(remove) && isTold);
+  const hasAnswer = remove !== -1 && calls.kind[remove] === setKind.remove;
+  const isNeverThere = presents === 0 && !mustHappen(add) && !(mustHappen(remove) && hasAnswer);
   if (isNeverThere) return true;
   if (add === -1) return false;
   return isKept(calls, facts) || (remove !== -1 && isRemoved(calls, own, facts));

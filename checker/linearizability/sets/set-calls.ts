@@ -30,12 +30,12 @@ export function setWord({ input, output }: Action): Word {
     return { kind: setKind.readAll, about: null };
   }
   const about = [input.element]; // in a list, because null is an element too
-  const isTold = typeof output === 'boolean';
+  const hasAnswer = typeof output === 'boolean';
   if (input.f === 'add') {
-    return { kind: !isTold ? setKind.addAnyhow : output ? setKind.add : setKind.present, about };
+    return { kind: !hasAnswer ? setKind.addAnyhow : output ? setKind.add : setKind.present, about };
   }
   if (input.f === 'remove') {
-    return { kind: !isTold ? setKind.removeAnyhow : output ? setKind.remove : setKind.absent, about };
+    return { kind: !hasAnswer ? setKind.removeAnyhow : output ? setKind.remove : setKind.absent, about };
   }
   return { kind: output === true ? setKind.present : setKind.absent, about };
 }

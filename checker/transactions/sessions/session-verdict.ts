@@ -1,6 +1,6 @@
 import type { Verdict } from '../../verdict.ts';
 import { consistencyModels, modelsImpliedBy } from '../consistency-models.ts';
-import { toldAnomalies } from '../transaction-verdict.ts';
+import { anomalySentences } from '../transaction-verdict.ts';
 import type { SessionsResult } from './check-sessions.ts';
 
 /**
@@ -18,7 +18,7 @@ export function sessionVerdict(result: SessionsResult): Verdict {
   if (weakest !== undefined) {
     const standing = kept.length === 0 ? 'No weaker level is satisfied.' : `Satisfied: ${kept.join(', ')}.`;
     const broke = `${size} break ${broken.join(' and ')}. ${standing}`;
-    return { kind: 'invalid', evidence: [...toldAnomalies(anomalyTypes, { counts, anomalies }), broke], details };
+    return { kind: 'invalid', evidence: [...anomalySentences(anomalyTypes, { counts, anomalies }), broke], details };
   }
   const unknown = [
     ...(stopped === null ? [] : [`The ${stopped} limit was reached. Raise it, or check a shorter history.`]),

@@ -51,20 +51,20 @@ describe('two nodes with equal descriptions', () => {
         const before = explored(node, history);
         const key = `${node} ${stateOf(before)}`;
         const twin = met.get(key);
-        const toldBefore = before.sent.length;
+        const sentBefore = before.sent.length;
         before.apply(event);
-        const told = before.sent.slice(toldBefore);
+        const reported = before.sent.slice(sentBefore);
         if (twin === undefined) met.set(key, [...history]);
         else if (JSON.stringify(twin) !== JSON.stringify(history)) {
           const other = explored(node, twin);
-          const otherTold = other.sent.length;
+          const otherReported = other.sent.length;
           other.apply(event);
           expect(stateOf(other)).toBe(stateOf(before));
-          expect(other.sent.slice(otherTold)).toEqual(told);
+          expect(other.sent.slice(otherReported)).toEqual(reported);
           compared += 1;
         }
         history.push(event);
-        for (const { to, message } of told) pool.push({ from: node, to, message });
+        for (const { to, message } of reported) pool.push({ from: node, to, message });
       }
     }
     expect(compared).toBeGreaterThan(50);

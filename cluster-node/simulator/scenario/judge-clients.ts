@@ -1,11 +1,11 @@
 import {
   anomalySentence,
+  anomalySentences,
   checkLinearizability,
   checkTransactions,
   type OperationTable,
   operationOfRow,
   TransactionError,
-  toldAnomalies,
 } from '#checker';
 import type { ClientHistories } from './sim-clients.ts';
 
@@ -33,7 +33,7 @@ function objectionToTransactions(transactions: OperationTable): ClientObjection 
     if (result.kind !== 'invalid') return null;
     const { anomalyTypes } = result;
     const [first = ''] = anomalyTypes;
-    const example = toldAnomalies([first], result).join(' ');
+    const example = anomalySentences([first], result).join(' ');
     const evidence = [`The transactions show ${anomalyTypes.join(', ')}.`, example];
     const verdict = { kind: 'invalid', model: 'list-append', evidence, details: result } as const;
     return { judge: 'transactions', message: named(transactions, verdict) };

@@ -241,8 +241,8 @@ class ScenarioRun {
 
   #stallText(): string {
     const states = this.#cluster.nodes.map(({ name, status }) => {
-      const told = status === null ? null : { ...status, round: roundWords(status.round, this.#names) };
-      return `${name} ${JSON.stringify(told)}`;
+      const reported = status === null ? null : { ...status, round: roundWords(status.round, this.#names) };
+      return `${name} ${JSON.stringify(reported)}`;
     });
     const waiting = this.#clients.waiting().join(', ');
     const problem = waiting === '' ? 'node states still differ' : `${waiting} still not answered`;

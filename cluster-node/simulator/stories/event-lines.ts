@@ -12,12 +12,12 @@ export type EventLine = Readonly<{
 /** Merges events that several nodes have in common, at the same time or one right after the other. */
 export function mergeEventLines(all: readonly EventLine[]): readonly EventLine[] {
   const merged: EventLine[] = [];
-  for (const told of all) {
+  for (const reported of all) {
     const place = merged.findLastIndex(
-      (other, at) => (other.atMs === told.atMs || at === merged.length - 1) && joined(other, told) !== null,
+      (other, at) => (other.atMs === reported.atMs || at === merged.length - 1) && joined(other, reported) !== null,
     );
-    const both = joined(merged[place], told);
-    if (both === null) merged.push(told);
+    const both = joined(merged[place], reported);
+    if (both === null) merged.push(reported);
     else merged[place] = both;
   }
   return merged;

@@ -35,10 +35,10 @@ function linesFor(
   names: readonly string[],
   words: (state: NodeState) => string,
 ): readonly string[] {
-  const told = statesAfter(events, names).map(
+  const reported = statesAfter(events, names).map(
     (state, node): EventLine => ({ atMs: 0, from: [names[node] ?? ''], arrow: null, to: [], words: words(state) }),
   );
-  return formatEventLines(mergeEventLines(told), names);
+  return formatEventLines(mergeEventLines(reported), names);
 }
 
 function statesAfter(events: readonly RecordedEvent[], names: readonly string[]): readonly NodeState[] {

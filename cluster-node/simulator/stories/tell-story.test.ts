@@ -3,12 +3,12 @@ import { StoryError, tellStory } from './index.ts';
 
 const opening = '> a cluster of 3 with quorums 2/2';
 const ending = '> how does it end?';
-const told = (...commands: readonly string[]): string =>
+const reported = (...commands: readonly string[]): string =>
   tellStory(['A title', '', opening, ...commands, ending].join('\n'));
 
 describe('a story', () => {
   test('keeps its prose and commands, and shows the actions of the nodes below each command', () => {
-    expect(told('', 'Prose,', '', '> n1 begins a classic round', '    old output', 'and more prose.')).toBe(
+    expect(reported('', 'Prose,', '', '> n1 begins a classic round', '    old output', 'and more prose.')).toBe(
       [
         'A title',
         '',
@@ -33,18 +33,18 @@ describe('a story', () => {
   });
 
   test('gives the same text when run again', () => {
-    const once = told('> n1 begins a classic round', '> c1 asks n2 to write x = 1', '> what does each node hold?');
+    const once = reported('> n1 begins a classic round', '> c1 asks n2 to write x = 1', '> what does each node hold?');
     expect(tellStory(once)).toBe(once);
   });
 
   test('shows lost messages, and messages to nodes that are down', () => {
-    const text = told('> crash n3', '> lose 1a from n1 to n2', '> n1 begins a classic round');
+    const text = reported('> crash n3', '> lose 1a from n1 to n2', '> n1 begins a classic round');
     expect(text).toContain('n1 ↛ n2  1a round 1 of n1, from instance 1 (lost)');
     expect(text).toContain('n1 ↛ n3  1a round 1 of n1, from instance 1 (down)');
   });
 
   test('applies a message rule until it ends, and the latest rule first', () => {
-    const text = told(
+    const text = reported(
       '> lose messages from n1',
       '> let 1a from n1 to n2 pass',
       '> n1 begins a classic round',
@@ -57,7 +57,7 @@ describe('a story', () => {
   });
 
   test('delivers a held message when it is released, and a repeated one twice', () => {
-    const text = told(
+    const text = reported(
       '> hold 1a to n2',
       '> repeat 1b from n3 to n1',
       '> n1 begins a classic round',
@@ -71,7 +71,7 @@ describe('a story', () => {
   });
 
   test('shows client and number of a command only if another command looks the same', () => {
-    const text = told(
+    const text = reported(
       '> n1 begins a classic round',
       '> c1 asks n1 to read x',
       '> c2 asks n1 to read x',
@@ -82,13 +82,14 @@ describe('a story', () => {
   });
 
   test('elects a leader by timeout only with "rounds by timeouts"', () => {
-    const told = (options: string): string => tellStory(`A title\n\n${opening}${options}\n> wait 1000 ms\n${ending}`);
-    expect(told('')).not.toContain(' leads in round 1 of ');
-    expect(told(', rounds by timeouts')).toContain(' leads in round 1 of ');
+    const reported = (options: string): string =>
+      tellStory(`A title\n\n${opening}${options}\n> wait 1000 ms\n${ending}`);
+    expect(reported('')).not.toContain(' leads in round 1 of ');
+    expect(reported(', rounds by timeouts')).toContain(' leads in round 1 of ');
   });
 
   test('ends at a violation', () => {
-    const text = tellStory(told('> n1 begins a classic round', '> c1 asks n1 to write x = 1'), 'early-answer');
+    const text = tellStory(reported('> n1 begins a classic round', '> c1 asks n1 to write x = 1'), 'early-answer');
     expect(text).toMatch(/VIOLATION +agreement: n1 considers x=1 chosen in instance 1, but nothing is chosen there/);
     expect(text).toMatch(/> how does it end\?\n {4}the run has ended\n$/);
   });
@@ -119,7 +120,7 @@ describe('a story is refused', () => {
     ['c1 asks n1 again', 'c1 has sent nothing yet'],
     ['c1 asks n1 to read x\n> c1 asks n2 again\n> c1 asks n2 again', 'c1 can ask again only once'],
   ])('with the command "%s"', (command, reason) => {
-    expect(() => told(`> ${command}`)).toThrow(reason);
+    expect(() => reported(`> ${command}`)).toThrow(reason);
   });
 
   test('with an unknown cluster option or impossible quorums', () => {

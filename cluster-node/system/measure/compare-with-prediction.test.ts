@@ -5,7 +5,7 @@ import type { MeasuredPath } from './measure-availability.ts';
 
 /** A path that is predicted to survive one kill, with its measured progress after one and after two kills. */
 function measured(survived: boolean, beyond: boolean): MeasuredPath {
-  const sighting = (killed: readonly string[], progresses: boolean) => ({
+  const pathResult = (killed: readonly string[], progresses: boolean) => ({
     killed,
     progresses,
     decided: progresses ? 7 : 0,
@@ -16,14 +16,14 @@ function measured(survived: boolean, beyond: boolean): MeasuredPath {
     path: 'fast',
     survives: 1,
     leader: 'n3',
-    sightings: { survived: sighting(['n1'], survived), beyond: sighting(['n1', 'n2'], beyond) },
+    results: { survived: pathResult(['n1'], survived), beyond: pathResult(['n1', 'n2'], beyond) },
     problem: null,
     attempts: 1,
     directory: '/runs/1',
   };
 }
 
-const unseen: MeasuredPath = { ...measured(true, false), sightings: null, problem: 'n3 does not lead.' };
+const unseen: MeasuredPath = { ...measured(true, false), results: null, problem: 'n3 does not lead.' };
 
 test.each([
   { seen: [measured(true, false)], outcome: 'agrees' },

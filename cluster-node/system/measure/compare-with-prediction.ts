@@ -1,6 +1,6 @@
 import { type AvailabilityRow, type MeasureResults, outcomeOf } from '#rollout';
 import type { MeasuredPath } from './measure-availability.ts';
-import type { PathSighting } from './measure-path.ts';
+import type { PathResult } from './measure-path.ts';
 
 /** Compares measurements with predictions. */
 export function compareWithPrediction(measured: readonly MeasuredPath[]): Pick<MeasureResults, 'rows' | 'outcome'> {
@@ -8,12 +8,12 @@ export function compareWithPrediction(measured: readonly MeasuredPath[]): Pick<M
   return { rows, outcome: outcomeOf(rows) };
 }
 
-function rowsOf({ path, survives, sightings, problem }: MeasuredPath): readonly AvailabilityRow[] {
-  if (sightings === null) {
+function rowsOf({ path, survives, results, problem }: MeasuredPath): readonly AvailabilityRow[] {
+  if (results === null) {
     const unseen = { path, survives, killed: null, measured: problem ?? 'not measured', agrees: null };
     return [{ ...unseen, predicted: 'progress' }];
   }
-  const row = ({ killed, progresses, sentence }: PathSighting, isPredicted: boolean): AvailabilityRow => ({
+  const row = ({ killed, progresses, sentence }: PathResult, isPredicted: boolean): AvailabilityRow => ({
     path,
     survives,
     killed,
@@ -21,5 +21,5 @@ function rowsOf({ path, survives, sightings, problem }: MeasuredPath): readonly 
     measured: sentence,
     agrees: progresses === isPredicted,
   });
-  return [row(sightings.survived, true), row(sightings.beyond, false)];
+  return [row(results.survived, true), row(results.beyond, false)];
 }

@@ -6,7 +6,7 @@ import { type MeasurementPlace } from '#rollout';
 import { paxosSystem } from '../paxos-system.ts';
 import { preparePaxosRun } from '../plan/prepare-paxos-run.ts';
 import { type KillPlan, killPlan } from './kill-plan.ts';
-import { measurePath, type PathSightings } from './measure-path.ts';
+import { measurePath, type PathResults } from './measure-path.ts';
 
 export type Predictions = Readonly<Record<QuorumPath, CrashTolerance | null>>;
 
@@ -19,12 +19,12 @@ export type AvailabilityRequest = MeasurementPlace &
     predictions?: Predictions;
   }>;
 
-/** The prediction and the measurement of a path. `sightings` is null when the measurement failed, for the reason `problem`. */
+/** The prediction and the measurement of a path. `results` is null when the measurement failed, for the reason `problem`. */
 export type MeasuredPath = Readonly<{
   path: QuorumPath;
   survives: number;
   leader: string;
-  sightings: PathSightings | null;
+  results: PathResults | null;
   problem: string | null;
   /** Number of clusters used. */
   attempts: number;
@@ -61,7 +61,7 @@ async function measureUntilSeen(request: AvailabilityRequest, plan: KillPlan, su
     path,
     survives,
     leader,
-    sightings: null,
+    results: null,
     problem: interrupted,
     attempts: 0,
     directory: null,
@@ -69,9 +69,9 @@ async function measureUntilSeen(request: AvailabilityRequest, plan: KillPlan, su
   for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
     say(`${path}, ${leader} leading${attempt === 1 ? '' : `, attempt ${attempt} of ${attemptsMax}`}`);
     last = { ...(await measureOnce(request, plan, survives)), attempts: attempt };
-    const { sightings, problem } = last;
-    if (sightings !== null && (sightings.survived.progresses || sightings.beyond.progresses)) break;
-    say(`  ${problem ?? sightings?.survived.sentence ?? ''}`);
+    const { results, problem } = last;
+    if (results !== null && (results.survived.progresses || results.beyond.progresses)) break;
+    say(`  ${problem ?? results?.survived.sentence ?? ''}`);
   }
   return last;
 }
@@ -93,15 +93,15 @@ async function measureOnce(request: AvailabilityRequest, plan: KillPlan, survive
   const run = openRun({ storeDirectory, plan: { ...runPlan, scenario: 'availability' }, startedAt });
   const { directory } = run.files;
   const place = { runId: run.id, directory, seed, steered: true };
-  const told = { path, survives, leader, directory };
+  const reported = { path, survives, leader, directory };
   let result: OneMeasurement;
   try {
     await using cluster = await environment.start(paxosSystem(runPlan, { roundsBy: 'request' }), place, signal);
-    result = { ...told, sightings: await measurePath({ system: runSystem, plan, cluster, signal }), problem: null };
+    result = { ...reported, results: await measurePath({ system: runSystem, plan, cluster, signal }), problem: null };
   } catch (error) {
     if (!signal.aborted && !(error instanceof OperatingError)) throw error;
     const problem = signal.aborted || !(error instanceof Error) ? interrupted : error.message;
-    result = { ...told, sightings: null, problem };
+    result = { ...reported, results: null, problem };
   }
   writeJson(`${directory}/availability.json`, result);
   return result;

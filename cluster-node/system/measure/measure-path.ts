@@ -12,7 +12,7 @@ import type { KillPlan } from './kill-plan.ts';
 import { leaderAmong, leadsRound, putLeaderInPlace, steeringOf } from './led-cluster.ts';
 
 /** The progress of a path without the killed nodes. */
-export type PathSighting = Readonly<{
+export type PathResult = Readonly<{
   killed: readonly string[];
   progresses: boolean;
   /** Operations decided on this path, and invoked ones; null for a change of leaders, where decisions do not matter. */
@@ -22,7 +22,7 @@ export type PathSighting = Readonly<{
 }>;
 
 /** The progress after the number of kills that the path survives, and after one more. */
-export type PathSightings = Readonly<{ survived: PathSighting; beyond: PathSighting }>;
+export type PathResults = Readonly<{ survived: PathResult; beyond: PathResult }>;
 
 export type PathMeasurement = Readonly<{
   /** The quorums of the nodes: see `systemFor`. */
@@ -37,7 +37,7 @@ export type PathMeasurement = Readonly<{
 const times = { drain: 1_000, survived: 2_000, beyond: 3_000, election: 10_000, reopen: 500, start: 100 } as const;
 
 /** Kills nodes as planned and observes the progress. @throws OperatingError when the conditions for a measurement did not occur */
-export function measurePath(measurement: PathMeasurement): Promise<PathSightings> {
+export function measurePath(measurement: PathMeasurement): Promise<PathResults> {
   const { path } = measurement.plan;
   return path === 'leaderChange' ? measureLeaderChange(measurement) : measureDecisions(measurement, path);
 }
@@ -58,7 +58,7 @@ const decisionKinds: Readonly<Record<DecisionPath, DecisionKind>> = {
  * With one node too few for recovery, most collisions can still be recovered. So an unrecoverable collision is created
  * first, and it blocks the log.
  */
-async function measureDecisions(measurement: PathMeasurement, path: DecisionPath): Promise<PathSightings> {
+async function measureDecisions(measurement: PathMeasurement, path: DecisionPath): Promise<PathResults> {
   const { plan, cluster, signal } = measurement;
   const kind = decisionKinds[path];
   await putLeaderInPlace(cluster, plan.leader, { kind: kind.roundKind, signal });
@@ -85,7 +85,7 @@ async function measureDecisions(measurement: PathMeasurement, path: DecisionPath
   if (path === 'collisionRecovery' && counts.recoveries === 0 && livesFastQuorum(measurement)) {
     throw new OperatingError('NOTHING_COLLIDED', 'no operations collided, so there was nothing to recover.');
   }
-  const sighting = (window: 'survived' | 'beyond', killed: readonly string[]): PathSighting => {
+  const pathResult = (window: 'survived' | 'beyond', killed: readonly string[]): PathResult => {
     const decided =
       path === 'collisionRecovery' ? recoveredOperations(traces, window) : decidedOperations(traces, kind.step, window);
     return {
@@ -97,7 +97,10 @@ async function measureDecisions(measurement: PathMeasurement, path: DecisionPath
         invoked[window] === 0 ? 'no nodes remain' : `${decided} of ${invoked[window]} operations decided ${kind.words}`,
     };
   };
-  return { survived: sighting('survived', plan.killed), beyond: sighting('beyond', [...plan.killed, plan.oneMore]) };
+  return {
+    survived: pathResult('survived', plan.killed),
+    beyond: pathResult('beyond', [...plan.killed, plan.oneMore]),
+  };
 }
 
 /** Invokes two operations that collide so that the live nodes cannot recover the collision, if that is possible. */
@@ -138,7 +141,7 @@ async function openFastRound(
  * Kills the leader and others, one more in total than a change of leaders survives, so that no node can become leader. Then one of
  * them is started again, and a node has to become leader.
  */
-async function measureLeaderChange({ system, plan, cluster, signal }: PathMeasurement): Promise<PathSightings> {
+async function measureLeaderChange({ system, plan, cluster, signal }: PathMeasurement): Promise<PathResults> {
   const kind = usesFastRounds(system) ? 'fast' : 'classic';
   await putLeaderInPlace(cluster, plan.leader, { kind, signal });
   const others = plan.killed.filter((node) => node !== plan.leader);
@@ -163,7 +166,7 @@ async function lookForLeader(
   killed: readonly string[],
   last: Readonly<{ what: string; atNs: number }>,
   patience: Readonly<{ timeoutMs: number; signal: AbortSignal }>,
-): Promise<PathSighting> {
+): Promise<PathResult> {
   const alive = cluster.nodes.filter((node) => !killed.includes(node));
   let leader: string | null = null;
   await waitOnClock(

@@ -39,7 +39,7 @@ import { SimFaultInjector } from './sim-fault-injector.ts';
 import { SimLinks } from './sim-links.ts';
 import { simQuorumNode } from './sim-quorum-node.ts';
 import { SimRecordedEvents } from './sim-recorded-events.ts';
-import { SimSightings } from './sim-sightings.ts';
+import { SimTraffic } from './sim-seen-traffic.ts';
 import { SimSteering } from './sim-steering.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
@@ -69,7 +69,7 @@ export class SimRunCluster implements Cluster {
   readonly #links: SimLinks;
   readonly #directory: string;
   readonly #quorums: QuorumSystem;
-  readonly #sightings: SimSightings;
+  readonly #traffic: SimTraffic;
   readonly #events = new SimRecordedEvents();
   readonly #traces = new Map<string, TraceLine[]>();
   readonly #listeners = new Map<string, Map<Value, Set<Listener>>>();
@@ -86,7 +86,7 @@ export class SimRunCluster implements Cluster {
   ) {
     this.nodes = options.names;
     this.#directory = directory;
-    this.#sightings = new SimSightings(
+    this.#traffic = new SimTraffic(
       this.nodes,
       options,
       settings.network.delayMaxMs + Math.max(linkDelayMs, ...(linkDelaysMs ?? []).flat()),
@@ -110,7 +110,7 @@ export class SimRunCluster implements Cluster {
         observe: (event) => {
           this.#observer?.observe(event, this.#sim);
           this.#events.observe(event, this.#sim);
-          this.#sightings.take(event, this.#sim.time.nowMs);
+          this.#traffic.take(event, this.#sim.time.nowMs);
           this.#take(event);
         },
       },
@@ -207,7 +207,7 @@ export class SimRunCluster implements Cluster {
       const [journal, trace] = [join(directory, 'data', 'journal'), join(directory, 'trace.jsonl')];
       mkdirSync(join(directory, 'data'), { recursive: true });
       writeFileSync(journal, this.#node(node).journal);
-      this.#sightings.write(node, directory);
+      this.#traffic.write(node, directory);
       writeFileSync(
         trace,
         this.#traceOf(node)

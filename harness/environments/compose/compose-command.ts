@@ -116,6 +116,6 @@ export function complaintIn(printed: string): string {
       /^Service '.*' failed to build ?: Build failed/.test(lines[place + 1] ?? ''),
   );
   const step = lines.findLast((line) => /^(Pulling|Building) /.test(line));
-  const told = errors.length === 0 ? lines : [...(step === undefined ? [] : [step]), ...errors.slice(1 - linesMax)];
-  return [...new Set(told)].slice(-linesMax).join(' ').replaceAll(/\s+/g, ' ');
+  const reported = errors.length === 0 ? lines : [...(step === undefined ? [] : [step]), ...errors.slice(1 - linesMax)];
+  return [...new Set(reported)].slice(-linesMax).join(' ').replaceAll(/\s+/g, ' ');
 }

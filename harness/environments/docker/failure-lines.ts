@@ -16,8 +16,8 @@ export function failureLines(printed: string): readonly string[] {
   const lines = stripVTControlCharacters(printed)
     .split(/[\r\n]+/)
     .map((line) => line.trim());
-  const told = fromFailedStep(lines).filter((line) => line !== '' && !noise.some((each) => each.test(line)));
-  return [...new Set(told)]
+  const reported = fromFailedStep(lines).filter((line) => line !== '' && !noise.some((each) => each.test(line)));
+  return [...new Set(reported)]
     .slice(-linesMax)
     .map((line) =>
       line.length > lineLengthMax ? `${line.slice(0, lineLengthMax / 2)} ... ${line.slice(-lineLengthMax / 2)}` : line,

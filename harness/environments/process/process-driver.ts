@@ -186,7 +186,9 @@ export class ProcessDriver implements NodeDriver {
     }
     return {
       exited: spawned.exited.then((exit) => withCause(exit, latest)).finally(() => this.#onExit(latest)),
-      ...(!hasSameData && { mishap: `${node} was restarted with another data directory than the one it had before` }),
+      ...(!hasSameData && {
+        deviation: `${node} was restarted with another data directory than the one it had before`,
+      }),
     };
   }
 

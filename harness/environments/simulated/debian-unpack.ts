@@ -36,7 +36,7 @@ export async function debianUnpack({ packages, version, signal }: VersionRequest
       }
     }
   };
-  const told: string[] = [];
+  const offers: string[] = [];
   for (const suite of debianSuites) {
     try {
       await prepareApt(own, suite);
@@ -44,19 +44,19 @@ export async function debianUnpack({ packages, version, signal }: VersionRequest
       // Debian's 1:11.8.9+ds-1 is the vendor's 11.8.9.
       const [, exact = 'none'] = /_(?:\d+%3a)?(\d[\d.]*)/.exec(await apt('download', '--print-uris', main)) ?? [];
       if (newestMatch(version, [exact]) === null) {
-        told.push(`${suite} has ${exact}`);
+        offers.push(`${suite} has ${exact}`);
         continue;
       }
       await unpackAll();
       return { exact };
     } catch (error) {
       signal.throwIfAborted();
-      told.push(`${suite} cannot be used (${(error as Error).message})`);
+      offers.push(`${suite} cannot be used (${(error as Error).message})`);
     } finally {
       await rm(own, { recursive: true, force: true });
     }
   }
-  return { problem: `Debian ${told.join(', ')}` };
+  return { problem: `Debian ${offers.join(', ')}` };
 }
 
 /** `depends`: a field such as `adduser, kv-tools (= 3.5-1), libc6 (>= 2.34)`. */

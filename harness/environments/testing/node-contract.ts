@@ -68,7 +68,7 @@ export function nodeContract(
     expect(cluster.unexpectedExits()).toMatchObject([
       { node: 'n2', exit: { code: 3 }, status: 'exited with status 3', logTail },
     ]);
-    expect(cluster.mishaps?.()).toEqual([]);
+    expect(cluster.deviations?.()).toEqual([]);
     await cluster[Symbol.asyncDispose]();
     using log = new LogLines(n1?.log ?? '');
     const times = [0, 1, 2].map((line) => log.atMs(line) ?? Number.NaN);

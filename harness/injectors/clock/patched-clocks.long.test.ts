@@ -29,5 +29,5 @@ test('if such a wait begins under a wrong clock, the run cannot convict the syst
       ),
     { timeoutMs: 20_000 },
   );
-  expect(cluster.mishaps?.()).toEqual([expect.stringMatching(/^the clock of n1 should not have been changed/)]);
+  expect(cluster.deviations?.()).toEqual([expect.stringMatching(/^the clock of n1 should not have been changed/)]);
 });

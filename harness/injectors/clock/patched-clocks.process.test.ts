@@ -23,7 +23,7 @@ test('a wrong clock reaches a server behind a shell, its new programs and its ne
   await fault.heal(never);
   expect(await fault.probe(never)).toMatchObject({ effective: false, healed: true });
   expect(await ask('n1', 'ahead')).toBeCloseTo(0, -2);
-  expect([cluster.mishaps?.(), cluster.unexpectedExits()]).toEqual([[], []]);
+  expect([cluster.deviations?.(), cluster.unexpectedExits()]).toEqual([[], []]);
 });
 
 test('a wait with a deadline on a wrong wall clock neither hangs nor ends early', async () => {
@@ -37,7 +37,7 @@ test('a wait with a deadline on a wrong wall clock neither hangs nor ends early'
   await reaches(-3600);
   expect(await ask('n1', 'long-wait')).toBeGreaterThan(1.29);
   expect(await behind.probe(never)).toMatchObject({ effective: true });
-  expect(cluster.mishaps?.()).toEqual([]);
+  expect(cluster.deviations?.()).toEqual([]);
 });
 
 test('a server whose deadlines cannot be converted is refused', async () => {

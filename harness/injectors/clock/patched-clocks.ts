@@ -21,7 +21,7 @@ export class PatchedClocks implements ServerClocks {
   readonly #node: string;
   readonly #agent: Pick<ClockAgent, 'ask'>;
   readonly #clock = new SystemClock();
-  #mishap: string | null = null;
+  #deviation: string | null = null;
 
   constructor(node: string, agent: Pick<ClockAgent, 'ask'>) {
     this.#node = node;
@@ -53,13 +53,14 @@ export class PatchedClocks implements ServerClocks {
     if (reason !== null) throw new UsageError(`--nemesis clock: ${this.#refusal(reason)}. Leave this fault out.`);
   }
 
-  mishap(): string | null {
-    return this.#mishap;
+  deviation(): string | null {
+    return this.#deviation;
   }
 
   async #ask(request: ClockRequest): Promise<ClockAnswer> {
     const answer = await this.#agent.ask(request);
-    if (answer.isHarmed) this.#mishap ??= `the clock of ${this.#node} should not have been changed: ${answer.obstacle}`;
+    if (answer.isHarmed)
+      this.#deviation ??= `the clock of ${this.#node} should not have been changed: ${answer.obstacle}`;
     return answer;
   }
 

@@ -10,5 +10,5 @@ export interface ServerClocks {
   /** Checks, after the first start, that the clocks can be changed. @throws UsageError */
   check?(): Promise<void>;
   /** A sentence if the method may have disturbed the server in a way that a real clock cannot; null: it has not. */
-  mishap?(): string | null;
+  deviation?(): string | null;
 }

@@ -85,7 +85,7 @@ export function sabotaged(environment: Environment, sabotage: Sabotage): Environ
 
 function sabotagedCluster(
   cluster: Cluster,
-  { connect, status, fault: change, heals = true, digest: told = (digest) => digest }: Sabotage,
+  { connect, status, fault: change, heals = true, digest: reported = (digest) => digest }: Sabotage,
 ): Cluster {
   return {
     nodes: cluster.nodes,
@@ -111,11 +111,11 @@ function sabotagedCluster(
     },
     digest: async (node, timeoutMs) => {
       const seen = await cluster.digest(node, timeoutMs);
-      return seen === null ? null : { ...seen, digest: told(seen.digest) };
+      return seen === null ? null : { ...seen, digest: reported(seen.digest) };
     },
     ready: (timeoutMs, signal) => cluster.ready(timeoutMs, signal),
     unexpectedExits: () => cluster.unexpectedExits(),
-    mishaps: () => cluster.mishaps?.() ?? [],
+    deviations: () => cluster.deviations?.() ?? [],
     collect: (signal) => cluster.collect(signal),
     [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
   };

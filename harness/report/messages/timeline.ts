@@ -54,9 +54,9 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
       host !== clients ? (names[host] ?? '') : operation === null ? controller : clientLane(operation);
     const [fate, link] = [fateText(message), `${from} ${to} ${kind}`];
     const outcome = fate.replace(/ at .*/, '');
-    const isNews = data.length > 0 || (kind === 'SYN' && outcome !== (lastFates.get(link) ?? ''));
+    const isInformative = data.length > 0 || (kind === 'SYN' && outcome !== (lastFates.get(link) ?? ''));
     lastFates.set(link, outcome);
-    const isRoutine = !isNews || from === to || [laneOf(from), laneOf(to)].includes(controller);
+    const isRoutine = !isInformative || from === to || [laneOf(from), laneOf(to)].includes(controller);
     return {
       atMs: writtenNs / 1e6,
       kind: isRoutine ? 'routine' : heartbeats.has(message) ? 'heartbeat' : 'message',
@@ -86,7 +86,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
     ...(logs?.events ?? []).flatMap(({ kind, atMs, text }): Row[] =>
       kind === 'violation' ? [] : [{ atMs, kind: 'fault', lane: null, text }],
     ),
-    ...steps((one) => [one.completeNs, `op ${one.completeIndex}: ${asked(one)} → ${told(one)}`]),
+    ...steps((one) => [one.completeNs, `op ${one.completeIndex}: ${asked(one)} → ${describe(one)}`]),
     ...steps((one) => [
       one.invokeNs,
       `op ${one.invokeIndex}: ${asked(one)}${one.node === null ? '' : ` at ${one.answeredBy ?? one.node}`}`,
@@ -111,7 +111,7 @@ function asked({ f, key, input }: Operation): string {
     .join(' ');
 }
 
-function told({ type, output, error }: Operation): string {
+function describe({ type, output, error }: Operation): string {
   return type === 'ok'
     ? `ok ${short(output ?? null)}`
     : `${type === 'fail' ? 'failed' : 'unknown'}${error === null ? '' : ` ${short(error)}`}`;

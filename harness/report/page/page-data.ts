@@ -125,8 +125,8 @@ class Names {
 
 function operationText({ input, output, type, error }: Operation): string {
   const asked = input === null || input === undefined ? '' : JSON.stringify(input);
-  const told = type === 'ok' && output !== undefined && output !== null ? JSON.stringify(output) : (error ?? '');
-  return shortened(told === '' || told === asked ? asked : `${asked} → ${told}`.trim());
+  const answer = type === 'ok' && output !== undefined && output !== null ? JSON.stringify(output) : (error ?? '');
+  return shortened(answer === '' || answer === asked ? asked : `${asked} → ${answer}`.trim());
 }
 
 /** User values may be megabytes long. */

@@ -55,6 +55,6 @@ test('a repeated report may include a vote cast after the promise', () => {
 });
 
 test('a single-instance report is checked like any other', () => {
-  const told = { kind: 'phase1b-instance', round: second, instance: 1, vote: null } as const;
-  expect(() => oracle().onReceived(0, 1, told)).toThrow('n2 reports no vote for instance 1');
+  const reported = { kind: 'phase1b-instance', round: second, instance: 1, vote: null } as const;
+  expect(() => oracle().onReceived(0, 1, reported)).toThrow('n2 reports no vote for instance 1');
 });

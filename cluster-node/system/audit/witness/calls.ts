@@ -54,8 +54,8 @@ export function seenCommand(value: string): SeenCommand | null {
   const [client, sequence, , ...request]: unknown[] = fields;
   const process = typeof client === 'string' ? /\/(\d+)$/.exec(client)?.[1] : undefined;
   // the history records padded values as their numbers
-  const told = request[0] === 'txn' ? request : request.map(numberInValue);
-  return process === undefined ? null : { name: `${process}/${String(sequence)}`, request: JSON.stringify(told) };
+  const reported = request[0] === 'txn' ? request : request.map(numberInValue);
+  return process === undefined ? null : { name: `${process}/${String(sequence)}`, request: JSON.stringify(reported) };
 }
 
 /** The first two fields are the function and the key. */

@@ -1,7 +1,7 @@
 import type { WindowFault } from '#interfaces';
 import type { InjectedFault } from './injected-faults.ts';
 import type { TimedLife } from './run-times.ts';
-import { slotMs } from './sightings.ts';
+import { slotMs } from './seen-traffic.ts';
 
 /** With fewer messages, chance could explain why none or many of them were affected. */
 const messagesMin = 300;

@@ -5,11 +5,11 @@ import type { CollectedNode } from '#interfaces';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { PaxosSettings } from '../../paxos-system.ts';
 import type { InjectedFault } from './injected-faults.ts';
-import type { NodeSightings, Sightings } from './sightings.ts';
+import type { NodeTraffic, SeenTraffic } from './seen-traffic.ts';
 
 type CheckedNodes = Readonly<{
   plan: PaxosSettings;
-  nodes: readonly NodeSightings[];
+  nodes: readonly NodeTraffic[];
   files: readonly CollectedNode[];
   journals: readonly JournalClaims[];
   faults: readonly InjectedFault[];
@@ -38,7 +38,7 @@ export function checkNodes({ plan, nodes, files, journals, faults }: CheckedNode
 }
 
 /** The startup options that a node reports. Older nodes do not report all of them. */
-type Started = Pick<Sightings, 'quorums' | 'settings'>;
+type Started = Pick<SeenTraffic, 'quorums' | 'settings'>;
 
 function differencesFrom(plan: PaxosSettings, { quorums = plan.quorums, settings = {} }: Started): readonly string[] {
   const { protocol, reads, onBrokenPick, mutant, variants = defaultProtocolOptions } = plan;

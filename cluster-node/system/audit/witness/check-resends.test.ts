@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { callsByName } from './calls.ts';
 import { checkResends } from './check-resends.ts';
-import { SightingCollector } from './sightings.ts';
+import { TrafficCollector } from './seen-traffic.ts';
 
 const count = 1000;
 const calls = callsByName(
@@ -15,13 +15,13 @@ const calls = callsByName(
   }).flat(),
 );
 
-/** The sightings of a node that received the first `asked` operations, and the first `twice` of them a second time. */
+/** The traffic of a node that received the first `asked` operations, and the first `twice` of them a second time. */
 function complaints(asked: number, twice: number): readonly string[] {
-  const seen = new SightingCollector();
+  const seen = new TrafficCollector();
   for (const [total, atMs] of [[asked, 1] as const, [twice, 2] as const]) {
     for (let process = 0; process < total; process++) seen.asked(atMs, `["run/${process}",1,1,"write","x",${process}]`);
   }
-  const lives = [seen.sightings({ hasAnswers: false })];
+  const lives = [seen.traffic({ hasAnswers: false })];
   return checkResends(calls, [{ node: 'n1', clock: 'process', isWhole: false, hasAllLives: true, lives }], 0.1);
 }
 

@@ -1,5 +1,5 @@
 import { type Call, seenCommand } from './calls.ts';
-import type { NodeSightings } from './sightings.ts';
+import type { NodeTraffic } from './seen-traffic.ts';
 
 /** With fewer expected repetitions, chance could explain their absence. */
 const expectedMin = 20;
@@ -13,7 +13,7 @@ const seenFractionMin = 0.25;
  */
 export function checkResends(
   calls: ReadonlyMap<string, Call>,
-  nodes: readonly NodeSightings[],
+  nodes: readonly NodeTraffic[],
   resendFraction: number,
 ): readonly string[] {
   const moving = movingProcesses(calls.values());
@@ -32,7 +32,7 @@ export function checkResends(
 }
 
 /** How often each command arrived, by its name. */
-function arrivalsByName(nodes: readonly NodeSightings[]): ReadonlyMap<string, number> {
+function arrivalsByName(nodes: readonly NodeTraffic[]): ReadonlyMap<string, number> {
   const arrivals = new Map<string, number>();
   for (const { value } of nodes.flatMap(({ lives }) => lives.flatMap(({ asked }) => asked))) {
     const name = seenCommand(value)?.name ?? '';

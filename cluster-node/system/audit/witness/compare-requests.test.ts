@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { callsByName } from './calls.ts';
 import { compareRequests } from './compare-requests.ts';
-import type { NodeSightings } from './sightings.ts';
+import type { NodeTraffic } from './seen-traffic.ts';
 
 /** One client writes 40 values in sequence. The node answers each after a millisecond. */
 function compared(recordedAfterMs: number): readonly string[] {
@@ -25,7 +25,7 @@ function compared(recordedAfterMs: number): readonly string[] {
     outcome: { kind: 'ok', value: place } as const,
   }));
   const life = { asked: commands, answered, heard: new Map(), active: [] };
-  const node: NodeSightings = { node: 'n1', clock: 'run', isWhole: true, hasAllLives: true, lives: [life] };
+  const node: NodeTraffic = { node: 'n1', clock: 'run', isWhole: true, hasAllLives: true, lives: [life] };
   return compareRequests(callsByName(ops), [node], []);
 }
 

@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import { type Call, callText, isRequestOf, seenCommand } from './calls.ts';
 import { isAnswerOf } from './compare-answer.ts';
 import { firstOf } from './first-of.ts';
-import type { Answered, NodeSightings } from './sightings.ts';
+import type { Answered, NodeTraffic } from './seen-traffic.ts';
 
 /** Times in the simulator are rounded to nanoseconds. */
 const roundingMs = 0.001;
@@ -24,7 +24,7 @@ type Seen = { request: string; firstMs: number; readonly at: Set<string>; readon
  */
 export function compareRequests(
   calls: ReadonlyMap<string, Call>,
-  nodes: readonly NodeSightings[],
+  nodes: readonly NodeTraffic[],
   logged: Iterable<string>,
 ): readonly string[] {
   const seen = seenCommands(nodes, logged);
@@ -85,7 +85,7 @@ function compareArrivals(calls: readonly Call[], seen: ReadonlyMap<string, Seen>
 }
 
 /** How many operations may have reached a node without a record of it. A power failure loses all records of a process. */
-function lostOperationsMax(operations: number, nodes: readonly NodeSightings[]): number {
+function lostOperationsMax(operations: number, nodes: readonly NodeTraffic[]): number {
   if (!nodes.every((node) => node.hasAllLives)) return Number.POSITIVE_INFINITY;
   return nodes.every((node) => node.isWhole) ? 0 : operations * lostFractionMax;
 }
@@ -148,7 +148,7 @@ function isWrongFailure(
   return !seen.answers.some(({ outcome }) => outcome.kind === 'rejected' && outcome.reason === end?.error);
 }
 
-function seenCommands(nodes: readonly NodeSightings[], logged: Iterable<string>): ReadonlyMap<string, Seen> {
+function seenCommands(nodes: readonly NodeTraffic[], logged: Iterable<string>): ReadonlyMap<string, Seen> {
   const seen = new Map<string, Seen>();
   const take = (value: string, atMs: number): Seen | null => {
     const command = seenCommand(value);

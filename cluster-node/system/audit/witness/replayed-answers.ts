@@ -2,17 +2,17 @@ import { InputsDamage, JournalDamage } from '#cluster-node';
 import type { CollectedNode } from '#interfaces';
 import type { PaxosSettings } from '../../paxos-system.ts';
 import { RecordedNode } from '../../recorded-node.ts';
-import type { NodeSightings, Sightings } from './sightings.ts';
+import type { NodeTraffic, SeenTraffic } from './seen-traffic.ts';
 
 /**
  * Adds the answers of real nodes, which they do not record: each incarnation is replayed from its recorded inputs, with the node's original
  * rules, even if they were broken. Returns null if a node's files cannot be replayed.
  */
 export function withAnswers(
-  nodes: readonly NodeSightings[],
+  nodes: readonly NodeTraffic[],
   files: readonly CollectedNode[],
   plan: PaxosSettings,
-): readonly NodeSightings[] | null {
+): readonly NodeTraffic[] | null {
   try {
     return nodes.map((node) => {
       const { journal = null } = files.find((each) => each.node === node.node) ?? {};
@@ -26,7 +26,7 @@ export function withAnswers(
   }
 }
 
-function withAnswersOf(life: Sightings, recorded: RecordedNode): Sightings {
+function withAnswersOf(life: SeenTraffic, recorded: RecordedNode): SeenTraffic {
   const inputs = recorded.inputsOf(life.incarnation ?? 0);
   if (inputs === null) return { ...life, answered: [] };
   const answered = [...recorded.replay(inputs)].flatMap(({ batch, effects }) =>

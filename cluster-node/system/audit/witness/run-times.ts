@@ -1,8 +1,8 @@
 import { type Call, seenCommand } from './calls.ts';
-import { type Asked, type NodeSightings, type Sightings, slotMs } from './sightings.ts';
+import { type Asked, type NodeTraffic, type SeenTraffic, slotMs } from './seen-traffic.ts';
 
-/** The sightings of one process, and how far its clock is ahead of the run's time. */
-export type TimedLife = Readonly<{ node: string; life: Sightings; aheadMs: number }>;
+/** The traffic of one process, and how far its clock is ahead of the run's time. */
+export type TimedLife = Readonly<{ node: string; life: SeenTraffic; aheadMs: number }>;
 
 const commandsMin = 5;
 
@@ -10,7 +10,7 @@ const commandsMin = 5;
  * Adds the difference between the clocks. For a process it follows from the commands: none arrives before its operation
  * begins, and the fastest one needs less than a millisecond. Incarnations with too few commands are left out.
  */
-export function timedLives(nodes: readonly NodeSightings[], calls: ReadonlyMap<string, Call>): readonly TimedLife[] {
+export function timedLives(nodes: readonly NodeTraffic[], calls: ReadonlyMap<string, Call>): readonly TimedLife[] {
   return nodes.flatMap(({ node, clock, lives }) =>
     lives.flatMap((life): readonly TimedLife[] => {
       if (clock === 'run') return [{ node, life, aheadMs: 0 }];
@@ -25,10 +25,10 @@ export function timedLives(nodes: readonly NodeSightings[], calls: ReadonlyMap<s
 }
 
 /**
- * The same sightings with commands and answers in the time of the run. If the difference between the clocks is unknown, their times cannot
+ * The same traffic with commands and answers in the time of the run. If the difference between the clocks is unknown, their times cannot
  * contradict the history.
  */
-export function inRunTime(nodes: readonly NodeSightings[], timed: readonly TimedLife[]): readonly NodeSightings[] {
+export function inRunTime(nodes: readonly NodeTraffic[], timed: readonly TimedLife[]): readonly NodeTraffic[] {
   return nodes.map((node) => ({
     ...node,
     lives: node.lives.map((life) => {

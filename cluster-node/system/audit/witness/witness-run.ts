@@ -14,11 +14,11 @@ import { checkResends } from './check-resends.ts';
 import { checkSilence } from './check-silence.ts';
 import { compareRequests } from './compare-requests.ts';
 import { type InjectedFault, injectedFaults } from './injected-faults.ts';
-import { readSightings } from './recorded-sightings.ts';
+import { readTraffic } from './recorded-seen-traffic.ts';
 import { explainsHistory, placesAllReads, replayLog } from './replay-log.ts';
 import { withAnswers } from './replayed-answers.ts';
 import { inRunTime, timedLives } from './run-times.ts';
-import type { NodeSightings } from './sightings.ts';
+import type { NodeTraffic } from './seen-traffic.ts';
 
 /** The part of a run's plan that is compared with the nodes' observations. */
 export type WitnessedPlan = PaxosSettings &
@@ -76,7 +76,7 @@ export async function witnessRun(
   const isExplained = log === null ? null : explainsHistory(log, calls);
   const logged = new Set(traces.flatMap(({ events }) => events.map(({ value }) => value)));
   const disksLose = plannedNeeds(plan.schedule).has('disks');
-  const seen = readSightings(files, { nodes: plan.nodes, disksLose });
+  const seen = readTraffic(files, { nodes: plan.nodes, disksLose });
   const nodes = isExplained === false ? (withAnswers(seen, files, plan) ?? seen) : seen;
   const faults = injectedFaults(ops);
   const endMs = (ops.at(-1)?.timeNs ?? 0) / 1e6;
@@ -92,7 +92,7 @@ type Compared = Readonly<{
   plan: WitnessedPlan;
   calls: ReadonlyMap<string, Call>;
   faults: readonly InjectedFault[];
-  nodes: readonly NodeSightings[];
+  nodes: readonly NodeTraffic[];
   /** The values in the logs of the nodes. */
   logged: ReadonlySet<string>;
   files: readonly CollectedNode[];

@@ -30,13 +30,13 @@ export async function debianBuild({ packages, version, base, build }: VersionBui
     `for suite in ${debianSuites.join(' ')}; do`,
     `[ $suite = ${debianSuites[0]} ] || echo "deb http://deb.debian.org/debian $suite main" >/etc/apt/sources.list.d/later.list;`,
     'if ! apt-get update -qq --error-on=any -o Acquire::Languages=none >/tmp/apt 2>&1; then',
-    `told="$told, $suite cannot be read ($(grep -m 1 ^E: /tmp/apt | sed 's/^E: //; s/[.] .*//' | cut -c -200))"; continue; fi;`,
+    `offers="$offers, $suite cannot be read ($(grep -m 1 ^E: /tmp/apt | sed 's/^E: //; s/[.] .*//' | cut -c -200))"; continue; fi;`,
     `full=$(apt-cache madison ${main} | grep -m 1 " $suite" | cut -d '|' -f 2 | tr -d ' ');`,
     // Debian's 1:11.8.9+ds-1 is the vendor's 11.8.9.
     `plain=$(echo "$full" | sed 's/^[0-9]*://; s/[-+~].*//');`,
     `case $plain. in ${version}.*) ${install} && ${recordDebianVersion(main)} && rm -rf /var/lib/apt/lists/*; exit;; esac;`,
-    'told="$told, $suite has ${plain:-none}";',
-    `done; echo "${offerMark}\${told#,}"; exit 1`,
+    'offers="$offers, $suite has ${plain:-none}";',
+    `done; echo "${offerMark}\${offers#,}"; exit 1`,
   ];
   const dockerfile = [...debianPreamble(base), `RUN ${script.join(' ')}\n`].join('\n');
   const failure = await build([{ name: 'Dockerfile', content: Buffer.from(dockerfile) }]);

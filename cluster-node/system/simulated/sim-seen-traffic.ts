@@ -2,22 +2,22 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeOptions } from '#cluster-node';
 import type { SimEvent } from '#cluster-node/simulator';
-import { SightingCollector } from '../audit/witness/sightings.ts';
-import { sightingsFile, sightingsText } from '../audit/witness/sightings-file.ts';
+import { TrafficCollector } from '../audit/witness/seen-traffic.ts';
+import { trafficFile, trafficText } from '../audit/witness/seen-traffic-file.ts';
 
 /** Records what each simulated node sees, for the judge. It uses neither the clients nor the fault injector of the run. */
-export class SimSightings {
+export class SimTraffic {
   readonly #nodes: readonly string[];
   readonly #started: Pick<NodeOptions, 'quorums' | 'settings'>;
   readonly #usualMs: number;
-  readonly #collectors: readonly SightingCollector[];
+  readonly #collectors: readonly TrafficCollector[];
 
   /** `started`: the options that the nodes are started with. `usualMs`: the maximum delay on a good link. */
   constructor(nodes: readonly string[], started: Pick<NodeOptions, 'quorums' | 'settings'>, usualMs: number) {
     this.#usualMs = usualMs;
     this.#nodes = nodes;
     this.#started = started;
-    this.#collectors = nodes.map(() => new SightingCollector());
+    this.#collectors = nodes.map(() => new TrafficCollector());
   }
 
   take(event: SimEvent, atMs: number): void {
@@ -35,10 +35,10 @@ export class SimSightings {
 
   /** Writes the file of one node to its directory. */
   write(node: string, directory: string): void {
-    const sightings = this.#collectors[this.#nodes.indexOf(node)]?.sightings({ hasAnswers: true });
-    if (sightings === undefined) return;
+    const traffic = this.#collectors[this.#nodes.indexOf(node)]?.traffic({ hasAnswers: true });
+    if (traffic === undefined) return;
     mkdirSync(directory, { recursive: true });
     const { quorums, settings } = this.#started;
-    writeFileSync(join(directory, sightingsFile), sightingsText({ quorums, settings, ...sightings }));
+    writeFileSync(join(directory, trafficFile), trafficText({ quorums, settings, ...traffic }));
   }
 }

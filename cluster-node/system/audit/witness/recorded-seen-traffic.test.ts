@@ -6,22 +6,22 @@ import type { Op } from '#checker';
 import { encodeInputFrame, endLine, headLine, inputsDirectory } from '#cluster-node';
 import { callsByName } from './calls.ts';
 import { compareRequests } from './compare-requests.ts';
-import { readSightings } from './recorded-sightings.ts';
-import type { NodeSightings } from './sightings.ts';
+import { readTraffic } from './recorded-seen-traffic.ts';
+import type { NodeTraffic } from './seen-traffic.ts';
 
 /** The record of a process that shut down cleanly (`end`), or that was killed. */
 function record(incarnation: number, end: readonly string[] = [endLine]): Buffer {
   return encodeInputFrame([headLine({ node: 'n1', incarnation }), '[1,2,3,[]]', ...end]);
 }
 
-/** The sightings that the witness reads from a node with these records, by process number. */
-function sightingsOf(records: Readonly<Record<string, Buffer>>, disksLose = false): readonly NodeSightings[] {
+/** The traffic that the witness reads from a node with these records, by process number. */
+function sightingsOf(records: Readonly<Record<string, Buffer>>, disksLose = false): readonly NodeTraffic[] {
   const data = mkdtempSync(join(tmpdir(), 'recorded-sightings-'));
   onTestFinished(() => rmSync(data, { recursive: true }));
   mkdirSync(join(data, inputsDirectory));
   for (const [name, bytes] of Object.entries(records)) writeFileSync(join(data, inputsDirectory, name), bytes);
   const files = [{ node: 'n1', journal: join(data, 'journal'), trace: null, log: null }];
-  return readSightings(files, { nodes: ['n1'], disksLose });
+  return readTraffic(files, { nodes: ['n1'], disksLose });
 }
 
 test('the record of a node is complete when it covers every process until exit', () => {

@@ -14,8 +14,8 @@ export const slotMs = 100;
 export type SlotOfLink = readonly [slot: number, messages: number, suffered: number];
 
 /** A node's observations, timed by a single clock. */
-export type Sightings = Readonly<{
-  /** The incarnation, from 1; absent: these sightings cover all incarnations of the node. */
+export type SeenTraffic = Readonly<{
+  /** The incarnation, from 1; absent: these traffic cover all incarnations of the node. */
   incarnation?: number;
   /** The quorums that the node was started with; absent: they are in its log. */
   quorums?: QuorumSystem;
@@ -37,16 +37,16 @@ export type Sightings = Readonly<{
  * are those of the run, or of the clock of each process. `isWhole`: nothing was lost when a process was killed.
  * `hasAllLives`: at most the last moments of each process were lost.
  */
-export type NodeSightings = Readonly<{
+export type NodeTraffic = Readonly<{
   node: string;
   clock: 'run' | 'process';
   isWhole: boolean;
   hasAllLives: boolean;
-  lives: readonly Sightings[];
+  lives: readonly SeenTraffic[];
 }>;
 
-/** Collects sightings in the order of time. */
-export class SightingCollector {
+/** Collects traffic in the order of time. */
+export class TrafficCollector {
   readonly #asked: Asked[] = [];
   readonly #answered: Answered[] = [];
   readonly #heard = new Map<string, number[]>();
@@ -85,7 +85,7 @@ export class SightingCollector {
     addSlot(this.#active, atMs);
   }
 
-  sightings({ hasAnswers }: Readonly<{ hasAnswers: boolean }>): Sightings {
+  traffic({ hasAnswers }: Readonly<{ hasAnswers: boolean }>): SeenTraffic {
     return {
       asked: this.#asked,
       answered: hasAnswers ? this.#answered : null,

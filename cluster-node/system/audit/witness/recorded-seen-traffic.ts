@@ -2,19 +2,19 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type DecodedInputs, decodeInputs, InputsDamage, inputsDirectory } from '#cluster-node';
 import type { CollectedNode } from '#interfaces';
-import { type NodeSightings, SightingCollector, type Sightings } from './sightings.ts';
-import { readSightingsFile, sightingsFile } from './sightings-file.ts';
+import { type NodeTraffic, type SeenTraffic, TrafficCollector } from './seen-traffic.ts';
+import { readTrafficFile, trafficFile } from './seen-traffic-file.ts';
 
 /**
  * Reads each node's observations: from the file of a simulated node, or from the recorded inputs of a real one. Nodes without either are
  * left out; their run was stored by an older version. `disksLose`: faults destroyed data that real nodes had recorded.
  */
-export function readSightings(
+export function readTraffic(
   files: readonly CollectedNode[],
   { nodes: names, disksLose }: Readonly<{ nodes: readonly string[]; disksLose: boolean }>,
-): readonly NodeSightings[] {
-  return files.flatMap(({ node, trace, journal }): readonly NodeSightings[] => {
-    const simulated = trace === null ? null : readSightingsFile(join(dirname(trace), sightingsFile));
+): readonly NodeTraffic[] {
+  return files.flatMap(({ node, trace, journal }): readonly NodeTraffic[] => {
+    const simulated = trace === null ? null : readTrafficFile(join(dirname(trace), trafficFile));
     if (simulated !== null) return [{ node, clock: 'run', isWhole: true, hasAllLives: true, lives: [simulated] }];
     const inputs = journal === null ? [] : inputsIn(join(dirname(journal), inputsDirectory));
     if (inputs.length === 0) return [];
@@ -39,8 +39,8 @@ function inputsIn(directory: string): readonly (DecodedInputs | null)[] {
   });
 }
 
-function sightingsOf({ incarnation, batches }: DecodedInputs, names: readonly string[]): Sightings {
-  const seen = new SightingCollector();
+function sightingsOf({ incarnation, batches }: DecodedInputs, names: readonly string[]): SeenTraffic {
+  const seen = new TrafficCollector();
   for (const { nowMs, events } of batches) {
     seen.active(nowMs);
     for (const event of events) {
@@ -49,5 +49,5 @@ function sightingsOf({ incarnation, batches }: DecodedInputs, names: readonly st
       else if (event.kind === 'message') seen.heard(nowMs, names[event.from] ?? '');
     }
   }
-  return { incarnation, ...seen.sightings({ hasAnswers: false }) };
+  return { incarnation, ...seen.traffic({ hasAnswers: false }) };
 }

@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { CommandOutcome, NodeSettings } from '#cluster-node';
 import { OperatingError } from '#foundation';
 import { parseQuorumSystem, systemJson } from '#quorums';
-import type { Sightings, SlotOfLink } from './sightings.ts';
+import type { SeenTraffic, SlotOfLink } from './seen-traffic.ts';
 
 /** The name of the file in the directory of a simulated node. */
-export const sightingsFile = 'sightings.jsonl';
+export const trafficFile = 'sightings.jsonl';
 
 type Line =
   | readonly ['asked', atMs: number, value: string]
@@ -17,7 +17,7 @@ type Line =
   | readonly ['settings', settings: NodeSettings];
 
 /** The text of the file: a line with the version, then one JSON array per line. */
-export function sightingsText({ quorums, settings, asked, answered, heard, links, active }: Sightings): string {
+export function trafficText({ quorums, settings, asked, answered, heard, links, active }: SeenTraffic): string {
   const lines: readonly Line[] = [
     ...(quorums === undefined ? [] : [['quorums', systemJson(quorums)] as const]),
     ...(settings === undefined ? [] : [['settings', settings] as const]),
@@ -31,7 +31,7 @@ export function sightingsText({ quorums, settings, asked, answered, heard, links
 }
 
 /** Reads the file; null: there is none. The simulator wrote it, so its lines are not validated. @throws OperatingError RUN_UNREADABLE */
-export function readSightingsFile(path: string): Sightings | null {
+export function readTrafficFile(path: string): SeenTraffic | null {
   if (!existsSync(path)) return null;
   const [head, ...rest] = readFileSync(path, 'utf8').trimEnd().split('\n');
   if (head !== '{"version":1}') {
