@@ -46,7 +46,7 @@ export { type VariantExploration, variantSteps } from './explore/variants/explor
 export { strategyNames } from './explore/variants/variant.ts';
 export { variantText } from './explore/variants/variant-text.ts';
 export { type VariantScope, variants } from './explore/variants/variants.ts';
-export type { HuntRequest } from './hunt/hunt.ts';
+export type { SeedHuntRequest } from './hunt/hunt.ts';
 export { hunt } from './hunt/hunt.ts';
 export { type HuntReport, huntReport, huntText, type ReportedFailure, simulatedText } from './hunt/hunt-report.ts';
 export { HuntTally } from './hunt/hunt-tally.ts';
@@ -62,9 +62,9 @@ export {
   type Protocol,
   parseScenario,
   protocols,
-  type RunOptions,
   runScenario,
   ScenarioError,
+  type ScenarioOptions,
   type SimFault,
   type SimJudge,
   type SimNetworkSetting,
@@ -79,7 +79,7 @@ export {
 export { type SimLoad, type SimLoadProgress, simulateLoad } from './scenario/simulate-load.ts';
 export { withLeadersNamed } from './shrink/name-leaders.ts';
 export { seenByClients } from './shrink/seen-by-clients.ts';
-export { type ShrinkRequest, type Shrunk, shrink } from './shrink/shrink.ts';
+export { type ScenarioShrinkRequest, type Shrunk, shrink } from './shrink/shrink.ts';
 export { type ShrinkProgress } from './shrink/trials.ts';
 export { simNodesMax } from './sim-nodes-max.ts';
 export { StoryError, scenarioOfStory } from './stories/index.ts';

@@ -6,7 +6,7 @@ import type { NemesisEvent } from '#nemesis';
 import { cardinalityFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { answerOf } from '../../rollout/certify/certificate.ts';
-import { safetyViolations } from '../../rollout/certify/run-outcome.ts';
+import { safetyViolations } from '../../rollout/certify/trial-outcome.ts';
 import { failureKind } from '../search/failure-kind.ts';
 import { fingerprintOf } from '../search/plan-search.ts';
 import type { Judgement } from './judge-run.ts';

@@ -12,9 +12,9 @@ import { commandText } from './command-text.ts';
 import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
 import type { FaultTest } from './fault-tests.ts';
-import { type RunOutcome, runOutcome } from './run-outcome.ts';
 import { planOf, type RunTarget, runArguments } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
+import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 
 /** The time of a run beyond its workload. The first half of it is kept free at the end, for a late run to heal and clean up. */
@@ -62,7 +62,7 @@ export class DefinitionRuns {
   }
 
   /** Runs a test on a neighbour or on the candidate. Null: there is no time for it. */
-  async run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null> {
+  async run(test: FaultTest, neighbour: Neighbour | null): Promise<TrialOutcome | null> {
     if (test.isHunt === true) return this.#hunts.run(this.#leftMs() - aroundRunMs / 2);
     const { candidate, store, signal, say } = this.#request;
     const seconds = test.windows * test.windowSeconds;
@@ -88,13 +88,13 @@ export class DefinitionRuns {
     say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${seconds} s`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfCommand([...args, '--store', store], { timeLimitMs, signal });
-    if (result.kind !== 'run') return runOutcome(result, commandText(args), []);
+    if (result.kind !== 'run') return trialOutcome(result, commandText(args), []);
     const { directory, facts } = result.results;
     this.hasFailedPower ||= facts.windows.some(({ kind, outcome }) => kind === 'power' && outcome === 'effective');
     const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
       text.replace(/ in .*/, ''),
     );
-    return runOutcome(result, commandText(args), leaders);
+    return trialOutcome(result, commandText(args), leaders);
   }
 
   /** Measures whether the nodes use the quorums of the candidate. Null: there is no time for it. */

@@ -7,9 +7,9 @@ import { runAndReport, type TestRunner } from '#harness/runner';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
-import { type RunOutcome, runOutcome } from './run-outcome.ts';
 import { type RunTarget, requestOf, runArguments } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
+import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
 /** The first run is short, and only learns the pace. One worker, because with more the others would begin before that. */
 const runsPerHunt = 3;
@@ -23,7 +23,7 @@ const faultsMin = 10;
 
 type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'> & Readonly<{ environment: string }>;
 /** `hunted` null: the hunt could not run. */
-type Ended = Readonly<{ hunted: Hunted | null; outcome: RunOutcome }>;
+type Ended = Readonly<{ hunted: Hunted | null; outcome: TrialOutcome }>;
 
 /**
  * The dense hunts of a certification. They use the simulator if the system runs there, also beside tests on real nodes. After a hunt that
@@ -60,7 +60,7 @@ export class DenseHunts implements AsyncDisposable {
   }
 
   /** Hunts with the next seeds, for at most `leftMs`. Null: there is no time for it. */
-  async run(leftMs: number): Promise<RunOutcome | null> {
+  async run(leftMs: number): Promise<TrialOutcome | null> {
     const ended = await (this.#beside ?? this.#hunt(runsPerHunt, leftMs, timeMax.share));
     this.#beside = null;
     if (ended === null) return null;
@@ -113,7 +113,7 @@ export class DenseHunts implements AsyncDisposable {
         }),
     };
     // The other tests have to show that the nodes serve clients and change their leader, because these may have been simulated.
-    const withoutViolation = (doubt: string | null): RunOutcome => ({
+    const withoutViolation = (doubt: string | null): TrialOutcome => ({
       command,
       verdict: doubt === null ? 'valid' : 'unknown',
       sentence: `${traitsOf(environment).where}, ${doubt ?? 'no run had a violation.'}`,
@@ -129,7 +129,7 @@ export class DenseHunts implements AsyncDisposable {
       const directory = report.failures[0]?.directory ?? null;
       if (directory === null) return { hunted, outcome: withoutViolation(doubtAbout(report)) };
       const results = readJson(runFiles(directory).results) as RunResults;
-      return { hunted, outcome: runOutcome({ kind: 'run', results }, results.reproduce, []) };
+      return { hunted, outcome: trialOutcome({ kind: 'run', results }, results.reproduce, []) };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
       return { hunted: null, outcome: withoutViolation(errorLine(error)) };

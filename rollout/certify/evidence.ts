@@ -1,14 +1,14 @@
 import { quorumsArgument } from '#definitions';
 import type { Control, PathResult } from './certificate.ts';
 import type { FaultTest } from './fault-tests.ts';
-import type { RunOutcome } from './run-outcome.ts';
+import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { missingPicks, type PickKind } from './wanted-picks.ts';
 
 /** What the tests on a definition have shown so far. */
 export type Evidence = Readonly<{
-  tests: readonly Readonly<{ test: FaultTest; runs: readonly RunOutcome[] }>[];
-  controls: readonly Readonly<{ neighbour: Neighbour; runs: readonly RunOutcome[] }>[];
+  tests: readonly Readonly<{ test: FaultTest; runs: readonly TrialOutcome[] }>[];
+  controls: readonly Readonly<{ neighbour: Neighbour; runs: readonly TrialOutcome[] }>[];
   /** Empty: not measured yet. */
   paths: readonly PathResult[];
 }>;
@@ -20,7 +20,7 @@ export type EvidenceRules = Readonly<{ hasClaims: boolean; picks: readonly PickK
  * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
  * choose a second value. So there the nodes themselves have to disagree.
  */
-export function convictionOf({ phase }: Neighbour, { conflict, twoChosen }: RunOutcome): string | null {
+export function convictionOf({ phase }: Neighbour, { conflict, twoChosen }: TrialOutcome): string | null {
   return conflict ?? (phase === 'phase1' ? twoChosen : null);
 }
 

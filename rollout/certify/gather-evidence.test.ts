@@ -5,12 +5,12 @@ import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence } from './evidence.ts';
 import { denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
-import type { RunOutcome } from './run-outcome.ts';
 import { sizes } from './testing/sizes.ts';
+import type { TrialOutcome } from './trial-outcome.ts';
 import { type Neighbour, unsafeNeighbours } from './unsafe-neighbours.ts';
 import { wantedPicks } from './wanted-picks.ts';
 
-const valid: RunOutcome = {
+const valid: TrialOutcome = {
   command: '',
   verdict: 'valid',
   sentence: 'fine',
@@ -23,15 +23,15 @@ const convicted = { verdict: 'invalid', conflict: 'a lost write' } as const;
 
 /** How the nodes differ from correct ones. `runsMax`: the number of runs for which there is time. */
 type Nodes = Readonly<{
-  candidate?: (test: FaultTest) => Partial<RunOutcome>;
-  control?: (neighbour: Neighbour, run: number) => Partial<RunOutcome>;
+  candidate?: (test: FaultTest) => Partial<TrialOutcome>;
+  control?: (neighbour: Neighbour, run: number) => Partial<TrialOutcome>;
   path?: PathResult['outcome'];
   runsMax?: number;
   usesAllTime?: boolean;
   hasClaims?: boolean;
   lanes?: number;
   setting?: string;
-  hunt?: Partial<RunOutcome>;
+  hunt?: Partial<TrialOutcome>;
 }>;
 
 async function certified({

@@ -1,7 +1,7 @@
 import type { PathResult } from './certificate.ts';
 import { controlOf, type Evidence, type EvidenceRules, missingEvidence, nameOf } from './evidence.ts';
 import { controlTest, type FaultTest } from './fault-tests.ts';
-import type { RunOutcome } from './run-outcome.ts';
+import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { missingOrders, picksOf } from './wanted-picks.ts';
 
@@ -14,7 +14,7 @@ export type Gathering = EvidenceRules &
     /** The number of runs at a time. */
     lanes: number;
     /** Runs a test on a neighbour, or on the candidate. Null: there is no time for it. */
-    run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null>;
+    run(test: FaultTest, neighbour: Neighbour | null): Promise<TrialOutcome | null>;
     /** Null: there is no time for it. */
     measure(): Promise<readonly PathResult[] | null>;
     say(line: string): void;
@@ -31,8 +31,8 @@ const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
  */
 export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
   const { usesAllTime, hasClaims, lanes, say } = gathering;
-  const tests = gathering.tests.map((test) => ({ test, runs: [] as RunOutcome[] }));
-  const controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] as RunOutcome[] }));
+  const tests = gathering.tests.map((test) => ({ test, runs: [] as TrialOutcome[] }));
+  const controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] as TrialOutcome[] }));
   const evidence = { tests, controls, paths: [] as readonly PathResult[] };
   const hasOutcome = (wanted: PathResult['outcome']): boolean =>
     evidence.paths.some(({ outcome }) => outcome === wanted);
@@ -112,11 +112,11 @@ async function* inBatches<Item, Result>(
     );
 }
 
-function hasValid(runs: readonly RunOutcome[]): boolean {
+function hasValid(runs: readonly TrialOutcome[]): boolean {
   return runs.some(({ verdict }) => verdict === 'valid');
 }
 
-function withOtherQuorums(outcome: RunOutcome): RunOutcome {
+function withOtherQuorums(outcome: TrialOutcome): TrialOutcome {
   const sentence = `the nodes use other quorums, so this says nothing about the new ones: ${outcome.sentence}`;
   return { ...outcome, verdict: 'unknown', sentence };
 }

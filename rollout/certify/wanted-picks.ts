@@ -1,7 +1,7 @@
 import { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from '#definitions';
 import { contestedKinds } from '#nemesis';
 import { nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
-import type { RunOutcome } from './run-outcome.ts';
+import type { TrialOutcome } from './trial-outcome.ts';
 
 export type PickKind = 'ofRounds' | 'olderInMajority' | 'splitVotes';
 
@@ -12,7 +12,7 @@ export function wantedPicks(candidate: QuorumSystem): readonly PickKind[] {
 }
 
 /** The contested picks of all these runs. */
-export function picksOf(runs: readonly RunOutcome[]): ContestedPicks {
+export function picksOf(runs: readonly TrialOutcome[]): ContestedPicks {
   const sum = { ...noContestedPicks };
   for (const { picks = noContestedPicks } of runs) for (const kind of pickKinds) sum[kind] += picks[kind];
   return sum;
@@ -25,7 +25,7 @@ const situations: Readonly<Record<PickKind, string>> = {
 };
 
 /** Why the picks of `runs` are too few for a certificate, with the remedy; null: they are enough. */
-export function missingPicks(wanted: readonly PickKind[], runs: readonly RunOutcome[]): string | null {
+export function missingPicks(wanted: readonly PickKind[], runs: readonly TrialOutcome[]): string | null {
   const seen = picksOf(runs);
   if (wanted.length === 0 && seen.ofRounds + seen.splitVotes === 0)
     return 'with these quorums no contested pick can be staged, so the rule for picking a value was not tested; let a person decide';

@@ -1,6 +1,6 @@
 import { nodeNames } from '#quorums';
 import { simulate } from '../hunt/simulate.ts';
-import type { RunOptions, SimOutcome, SimScenario } from '../scenario/index.ts';
+import type { ScenarioOptions, SimOutcome, SimScenario } from '../scenario/index.ts';
 import { faultWords } from './fault-words.ts';
 import type { RecordedEvent } from './recorded-event.ts';
 import { RunRecorder } from './run-recorder.ts';
@@ -9,7 +9,10 @@ import { RunRecorder } from './run-recorder.ts';
 export type RecordedRun = Readonly<{ names: readonly string[]; outcome: SimOutcome; events: readonly RecordedEvent[] }>;
 
 /** Runs a scenario and records its events. Recording does not affect the run. */
-export function recordRun(scenario: SimScenario, options: Pick<RunOptions, 'until' | 'oracles'> = {}): RecordedRun {
+export function recordRun(
+  scenario: SimScenario,
+  options: Pick<ScenarioOptions, 'until' | 'oracles'> = {},
+): RecordedRun {
   const observer = new RunRecorder();
   const outcome = simulate(scenario, { ...options, observer });
   const names = nodeNames(scenario.system);

@@ -3,7 +3,7 @@ import type { RuleViolation } from './explored-node.ts';
 import type { LocalEvent } from './local-event.ts';
 import type { Belief, DurableVote } from './local-states.ts';
 import { roundOrders } from './round-orders.ts';
-import { Search } from './search.ts';
+import { StateSearch } from './search.ts';
 
 /** One event on the path to a violation. */
 export type PathStep = Readonly<{ node: number; event: LocalEvent }>;
@@ -56,16 +56,16 @@ export function explore(scope: ExploreScope, limits: ExploreLimits): Exploration
  * work.
  */
 export function* explorationSteps(scope: ExploreScope, limits: ExploreLimits): Generator<undefined, Exploration> {
-  if (!isNarrow(scope)) return yield* new Search(scope, limits).run();
+  if (!isNarrow(scope)) return yield* new StateSearch(scope, limits).run();
   let total: Exploration | null = null;
   for (const numbers of roundOrders(scope)) {
     const statesMax: number = limits.statesMax - (total?.states ?? 0);
-    const found: Exploration = yield* new Search({ ...scope, numbers }, { ...limits, statesMax }).run();
+    const found: Exploration = yield* new StateSearch({ ...scope, numbers }, { ...limits, statesMax }).run();
     total = total === null ? found : sum(total, found);
     if (found.end === 'violation') return yield* withPath(scope, limits, total);
     if (found.end !== 'complete') break;
   }
-  return total ?? (yield* new Search(scope, limits).run());
+  return total ?? (yield* new StateSearch(scope, limits).run());
 }
 
 function sum(one: Exploration, other: Exploration): Exploration {
@@ -82,6 +82,6 @@ function sum(one: Exploration, other: Exploration): Exploration {
 }
 
 function* withPath(scope: ExploreScope, limits: ExploreLimits, found: Exploration): Generator<undefined, Exploration> {
-  const again = yield* new Search({ ...scope, reduces: false }, limits).run();
+  const again = yield* new StateSearch({ ...scope, reduces: false }, limits).run();
   return again.end === 'violation' ? again : found;
 }

@@ -14,7 +14,7 @@ const statesPerPause = 1 << 14;
  * A breadth-first search through the states of a cluster. A state is a row of numbers: for each node the id of its
  * state, and the id of its outbox without obsolete messages. Rows are reused, since there are millions of them.
  */
-export class Search {
+export class StateSearch {
   readonly #scope: ExploreScope;
   readonly #limits: ExploreLimits;
   readonly #nodes: number;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SystemClock } from '#foundation';
 import { drawScenario, runScenario, type SimScenario } from '../scenario/index.ts';
-import { type HuntRequest, hunt } from './hunt.ts';
+import { hunt, type SeedHuntRequest } from './hunt.ts';
 import { huntReport, huntText } from './hunt-report.ts';
 import { HuntTally } from './hunt-tally.ts';
 import type { ScenarioSource } from './scenario-source.ts';
@@ -18,7 +18,7 @@ const broken: ScenarioSource = {
   },
 };
 
-const hunting = (request: Partial<HuntRequest>): Promise<HuntTally> =>
+const hunting = (request: Partial<SeedHuntRequest>): Promise<HuntTally> =>
   hunt({
     source: correct,
     firstSeed: 1,

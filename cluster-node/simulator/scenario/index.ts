@@ -2,7 +2,7 @@ export { type Situation, situations } from './coverage.ts';
 export { type DrawOptions, drawScenario } from './draw-scenario.ts';
 export { type Protocol, protocols } from './draw-system.ts';
 export { parseScenario } from './parse-scenario.ts';
-export { type RunOptions, runScenario } from './run-scenario.ts';
+export { runScenario, type ScenarioOptions } from './run-scenario.ts';
 export { ScenarioError } from './scenario-error.ts';
 export { scenarioText } from './scenario-text.ts';
 export { convictingJudges, type SimJudge, type SimOutcome, type SimViolation } from './sim-outcome.ts';

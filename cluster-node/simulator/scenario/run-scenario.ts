@@ -28,7 +28,7 @@ import { type ClientHistories, SimClients } from './sim-clients.ts';
 import type { SimJudge, SimOutcome, SimViolation } from './sim-outcome.ts';
 import type { SimScenario } from './sim-scenario.ts';
 
-export type RunOptions = Readonly<{
+export type ScenarioOptions = Readonly<{
   /** Overrides the rules of the scenario's mutant. */
   rules?: Rules;
   /** Ends the run after this number of events, and checks the partial run. */
@@ -62,13 +62,13 @@ const drainMs = 2_000;
  * const { violation, hash } = runScenario(drawScenario(4711));
  * ```
  */
-export function runScenario(scenario: SimScenario, options: RunOptions = {}): SimOutcome {
+export function runScenario(scenario: SimScenario, options: ScenarioOptions = {}): SimOutcome {
   return new ScenarioRun(scenario, options).run();
 }
 
 class ScenarioRun {
   readonly #scenario: SimScenario;
-  readonly #options: RunOptions;
+  readonly #options: ScenarioOptions;
   readonly #names: readonly string[];
   readonly #cluster: SimCluster;
   readonly #clients: SimClients;
@@ -87,7 +87,7 @@ class ScenarioRun {
   /** The time from which nothing new may be decided, because too few nodes survive; null: enough survive. */
   #quorumLostMs: number | null = null;
 
-  constructor(scenario: SimScenario, options: RunOptions) {
+  constructor(scenario: SimScenario, options: ScenarioOptions) {
     this.#scenario = scenario;
     this.#options = options;
     this.#names = nodeNames(scenario.system);

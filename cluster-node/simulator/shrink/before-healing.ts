@@ -1,13 +1,13 @@
 import { nodeNames } from '#quorums';
 import type { SimFault, SimScenario } from '../scenario/index.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /**
  * Postpones healing until after the violation. Faults then end at the old healing time. If that is not enough, every node also uses
  * its timeouts from that time on; later steps remove this from nodes that do not need it. The messages up to the violation can then
  * be played to a real cluster.
  */
-export async function beforeHealing(trials: Trials): Promise<boolean> {
+export async function beforeHealing(trials: ScenarioTrials): Promise<boolean> {
   const { best, violation } = trials;
   const { roundsBy, healAtMs, system } = best;
   if (roundsBy !== 'request' || violation.atMs < healAtMs) return false;

@@ -1,7 +1,7 @@
 import type { SimScenario } from '../scenario/index.ts';
 import { leaveOut, messageList } from './leave-out.ts';
 import { withExplicitMessages } from './make-explicit.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /** Delays to try for messages and syncs, the simplest first. */
 const constantsMs = [1, 5, 0.2];
@@ -13,7 +13,7 @@ const rulesMax = 20_000;
  * Removes randomness from the network and the disks: all delays are equal, and nothing is lost. If the failure needs
  * some of the random decisions, they become message rules, and the unnecessary rules are removed.
  */
-export async function calmNetwork(trials: Trials): Promise<boolean> {
+export async function calmNetwork(trials: ScenarioTrials): Promise<boolean> {
   if (isCalm(trials.best)) return false;
   if (await trials.acceptsOneOf(constantDelays(trials.best))) return true;
   const hasCalmDisk = await trials.acceptsOneOf(constantSyncs(trials.best));
@@ -28,7 +28,7 @@ function isCalm({ network, disk }: SimScenario): boolean {
 }
 
 /** Among all constant delays and seeds that still fail, takes the one that fails after the fewest events. */
-export async function failSooner(trials: Trials): Promise<boolean> {
+export async function failSooner(trials: ScenarioTrials): Promise<boolean> {
   if (!isCalm(trials.best)) return false;
   let hasChanged = false;
   for (const candidate of constantDelays(trials.best)) {
@@ -72,7 +72,7 @@ function* seeds(scenario: SimScenario): Generator<SimScenario> {
  * First converts only lost and late messages to rules, on a network with constant delays. If that is not enough, converts all
  * delays.
  */
-async function listDecisions(trials: Trials): Promise<boolean> {
+async function listDecisions(trials: ScenarioTrials): Promise<boolean> {
   const { network } = trials.best;
   const late = 2 * network.delayMaxMs;
   for (const delayMs of [...constantsMs, network.delayMinMs]) {
@@ -89,7 +89,7 @@ async function listDecisions(trials: Trials): Promise<boolean> {
 }
 
 /** Removes all rules for one kind of message in one step, since most kinds are irrelevant. */
-async function leaveOutKinds(trials: Trials): Promise<void> {
+async function leaveOutKinds(trials: ScenarioTrials): Promise<void> {
   for (const kind of new Set(trials.best.messages.map(({ match }) => match.kind))) {
     const messages = trials.best.messages.filter(({ match }) => match.kind !== kind);
     await trials.accepts({ ...trials.best, messages });

@@ -1,9 +1,9 @@
 import { type CardinalitySystem, checkSetting, nodeNames } from '#quorums';
 import type { MessageRule, SimFault, SimOperation, SimScenario } from '../scenario/index.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /** Removes one node at a time while the scenario still fails. Works only for quorums given by sizes. */
-export async function leaveOutNodes(trials: Trials): Promise<boolean> {
+export async function leaveOutNodes(trials: ScenarioTrials): Promise<boolean> {
   let hasShrunk = false;
   while (!trials.isOver && (await trials.acceptsOneOf(smaller(trials.best)))) hasShrunk = true;
   return hasShrunk;

@@ -1,5 +1,5 @@
 import type { SimScenario } from '../scenario/index.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /** Accessors for a list in a scenario: one reads it, the other returns a copy of the scenario with a new list. */
 export type ListInScenario<Item> = Readonly<{
@@ -12,7 +12,7 @@ export type ListInScenario<Item> = Readonly<{
  * every item is necessary. Zeller & Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002 (the
  * complements of ddmin). Returns true if something was removed.
  */
-export async function leaveOut<Item>(trials: Trials, list: ListInScenario<Item>): Promise<boolean> {
+export async function leaveOut<Item>(trials: ScenarioTrials, list: ListInScenario<Item>): Promise<boolean> {
   const before = list.of(trials.best).length;
   if (before === 0) return false;
   if (await trials.accepts(list.with(trials.best, []))) return true;
@@ -26,7 +26,11 @@ export async function leaveOut<Item>(trials: Trials, list: ListInScenario<Item>)
 }
 
 /** Starts at the end, which has more unnecessary items. */
-async function leaveOutChunks<Item>(trials: Trials, list: ListInScenario<Item>, size: number): Promise<boolean> {
+async function leaveOutChunks<Item>(
+  trials: ScenarioTrials,
+  list: ListInScenario<Item>,
+  size: number,
+): Promise<boolean> {
   let hasShrunk = false;
   for (let end = list.of(trials.best).length; end > 0; end -= size) {
     const items = list.of(trials.best);

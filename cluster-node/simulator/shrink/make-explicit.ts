@@ -2,7 +2,7 @@ import type { Message } from '#cluster-node';
 import { nodeNames } from '#quorums';
 import type { SimEvent } from '../cluster/sim-event.ts';
 import type { MessageRule, SimScenario } from '../scenario/index.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /** A message in the network and its fate. */
 type Carried = {
@@ -24,7 +24,7 @@ const noticedMs = 0.001;
  * lost or duplicated in its run. Random decisions become a list from which items can be removed. The rules are in the
  * order of sending.
  */
-export function withExplicitMessages(trials: Trials, delayMs: number): SimScenario {
+export function withExplicitMessages(trials: ScenarioTrials, delayMs: number): SimScenario {
   const { best } = trials;
   const names = nodeNames(best.system);
   const rules = carriedIn(trials).flatMap((carried): MessageRule[] => {
@@ -48,7 +48,7 @@ function actionsOf({ sentAtMs, arrivedAtMs, isLost }: Carried, delayMs: number):
 
 type Passage = Extract<SimEvent, { kind: 'delivered' | 'missed' }>;
 
-function carriedIn(trials: Trials): readonly Carried[] {
+function carriedIn(trials: ScenarioTrials): readonly Carried[] {
   const all: Carried[] = [];
   const numbers = new Map<string, number>();
   const carriedOf = new WeakMap<Message, Map<string, Carried>>();

@@ -1,14 +1,14 @@
 import { type Round, roundNumber, roundOwner } from '#cluster-node';
 import { nodeNames } from '#quorums';
 import type { SimFault, SimScenario } from '../scenario/index.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /**
  * Starts rounds and recoveries by request, at the times at which timeouts started them. Without heartbeats and repeated
  * messages, the nodes then act only on the schedule, and the run can be played to a real cluster. If that is not
  * enough, nodes get their timeouts back after their rounds have begun.
  */
-export async function roundsByRequest(trials: Trials): Promise<boolean> {
+export async function roundsByRequest(trials: ScenarioTrials): Promise<boolean> {
   const { best, violation } = trials;
   const isByRequest = best.roundsBy === 'request';
   if (isByRequest && best.faults.every(({ kind }) => kind !== 'let-go')) return false;
@@ -41,7 +41,7 @@ function lettingGo(system: SimScenario['system'], atMs: number): readonly SimFau
  * A request for each round that began (for a fast round if it was opened as one), and for each recovery. A recovery
  * comes after the vote that made the collision certain, if there was one.
  */
-function begunIn(trials: Trials): Readonly<Record<'rounds' | 'recoveries', readonly SimFault[]>> {
+function begunIn(trials: ScenarioTrials): Readonly<Record<'rounds' | 'recoveries', readonly SimFault[]>> {
   const { best, violation } = trials;
   const names = nodeNames(best.system);
   const began = new Map<string, { atMs: number; node: string; roundKind: 'classic' | 'fast' }>();

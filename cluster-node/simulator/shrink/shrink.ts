@@ -7,7 +7,7 @@ import { leaveOutNodes } from './leave-out-nodes.ts';
 import { withLeadersNamed } from './name-leaders.ts';
 import { roundsByRequest } from './rounds-by-request.ts';
 import { simplify } from './simplify.ts';
-import { Trials, type TrialsRequest } from './trials.ts';
+import { ScenarioTrials, type TrialsRequest } from './trials.ts';
 
 /** The result of shrinking. */
 export type Shrunk = Readonly<{
@@ -22,7 +22,7 @@ export type Shrunk = Readonly<{
   isMinimal: boolean;
 }>;
 
-export type ShrinkRequest = Pick<
+export type ScenarioShrinkRequest = Pick<
   TrialsRequest,
   'scenario' | 'clock' | 'timeLimitMs' | 'runsMax' | 'simulate' | 'keeps' | 'stop' | 'observe'
 >;
@@ -32,10 +32,10 @@ export type ShrinkRequest = Pick<
  * times. Repeats this until nothing can be removed. A candidate is accepted only with the same fingerprint, so that the
  * result shows the same bug. null: the scenario does not fail.
  */
-export async function shrink(request: ShrinkRequest): Promise<Shrunk | null> {
+export async function shrink(request: ScenarioShrinkRequest): Promise<Shrunk | null> {
   const first = (request.simulate ?? simulate)(request.scenario);
   if (first.violation === null) return null;
-  const trials = new Trials({ ...request, violation: first.violation, events: first.events });
+  const trials = new ScenarioTrials({ ...request, violation: first.violation, events: first.events });
   await removeLaterEvents(trials, first);
   let hasChanged = true;
   for (let pass = 1; hasChanged && pass <= passesMax && !trials.isOver; pass += 1) {
@@ -54,7 +54,7 @@ export async function shrink(request: ShrinkRequest): Promise<Shrunk | null> {
 /** Three or four passes are usual. A scenario that still changes after this many does not get smaller. */
 const passesMax = 20;
 
-const steps: readonly (readonly [name: string, step: (trials: Trials) => Promise<boolean>])[] = [
+const steps: readonly (readonly [name: string, step: (trials: ScenarioTrials) => Promise<boolean>])[] = [
   ['faults', (trials) => leaveOut(trials, faultList)],
   ['operations', (trials) => leaveOut(trials, operationList)],
   ['lost nodes', (trials) => leaveOut(trials, lostList)],
@@ -73,7 +73,7 @@ const playableStep = ['healing', beforeHealing] as const;
  * Events after the violation cannot have caused it. Leaders are replaced by their names first, so that faults hit the
  * same nodes in all candidates.
  */
-async function removeLaterEvents(trials: Trials, outcome: SimOutcome): Promise<void> {
+async function removeLaterEvents(trials: ScenarioTrials, outcome: SimOutcome): Promise<void> {
   trials.begin('events after the violation');
   const { atMs } = trials.violation;
   const { operations, faults } = trials.best;

@@ -1,11 +1,11 @@
 import type { SimFault, SimJudge, SimOperation, SimScenario } from '../scenario/index.ts';
-import type { Trials } from './trials.ts';
+import type { ScenarioTrials } from './trials.ts';
 
 /**
  * Simplifies the remaining items: correct clocks, no retries, few nodes per fault, small values, round times. Returns
  * true if something changed.
  */
-export async function simplify(trials: Trials): Promise<boolean> {
+export async function simplify(trials: ScenarioTrials): Promise<boolean> {
   let hasChanged = false;
   for (const step of steps) {
     if (trials.isOver) break;
@@ -14,7 +14,7 @@ export async function simplify(trials: Trials): Promise<boolean> {
   return hasChanged;
 }
 
-type Step = (trials: Trials) => Promise<boolean>;
+type Step = (trials: ScenarioTrials) => Promise<boolean>;
 
 const steps: readonly Step[] = [
   plainClocks,
@@ -27,7 +27,7 @@ const steps: readonly Step[] = [
   fewerNames,
 ];
 
-async function plainClocks(trials: Trials): Promise<boolean> {
+async function plainClocks(trials: ScenarioTrials): Promise<boolean> {
   if (Object.keys(trials.best.clockRates).length === 0) return false;
   if (await trials.accepts({ ...trials.best, clockRates: {} })) return true;
   const before = Object.entries(trials.best.clockRates);
@@ -39,16 +39,16 @@ async function plainClocks(trials: Trials): Promise<boolean> {
   return hasChanged;
 }
 
-async function plainReads(trials: Trials): Promise<boolean> {
+async function plainReads(trials: ScenarioTrials): Promise<boolean> {
   return trials.best.reads !== 'log' && trials.accepts({ ...trials.best, reads: 'log' });
 }
 
-async function withoutRetries(trials: Trials): Promise<boolean> {
+async function withoutRetries(trials: ScenarioTrials): Promise<boolean> {
   return eachOperation(trials, ({ retry, ...rest }) => (retry === undefined ? [] : [rest]));
 }
 
 /** One node, one link, or half of the duration. */
-async function smallerFaults(trials: Trials): Promise<boolean> {
+async function smallerFaults(trials: ScenarioTrials): Promise<boolean> {
   return eachFault(trials, (fault) => {
     if ('nodes' in fault && fault.nodes.length > 1) return fault.nodes.map((node) => without(fault, node));
     if (fault.kind === 'cut' && fault.links.length > 1) {
@@ -63,7 +63,7 @@ function without<Fault extends Extract<SimFault, { nodes: readonly string[] }>>(
 }
 
 /** Shifts all events to an earlier time. */
-async function earlier(trials: Trials): Promise<boolean> {
+async function earlier(trials: ScenarioTrials): Promise<boolean> {
   let hasChanged = false;
   for (const byMs of [2_000, 1_000, 500, 200, 100]) {
     while (!trials.isOver && canShift(trials.best, byMs) && (await trials.accepts(shifted(trials.best, byMs)))) {
@@ -86,7 +86,7 @@ function shifted(scenario: SimScenario, byMs: number): SimScenario {
 const seenAtTheEnd: ReadonlySet<SimJudge> = new Set<SimJudge>(['linearizability', 'transactions', 'stall']);
 
 /** Heals right after the violation. If the violation needs healing, heals soon after the last event. */
-async function shorterEnd(trials: Trials): Promise<boolean> {
+async function shorterEnd(trials: ScenarioTrials): Promise<boolean> {
   const { operations, faults, healAtMs } = trials.best;
   const { judge, atMs } = trials.violation;
   if (!seenAtTheEnd.has(judge)) {
@@ -102,7 +102,7 @@ async function shorterEnd(trials: Trials): Promise<boolean> {
 }
 
 /** Rounds all times together, as coarsely as possible, and then each by itself. */
-async function roundTimes(trials: Trials): Promise<boolean> {
+async function roundTimes(trials: ScenarioTrials): Promise<boolean> {
   const grains = [100, 10, 1, 0.1];
   const rounded = (grain: number) => (ms: number) => tidy(Math.round(ms / grain) * grain);
   let hasChanged = false;
@@ -168,7 +168,7 @@ function withFaultTimes(fault: SimFault, time: (ms: number) => number): SimFault
 }
 
 /** Rounds the delay and the times of each rule. */
-async function eachRule(trials: Trials, round: (ms: number) => number): Promise<boolean> {
+async function eachRule(trials: ScenarioTrials, round: (ms: number) => number): Promise<boolean> {
   let hasChanged = false;
   for (const place of trials.best.messages.keys()) {
     const rule = trials.best.messages[place];
@@ -188,7 +188,7 @@ async function eachRule(trials: Trials, round: (ms: number) => number): Promise<
 }
 
 /** Numbers clients, keys and values in order of appearance. Operations with equal values keep equal values. */
-async function fewerNames(trials: Trials): Promise<boolean> {
+async function fewerNames(trials: ScenarioTrials): Promise<boolean> {
   const { operations } = trials.best;
   const clients = new Map(
     [...new Set(operations.map(({ client }) => client))].map((client, place) => [client, place + 1]),
@@ -215,7 +215,10 @@ function keyName(place: number): string {
 }
 
 /** For each operation, takes the first replacement that is accepted. */
-async function eachOperation(trials: Trials, become: (one: SimOperation) => readonly SimOperation[]): Promise<boolean> {
+async function eachOperation(
+  trials: ScenarioTrials,
+  become: (one: SimOperation) => readonly SimOperation[],
+): Promise<boolean> {
   let hasChanged = false;
   for (const place of trials.best.operations.keys()) {
     const one = trials.best.operations[place];
@@ -229,7 +232,7 @@ async function eachOperation(trials: Trials, become: (one: SimOperation) => read
   return hasChanged;
 }
 
-async function eachFault(trials: Trials, become: (one: SimFault) => readonly SimFault[]): Promise<boolean> {
+async function eachFault(trials: ScenarioTrials, become: (one: SimFault) => readonly SimFault[]): Promise<boolean> {
   let hasChanged = false;
   for (const place of trials.best.faults.keys()) {
     const one = trials.best.faults[place];

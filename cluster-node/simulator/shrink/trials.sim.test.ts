@@ -4,7 +4,7 @@ import { SystemClock } from '#foundation';
 import { simulate } from '../hunt/simulate.ts';
 import { directedScenarios } from '../mutants/directed/index.ts';
 import { drawScenario, type SimScenario } from '../scenario/index.ts';
-import { Trials, type TrialsRequest } from './trials.ts';
+import { ScenarioTrials, type TrialsRequest } from './trials.ts';
 
 const drawn = (name: string, seed: number): SimScenario => {
   const mutant = mutants.get(name);
@@ -23,11 +23,11 @@ function directed(mutant: string): SimScenario {
   return scenario;
 }
 
-function trialsOf(scenario: SimScenario, more: Pick<TrialsRequest, 'keeps' | 'runsMax'> = {}): Trials {
+function trialsOf(scenario: SimScenario, more: Pick<TrialsRequest, 'keeps' | 'runsMax'> = {}): ScenarioTrials {
   const { violation, events } = simulate(scenario);
   if (violation === null) throw new Error('the scenario did not fail');
   const stop = new AbortController().signal;
-  return new Trials({
+  return new ScenarioTrials({
     ...more,
     scenario,
     violation,

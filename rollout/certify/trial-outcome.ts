@@ -4,7 +4,7 @@ import type { NamedVerdict } from '#interfaces';
 import type { Trial } from './certificate.ts';
 
 /** What one run on a definition has shown. */
-export type RunOutcome = Omit<Trial, 'what'> &
+export type TrialOutcome = Omit<Trial, 'what'> &
   Readonly<{
     /** Whether the nodes served clients. */
     hasServed: boolean;
@@ -18,7 +18,7 @@ export type RunOutcome = Omit<Trial, 'what'> &
   }>;
 
 /** `leaders`: the leaders of the run in their order. Pure. */
-export function runOutcome(result: CommandResult, command: string, leaders: readonly string[]): RunOutcome {
+export function trialOutcome(result: CommandResult, command: string, leaders: readonly string[]): TrialOutcome {
   const ended = { command, ...verdictOfResult(result), hasLeaderChange: new Set(leaders).size > 1 };
   if (result.kind !== 'run') return { ...ended, hasServed: false, conflict: null, twoChosen: null };
   const { facts, directory } = result.results;
@@ -38,7 +38,7 @@ export function runOutcome(result: CommandResult, command: string, leaders: read
  * without a second value.
  */
 export function safetyViolations([history, ...ofVotes]: readonly NamedVerdict[]): Pick<
-  RunOutcome,
+  TrialOutcome,
   'conflict' | 'twoChosen'
 > {
   return {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { NamedVerdict } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
-import { runOutcome, safetyViolations } from './run-outcome.ts';
 import { sizes } from './testing/sizes.ts';
+import { safetyViolations, trialOutcome } from './trial-outcome.ts';
 
 const history: NamedVerdict = { checker: 'linearizability', verdict: { kind: 'valid', evidence: [] } };
 
@@ -49,7 +49,7 @@ test('an invalid history is a conflict', () => {
 });
 
 test('nodes that do not start have shown nothing', () => {
-  expect(runOutcome({ kind: 'error', sentence: 'n1 ended' }, '', ['n1', 'n1'])).toMatchObject({
+  expect(trialOutcome({ kind: 'error', sentence: 'n1 ended' }, '', ['n1', 'n1'])).toMatchObject({
     verdict: 'failed',
     hasServed: false,
     hasLeaderChange: false,
