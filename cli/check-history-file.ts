@@ -1,8 +1,15 @@
-import { checkFile, type FileCheck, type FileCheckOptions, formats, type Progress } from '#checker';
+import {
+  checkFile,
+  type FileCheck,
+  type FileCheckOptions,
+  fieldMeanings,
+  formats,
+  type Mapping,
+  type Progress,
+} from '#checker';
 import { durationMs, isObject, jsonOrNull, oneOf, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { assertWritable, fileCheckText, writeExplanation } from '#harness/report';
-import { askedMapping, type MappingOptions } from './check-mapping.ts';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { clearLine, printResult } from './print.ts';
 
@@ -137,4 +144,46 @@ function showProgress({ done, total, operationsPerSecond, remainingMs }: Progres
     `${clearLine}checked ${done} of ${total} operations, ${Math.round(operationsPerSecond)}/s${remaining}`,
   );
   if (done >= total) process.stderr.write(clearLine);
+}
+
+/** The unparsed options that say how to read the fields of a history. Each list has one text per use of its option. */
+type MappingOptions = Readonly<{
+  fields?: readonly string[];
+  outcomes?: readonly string[];
+  ignoreFields?: readonly string[];
+  order?: string;
+}>;
+
+/** @throws UsageError */
+function askedMapping({ fields, outcomes, ignoreFields, order }: MappingOptions): Mapping {
+  const named = pairs('--fields', fields ?? [], 'outcome=status,value=payload').map(
+    ([meaning, name]) => [oneOf('--fields', meaning, fieldMeanings), name] as const,
+  );
+  const twice = named.find(
+    ([meaning, name], index) => named.findIndex((each) => each[0] === meaning || each[1] === name) < index,
+  );
+  if (twice)
+    throw new UsageError(`--fields takes each meaning and each name once, but ${twice.join('=')} repeats one.`);
+  const meant = pairs('--outcomes', outcomes ?? [], 'stored=ok,busy=fail').map(
+    ([word, type]) => [word, oneOf('--outcomes', type, ['ok', 'fail', 'info', 'invoke'] as const)] as const,
+  );
+  return {
+    ...(fields && { fields: Object.fromEntries(named) }),
+    ...(outcomes && { outcomes: Object.fromEntries(meant) }),
+    ...(ignoreFields && { ignoreFields: items(ignoreFields) }),
+    ...(order !== undefined && { order: oneOf('--order', order, ['lines', 'time'] as const) }),
+  };
+}
+
+function pairs(option: string, texts: readonly string[], example: string): readonly (readonly [string, string])[] {
+  return items(texts).map((item) => {
+    const [, left, right] = /^(.+?)\s*=\s*([^=]+)$/.exec(item) ?? [];
+    if (left === undefined || right === undefined)
+      throw new UsageError(`${option} takes pairs such as ${example}, not "${item}".`);
+    return [left, right];
+  });
+}
+
+function items(texts: readonly string[]): readonly string[] {
+  return texts.flatMap((text) => text.split(',')).map((item) => item.trim());
 }

@@ -1,14 +1,13 @@
+import { isObject } from '#foundation';
 import { monotonicMs } from '../adapters/monotonic-ms.ts';
 import { onlyRows } from '../history/only-rows.ts';
 import type { Operation } from '../history/operation.ts';
-import type { OperationTable } from '../history/operation-table.ts';
+import { endings, type OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
 import { judgeTransactions, type TransactionQuestion } from '../transactions/judge-transactions.ts';
 import type { Verdict } from '../verdict.ts';
-import { anomaliesOf, rowsIn } from './anomalies-of-verdict.ts';
 import { ddmin } from './ddmin.ts';
 import type { ExplainOptions } from './explain-linearizability.ts';
-import { accessesOf, rowsAboutKeys, writersOf } from './transaction-accesses.ts';
 
 /** A transaction of an explanation. */
 export type ExplainedTransaction = Operation &
@@ -186,4 +185,77 @@ function fieldOf(value: unknown, name: string): unknown {
 
 function ascending(rows: readonly number[]): readonly number[] {
   return [...new Set(rows)].toSorted((one, other) => one - other);
+}
+
+/** An anomaly reported in a transaction verdict, with its first example. */
+type ReportedAnomaly = Readonly<{ type: string; example: unknown }>;
+
+/** The anomalies of an `invalid` verdict, from the cycle checker, the session checker or both. */
+function anomaliesOf({ kind, ...rest }: Verdict): readonly ReportedAnomaly[] {
+  return kind === 'invalid' && 'details' in rest ? anomaliesIn(rest.details) : [];
+}
+
+function anomaliesIn(details: unknown): readonly ReportedAnomaly[] {
+  if (!isObject(details)) return [];
+  const { anomalies, cycles, sessions } = details;
+  if (!isObject(anomalies)) return [...anomaliesIn(cycles), ...anomaliesIn(sessions)];
+  return Object.entries(anomalies).flatMap(([type, cases]) =>
+    Array.isArray(cases) && cases.length > 0 ? [{ type, example: cases[0] }] : [],
+  );
+}
+
+/** The distinct rows of the transactions that appear anywhere in `value`. */
+function rowsIn(value: unknown): readonly number[] {
+  if (Array.isArray(value)) return [...new Set(value.flatMap(rowsIn))];
+  if (!isObject(value)) return [];
+  const { row, rows, ...others } = value;
+  const own = typeof row === 'number' ? [row] : [];
+  const several = Array.isArray(rows) ? rows.filter((each) => typeof each === 'number') : [];
+  return [...new Set([...own, ...several, ...Object.values(others).flatMap(rowsIn)])];
+}
+
+/** A micro-operation's key and the values it read or wrote, as JSON. */
+type Access = Readonly<{ key: string; seen: readonly string[]; written: string | null }>;
+
+const ok = endings.indexOf('ok');
+
+/** The accesses of the transaction at `row`. An unanswered read saw no values. */
+function accessesOf(table: OperationTable, row: number): readonly Access[] {
+  const isOk = table.type[row] === ok;
+  const answer = table.output[row] ?? -1;
+  const value = table.values[isOk && answer !== -1 ? answer : (table.input[row] ?? -1)];
+  if (!Array.isArray(value)) return [];
+  return value.flatMap((access: unknown): readonly Access[] => {
+    if (!Array.isArray(access)) return [];
+    const [f, key, held]: unknown[] = access;
+    const name = JSON.stringify(key) ?? '';
+    if (f !== 'r') return [{ key: name, seen: [], written: JSON.stringify(held) ?? null }];
+    return [{ key: name, seen: isOk ? elements(held) : [], written: null }];
+  });
+}
+
+/** The rows of all transactions, including failed ones, that wrote a value read by one of `rows`. O(n). */
+function writersOf(table: OperationTable, rows: readonly number[]): readonly number[] {
+  const wanted = new Set(
+    rows.flatMap((row) => accessesOf(table, row).flatMap(({ key, seen }) => seen.map((value) => `${key} ${value}`))),
+  );
+  return allRows(table).filter((row) =>
+    accessesOf(table, row).some(({ key, written }) => written !== null && wanted.has(`${key} ${written}`)),
+  );
+}
+
+/** The rows that share a key with one of `rows`, or access `example.key`. O(n). */
+function rowsAboutKeys(table: OperationTable, rows: readonly number[], example: unknown): readonly number[] {
+  const keys = new Set(rows.flatMap((row) => accessesOf(table, row).map(({ key }) => key)));
+  if (typeof example === 'object' && example !== null && 'key' in example) keys.add(JSON.stringify(example.key) ?? '');
+  return allRows(table).filter((row) => accessesOf(table, row).some(({ key }) => keys.has(key)));
+}
+
+function elements(held: unknown): readonly string[] {
+  if (held === null || held === undefined) return [];
+  return Array.isArray(held) ? held.map((each) => JSON.stringify(each)) : [JSON.stringify(held)];
+}
+
+function allRows({ size }: OperationTable): readonly number[] {
+  return Array.from({ length: size }, (_, row) => row);
 }

@@ -1,5 +1,5 @@
 import { type Operation, precedes } from '../history/operation.ts';
-import type { OperationTable } from '../history/operation-table.ts';
+import { endings, neverReturned, type OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
 import type { AnyModel } from '../models/model.ts';
 import type { Verdict } from '../verdict.ts';
@@ -8,7 +8,6 @@ import type { Decider, Decision } from './decider.ts';
 import { operationText } from './operation-text.ts';
 import { partName } from './part-name.ts';
 import type { Part } from './partitions.ts';
-import { type Window, widestWindow } from './widest-window.ts';
 
 /** A decider that decided parts of a history, and why others declined (`name: reason`). */
 export type DeciderUse = Readonly<Pick<Decider, 'name' | 'complexity' | 'source'>> &
@@ -169,4 +168,27 @@ function reasonOf({ key, limit, linearizedMax, operations, window }: UndecidedPa
 function described(operation: Operation, model: AnyModel): string {
   const { input, output } = model.parse(operation);
   return operationText(model.describe(input, output), operation);
+}
+
+/** The range of positions with the most concurrent operations; `crashed` of them have no outcome. */
+type Window = Readonly<{ width: number; crashed: number; from: number; to: number }>;
+
+/** Finds the point where the search has the most choices among the operations of `rows`. O(n log n). */
+function widestWindow({ call, ret, type }: OperationTable, rows: Int32Array): Window {
+  const heard = rows.filter((row) => type[row] !== endings.indexOf('fail'));
+  const returns = heard
+    .filter((row) => ret[row] !== neverReturned)
+    .map((row) => ret[row] ?? 0)
+    .sort();
+  let widest: Window = { width: 0, crashed: 0, from: 0, to: 0 };
+  let returned = 0;
+  let crashed = 0;
+  for (const [place, row] of heard.entries()) {
+    const from = call[row] ?? 0;
+    while (returned < returns.length && (returns[returned] ?? 0) < from) returned++;
+    if (ret[row] === neverReturned) crashed++;
+    const width = place + 1 - returned;
+    if (width > widest.width) widest = { width, crashed, from, to: returns[returned] ?? from };
+  }
+  return widest;
 }

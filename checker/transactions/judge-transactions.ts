@@ -5,12 +5,11 @@ import { ModelError } from '../models/model.ts';
 import type { Verdict } from '../verdict.ts';
 import { checkTransactions, type TransactionsResult } from './check-transactions.ts';
 import { anomaliesForbiddenBy, consistencyModel, modelsImpliedBy } from './consistency-models.ts';
-import { withoutEmptyGraph } from './independent-transactions.ts';
 import { type JudgedTransactions, judgeBySessions } from './judge-by-sessions.ts';
 import type { UnwrittenReads } from './register-anomalies.ts';
 import { checkSessions, type SessionLevel, sessionLevels } from './sessions/check-sessions.ts';
 import { sessionVerdict } from './sessions/session-verdict.ts';
-import type { TransactionWorkload } from './transaction-table.ts';
+import { info, ok, type TransactionWorkload } from './transaction-table.ts';
 import { transactionVerdict } from './transaction-verdict.ts';
 import type { RegisterAssumptions } from './version-order.ts';
 import { namedInRealTime, ordersVersionsInRealTime, realTimeOrder } from './versions-in-real-time.ts';
@@ -112,4 +111,17 @@ function levelOf(model: string, hasRealTime: boolean): SessionLevel | null {
   if (named !== undefined) return named;
   const implied = modelsImpliedBy(model);
   return (['serializable', 'causal-cerone', 'read-atomic'] as const).find((level) => implied.has(level)) ?? null;
+}
+
+const emptyGraph = 'empty-transaction-graph';
+
+/**
+ * Turns an `unknown` result into `valid` if the only reason was that no transaction depends on another, all outcomes
+ * are known and some committed: every order is then legal. If any crashed or none committed, the result stays
+ * `unknown`.
+ */
+function withoutEmptyGraph({ type }: OperationTable, found: TransactionsResult): TransactionsResult {
+  const isEmptyAlone = found.kind === 'unknown' && found.stopped === null && found.anomalyTypes.join() === emptyGraph;
+  if (!isEmptyAlone || type.includes(info) || !type.includes(ok)) return found;
+  return { ...found, kind: 'valid', anomalyTypes: [], anomalies: {}, counts: {} };
 }

@@ -3,7 +3,6 @@ import type { ClaimedRun, JournalClaim, JournalClaims, TraceClaim, VoteClaim } f
 import { type QuorumFamily, type QuorumSystem, quorumFamily } from '#quorums';
 import type { CheckedClaim } from './claim.ts';
 import type { StoredClaim } from './collect-claims.ts';
-import { lostVotes } from './lost-votes.ts';
 import { Rounds } from './rounds.ts';
 
 /** The claims of a node, in order. `mayLack`: the lines that its output may have lost, apart from those lost at a restart. */
@@ -109,4 +108,40 @@ function shortened(value: string): string {
   if (value !== '' && value.length <= valueLengthMax && !value.includes('\n')) return value;
   const hash = createHash('sha256').update(value).digest('hex').slice(0, 16);
   return value === '' ? '""' : `${value.slice(0, valueLengthMax - 20).replaceAll('\n', ' ')}… #${hash}`;
+}
+
+/** A vote that is missing before this many later votes of a node was not in a buffer when the node ended. */
+const laterVotesMin = 50;
+
+/**
+ * Finds the nodes whose vote in an instance may be missing from their output, although they cast it. A node that was restarted may have
+ * lost any line. Any other node may have lost its last lines; the order of a learner's choices shows which votes are among the last.
+ */
+function lostVotes(nodes: readonly NodeClaims[]): NonNullable<ClaimedRun['mayBeLost']> {
+  const voters = nodes.map(({ node, claims, mayLack }) => ({
+    node,
+    mayLack: claims.some(({ event }) => event === 'restart' || event === 'replacement') ? 'any' : mayLack,
+    voted: new Set(instancesOf(claims, 'vote')),
+  }));
+  const learners = new Map(
+    nodes.map(({ node, claims }) => {
+      const chosen = instancesOf(claims, 'choice');
+      const places = new Map(chosen.map((instance, place) => [instance, place]));
+      const endsFrom = voters.map(({ mayLack, voted }) => {
+        if (mayLack !== 'end') return mayLack === 'any' ? 0 : Number.POSITIVE_INFINITY;
+        const withVote = [...places].flatMap(([instance, place]) => (voted.has(instance) ? place : []));
+        return withVote.toSorted((one, other) => one - other).at(-laterVotesMin) ?? 0;
+      });
+      return [node, { places, endsFrom }];
+    }),
+  );
+  return (learner, instance) => {
+    const { places, endsFrom = [] } = learners.get(learner) ?? {};
+    const place = places?.get(instance) ?? 0;
+    return voters.filter((_, voter) => place >= (endsFrom[voter] ?? 0)).map(({ node }) => node);
+  };
+}
+
+function instancesOf(claims: NodeClaims['claims'], event: 'vote' | 'choice'): readonly number[] {
+  return claims.flatMap((claim) => (claim.event === event ? claim.instance : []));
 }

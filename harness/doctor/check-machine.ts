@@ -1,7 +1,11 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { errorLine, isCheckout, NoRoute } from '#foundation';
-import { type Environment } from '#interfaces';
+import type { Environment } from '#interfaces';
 import { namedFaults } from '#nemesis';
+import { exitText } from '../environments/exit.ts';
 import {
   composeRemedy,
   type Engine,
@@ -16,10 +20,11 @@ import {
   workingPacketFilter,
 } from '../environments/index.ts';
 import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
+import { missingSupervision, runSupervisor } from '../environments/simulated/index.ts';
 import { tryClockPatch, tryTracing } from '../injectors/index.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
+import { usualStartDate } from '../plan/start-date.ts';
 import { environments } from '../runner/environment-named.ts';
-import { trySimulation } from './try-simulation.ts';
 
 /** `absent`: only some features need it. `missing`: nothing works without it. */
 export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent'; detail: string }>;
@@ -193,4 +198,47 @@ async function checkEtcd(): Promise<Requirement> {
       detail: 'only needed by benchmarks; apt-get install etcd-server',
     };
   return { what: 'etcd', state: 'ok', detail: version.stdout.split('\n')[0] ?? '' };
+}
+
+const timeLimitMs = 30_000;
+/** Longer than the time limit, so only virtual time lets it end. */
+const sleepSeconds = 60;
+
+/** Lets a test process sleep in virtual time. Returns why that fails, with the remedy; null: it works. */
+async function trySimulation(): Promise<string | null> {
+  const missing = missingSupervision();
+  if (missing !== null) return missing;
+  let directory: string | undefined;
+  try {
+    directory = mkdtempSync(join(tmpdir(), 'ballotproof-doctor-'));
+    const controller = {
+      file: '/bin/sh',
+      args: ['-c', `sleep ${sleepSeconds}`],
+      env: { PATH: process.env['PATH'] ?? '' },
+    };
+    const { reason } = await runSupervisor(
+      {
+        seed: 1,
+        epochSeconds: Date.parse(usualStartDate) / 1000,
+        nodes: [],
+        directory,
+        folders: { home: null, project: null },
+        shown: [],
+        sources: {},
+        prepared: null,
+        trace: 'trace.gz',
+        controller,
+        secrets: {},
+        untilNs: null,
+      },
+      { onMessage: () => undefined, stop: new AbortController().signal, abandon: AbortSignal.timeout(timeLimitMs) },
+    );
+    if (reason.kind === 'refused') return `a test process was refused: ${reason.sentence}`;
+    if (reason.kind !== 'exited') return `a test process did not end within ${timeLimitMs / 1000} s`;
+    return 'code' in reason.exit && reason.exit.code === 0 ? null : `a test process ${exitText(reason.exit)}`;
+  } catch (error) {
+    return errorLine(error);
+  } finally {
+    if (directory !== undefined) rmSync(directory, { recursive: true, force: true });
+  }
 }

@@ -1,4 +1,4 @@
-import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
+import { invariant, OperatingError, SystemClock, UsageError, waitUntil } from '#foundation';
 import type {
   Clock,
   Cluster,
@@ -8,6 +8,7 @@ import type {
   Endpoint,
   FaultInjector,
   NodeEvents,
+  StartOccasion,
   StateDigest,
   StatusReport,
   Steering,
@@ -22,7 +23,7 @@ import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { RefusedCluster } from './refused-cluster.ts';
-import { StartOrder } from './start-order.ts';
+import { Revival } from './revival.ts';
 import { withNodeLog } from './with-node-log.ts';
 
 export type NodeClusterParts = Readonly<{
@@ -232,4 +233,41 @@ class NodeCluster implements Cluster {
 export async function allOrFirstFailure<T>(tasks: readonly Promise<T>[]): Promise<readonly T[]> {
   await Promise.allSettled(tasks);
   return Promise.all(tasks);
+}
+
+type StartOrderOptions = Readonly<{ startsFirstAlone: boolean; timeoutMs: number }>;
+
+/** Decides when each node of a cluster starts, and with which occasion. */
+class StartOrder {
+  /** The nodes that start together at the beginning. Each group is ready before the next one starts. */
+  readonly firstGroups: readonly (readonly Node[])[];
+  readonly #nodes: readonly Node[];
+  readonly #timeoutMs: number;
+  /** The latest start after all nodes had died. */
+  #revival: Revival | null = null;
+
+  constructor(nodes: readonly Node[], { startsFirstAlone, timeoutMs }: StartOrderOptions) {
+    this.firstGroups = startsFirstAlone ? [nodes.slice(0, 1), nodes.slice(1)] : [nodes];
+    this.#nodes = nodes;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** The reason for starting `member` now. After all nodes have died, it may have to wait for the most up-to-date node. */
+  async occasionOf(member: Node): Promise<StartOccasion> {
+    const [nodes, timeoutMs] = [this.#nodes, this.#timeoutMs];
+    if (!member.hasStarted) return this.firstGroups[1]?.includes(member) === true ? 'join' : 'first';
+    if (this.#revival?.awaits(member.node) !== true) {
+      if (nodes.some(({ isRunning }) => isRunning)) return 'restart';
+      this.#revival = new Revival(nodes.filter(({ isStarting }) => isStarting).map(({ node }) => node));
+    }
+    const revival = this.#revival;
+    const progress = (await member.driver.progress?.(timeoutMs)) ?? null;
+    revival.tell(member.node, progress ?? 0);
+    if (progress === null) return 'after-all-died';
+    await waitUntil(() => revival.first !== null, { timeoutMs });
+    const first = nodes.find(({ node }) => node === revival.first);
+    if (first === member) return 'after-all-died';
+    if (first !== undefined) await waitUntil(() => first.isHealthy(), { timeoutMs });
+    return 'restart';
+  }
 }

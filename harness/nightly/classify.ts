@@ -1,6 +1,5 @@
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
-import { nightNotes } from './night-notes.ts';
-import type { KnownFinding, Suite } from './suite.ts';
+import type { KnownFinding, Suite, SuiteTest } from './suite.ts';
 
 /** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
 export type NightResults = Readonly<{
@@ -93,4 +92,17 @@ function findingReasons(findings: readonly NightlyFailure[]): readonly string[] 
   return findings
     .filter(({ state }) => state !== 'known')
     .map(({ state, sentence, fingerprint }) => `${state} (${fingerprint}): ${sentence}`);
+}
+
+/** Notes on inconclusive tests: those that were flaky, stayed `unknown`, or did not run for lack of time. Pure. */
+function nightNotes(tests: readonly SuiteTest[], records: readonly NightRecord[]): readonly string[] {
+  return tests.flatMap(({ command }) => {
+    const own = records.filter((record) => record.kind !== 'control' && record.command === command);
+    if (own.length === 0) return [`not run, for lack of time: ${command}`];
+    const unknown = own.filter(({ verdict }) => verdict === 'unknown');
+    const [first] = unknown;
+    if (first === undefined) return [];
+    const word = unknown.length < own.length ? 'flaky' : 'not proved';
+    return [`${word}, unknown ${unknown.length} of ${own.length} times: ${command}: ${first.sentence}`];
+  });
 }

@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
 import { type MedianInterval, textTable, UsageError } from '#foundation';
 import { compareRuns } from '../report/compare-runs.ts';
-import { type RunResults } from '../report/write-report.ts';
+import type { RunResults } from '../report/write-report.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
-import { compareNights } from './compare-nights.ts';
+import type { NightSummary } from './night.ts';
 import { readNight } from './night-files.ts';
+import { testedSystems } from './tested-systems.ts';
 
 /** Two nights or two runs side by side. */
 export type StoredComparison =
@@ -54,4 +55,30 @@ async function storedRun(directory: string): Promise<Readonly<{ ops: readonly Op
 function intervalText({ median, low, high }: MedianInterval, unit: string): string {
   const digits = median < 10 ? 2 : 0;
   return `${median.toFixed(digits)} ${unit} (${low.toFixed(digits)} to ${high.toFixed(digits)})`;
+}
+
+/** Nights side by side, a column for each: their verdicts, systems and findings, and the verdicts of each command. Pure. */
+function compareNights(nights: readonly NightSummary[]): readonly (readonly string[])[] {
+  const fingerprints = new Set(nights.flatMap(({ findings }) => findings.map(({ fingerprint }) => fingerprint)));
+  const commands = new Set(nights.flatMap(({ records }) => records.map(({ command }) => command)));
+  const tested = nights.map(({ records }) => testedSystems(records));
+  const systems = new Set(tested.flatMap((versions) => [...versions.keys()]));
+  return [
+    ['verdict', ...nights.map(({ verdict }) => verdict)],
+    ...Array.from(systems, (name) => [`system ${name}`, ...tested.map((each) => each.get(name) ?? 'not recorded')]),
+    ...Array.from(fingerprints, (each) => [`finding ${each}`, ...nights.map((night) => findingText(night, each))]),
+    ...Array.from(commands, (command) => [command, ...nights.map((night) => verdictsText(night, command))]),
+  ];
+}
+
+function findingText({ findings }: NightSummary, fingerprint: string): string {
+  return findings.find((finding) => finding.fingerprint === fingerprint)?.state ?? '-';
+}
+
+function verdictsText({ records }: NightSummary, command: string): string {
+  const byVerdict = Map.groupBy(
+    records.filter((record) => record.command === command),
+    ({ verdict }) => verdict,
+  );
+  return Array.from(byVerdict, ([verdict, { length }]) => `${length} ${verdict}`).join(', ') || 'not run';
 }

@@ -7,6 +7,7 @@ import {
   type Operation,
   readHistory,
 } from '#checker';
+import { fileTextOrNull, isObject, jsonOrNull } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
@@ -16,7 +17,6 @@ import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { writeMessages } from './messages/write-messages.ts';
-import { neededWindows } from './needed-windows.ts';
 import { logEvents } from './page/log-events.ts';
 import { overviewSvg } from './page/overview-svg.ts';
 import { pageData } from './page/page-data.ts';
@@ -142,4 +142,14 @@ function writeViolation({ violation }: RunFiles, forms: ExplanationForms | null)
   else writeFileSync(violation.svg, forms.svg);
   writeFileSync(violation.minimal, forms.minimal.join(''));
   return violation.html;
+}
+
+/** The numbers of the fault windows that `shrink` has shown to be needed. Null: the run is not a result of `shrink`. */
+function neededWindows({ shrink }: RunFiles): readonly number[] | null {
+  const stored = jsonOrNull(fileTextOrNull(shrink) ?? '');
+  const faults = isObject(stored) && isObject(stored['shrunk']) ? stored['shrunk']['faults'] : null;
+  if (!Array.isArray(faults)) return null;
+  return faults.flatMap((fault: unknown) =>
+    isObject(fault) && fault['isNeeded'] === true ? [Number(fault['window'])] : [],
+  );
 }

@@ -1,9 +1,17 @@
 import type { Op } from '#checker';
-import type { Cluster, Generator, GeneratorContext, PlannedOp, Rng, SystemProfile, WindowFault } from '#interfaces';
+import type {
+  Cluster,
+  Generator,
+  GeneratorContext,
+  Next,
+  PlannedOp,
+  Rng,
+  SystemProfile,
+  WindowFault,
+} from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { DrawnOps } from './drawn-ops.ts';
 import { Keeper, type Round } from './keeper.ts';
 import type { RunWorkload } from './workloads.ts';
 
@@ -149,4 +157,32 @@ export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script
 
 function mayRestart(fault: WindowFault): boolean {
   return fault.kind === 'overlap' ? fault.faults.some(mayRestart) : !undisturbedKinds.includes(fault.kind);
+}
+
+/** The generator of a workload with its current state, so that a later phase of the run can go on with it. */
+class DrawnOps implements Generator {
+  #generator: Generator;
+  readonly #isAllowed: (op: PlannedOp) => boolean;
+
+  /** Operations that are not allowed are left out. */
+  constructor(generator: Generator, isAllowed: (op: PlannedOp) => boolean) {
+    this.#generator = generator;
+    this.#isAllowed = isAllowed;
+  }
+
+  next(context: GeneratorContext): Next {
+    for (;;) {
+      const next = this.#generator.next(context);
+      if (next.kind === 'done') return next;
+      if (next.kind === 'op' && next.op.atNs > context.nowNs)
+        return { kind: 'pending', untilNs: next.op.atNs, generator: this };
+      this.#generator = next.generator;
+      if (next.kind === 'pending' || this.#isAllowed(next.op)) return { ...next, generator: this };
+    }
+  }
+
+  update(event: Op, context: GeneratorContext): Generator {
+    this.#generator = this.#generator.update(event, context);
+    return this;
+  }
 }

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { NoRoute, OperatingError, storeFull, UsageError } from '#foundation';
 import type { Environment } from '#interfaces';
-import { type Judgement, judgeRun } from '../judge/judge-run.ts';
+import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '../judge/judge-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { keepPrograms } from '../run/kept-programs.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { openRun, type RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readObservations } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
-import { earlyViolation } from './early-violation.ts';
 import { environmentNamed, faultsOfPlan } from './environment-named.ts';
 import { isSupervised, superviseRun } from './supervise-run.ts';
 import { testCluster, timeoutsOf } from './test-cluster.ts';
@@ -88,4 +88,22 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
   } finally {
     clearInterval(looking);
   }
+}
+
+/**
+ * The judgement of a run whose cluster has failed its start or its first requests, if that is `invalid`. A node that never became ready
+ * may have a wrong command, so its exit and the crashes and alarms in the logs are only quoted.
+ * @throws `refusal`, or a UsageError that also quotes them
+ */
+async function earlyViolation(run: JudgedRun, refusal: UsageError, limits: JudgingLimits): Promise<Judgement> {
+  const observations = readObservations(run.files);
+  if (observations?.isRefused !== true) throw refusal;
+  const judgement = await judgeRun(run, limits);
+  const first = judgement.findings.find(({ verdict }) => verdict === 'invalid');
+  if (first === undefined) throw refusal;
+  const { verdicts, unexpectedExits } = judgement.facts;
+  const wereAllReady = observations.collected !== undefined;
+  if (wereAllReady || unexpectedExits.length > 0 || verdicts.some(({ verdict }) => verdict.kind === 'invalid'))
+    return judgement;
+  throw new UsageError(`${refusal.message} Also, ${first.sentence}`);
 }

@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
-import type { VersionSource } from '#interfaces';
+import type { System, VersionSource } from '#interfaces';
 import { type NemesisEvent, plannedNeeds } from '#nemesis';
 import {
   type Gap,
@@ -11,6 +11,7 @@ import {
   outsidePath,
   places,
   type SimulationEnd,
+  type SimulationRequest,
   type UserFolders,
 } from '#simulator';
 import { exitText } from '../environments/exit.ts';
@@ -21,6 +22,7 @@ import {
   runSupervisor,
   upgradeVariable,
 } from '../environments/simulated/index.ts';
+import type { Service } from '../environments/simulated/service.ts';
 import type { UnpackedVersion } from '../environments/simulated/unpacked-version.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
@@ -28,11 +30,10 @@ import type { PlannedTest } from '../plan/tested-system.ts';
 import { definitionPlace } from '../run/definition-place.ts';
 import { keepScripts } from '../run/keep-scripts.ts';
 import type { RunEvent } from '../run/run-event.ts';
-import { runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
+import { type RunFiles, readJson, runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord, simulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { repeatedVariables } from './repeated-variables.ts';
-import { simulatedHosts } from './simulated-hosts.ts';
 import type { RunExecution } from './test-cluster.ts';
 
 /** What the controller of a simulation tells the command. `failed`: its error. */
@@ -214,4 +215,54 @@ function withGaps(sentence: string, gaps: readonly Gap[], nodes: readonly string
   if (causes.length === 0) return sentence;
   const list = causes.map((gap) => gap.sentence).join('; ');
   return `${sentence.replace(/\.?$/, '.')} The simulator may be the cause: ${list}. Try --environment process or docker.`;
+}
+
+type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared' | 'memoryBytes'>;
+
+/**
+ * The hosts of a simulation. For nodes that run images it exports those, and records their ids in the run. `repeats`: the directory of the
+ * run that this one repeats, whose images come first.
+ * @throws UsageError
+ */
+async function simulatedHosts(
+  system: System,
+  {
+    files,
+    repeats,
+    hasDiskFaults,
+    signal,
+  }: Readonly<{ files: RunFiles; hasDiskFaults: boolean; repeats: string | undefined; signal: AbortSignal }>,
+): Promise<HostParts> {
+  const limitsOf = (hosts: readonly Pick<Service, 'name' | 'memoryBytes'>[]): Record<string, number> =>
+    Object.fromEntries(
+      hosts.flatMap(({ name, memoryBytes }) => {
+        const bytes = system.memoryBytes ?? memoryBytes;
+        return bytes === undefined ? [] : [[name, bytes]];
+      }),
+    );
+  if (system.process !== undefined) {
+    const memoryBytes = limitsOf(system.nodes.map((name) => ({ name })));
+    return { nodes: system.nodes, memoryBytes, sources: {}, prepared: null };
+  }
+  const { prepareServices, upgradeName } = await import('../environments/simulated/prepare-services.ts'); // it loads the engine's client
+  const stored = repeats === undefined ? undefined : readJson(runFiles(repeats).images);
+  const { sources, ...prepared } = await prepareServices(system, {
+    store: dirname(dirname(files.directory)),
+    pinned: (stored ?? {}) as Readonly<Record<string, string>>,
+    announce: (line) => void process.stderr.write(`${line}\n`),
+    hasDiskFaults,
+    signal,
+  });
+  const { services, upgrade } = prepared;
+  const ids = Object.fromEntries(services.map(({ name, image }) => [name, image.id]));
+  writeJson(files.images, { ...ids, ...(upgrade !== null && { [upgradeName]: upgrade.id }) });
+  return {
+    nodes: services.map(({ name }) => name),
+    networks: Object.fromEntries(
+      services.map(({ name, address, published }) => [name, { address, ownLoopback: true, published }]),
+    ),
+    memoryBytes: limitsOf(services),
+    sources,
+    prepared,
+  };
 }

@@ -1,14 +1,27 @@
-import { existsSync } from 'node:fs';
-import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import {
+  counted,
+  fileHash,
+  fileTextOrNull,
+  inOrder,
+  type Job,
+  shellQuoted,
+  UsageError,
+  visibleText,
+} from '#foundation';
+import type { SystemProfile } from '#interfaces';
+import { homeFolder, relocatedPath } from '#simulator';
+import { cachePath } from '../environments/user-cache.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import type { PlannedTest } from '../plan/tested-system.ts';
-import { simulatedWith } from '../plan/tested-system.ts';
+import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
+import { definitionPlace } from '../run/definition-place.ts';
+import { keptProgram, programsOf } from '../run/kept-programs.ts';
 import { changedPrograms } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
-import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { earlierProgram } from './earlier-program.ts';
 import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
 import { type NamedPlan, retestPlans } from './retest-plans.ts';
 import { type RetestAttempt, RetestRuns } from './retest-runs.ts';
@@ -211,4 +224,41 @@ export function retestedText({
       : [`Files: ${kept.directory}`, `Repeat: npx ballotproof replay ${shellQuoted(kept.directory)}`]),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+/**
+ * The copies of those inputs of a stored run that have changed since, by their paths on this machine. `profile`: that of its system.
+ * @throws UsageError if such a file or an image is gone
+ */
+async function earlierProgram(
+  files: RunFiles,
+  record: SimulationRecord,
+  { source, isBundled }: Pick<SystemProfile, 'source' | 'isBundled'>,
+): Promise<Readonly<Record<string, string>>> {
+  const gone = (what: string, folder: string): UsageError =>
+    new UsageError(
+      `the old program is gone: ${what}, and ${cachePath(folder)} has no copy. Restore it, run "ballotproof replay ${shellQuoted(files.directory)}" once, and apply the fix again.`,
+    );
+  const place = isBundled === true ? null : definitionPlace(source, record.definition);
+  const here = { home: homeFolder(), project: place?.project ?? null };
+  const copies: Record<string, string> = {};
+  for (const [stored, digest] of programsOf(record)) {
+    const path = resolve(relocatedPath(stored, record.folders ?? here, here));
+    const now = await fileHash(path).catch(() => null);
+    if (now === digest) continue;
+    const copy = await keptProgram(digest);
+    if (copy === null) throw gone(`${path} ${now === null ? 'is missing' : 'has changed'}`, 'programs');
+    const top = `/${path.split('/')[1]}`;
+    if (!existsSync(top))
+      throw new UsageError(`the old program had ${path}, which cannot be shown without ${top}. Create that again.`);
+    copies[path] = copy;
+  }
+  for (const id of new Set(Object.values((readJson(files.images) ?? {}) as Readonly<Record<string, string>>))) {
+    const { cachedImage } = await import('../environments/images/image-cache.ts'); // few runs need it
+    if ((await cachedImage(id)) === null) throw gone(`the run had the image ${id.slice(0, 19)}`, 'images');
+  }
+  const name = readdirSync(files.directory).find((entry) => /^definition(\.\w+)?$/.test(entry));
+  if (place === null || name === undefined) return copies;
+  const [path, copy] = [join(place.project, place.definition), join(files.directory, name)];
+  return fileTextOrNull(path) === fileTextOrNull(copy) ? copies : { ...copies, [path]: copy };
 }

@@ -1,6 +1,5 @@
 import type { FaultStage, Grudge } from '#interfaces';
 import { cutClients, grudgeOf, without } from '../grudge.ts';
-import { handOverStages } from './hand-over-stages.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
@@ -114,4 +113,29 @@ function noFastDecisionStage(quorums: NamedQuorums, leader: string): FaultStage 
   const heardByMany = nodes.filter((node) => node === leader || quorums.hold('fast', [leader, node]));
   const faults = [quorumPartition('tight-classic', star), quorumPartition('tight-classic', cutClients(heardByMany))];
   return { name: 'no fast decision', faults, forMs: untilClassicMs, untilRound: 'classic' };
+}
+
+/** Longer than most election timeouts. */
+const aloneMs = 700;
+/** A new fast round can take a while. */
+const untilLeaderMs = 3_000;
+/** Enough time for requests that waited for a leader. */
+const settledMs = 500;
+
+/**
+ * Makes `successor` the leader, in a fast round if `roundKind` is fast. While all other nodes are down, it becomes a
+ * candidate. When they return, it contacts them before any of them can time out.
+ */
+function handOverStages(
+  successor: string,
+  nodes: readonly string[],
+  roundKind: 'classic' | 'fast',
+): readonly FaultStage[] {
+  const others = without(nodes, [successor]);
+  const kind = roundKind === 'fast' ? ({ untilRound: 'fast' } as const) : {};
+  return [
+    { name: `all but ${successor} are down`, faults: [{ kind: 'kill', nodes: others }], forMs: aloneMs },
+    { name: `${successor} is to lead`, faults: [], forMs: untilLeaderMs, untilLedBy: [successor], ...kind },
+    { name: `${successor} leads`, faults: [], forMs: settledMs },
+  ];
 }

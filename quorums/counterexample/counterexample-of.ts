@@ -1,10 +1,10 @@
 import { assertNever, invariant } from '#foundation';
-import { type QuorumFamily } from '../family.ts';
+import type { QuorumFamily } from '../family.ts';
 import { type NodeSet, nodeSetSize } from '../node-set.ts';
 import { disjointFastQuorums, examineQuorums } from '../safety/examine-quorums.ts';
 import { membersOf, nodeNames } from '../systems/nodes.ts';
 import { quorumFamily } from '../systems/quorum-family.ts';
-import { type QuorumSystem } from '../systems/system.ts';
+import type { QuorumSystem } from '../systems/system.ts';
 import type {
   ChosenValue,
   Contender,
@@ -12,7 +12,6 @@ import type {
   CounterexampleRound,
   CounterexampleStep,
 } from './counterexample.ts';
-import { quorumAround } from './quorum-around.ts';
 
 /**
  * The rounds and votes after which two values are chosen with the quorums of `system`. If every such schedule makes a coordinator
@@ -271,4 +270,21 @@ function lastOf(names: readonly string[]): string {
 
 function listOf(names: readonly string[]): string {
   return `{${names.join(', ')}}`;
+}
+
+/**
+ * A minimal quorum that prefers the first nodes of `order`. Nodes are added in that order until they form a quorum. Then unneeded
+ * nodes are removed, the last one first. @throws InvariantViolation if all nodes together are not a quorum
+ */
+function quorumAround(order: readonly number[], isQuorum: (set: NodeSet) => boolean): NodeSet {
+  let set: NodeSet = 0;
+  const added: number[] = [];
+  for (const node of order) {
+    if (isQuorum(set)) break;
+    set |= 1 << node;
+    added.push(node);
+  }
+  invariant(isQuorum(set), 'all nodes together are a quorum');
+  for (const node of added.slice(1).toReversed()) if (isQuorum(set & ~(1 << node))) set &= ~(1 << node);
+  return set;
 }

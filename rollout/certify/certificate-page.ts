@@ -1,11 +1,10 @@
 import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { zonesText } from '#quorums/report';
-import { inMs } from './answer-time.ts';
+import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
-import { measuredSentences } from './measured-sentences.ts';
 
 type Cell = string | number;
 
@@ -182,4 +181,29 @@ function table([head = [], ...rows]: readonly (readonly Cell[])[], otherwise: st
 function list(commands: readonly string[]): Content {
   const items = htmlList(commands.map((command) => markup`<code>${command}</code>`));
   return items && markup`<details><summary>The command of each test</summary>${items}</details>`;
+}
+
+/** Describes the measured effect of the change on the path that writes take in each setting. Empty unless both were measured. */
+function measuredSentences({
+  measured,
+  today,
+  candidate,
+}: Pick<Certificate, 'measured' | 'today' | 'candidate'>): readonly string[] {
+  const [old, next] = [today, candidate].map((name) => {
+    const paths = measured.filter(({ setting }) => setting === name);
+    return paths.find(({ path }) => path === 'fast') ?? paths[0];
+  });
+  if (old === undefined || next === undefined) return [];
+  return [
+    `Measured with one client: a write takes ${next.medianMs.toFixed(1)} ms on the new ${next.path} path, and ${old.medianMs.toFixed(1)} ms on today's ${old.path} path.`,
+    `Measured under load: ${Math.round(next.writesPerSecond.median)} writes per second, and ${Math.round(old.writesPerSecond.median)} today. ${throughputChange(old, next)}`,
+  ];
+}
+
+function throughputChange({ writesPerSecond: old, runs }: AnswerTime, { writesPerSecond: next }: AnswerTime): string {
+  if (runs < 2) return 'One run is not enough to tell a difference from noise.';
+  if (next.most < old.least) return 'The new quorums were slower in every run.';
+  return next.least > old.most
+    ? 'The new quorums were faster in every run.'
+    : 'The runs overlap, so this may be noise.';
 }

@@ -1,8 +1,16 @@
-import { defineSystem, type SystemDefinition } from '#definitions';
+import {
+  advertisedAddress,
+  defineSystem,
+  listeningPort,
+  requireProgram,
+  type Settings,
+  type SystemDefinition,
+} from '#definitions';
+import { scriptQuoted } from '#foundation';
+import type { LocalNode } from '#interfaces';
 import { askEtcd, encoded } from './ask-etcd.ts';
 import { etcdActions } from './etcd-actions.ts';
 import { etcdMembers } from './etcd-members.ts';
-import { etcdProcess } from './etcd-process.ts';
 import { lockSession } from './lock-session.ts';
 import { registerSession } from './register-session.ts';
 import { stateHash } from './state-hash.ts';
@@ -66,3 +74,18 @@ export const etcd: SystemDefinition = defineSystem({
   members: etcdMembers,
   workloads: { register: registerSession, lock: lockSession, watch: watchClient },
 });
+
+/** The shell command that runs a member as a local process. */
+function etcdProcess(at: LocalNode, { 'snapshot-count': snapshots, 'cluster-state': state }: Settings): string {
+  const clients = `http://${at.address}:${at.port}`;
+  const peerUrl = (node: string): string => `http://${advertisedAddress(at, 'peer', node)}`;
+  const command = [
+    `exec etcd --name ${at.name} --data-dir ${scriptQuoted(`${at.data}/etcd`)}`,
+    `--listen-peer-urls http://${at.address}:${listeningPort(at, 'peer')} --listen-client-urls ${clients}`,
+    `--advertise-client-urls ${clients} --initial-advertise-peer-urls ${peerUrl(at.name)}`,
+    `--initial-cluster ${at.all.map((node) => `${node}=${peerUrl(node)}`).join(',')}`,
+    ...(snapshots === undefined ? [] : [`--snapshot-count ${snapshots}`]),
+    ...(state === undefined ? [] : [`--initial-cluster-state ${state}`]),
+  ];
+  return [requireProgram('etcd', 'the Debian package etcd-server'), command.join(' ')].join('\n');
+}

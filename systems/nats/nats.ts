@@ -1,9 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { defineSystem, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#interfaces';
+import {
+  advertisedAddress,
+  defineSystem,
+  listeningPort,
+  requireProgram,
+  type Settings,
+  type SystemDefinition,
+  writeLines,
+} from '#definitions';
+import { scriptQuoted } from '#foundation';
+import type { ClusterNode, LocalNode } from '#interfaces';
 import { JetStream } from './jet-stream.ts';
 import { NatsClient } from './nats-client.ts';
-import { jetStreamLine, natsProcess } from './nats-process.ts';
 
 const directory = '/data';
 const server = ['nats-server', '-c', '/etc/nats.conf'];
@@ -87,4 +95,27 @@ async function withStream<T>(
   } finally {
     client.close();
   }
+}
+
+/** The shell command that runs a server as a local process. */
+function natsProcess(at: LocalNode, settings: Settings): string {
+  const routes = at.all.map((node) => `nats://${advertisedAddress(at, 'route', node)}`);
+  const addresses = `listen: "${at.address}:${listeningPort(at, 'route')}", advertise: "${advertisedAddress(at, 'route')}"`;
+  return [
+    'PATH=$PATH:/usr/sbin', // where Debian has it, and ordinary users do not look
+    requireProgram('nats-server', 'the Debian package nats-server'),
+    `cd ${scriptQuoted(at.data)} || exit`,
+    writeLines('nats.conf', [
+      `server_name: ${at.name}`,
+      `listen: "${at.address}:${at.port}"`,
+      jetStreamLine('"."', settings),
+      `cluster { name: c, ${addresses}, routes: [${routes.join(', ')}] }`,
+    ]),
+    'exec nats-server -c nats.conf',
+  ].join('\n');
+}
+
+/** The line of a server's file that keeps messages in `directory`. */
+function jetStreamLine(directory: string, { sync }: Settings): string {
+  return `jetstream { store_dir: ${directory}${sync === 'always' ? ', sync_interval: always' : ''} }`;
 }

@@ -1,12 +1,14 @@
 import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
-import type { ExternalNodes } from '#interfaces';
+import type { ExternalNodes, LinkObservation } from '#interfaces';
+import { clientsSender, type Link } from '#nemesis';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
 import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
 import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { clusterLabel } from '../docker/labels.ts';
+import { LinkFilter } from '../docker/link-filter.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
 import { recordImages } from '../docker/record-images.ts';
 import { removeCluster } from '../docker/remove-cluster.ts';
@@ -14,7 +16,6 @@ import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drive
 import { NodeFiles } from '../node-files.ts';
 import { startProject } from './compose-project.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
-import { ExternalLinks } from './external-links.ts';
 import { ExternalNode } from './external-node.ts';
 import { NodeNetwork } from './node-network.ts';
 
@@ -109,5 +110,16 @@ export class ExternalCluster implements ClusterDriver {
     const label = [`${clusterLabel}=${name}`, serviceLabel];
     const listed = await docker.listContainers({ all: true, filters: { label } });
     return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));
+  }
+}
+
+/** The links between externally defined containers. A stopped container has no network, so its links cannot be dialled. */
+class ExternalLinks extends LinkFilter {
+  /** Nothing passes on a link of a stopped container. Its rules are restored when it starts. */
+  override async observe(links: readonly Link[]): Promise<readonly LinkObservation[]> {
+    const runs = (end: string): boolean => end === clientsSender || this.holderOf(end).address !== '';
+    const dialled = links.filter(({ from, to }) => runs(from) && runs(to));
+    const seen = await super.observe(dialled);
+    return links.map((link) => seen[dialled.indexOf(link)] ?? 'cut');
   }
 }

@@ -1,9 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileTextOrNull, type Secrets, suggestion, UsageError } from '#foundation';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
 import type { ComposeFile, ComposeService } from './compose-file.ts';
-import { type ComposeVariables, composePaths, composeVariableNames } from './compose-paths.ts';
 import { parsedConfig } from './compose-text.ts';
 
 /** The Compose files of a definition. `isList`: they were given as a list, so no override file is added. */
@@ -112,4 +111,41 @@ async function variablesIn(
   const printed = fileIn(await run(['-f', '-', 'config'], JSON.stringify({ services })));
   const environment = printed.services['probe']?.['environment'] as Partial<Record<string, string | number>>;
   return filled((name) => String(environment[name] ?? ''));
+}
+
+/** The variables of Compose itself, from the environment or from `.env`. Those that are not set are empty. */
+type ComposeVariables = Readonly<Record<(typeof composeVariableNames)[number], string>>;
+
+const composeVariableNames = [
+  'COMPOSE_FILE',
+  'COMPOSE_PATH_SEPARATOR',
+  'COMPOSE_PROFILES',
+  'COMPOSE_PROJECT_NAME',
+] as const;
+
+const defaultName = /^(docker-)?compose\.ya?ml$/;
+const overrideNames = ['compose', 'docker-compose'].flatMap((name) => [
+  `${name}.override.yml`,
+  `${name}.override.yaml`,
+]);
+
+/**
+ * The files that Compose reads in the folder of `path` without the option `-f`, if they begin with `path`. Otherwise only `path`.
+ * @throws UsageError for several override files, because versions of Compose choose differently
+ */
+function composePaths(
+  path: string,
+  variables: Pick<ComposeVariables, 'COMPOSE_FILE' | 'COMPOSE_PATH_SEPARATOR'>,
+): readonly string[] {
+  if (!defaultName.test(basename(path))) return [path];
+  const folder = dirname(path);
+  const listed = variables.COMPOSE_FILE.split(variables.COMPOSE_PATH_SEPARATOR || ':').map((file) =>
+    resolve(folder, file),
+  );
+  if (listed[0] === path) return listed;
+  const overrides = overrideNames.filter((name) => existsSync(join(folder, name)));
+  if (overrides.length <= 1) return [path, ...overrides.map((name) => join(folder, name))];
+  throw new UsageError(
+    `${path} has several override files (${overrides.join(', ')}); list the files to read in "compose".`,
+  );
 }

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { programRoot, waitUntil } from '#foundation';
+import { fileTextOrNull, programRoot, waitUntil } from '#foundation';
 import type { Exit, Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
 import {
@@ -24,7 +24,6 @@ import { DataWitness } from './data-witness.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
 import type { NamedPort } from './named-port.ts';
 import { NodeLimits } from './node-limits.ts';
-import { nodePids, nodeVariable } from './node-pids.ts';
 import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
 
 export type ProcessDriverParts = Readonly<{
@@ -276,4 +275,24 @@ export class ProcessDriver implements NodeDriver {
 
 function withCause(exit: Exit, { memoryLimitBytes }: Process): Exit {
   return memoryLimitBytes === undefined ? exit : { signal: 'SIGKILL', memoryLimitBytes };
+}
+
+/** The environment variable that marks every process of a node. */
+const nodeVariable = 'BALLOTPROOF_NODE';
+
+/**
+ * The living processes of a node: those in the session of its command, and those that have left it but carry `mark` in their environment.
+ * `session`: null if the command has ended, because its pid may then belong to another process.
+ */
+function nodePids({ session, mark }: Readonly<{ session: number | null; mark: string }>): readonly number[] {
+  return readdirSync('/proc')
+    .map(Number)
+    .filter((pid) => {
+      const stat = Number.isInteger(pid) ? readProcessStat(pid) : null;
+      if (stat === null || stat.state === 'Z') return false;
+      return (
+        stat.session === session ||
+        fileTextOrNull(`/proc/${pid}/environ`)?.includes(`${nodeVariable}=${mark}\0`) === true
+      );
+    });
 }

@@ -1,14 +1,14 @@
 import { createWriteStream, existsSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { type Op, pairOps } from '#checker';
+import { counted } from '#foundation';
 import type { RunFiles } from '../../run/run-store.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { messagesOf } from './messages.ts';
 import { type PageMessages, pageMessages } from './page-messages.ts';
 import { pcapngBlocks } from './pcapng.ts';
 import { readCapture } from './read-capture.ts';
-import { timelineOf } from './timeline.ts';
-import { timelineLines } from './timeline-text.ts';
+import { type Row, timelineOf } from './timeline.ts';
 
 /** `aroundMs`: the time at which the page opens (default: that of the violation). */
 type Parts = Readonly<{
@@ -30,4 +30,27 @@ export async function writeMessages(
   await pipeline(timelineLines(rows), createWriteStream(files.text));
   const lanes = capture.hosts.slice(0, -1).map(({ name }) => name);
   return pageMessages(rows, lanes, aroundMs ?? rows.findLast(({ isBlamed }) => isBlamed)?.atMs ?? logs?.openAtMs ?? 0);
+}
+
+/** The lines of `messages.txt`. Those of the violation begin with `!`. */
+function* timelineLines(rows: readonly Row[]): Generator<string> {
+  const width = rows.reduce((most, row) => Math.max(most, placeOf(row).length), 0);
+  let folded = 0;
+  for (const row of rows) {
+    const { atMs, kind, text, endMs = null, fate, isBlamed } = row;
+    if (kind === 'heartbeat') folded += 1;
+    if (kind === 'heartbeat' || kind === 'routine') continue;
+    if (folded > 0) yield `${' '.repeat(width + 14)}(${counted(folded, 'heartbeat')})\n`;
+    folded = 0;
+    const notes = [
+      ...(endMs === null ? [] : [`${(endMs - atMs).toFixed(1)} ms`]),
+      ...(fate === undefined ? [] : [fate]),
+    ];
+    const second = (atMs / 1000).toFixed(4).padStart(9);
+    yield `${isBlamed ? '!' : ' '}${second}  ${placeOf(row).padEnd(width)}  ${text}${notes.length === 0 ? '' : `  [${notes.join(', ')}]`}\n`;
+  }
+}
+
+function placeOf({ lane, to }: Row): string {
+  return to === undefined ? (lane ?? '==') : `${lane} → ${to}`;
 }

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import module from 'node:module';
 import type { ExplanationForms } from '#checker';
 import {
   type Content,
@@ -7,6 +9,7 @@ import {
   htmlTable,
   type Markup,
   markup,
+  moduleUrl,
   styleOf,
   trusted,
 } from '#foundation';
@@ -18,7 +21,6 @@ import type { PageMessages } from '../messages/page-messages.ts';
 import { operationRows } from '../operation-rows.ts';
 import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
-import { browserScript } from './browser-script.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
@@ -180,4 +182,22 @@ function windowRows({ facts }: Judgement): readonly (readonly Cell[])[] {
       evidence,
     ]),
   ];
+}
+
+const scripts = new Map<string, string>();
+
+/** A script of the page, as browsers run it. */
+function browserScript(name: 'chart' | 'logs' | 'messages'): string {
+  const known = scripts.get(name);
+  if (known !== undefined) return known;
+  const url = {
+    chart: moduleUrl('harness/report/page/browser.ts'),
+    logs: moduleUrl('harness/report/page/log-browser.ts'),
+    messages: moduleUrl('harness/report/page/message-browser.ts'),
+  }[name];
+  const source = readFileSync(url, 'utf8');
+  // The package ships JavaScript, and runs on Node versions that lack this function.
+  const script = url.pathname.endsWith('.ts') ? module.stripTypeScriptTypes(source) : source;
+  scripts.set(name, script);
+  return script;
 }

@@ -1,6 +1,6 @@
 import { PatchedProcess } from './patched-process.ts';
+import { descriptors, procText } from './procfs.ts';
 import type { ClockAnswer, ServerRead } from './protocol.ts';
-import { serverPids } from './server-pids.ts';
 
 const inspectEveryMs = 200;
 
@@ -78,4 +78,17 @@ export class PatchedNode {
     const [latest] = notes.filter(({ one }) => servers.includes(one.pid)).sort((a, b) => b.atMs - a.atMs);
     if (latest !== undefined) this.#read = { program: latest.one.program, aheadMs: latest.aheadMs };
   }
+}
+
+const listening = '0A';
+
+/** Those of a node's processes that listen on a TCP port, or hold a connection to such a port. A shell or a helper beside them does not. */
+function serverPids(pids: readonly number[]): readonly number[] {
+  const [first] = pids;
+  if (first === undefined) return [];
+  const table = procText(first, 'net/tcp') + procText(first, 'net/tcp6');
+  const sockets = Array.from(table.matchAll(/^ *\d+: \w+:(\w+) \S+ (\w+)(?: +\S+){5} +([1-9]\d*)/gm));
+  const ports = new Set(sockets.filter(([, , state]) => state === listening).map(([, port]) => port));
+  const served = new Set(sockets.filter(([, port]) => ports.has(port)).map(([, , , inode]) => `socket:[${inode}]`));
+  return pids.filter((pid) => [...descriptors(pid).values()].some((target) => served.has(target)));
 }
