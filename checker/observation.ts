@@ -2,7 +2,8 @@ import { functionKind } from './history/fields/function-kinds.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { isAsking } from './unchecked-result.ts';
 
-const [ok, fail] = [endings.indexOf('ok'), endings.indexOf('fail')];
+const ok = endings.indexOf('ok');
+const fail = endings.indexOf('fail');
 
 /**
  * What became of the operations that could contradict the built-in `model`, such as reads: one was `answered`, all stayed `unanswered`,

@@ -25,7 +25,8 @@ describe('a violation', () => {
     ['sessions.txt', 'commit-cycle'],
     ['bank.edn', 'wrong-total'],
   ])('in %s is drawn, and its minimal history is a violation too', async (name, drawn) => {
-    const [html, minimal] = [inside(`${name}.html`), inside(`${name}.minimal`)];
+    const html = inside(`${name}.html`);
+    const minimal = inside(`${name}.minimal`);
     const { status, stdout } = await check(join(examples, name), '--html', html, '--minimal', minimal);
     expect([status, stdout]).toEqual([1, expect.stringContaining(`Drawn: ${html}\nMinimal history: ${minimal}\n`)]);
     expect(readFileSync(html, 'utf8')).toMatch(/^<!doctype html>/);
@@ -86,7 +87,8 @@ describe('a violation', () => {
       crashPercent: 1,
       hasStaleRead: true,
     });
-    const [history, minimal] = [inside('long.jsonl'), inside('long.minimal.jsonl')];
+    const history = inside('long.jsonl');
+    const minimal = inside('long.minimal.jsonl');
     writeFileSync(history, [...jsonLines(table)].join(''));
     expect((await check(history, '--minimal', minimal)).status).toBe(1);
     const invocations = readFileSync(minimal, 'utf8').match(/"type":"invoke"/g) ?? [];
@@ -153,7 +155,8 @@ describe('an output file for a violation', () => {
   });
 
   test('never overwrites the history, even through a link, or the other output file', async () => {
-    const [history, link] = [inside('precious.jsonl'), inside('link.jsonl')];
+    const history = inside('precious.jsonl');
+    const link = inside('link.jsonl');
     const content = readFileSync(join(examples, 'stale-read.jsonl'), 'utf8');
     writeFileSync(history, content);
     symlinkSync(history, link);

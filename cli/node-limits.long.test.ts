@@ -15,7 +15,8 @@ function tested(
   { deed, storeSize, ...keys }: Readonly<{ deed: string; storeSize?: string } & Record<string, unknown>>,
 ): Readonly<{ status: number | null; output: string }> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-limits-'));
-  const [system, store] = [join(folder.path, 'wasteful.yaml'), join(folder.path, 'store')];
+  const system = join(folder.path, 'wasteful.yaml');
+  const store = join(folder.path, 'store');
   const wrapper = `while :; do ${python()} -S ${join(programs, 'wasteful_server.py')} {port} ${deed}; done`;
   writeFileSync(system, JSON.stringify({ nodes: 1, process: wrapper, register, ...keys }));
   mkdirSync(store);

@@ -82,7 +82,8 @@ describe.skipIf(isSupervisorAbsent)('a simulated definition', () => {
   });
 
   test('is the same run from another folder and with a longer PATH, but not in another version', async () => {
-    const [root, copy] = [join(import.meta.dirname, '..'), join(folder, 'a copy of Ballotproof at a longer path')];
+    const root = join(import.meta.dirname, '..');
+    const copy = join(folder, 'a copy of Ballotproof at a longer path');
     const system = join(root, 'examples/systems/my-kv-process.yaml');
     const options = '--environment sim --nodes 1 --nemesis none --time-limit 1 --rate 20 --seed 1'.split(' ');
     await startBallotproof('run', '--system', system, ...options, '--store', folder).ended;

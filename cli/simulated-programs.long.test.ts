@@ -106,7 +106,8 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   });
 
   test('a server that dials a closed port and carries on gets a verdict with a note', async () => {
-    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const folder = newFolder();
+    const { port, connections } = await outsidePort();
     const store = `exec ${python()} -S ${join(examples, 'my-kv/server.py')} {node} {port} {nodes} {data}`;
     const definition = {
       process: `(${server(folder, `dial exit ${port}`)}); ${store}`,
@@ -123,7 +124,8 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     ['read_hidden', 'n1 did not find "/proc/interrupts", which the simulator hides'],
     ['make_ring', 'python\\S* on n1 got ENOSYS for the system call io_uring_setup, which is not simulated'],
   ])('a server that exits after "%s" is told the cause', async (deed, sentence) => {
-    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const folder = newFolder();
+    const { port, connections } = await outsidePort();
     const definition = { process: server(folder, `${deed} exit ${port}`), register };
     const ended = await simulateDefined(folder, definition, `${calm} 1`).ended;
     expectCause(ended, sentence.replace('PORT', String(port)));
@@ -137,7 +139,8 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   });
 
   test('a client program that dials out gets one line', async () => {
-    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const folder = newFolder();
+    const { port, connections } = await outsidePort();
     const definition = {
       process: server(folder, 'mark start 0'),
       startSeconds: 1,

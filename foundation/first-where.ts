@@ -3,7 +3,8 @@
  * the larger of the two bounds. Once `holds` is true, it must be true for all larger numbers.
  */
 export function firstWhere(from: number, until: number, holds: (at: number) => boolean): number {
-  let [low, high] = [from, until];
+  let low = from;
+  let high = until;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if (holds(middle)) high = middle;

@@ -9,7 +9,8 @@ async function all<Result>(results: AsyncIterable<Result>): Promise<readonly Res
 
 test('a slow job leaves no place empty, and results keep the order of the jobs', async () => {
   const slow = Promise.withResolvers<number>();
-  let [running, most] = [0, 0];
+  let running = 0;
+  let most = 0;
   const jobs = [0, 1, 2, 3].map(
     (number): Job<number> =>
       async () => {

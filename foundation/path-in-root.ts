@@ -10,7 +10,8 @@ const linksMax = 40;
  */
 export function pathInRoot(root: string, path: string, follows: boolean = true): string {
   const names = path.split('/').filter((name) => name !== '');
-  let [found, links] = ['/', 0];
+  let found = '/';
+  let links = 0;
   for (let name = names.shift(); name !== undefined; name = names.shift()) {
     const next = posix.join(found, name);
     const target = names.length > 0 || follows ? linkAt(root + next) : null;

@@ -100,7 +100,8 @@ class Xoroshiro128Plus {
 
   /** A whole number from -2^31 to 2^31 - 1. */
   next(): number {
-    const [high, low] = [this.#high0, this.#low0];
+    const high = this.#high0;
+    const low = this.#low0;
     const drawn = (low + this.#low1) | 0;
     const lowMixed = this.#low1 ^ low;
     const highMixed = this.#high1 ^ high;

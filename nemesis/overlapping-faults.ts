@@ -36,10 +36,8 @@ export class OverlappingFaults {
 
   async heal(signal: AbortSignal): Promise<void> {
     const { clock, gapMs } = this.#parts;
-    const [links, others] = [
-      this.#active.filter(({ fault }) => isOfLinks(fault)),
-      this.#active.filter(({ fault }) => !isOfLinks(fault)),
-    ];
+    const links = this.#active.filter(({ fault }) => isOfLinks(fault));
+    const others = this.#active.filter(({ fault }) => !isOfLinks(fault));
     for (const [place, active] of [...links, ...others].entries()) {
       if (place > 0) await clock.sleep(gapMs, signal);
       await active.heal(signal);

@@ -31,7 +31,8 @@ async function check(all: readonly Op[], limits: HistoryLimits): Promise<History
   const ops = withWorstReadLast(whole);
   const verdict = await checkInWorker(ops, { model: 'set-full', nilReads: 'value', ignoreResults: true, ...limits });
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
-  const [named, anomaly] = [withAnomaly(pairOps(ops), verdict), unsharedElement(whole)];
+  const named = withAnomaly(pairOps(ops), verdict);
+  const anomaly = unsharedElement(whole);
   return anomaly === null ? named : { ...named, anomaly };
 }
 
@@ -67,7 +68,8 @@ function withoutRepeats(op: Op): Op {
  * elements, the final reads of the other nodes count as failed.
  */
 function withWorstReadLast(ops: readonly Op[]): readonly Op[] {
-  const [added, finals] = [addedIn(ops), ops.filter(isFinalRead)];
+  const added = addedIn(ops);
+  const finals = ops.filter(isFinalRead);
   const counts = finals.map(({ value }) => new Set(itemsOf(value).filter((element) => added.has(element))).size);
   const least = Math.min(...counts);
   if (least >= added.size) return ops;

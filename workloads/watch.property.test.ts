@@ -17,9 +17,12 @@ type Bug = (changes: readonly Change[], after: number) => readonly Change[];
 function historyOf(seed: number, processes: number, bug: Bug = (changes) => changes): readonly Op[] {
   const rng = seededRng(seed);
   const [ops, log, late]: [Op[], Change[], unknown[]] = [[], [], []];
-  let [generator, ending] = [watch.generator(usualOptions), watch.ending as Generator];
+  let generator = watch.generator(usualOptions);
+  let ending = watch.ending as Generator;
   let free = Array.from({ length: processes }, (_, process) => process);
-  let [nowNs, compacted, isHealed] = [0, 0, false];
+  let nowNs = 0;
+  let compacted = 0;
+  let isHealed = false;
   const running = new Map<PlannedOp, Pick<Op, 'type' | 'value'> | null>();
 
   const record = ({ process, f, node = 'n1' }: PlannedOp, { type, value }: Pick<Op, 'type' | 'value'>): void => {

@@ -24,7 +24,8 @@ export function withFirstViolation(
   if (first === undefined || first.conflict.length === 0) return sorted;
   const deadlineMs = now() + timeLimitMs * shares.ofSearch;
   const limits = { now, timeLimitMs: timeLimitMs * shares.ofSearch * shares.ofCheck };
-  let [legalUpTo, illegalAt] = [-1, endOf(first, table)];
+  let legalUpTo = -1;
+  let illegalAt = endOf(first, table);
   // Most often the known conflict is the first, which one check shows.
   for (let end = illegalAt - 1; end > legalUpTo && now() < deadlineMs; end = Math.floor((legalUpTo + illegalAt) / 2)) {
     const beginning = upTo(table, end);

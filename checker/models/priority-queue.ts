@@ -14,7 +14,8 @@ export function comparePriorities(one: Scalar, other: Scalar): number {
   if (typeof one === 'number' && typeof other === 'number') return one - other;
   if (typeof one === 'number') return -1;
   if (typeof other === 'number') return 1;
-  const [first, second] = [JSON.stringify(one), JSON.stringify(other)];
+  const first = JSON.stringify(one);
+  const second = JSON.stringify(other);
   return first < second ? -1 : first > second ? 1 : 0;
 }
 

@@ -118,7 +118,8 @@ function stepsOf(operations: readonly Operation[], example: Readonly<Record<stri
   );
   const given = itemsOf(example['steps']);
   const steps = given.flatMap((step, place): readonly Step[] => {
-    const [from, to] = [members[place], members[place + 1]];
+    const from = members[place];
+    const to = members[place + 1];
     if (!isObject(step) || from === undefined || to === undefined) return [];
     const { type, key, value, nextValue } = step;
     return [{ type, from, to, key, value, nextValue }];

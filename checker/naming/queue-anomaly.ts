@@ -60,7 +60,8 @@ export function fifoAnomaly(history: NamedHistory): Anomaly | null {
     const { output } = dequeue;
     const seen = `${name} delivered ${valueText(output)}`;
     const unwritten = unwrittenValue(dequeue, enqueues.get(identity(output)) ?? [], { seen, verb: 'enqueue' });
-    const [times, sent] = [deliveries.get(identity(output))?.length ?? 0, sourcesOf(output).length];
+    const times = deliveries.get(identity(output))?.length ?? 0;
+    const sent = sourcesOf(output).length;
     if (unwritten !== null || times <= sent) return unwritten;
     return named('Duplicate', `: ${seen} ${timesText(times)}, although it was enqueued only ${timesText(sent)}.`);
   };

@@ -10,7 +10,8 @@ export const busError = 'a bus error';
 export function crashReader(): (line: string) => CrashReport | null {
   let heading = '';
   return (line) => {
-    const [own, before] = [withoutPrefix(line), heading];
+    const own = withoutPrefix(line);
+    const before = heading;
     if (!/^\s/.test(own)) heading = own;
     else if (!heading.includes('\n')) heading += `\n${own}`;
     for (const { what, pattern, after } of signs) {

@@ -17,7 +17,8 @@ const checker = 'replica hashes';
 export function replicasAgree({ digests, nodes, probes }: RunRecords): readonly OracleVerdict[] {
   if (digests === undefined) return [];
   const first = new Map<ExactCount, SeenDigest>();
-  const [indexes, compared] = [new Set<ExactCount>(), new Set<SeenDigest>()];
+  const indexes = new Set<ExactCount>();
+  const compared = new Set<SeenDigest>();
   for (const seen of digests) {
     const earlier = first.get(seen.applied) ?? seen;
     first.set(seen.applied, earlier);

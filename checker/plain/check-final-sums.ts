@@ -7,7 +7,8 @@ import type { Verdict } from '../verdict.ts';
  */
 export function checkFinalSums(operations: readonly Operation[]): Verdict {
   const adds = operations.filter(({ f, type }) => f === 'add' && type !== 'fail');
-  const [sure, open] = [adds.filter(({ type }) => type === 'ok'), adds.filter(({ type }) => type !== 'ok')];
+  const sure = adds.filter(({ type }) => type === 'ok');
+  const open = adds.filter(({ type }) => type !== 'ok');
   const acknowledged = sure.reduce((sum, { input }) => sum + Number(input), 0);
   // Bit k says that `least + k` is possible. Leaving out a negative add is like adding its size.
   const least = open.reduce((sum, { input }) => sum + Math.min(0, Number(input)), acknowledged);

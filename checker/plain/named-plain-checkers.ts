@@ -138,7 +138,8 @@ function callOfRead({ read }: CommentsError): number {
 function sameElements<Result extends Readonly<{ unexpected: readonly unknown[] }>>(
   wrongs: (result: Result) => readonly unknown[],
 ): (part: Result, whole: Result) => boolean {
-  const [isAsWrong, makesUpSame] = [sameWrongs(wrongs), sameWrongs<Result>(({ unexpected }) => unexpected)];
+  const isAsWrong = sameWrongs(wrongs);
+  const makesUpSame = sameWrongs<Result>(({ unexpected }) => unexpected);
   return (part, whole) => (wrongs(part).length > 0 ? isAsWrong : makesUpSame)(part, whole);
 }
 

@@ -112,7 +112,8 @@ export function randomObjectHistory(
 /** Moves events of different processes past each other: operations end before they took effect, or begin after. */
 function swapNeighbours(ops: Op[], percent: number, random: (limit: number) => number): void {
   for (let place = 1; place < ops.length; place++) {
-    const [one, other] = [ops[place - 1], ops[place]];
+    const one = ops[place - 1];
+    const other = ops[place];
     if (one === undefined || other === undefined || one.process === other.process || random(100) >= percent) continue;
     ops[place - 1] = other;
     ops[place] = one;

@@ -47,7 +47,8 @@ export function faultyOperations(random: Random): readonly Timed[] {
     const seen = isWrong ? pick(random, [null, ...earlier, ...earlier.slice(-1)]) : held;
     const output = f !== 'read' ? input : outcome === 'ok' ? seen : null;
     // The operation takes effect at 100 * at + 200, and may overlap with its neighbours.
-    const [start, end] = [100 * at + pick(random, [190, 190, 60]), 100 * at + pick(random, [210, 210, 330])];
+    const start = 100 * at + pick(random, [190, 190, 60]);
+    const end = 100 * at + pick(random, [210, 210, 330]);
     operations.push({ process: at % 4, f, key, input, output, outcome, start, end });
   }
   return operations;
@@ -95,12 +96,11 @@ export function respelled(operations: readonly Timed[], random: Random, isUsual:
     ['invoke_ns', 'complete_ns'],
     ['started_at', 'finished_at'],
   ] as const);
-  const [start, end] = [nameOf([usualStart], ['lo']), nameOf([usualEnd], ['hi'])];
+  const start = nameOf([usualStart], ['lo']);
+  const end = nameOf([usualEnd], ['hi']);
   const scheme = outcomeScheme(random, { isUsual, cased, taken: used, output: output === names.value ? null : output });
-  const [invoked, returned] = [
-    pick(random, ['invoke', 'call', 'start']),
-    pick(random, ['return', 'response', 'end', ...(isUsual ? [] : ['ok'])]),
-  ];
+  const invoked = pick(random, ['invoke', 'call', 'start']);
+  const returned = pick(random, ['return', 'response', 'end', ...(isUsual ? [] : ['ok'])]);
   const extras = harmless.filter(() => random() < 0.25);
   const extra = (at: number): Json => Object.fromEntries(extras.map(([name, make]) => [cased(name), make(at, random)]));
   const head = ({ process, f, key }: Timed): Json => ({
@@ -206,10 +206,8 @@ function outcomeScheme(random: Random, { isUsual, cased, taken, output }: Style)
   const flag = nameOf(['ok', 'success', 'acked']);
   const error = nameOf(['error', 'err', 'exception']);
   const unset = pick(random, [undefined, null, '']);
-  const [failed, lost] = [
-    pick(random, ['connection refused', 'not leader', words.fail, { code: 9 }, true]),
-    pick(random, ['timeout', 'boom', words.info, {}, true]),
-  ];
+  const failed = pick(random, ['connection refused', 'not leader', words.fail, { code: 9 }, true]);
+  const lost = pick(random, ['timeout', 'boom', words.info, {}, true]);
   const schemes: readonly (() => Scheme)[] = [
     () => mapped(status, words),
     () => mapped(status, words),

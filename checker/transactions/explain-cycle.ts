@@ -41,7 +41,8 @@ function sentences(
     return `Let ${name(place)} = operation ${row} of process ${process}: ${JSON.stringify(value)}.`;
   });
   const reasons = steps.map((step, place) => {
-    const [a, b] = [name(place), name(place + 1)];
+    const a = name(place);
+    const b = name(place + 1);
     const isLast = place === steps.length - 1;
     return `${isLast ? 'However, ' : ''}${a} < ${b}, because ${reason(step, table.workload, a, b)}${isLast ? ': a contradiction.' : '.'}`;
   });

@@ -23,7 +23,8 @@ test('each reader has a path to every writer except itself, and to nothing else'
   for (let seed = 0; seed < 300; seed++) {
     const random = randomNumbers(seed);
     const draw = (): Int32Array => Int32Array.from({ length: 1 + random(30) }, () => random(transactions)).sort();
-    const [readers, writers] = [draw(), draw()];
+    const readers = draw();
+    const writers = draw();
     const edges = new EdgeList();
     const gates = new Gates(edges, transactions);
     gates.putBefore(readers, writers);

@@ -46,7 +46,8 @@ export function possibleInitialVersions(table: TransactionTable): ReadonlySet<nu
   const impossible = new Uint8Array(keys.length);
   for (let place = 0; place < kind.length; place++) {
     if (kind[place] !== microOperationKinds.read) continue;
-    const [seen, k] = [version[place] ?? none, key[place] ?? 0];
+    const seen = version[place] ?? none;
+    const k = key[place] ?? 0;
     if (seen === none) impossible[k] = 1;
     else if (writer[seen] === none && failedWriter[seen] === none) {
       if ((unwritten.get(k) ?? seen) !== seen) impossible[k] = 1;

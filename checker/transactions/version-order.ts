@@ -173,7 +173,8 @@ function withoutMissingWrites(table: TransactionTable, external: ExternalOperati
   if (!reads.some(isUnwritten)) return external;
   const firstWritten = new Int32Array(keys.length).fill(neverReturned); // position at which a write of the key completed
   for (const place of writes) {
-    const [k, t] = [key[place] ?? 0, transaction[place] ?? 0];
+    const k = key[place] ?? 0;
+    const t = transaction[place] ?? 0;
     if (type[t] === ok) firstWritten[k] = Math.min(firstWritten[k] ?? 0, ret[t] ?? neverReturned);
   }
   const initial = new Set<number>();

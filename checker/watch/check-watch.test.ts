@@ -7,10 +7,8 @@ type Step = readonly [process: number, type: OpType, f: string, request: unknown
 const publish = (value: number, revision: number): Step => [9, 'ok', 'publish', value, revision];
 const watch = (after: number, response: unknown, process = 0): Step => [process, 'ok', 'watch', { after }, response];
 const silent = (after: number): Step => [0, 'ok', 'watch', { after, until: 4 }, []];
-const [a, b] = [
-  [2, 10],
-  [4, 20],
-];
+const a = [2, 10];
+const b = [4, 20];
 const both = [publish(10, 2), publish(20, 4)];
 
 /** The operations follow each other, 10 s apart. */

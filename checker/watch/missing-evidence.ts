@@ -75,7 +75,8 @@ function fewEvents({ subscribers, acknowledged, polls }: WatchHistory): string |
     if (last === undefined) continue;
     const lastEvent = own.findLast((poll) => delivered(poll) > 0);
     // The compactions in a row: the most after which events came again, and those at the end.
-    let [resumed, later] = [0, 0];
+    let resumed = 0;
+    let later = 0;
     for (const poll of own) {
       if (delivered(poll) > 0) [resumed, later] = [Math.max(resumed, later), 0];
       else if (skipped(poll) > 0) later += 1;

@@ -64,7 +64,8 @@ function conflicts(history: WatchHistory): readonly WatchError[] {
   return changes(history).flatMap((seen) => {
     const { revision, value, by } = seen;
     const name = identity(value);
-    const [ofRevision, ofValue] = [byRevision.get(revision) ?? seen, byValue.get(name) ?? seen];
+    const ofRevision = byRevision.get(revision) ?? seen;
+    const ofValue = byValue.get(name) ?? seen;
     byRevision.set(revision, ofRevision);
     byValue.set(name, ofValue);
     const both = (other: SeenChange): string => `${describe(seen)}, but ${describe(other)}${onNode(other.by)}.`;
@@ -87,7 +88,8 @@ function failedWrites({ polls, attempts }: WatchHistory): readonly WatchError[] 
 function gaps(history: WatchHistory): readonly WatchError[] {
   const known = knownChanges(history);
   return history.polls.flatMap(({ after, changes, by }) => {
-    let [last, next] = [after, firstAbove(known, after)];
+    let last = after;
+    let next = firstAbove(known, after);
     for (const [revision] of changes) {
       const missed = known[next];
       if (missed !== undefined && missed.revision < revision) {

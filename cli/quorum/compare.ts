@@ -9,7 +9,8 @@ export type CompareOptions = AskedCircumstances & Readonly<{ json?: boolean }>;
 
 /** Compares two systems. Returns 0 if both are safe, 1 if one is unsafe and 2 if one is undecided. */
 export function compareCommand(a: string, b: string, options: CompareOptions): number {
-  const [one, other] = [askedSystem(a, {}), askedSystem(b, {})];
+  const one = askedSystem(a, {});
+  const other = askedSystem(b, {});
   const compared = comparison(one, other, askedCircumstances(options, [one, other]));
   printResult(options, compared, () => comparisonText(one, other, compared));
   const safeties = [compared.a.safety, compared.b.safety];

@@ -97,7 +97,8 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const limits = limitsOf(options);
   const system = await chosenSystem(options);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
-  const [fixed, place] = [fixedOf(options), { ...limits, runner, store }];
+  const fixed = fixedOf(options);
+  const place = { ...limits, runner, store };
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
   const report = await (cluster === null

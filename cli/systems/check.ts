@@ -98,7 +98,9 @@ export async function checkSystemCommand(
     declared.leftOut.forEach(tell);
   }
   const count = (kind: CheckFinding['kind']): number => reported.filter((one) => one === kind).length;
-  const [violations, problems, unseen] = [count('violation'), count('problem'), count('unseen')];
+  const violations = count('violation');
+  const problems = count('problem');
+  const unseen = count('unseen');
   if (violations + problems + unseen > 0 || !hasRun) {
     const sums = [
       ...(violations === 0 ? [] : [counted(violations, 'violation')]),

@@ -17,7 +17,8 @@ function requests(options: Readonly<{ allowsUnsafe?: boolean; deadlineMs?: numbe
 
 test('a request asks for the next number, and ends with the outcome of its own command', async () => {
   const { asked, requests: open } = requests();
-  const [one, other] = [open.change(majorities), open.change(singleton)];
+  const one = open.change(majorities);
+  const other = open.change(singleton);
   expect(asked.map((value) => JSON.parse(value))).toMatchObject([{ number: 5 }, { number: 5 }]);
   const [first, second] = asked;
   if (first === undefined || second === undefined) return expect.fail('two commands');

@@ -48,7 +48,8 @@ export class TraceFile {
   #archive(): void {
     const archive = new Archive(this.#path);
     this.#part ??= archive.takeFile();
-    const [part, full] = [this.#part, this.#descriptor];
+    const part = this.#part;
+    const full = this.#descriptor;
     this.#descriptor = openSync(this.#path, 'a');
     this.#part = null;
     closeSync(full);

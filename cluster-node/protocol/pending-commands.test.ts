@@ -6,7 +6,8 @@ import { asValue } from './value.ts';
 
 const pace = paceOf(electionTimeoutMinMs);
 const { offerMs } = pace;
-const [first, second] = [asValue('first'), asValue('second')];
+const first = asValue('first');
+const second = asValue('second');
 
 /** A step at `nowMs`. */
 function at(nowMs: number): Step {

@@ -10,7 +10,8 @@ import { paxosRules } from './rules.ts';
 import { asValue } from './value.ts';
 
 const fast = roundOf(1, 0, 1);
-const [x, y] = [asValue('x'), asValue('y')];
+const x = asValue('x');
+const y = asValue('y');
 const sevenNodes = 0b111_1111;
 
 function leaderOfTen(): Readonly<{ learner: Learner; rivals: Rivals }> {

@@ -6,7 +6,10 @@ import { roundOf } from './round.ts';
 import { asValue } from './value.ts';
 
 const setting = { nodes: 4, phase1: 3, classic: 2, fast: 3 };
-const [n1, n2, n3, n4] = [0, 1, 2, 3];
+const n1 = 0;
+const n2 = 1;
+const n3 = 2;
+const n4 = 3;
 const longerThanAnyTimeoutMs = 10_000;
 
 let effects: { node: number; effect: Effect }[];

@@ -53,7 +53,8 @@ test('a run is not valid if the simulator stopped a node before it recorded a wr
   expect(checkRecords(await readRecords(await storedRun(options))).kind).toBe('alarmed');
 });
 
-const [low, high] = [roundOf(1, 0, 0), roundOf(2, 1, 0)];
+const low = roundOf(1, 0, 0);
+const high = roundOf(2, 1, 0);
 const began = (round: number): JournalRecord => ({ kind: 'began', round });
 const promise = (round: number): JournalRecord => ({ kind: 'promise', round });
 const vote = (round: number, value: string): JournalRecord => ({ kind: 'vote', instance: 1, round, value });

@@ -46,7 +46,8 @@ test('a run is unknown if its last command does not run or does not end', () => 
 });
 
 test('in a run of an earlier release, any success or Always is enough', () => {
-  const [endless, seen] = [[op('singleton_driver_all', 'info')], { commands: commands.slice(0, 1) }];
+  const endless = [op('singleton_driver_all', 'info')];
+  const seen = { commands: commands.slice(0, 1) };
   expect(found(endless, seen)).toEqual(['unknown: no test command succeeded, and no Always held']);
   expect(found(endless, seen, { assertions: [held] })).toEqual([]);
 });

@@ -37,8 +37,11 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   );
   const allowed = (allowedAlarms ?? []).map(logPattern);
   const excused = faults.some(mayFailMappedFiles) ? busError : null;
-  const [reportIn, isEcho] = [crashReader(), echoTest(ops)];
-  const [messages, crashes, allowedLines] = [new Set<string>(), new Map<string, string>(), [] as string[]];
+  const reportIn = crashReader();
+  const isEcho = echoTest(ops);
+  const messages = new Set<string>();
+  const crashes = new Map<string, string>();
+  const allowedLines = [] as string[];
   const leaders: SeenLeader[] = [];
   let number = 0;
   const isSearched = await forEachLine(log, timeoutMs, (line, place) => {

@@ -14,7 +14,8 @@ export async function forEachLine(path: string, timeoutMs: number, take: LineTak
   const takeAll = (): void => batch.splice(0).forEach((line) => take(...line));
   const flush = (): unknown => runInNewContext('takeAll()', { takeAll }, { timeout: timeoutMs });
   const input = createReadStream(path, { encoding: 'utf8', highWaterMark: piece.length });
-  let [rest, place] = ['', { number: 1, isStart: true }];
+  let rest = '';
+  let place = { number: 1, isStart: true };
   try {
     for await (const chunk of input) {
       // A last \r may be the first half of a line break.

@@ -36,7 +36,9 @@ export function checkedClaim(value: unknown, line: number): CheckedClaim {
   refuseMisspelled(claim, event, line);
   const node = claim.field('node').optional(nameIn);
   const common = { line, ...(node !== undefined && { node }) };
-  const [round, instance, voters] = [claim.field('round'), claim.field('instance'), claim.field('voters')];
+  const round = claim.field('round');
+  const instance = claim.field('instance');
+  const voters = claim.field('voters');
   if (event === 'election') return { event, ...common, round: roundIn(round), voters: voters.list(nameIn) };
   if (event === 'promise') {
     return { event, ...common, round: roundIn(round), ...instance.optional((one) => ({ instance: instanceIn(one) })) };

@@ -56,7 +56,8 @@ function* claimsIn({ lives }: NodeOutput, { parse, secrets }: ClaimReading): Gen
   for (const [life, { lines, firstLine, isReplacement }] of lives.entries()) {
     if (life > 0) yield { claim: { event: isReplacement ? 'replacement' : 'restart' }, mayBeTorn: false };
     for (const [place, text] of lines.entries()) {
-      const [line, isLast] = [firstLine + place, place === lines.length - 1];
+      const line = firstLine + place;
+      const isLast = place === lines.length - 1;
       try {
         const plain = hiddenSecrets(stripVTControlCharacters(text), secrets).replace(/\r$/, '');
         const claims = parse === null ? jsonClaims(plain, line) : [parse(plain) ?? []].flat();

@@ -26,7 +26,8 @@ function malformedLines({ node, claims }: NodeClaims): readonly string[] {
 }
 
 function electionVerdict({ nodes, permitted, elections, roundText }: LoggedRun): NamedVerdict {
-  const [findings, bits] = [new Findings(), new NodeBits(nodes)];
+  const findings = new Findings();
+  const bits = new NodeBits(nodes);
   for (const { node, round, voters } of elections) {
     if (permitted.isPhase1(bits.setOf(voters))) continue;
     const counted = voters.length === 0 ? 'nobody' : listed(voters, nodes.length);

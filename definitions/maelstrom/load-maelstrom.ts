@@ -97,7 +97,8 @@ function revised({ readsBack: _reads, warmUpMs: _warmUp, ...plan }: RunPlan): Ru
 }
 
 function opened(loaded: LoadedDefinition, plan: DefinedRunPlan): PlannedTest {
-  const [settings, rng] = [maelstromSettings(plan.system.set), seededRng(plan.seed).fork('maelstrom')];
+  const settings = maelstromSettings(plan.system.set);
+  const rng = seededRng(plan.seed).fork('maelstrom');
   const nodes = new MaelstromNodes({ name: loaded.name, nodes: plan.nodes, workload: plan.workload, settings, rng });
   const { system, profile } = testedDefinition({ ...loaded, definition: definitionOf(loaded.source, nodes) }).open(
     plan,

@@ -56,7 +56,8 @@ export class MaelstromNodes {
   }
 
   session(node: string, workload: string): Session {
-    const [request, protocol] = [this.#router.client(), protocols[workload]];
+    const request = this.#router.client();
+    const protocol = protocols[workload];
     invariant(protocol !== undefined, 'the plan has a workload of Maelstrom', { workload });
     return {
       perform: async (f, value, key = '') => {

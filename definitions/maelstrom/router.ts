@@ -194,7 +194,8 @@ export class Router implements LineRouter {
   }
 
   #deliver(sender: string, { src, dest, body, line }: Message, numbered: string): void {
-    const [service, request] = [this.#services.get(dest), this.#clients.get(dest)];
+    const service = this.#services.get(dest);
+    const request = this.#clients.get(dest);
     if (service !== undefined) {
       if (this.#services.has(src)) return; // two services would answer each other for ever
       this.#send(dest, newMessage(dest, src, { ...service(body, src), in_reply_to: body['msg_id'] }));

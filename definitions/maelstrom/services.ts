@@ -25,7 +25,8 @@ export function services(rng: Rng): ReadonlyMap<string, Service> {
 
 /** A request that changes nothing may see any of the last `states`, but none before the last one of its caller. Others see the latest. */
 function sequentialStore(states: number, rng: Rng): Service {
-  const [versionsOf, seenBy] = [new Map<string, readonly Version[]>(), new Map<string, number>()];
+  const versionsOf = new Map<string, readonly Version[]>();
+  const seenBy = new Map<string, number>();
   let now = 0;
   return (request, caller) => {
     const key = canonicalText(request['key']);
@@ -45,7 +46,8 @@ function sequentialStore(states: number, rng: Rng): Service {
 /** Each request goes to one of two replicas. Before half of them, that one learns the writes of the other. */
 function lastWriteWinsStore(rng: Rng): Service {
   const newReplica = () => ({ clock: 0, versions: new Map<string, Version>(), unsent: new Map<string, Version>() });
-  const [one, other] = [newReplica(), newReplica()];
+  const one = newReplica();
+  const other = newReplica();
   return (request) => {
     const [own, peer] = rng.fraction() < 0.5 ? [one, other] : [other, one];
     if (rng.fraction() < 0.5) {

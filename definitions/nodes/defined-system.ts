@@ -69,7 +69,8 @@ export function definedSystem(given: DefinedSystemParts): System {
   const settings = { ...parts.settings, ...secrets };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
-  const [joined, upgraded] = [new Set<string>(), new Set<string>()];
+  const joined = new Set<string>();
+  const upgraded = new Set<string>();
   const { members } = definition;
   const chosenOf = (node: string): Settings => ({
     ...(assigned.get(node) ?? parts.settings),

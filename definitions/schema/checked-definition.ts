@@ -71,7 +71,8 @@ function wasAccepted({ path: [key, inner = ''] }: Problem, given: Given): boolea
 }
 
 function workloadRules(definition: SystemDefinition): readonly BrokenRule[] {
-  const [path, names] = [['workloads'], Object.keys(definition.workloads)];
+  const path = ['workloads'];
+  const names = Object.keys(definition.workloads);
   if (names.length === 0)
     return [{ path, message: '"workloads" must have a client for at least one workload, such as "register".' }];
   const known = [...workloadNames, ...Object.keys(customWorkloadsOf(definition))];

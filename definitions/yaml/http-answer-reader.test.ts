@@ -6,7 +6,8 @@ const chunked = `${ok}Transfer-Encoding: chunked\r\n\r\n`;
 
 /** Gives the text in parts of `step` bytes, through one buffer as a socket does. Without an answer, the connection then ends. */
 function read(text: string, step: number, method = 'GET') {
-  const [reader, bytes] = [new HttpAnswerReader(method), Buffer.from(text)];
+  const reader = new HttpAnswerReader(method);
+  const bytes = Buffer.from(text);
   for (let at = 0; at < bytes.length; at += step) {
     const part = Buffer.from(bytes.subarray(at, at + step));
     const answer = reader.take(part);

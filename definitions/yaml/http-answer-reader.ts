@@ -110,7 +110,8 @@ export class HttpAnswerReader {
     const colon = line.indexOf(':');
     const name = line.slice(0, Math.max(0, colon)).toLowerCase();
     if (!/^\S+$/.test(name)) throw malformed('a header has no name');
-    const [earlier, value] = [this.#headers[name], line.slice(colon + 1).trim()];
+    const earlier = this.#headers[name];
+    const value = line.slice(colon + 1).trim();
     this.#headers[name] = earlier === undefined || earlier === value ? value : `${earlier}, ${value}`;
   }
 

@@ -52,7 +52,9 @@ export class HttpSender {
 
   /** The last answer. @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster */
   async send(request: Request, kind: RequestKind): Promise<HttpAnswer> {
-    const [home, routes, { fail, notLeader }] = [this.#home, this.#routes, this.#rules];
+    const home = this.#home;
+    const routes = this.#routes;
+    const { fail, notLeader } = this.#rules;
     const isWrite = kind === 'write';
     const order = isWrite || kind === 'read' ? routes.order(home, { isWrite }) : routes.from(home, home.name);
     let last: HttpAnswer | Error = new NotConnected(`${home.name} has no address`);
@@ -116,7 +118,8 @@ export class HttpSender {
     const base = `${protocol}//${from.host}:${from.port}${from.target}`;
     const url = URL.canParse(location, base) ? new URL(location, base) : null;
     if (url?.protocol !== protocol) return null;
-    const [port, target] = [Number(url.port || usualPort), `${url.pathname}${url.search}`];
+    const port = Number(url.port || usualPort);
+    const target = `${url.pathname}${url.search}`;
     if (url.hostname === from.host && port === from.port) return { ...from, target };
     const found = this.#routes.nodes.find(url.hostname, port);
     return found === null ? null : { host: found.node.address, port: found.port, target };

@@ -42,7 +42,8 @@ async function expectSameLatency(shell: Shell, { even, odd, environment, turns }
       latencies[which].push(await medianLatencyMs(shell, sizes, environment, turn));
     }
   }
-  const [evenMs, oddMs] = [median(latencies.even), median(latencies.odd)];
+  const evenMs = median(latencies.even);
+  const oddMs = median(latencies.odd);
   observe(`${environment}: ${even.nodes} nodes ${evenMs.toFixed(2)} ms, ${odd.nodes} nodes ${oddMs.toFixed(2)} ms`);
   expect.soft(Math.abs(evenMs / oddMs - 1), 'difference of the median latencies').toBeLessThanOrEqual(differenceMax);
 }

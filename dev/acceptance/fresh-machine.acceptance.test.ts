@@ -10,7 +10,8 @@ const continuousIntegrationLimitMs = 45 * 60_000;
 
 /** The clones lack uncommitted files, so these are not tested. */
 test('a fresh clone starts and passes its tests and CI', async ({ shell }) => {
-  const [first, second] = [join(shell.directory, 'first'), join(shell.directory, 'second')];
+  const first = join(shell.directory, 'first');
+  const second = join(shell.directory, 'second');
   await shell.run(['git', 'clone', '--quiet', projectDirectory, first]);
 
   const start = await inClone(shell, first, ['npm', 'start']);

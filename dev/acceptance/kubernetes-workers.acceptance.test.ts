@@ -49,7 +49,8 @@ test.for(['my-kv-process.yaml', 'image.yaml'])(
   'a finding of two workers in %s is the same run on this machine',
   { timeout: timeoutMs },
   async (system) => {
-    const [cwd, { namespace, on }] = [newProject(), await onWorkers()];
+    const cwd = newProject();
+    const { namespace, on } = await onWorkers();
     const { all, exitCode } = await cluster.ballotproof(`hunt --system ${system} ${failing} ${on} --seed 1`, { cwd });
     expect([exitCode, all]).toEqual([1, expect.stringContaining('Workers: 2 wanted')]);
     expect(await cluster.kubectl(`get jobs,pods -n ${namespace} -o name`)).toBe('');
@@ -58,7 +59,8 @@ test.for(['my-kv-process.yaml', 'image.yaml'])(
 );
 
 test('a deleted worker is named, its finding stays, and the others make its runs', { timeout: timeoutMs }, async () => {
-  const [cwd, { namespace, on }] = [newProject(), await onWorkers()];
+  const cwd = newProject();
+  const { namespace, on } = await onWorkers();
   const line = `hunt --system my-kv-process.yaml ${failing} ${on} --seed 1 --seeds 5 --continue --json`;
   const hunt = cluster.startBallotproof(line, { cwd });
   const pod = await deletePod(hunt, /in pod \S+: invalid/, namespace);
@@ -69,7 +71,8 @@ test('a deleted worker is named, its finding stays, and the others make its runs
 });
 
 test('a namespace that refuses the simulator gets one line', { timeout: timeoutMs }, async () => {
-  const [cwd, { namespace, on }] = [newProject(), await onWorkers()];
+  const cwd = newProject();
+  const { namespace, on } = await onWorkers();
   await cluster.kubectl(`label namespace ${namespace} pod-security.kubernetes.io/enforce=baseline`);
   const { all, exitCode } = await cluster.ballotproof(`hunt --system my-kv-process.yaml ${failing} ${on}`, { cwd });
   expect([exitCode, all]).toEqual([254, expect.stringMatching(/workers cannot simulate there: .*"baseline"[^\n]*$/)]);
@@ -78,7 +81,8 @@ test('a namespace that refuses the simulator gets one line', { timeout: timeoutM
 });
 
 test('a hunt in which no worker finishes a run is unknown', { timeout: timeoutMs }, async () => {
-  const [cwd, { on }] = [newProject(), await onWorkers()];
+  const cwd = newProject();
+  const { on } = await onWorkers();
   const { all, exitCode } = await cluster.ballotproof(
     `hunt --system my-kv-process.yaml ${failing} ${on} --time-limit 1`,
     { cwd },
@@ -87,7 +91,8 @@ test('a hunt in which no worker finishes a run is unknown', { timeout: timeoutMs
 });
 
 test('a night repeats a lost shard, and the next one knows its finding', { timeout: timeoutMs }, async () => {
-  const [cwd, { namespace, on }] = [newProject(), await onWorkers()];
+  const cwd = newProject();
+  const { namespace, on } = await onWorkers();
   const suite = `tests:\n  - run register --system my-kv-process.yaml ${failing} --time-limit 4\n`;
   writeFileSync(join(cwd, 'night.yaml'), suite);
   const running = cluster.startBallotproof(`nightly night.yaml ${on} --time-limit 80s --json`, { cwd });

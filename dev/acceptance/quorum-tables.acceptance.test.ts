@@ -48,7 +48,8 @@ function safeSettings(nodes: number): number {
 
 /** Checks that both choices match the paper, are safe, and survive the number of crashes in their names. */
 function expectLamportsChoices(nodes: number, known: string): void {
-  const [first, second] = [largestFastCrashes(nodes), largestClassicCrashes(nodes)];
+  const first = largestFastCrashes(nodes);
+  const second = largestClassicCrashes(nodes);
   const found = `${first.fastCrashes},${first.classicCrashes}/${second.classicCrashes},${second.fastCrashes}`;
   expect.soft(found, `${nodes} nodes`).toBe(known);
   for (const choice of [first, second]) expect.soft(survivesAsItSays(choice, fromLamport(choice))).toBe(true);

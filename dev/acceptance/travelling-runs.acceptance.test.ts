@@ -72,7 +72,8 @@ test.each([
   'a failing run of %s is the same run for another user, also without its project',
   async (name, system, options) => {
     const short = name.replaceAll(' ', '-');
-    const [project, run] = [newProject(`${short}-project`), at(`${short}-artifacts/run-17`)];
+    const project = newProject(`${short}-project`);
+    const run = at(`${short}-artifacts/run-17`);
     const command = `run register --system ${system} --environment sim --seed 1 ${options}`;
     expect(await fromCheckout(command, project)).toMatch(/^INVALID/m);
     cpSync(join(project, 'store/latest'), run, { recursive: true, dereference: true });

@@ -11,7 +11,9 @@ const bin = join(import.meta.dirname, '../../bin/ballotproof.mjs');
 /** Simulates etcd as a user does, and prints the speed and the supervisor's memory. Returns whether it is fast enough. */
 export async function benchmarkSupervisor(args: readonly string[], say: (line: string) => void): Promise<boolean> {
   const values = optionValues(args, { seconds: '60', seed: '1' });
-  const [seconds, seed, version] = [positive('seconds', values.seconds), count('seed', values.seed), etcdVersion()];
+  const seconds = positive('seconds', values.seconds);
+  const seed = count('seed', values.seed);
+  const version = etcdVersion();
   if (version === null)
     throw new BenchUsageError('supervisor: etcd is not installed (Debian: apt-get install etcd-server).');
   using store = temporaryDirectory();

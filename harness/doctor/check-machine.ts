@@ -153,7 +153,8 @@ function missingText(missing: Readonly<Record<string, string>>): readonly string
 }
 
 async function checkClockPatch(): Promise<Requirement> {
-  const [what, missing] = ['clock patch', await tryClockPatch()];
+  const what = 'clock patch';
+  const missing = await tryClockPatch();
   if (missing !== null) return { what, state: 'absent', detail: missing };
   return { what, state: 'ok', detail: 'a test process read a wrong clock, so clock faults work with --system' };
 }
@@ -173,7 +174,8 @@ async function checkTracer(): Promise<Requirement> {
 }
 
 async function checkSupervisor(): Promise<Requirement> {
-  const [what, failure] = ['supervisor', await trySimulation()];
+  const what = 'supervisor';
+  const failure = await trySimulation();
   if (failure !== null)
     return { what, state: 'absent', detail: `only needed by --environment sim with --system: ${failure}` };
   return { what, state: 'ok', detail: 'ran a test process in virtual time, so --environment sim works with --system' };

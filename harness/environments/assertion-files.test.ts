@@ -70,7 +70,8 @@ test('a record is copied as it is written, and a later process gets a file of it
 
 test('processes that start at once share a file, and the remains of a known record do no harm', () => {
   const { files, startSdk, seen } = node();
-  const [one, other] = [startSdk(), startSdk()];
+  const one = startSdk();
+  const other = startSdk();
   one(failure('the longer one'));
   files.noteExit();
   other(failure('short'));

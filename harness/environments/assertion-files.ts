@@ -63,7 +63,8 @@ export class AssertionFiles implements Disposable {
     const gaps = new Map<AssertionGap['code'], string>();
     const keep = (seen: SeenAssertion): void => {
       const sort = `${seen.kind} ${seen.result}`;
-      const [key, count] = [`${sort} ${seen.message}`, counts.get(sort) ?? 0];
+      const key = `${sort} ${seen.message}`;
+      const count = counts.get(sort) ?? 0;
       if (kept.has(key) || count >= keptMax) return;
       counts.set(sort, count + 1);
       const details = hidden(seen.details).slice(0, detailsLengthMax);
@@ -93,7 +94,9 @@ export class AssertionFiles implements Disposable {
 
 /** A program may also write many events of its own, so the file is read in parts. Each line that begins with a brace begins one. */
 function* piecesOf(path: string, from: number): Generator<string> {
-  const [file, chunk, decoder] = [openSync(path, 'r'), Buffer.alloc(chunkBytes), new StringDecoder()];
+  const file = openSync(path, 'r');
+  const chunk = Buffer.alloc(chunkBytes);
+  const decoder = new StringDecoder();
   try {
     let rest = '';
     for (let at = from, size = 1; size > 0; at += size) {

@@ -254,7 +254,8 @@ class StartOrder {
 
   /** The reason for starting `member` now. After all nodes have died, it may have to wait for the most up-to-date node. */
   async occasionOf(member: Node): Promise<StartOccasion> {
-    const [nodes, timeoutMs] = [this.#nodes, this.#timeoutMs];
+    const nodes = this.#nodes;
+    const timeoutMs = this.#timeoutMs;
     if (!member.hasStarted) return this.firstGroups[1]?.includes(member) === true ? 'join' : 'first';
     if (this.#revival?.awaits(member.node) !== true) {
       if (nodes.some(({ isRunning }) => isRunning)) return 'restart';

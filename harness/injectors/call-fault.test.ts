@@ -59,7 +59,8 @@ test('a crash is not effective if the node survives, or if its disk loses nothin
 });
 
 test('a node that announces its hit is asked only before and after it', async () => {
-  const [state, hit] = [{ isHit: false, canDie: true }, Promise.withResolvers<void>()];
+  const state = { isHit: false, canDie: true };
+  const hit = Promise.withResolvers<void>();
   let looks = 0;
   const hits: NodeCalls['hits'] = async () => {
     looks += 1;

@@ -6,7 +6,8 @@ const never = new AbortController().signal;
 
 /** Probes a stall whose supervisor shows `during`, and `after` once it has ended the stall. */
 async function probes(during: InterferenceEffect, after: InterferenceEffect) {
-  let [shown, nowNs] = [during, 0];
+  let shown = during;
+  let nowNs = 0;
   const clock: Clock = { nowNs: () => nowNs, wallMs: () => 0, sleep: async (delayMs) => void (nowNs += delayMs * 1e6) };
   const supervisor = { begin: () => 0, effect: () => shown, end: () => void (shown = after) };
   const fault = new InterferenceFault({ kind: 'stall', variant: 'sync', seed: 1, nodes: ['n1'] }, supervisor, clock);

@@ -101,7 +101,8 @@ export class MemberChange {
     const { fault, node, all, members, clock } = this.#parts;
     const asksItself = members.asksItself === true && name === 'remove' && fault.variant === 'alive';
     const round = [...all.filter((other) => other !== node), ...(asksItself ? [node] : [])];
-    const [asked, startNs] = [round[this.#attempts % round.length], clock.nowNs()];
+    const asked = round[this.#attempts % round.length];
+    const startNs = clock.nowNs();
     invariant(asked?.act !== undefined, 'a change of members has other nodes that can perform it');
     try {
       await asked.act(name, this.#attempts, node.node);

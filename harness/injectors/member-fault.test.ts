@@ -8,7 +8,9 @@ const { signal } = new AbortController();
 
 /** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. */
 function cluster({ refused = '', exits = 0, startsFirst = false, leader = '' }) {
-  const [steps, begun, clock] = [[] as string[], [] as MemberChange[], standaloneClock()];
+  const steps = [] as string[];
+  const begun = [] as MemberChange[];
+  const clock = standaloneClock();
   const all = ['n1', 'n2', 'n3'].map((node) => {
     let isUp = true;
     const parts: Partial<FaultyNode> = {

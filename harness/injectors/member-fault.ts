@@ -72,7 +72,8 @@ export class MemberFault implements PreparedFault {
     const { clock } = this.#parts;
     this.#isHealing = true;
     await this.#work;
-    const [change, endNs] = [this.#changes.at(-1), clock.nowNs() + patienceMs * 1e6];
+    const change = this.#changes.at(-1);
+    const endNs = clock.nowNs() + patienceMs * 1e6;
     while (change !== undefined && change.stage !== 'joined') {
       signal.throwIfAborted();
       if (clock.nowNs() < endNs) await change.step();

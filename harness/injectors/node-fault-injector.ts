@@ -109,7 +109,8 @@ function injectors(
     },
     own: (fault, prepare) => {
       const { customFaults = {}, settings = {} } = parts.system ?? {};
-      const [definition, places] = [customFaults[fault.name], parts.places?.() ?? []];
+      const definition = customFaults[fault.name];
+      const places = parts.places?.() ?? [];
       // In the stored plans of earlier releases, these two are custom faults of a bundled system.
       if (definition === undefined && fault.name === 'replace-member' && members !== undefined)
         return prepare({ kind: 'replace-member', variant: 'dead', nodes: fault.nodes });

@@ -22,7 +22,8 @@ const filling = { periodBytes: 16, runBytes: 48 } as const;
  */
 export function writtenPlaces(first: Contents, second: Contents, last: Contents): readonly Place[] {
   const places = [...second].flatMap(([path, blocks]) => {
-    const [before, now] = [first.get(path), last.get(path)];
+    const before = first.get(path);
+    const now = last.get(path);
     if (now === undefined) return [];
     const hasGoneOn = changedBytes(blocks, now).length > 0;
     if (!hasGoneOn && before !== undefined) return [];

@@ -40,7 +40,9 @@ describe.skipIf(isSupervisorAbsent)('the library for the Antithesis SDKs', () =>
   });
 
   test('in the simulator, every process of a node is heard, with any variables and beside a stub', async () => {
-    const [store, system, asserts] = [inFolder('store'), inFolder('store.json'), shellQuoted(inFolder('asserts'))];
+    const store = inFolder('store');
+    const system = inFolder('store.json');
+    const asserts = shellQuoted(inFolder('asserts'));
     const steps = [
       `${asserts} variable truncated`,
       `env -i ${asserts} sdk by-library`,

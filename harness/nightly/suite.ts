@@ -73,7 +73,8 @@ export function readSuite(path: string): Suite {
     (given[key] ?? []).flatMap((item, index) =>
       combinations(item, file.at(key, index)).map((test) => ({ test, place: file.at(key, index).place })),
     );
-  const [tests, controls] = [testsIn('tests'), testsIn('controls')];
+  const tests = testsIn('tests');
+  const controls = testsIn('controls');
   return {
     timeLimitMs: given['time-limit'] ?? 15 * 60_000,
     keepBytes: given.keep ?? 10 ** 9,
@@ -90,7 +91,8 @@ function combinations(given: z.output<typeof testEntry>, item: YamlValue): reado
   const { command, weight = 1, ...values } = given;
   let texts: readonly string[] = [command];
   for (const [name, words] of Object.entries(values)) {
-    const [placeholder, value] = [`{${name}}`, item.at(name)];
+    const placeholder = `{${name}}`;
+    const value = item.at(name);
     if (!texts[0]?.includes(placeholder)) {
       const known = ['weight', ...(command.match(/(?<=\{)[\w-]+(?=\})/g) ?? [])];
       throw value.error(`the command has no ${placeholder}; ${suggestion(name, known)}`);

@@ -40,7 +40,8 @@ export async function huntOnWorkers(
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   const trials = huntTrials(system, fixed);
   const opened = await openHunt(system, fixed, place);
-  const [record, merged] = [new HuntRecord(system.name, opened), new MergedRuns(firstSeed, runsMax)];
+  const record = new HuntRecord(system.name, opened);
+  const merged = new MergedRuns(firstSeed, runsMax);
   const found = new AbortController();
   const over = AbortSignal.any([found.signal, place.abandon]);
   const hasEnded = (): boolean => over.aborted || runner.stop.aborted || leftMs() <= 0 || merged.hasAllRuns;

@@ -4,7 +4,8 @@ import { inTurns } from './in-turns.ts';
 
 test('no more tasks run at once than allowed, and a failed one frees its place', async () => {
   const inTurn = inTurns(2);
-  let [running, most] = [0, 0];
+  let running = 0;
+  let most = 0;
   const task = (number: number) => async (): Promise<void> => {
     most = Math.max(most, ++running);
     await setImmediate();

@@ -34,7 +34,8 @@ function asSent(value: object): RunPlan {
 /** Each run on this machine reads the file `library`, and none reads `private`. */
 async function machine() {
   const store = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-owner-')));
-  const [library, secret] = [join(store, 'library'), join(store, 'private')];
+  const library = join(store, 'library');
+  const secret = join(store, 'private');
   for (const path of [library, secret]) writeFileSync(path, 'text');
   const ran: RunPlan[] = [];
   const run: TestRunner['run'] = async (planned) => {

@@ -68,7 +68,9 @@ export class OwnedPods implements PodApi {
     choose: (listed: readonly ListedPod[]) => readonly (ListedPod | null | undefined)[],
   ): Promise<readonly RunningPod[]> {
     const { job, images, say, signal } = this.#parts;
-    let [running, obstacle, sayAtMs] = [[] as RunningPod[], '', performance.now() + patienceMs];
+    let running = [] as RunningPod[];
+    let obstacle = '';
+    let sayAtMs = performance.now() + patienceMs;
     const allRun = async (): Promise<boolean> => {
       const chosen = choose(await job.pods());
       running = [];

@@ -54,7 +54,8 @@ export class ReceivedRuns {
   async unpack(archive: Readable, entries: readonly string[]): Promise<void> {
     const roots = entries.map((entry) => resolve(this.store, entry));
     const fresh = roots.filter((root) => root !== this.store && !exists(root));
-    const [folders, links] = [new Set<string>(), new Map<string, string>()];
+    const folders = new Set<string>();
+    const links = new Map<string, string>();
     const parts = extract();
     const reading = pipeline(archive, createGunzip(), parts);
     reading.catch(() => null); // the loop fails too

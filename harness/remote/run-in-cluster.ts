@@ -55,7 +55,8 @@ export async function runInCluster(request: ClusterRequest): Promise<number> {
   const [running] = await pods.running(([first]) => [first]);
   using pod = new JobPod(kubectl, running?.name ?? '');
   await pod.send(sentFiles(args, store));
-  const [received, alone] = [new ReceivedRuns(store), inTurns(1)];
+  const received = new ReceivedRuns(store);
+  const alone = inTurns(1);
   const keep = (run: string): Promise<void> =>
     alone(() => pod.fetch(received, [run])).then(
       () => request.onFailure(resolve(store, run)),

@@ -67,7 +67,8 @@ export class WorkerFiles implements AsyncDisposable {
     if (entries.length === 0) return;
     const whole = new Set(entries.filter(({ isWhole }) => isWhole).map(({ path }) => path));
     const paths = [...new Set(entries.map(({ path }) => path))].toSorted();
-    const [archive, staged] = [join(this.#folder, `${number}.tar.gz`), join(this.#folder, 'staged')];
+    const archive = join(this.#folder, `${number}.tar.gz`);
+    const staged = join(this.#folder, 'staged');
     const names: string[] = [];
     for (const path of paths) {
       const status = statusOf(path);
@@ -142,7 +143,8 @@ function statusOf(path: string): Stats | null {
 
 function headOf(path: string): string {
   return orElse(() => {
-    const [descriptor, head] = [openSync(path, 'r'), Buffer.alloc(headBytes)];
+    const descriptor = openSync(path, 'r');
+    const head = Buffer.alloc(headBytes);
     const length = readSync(descriptor, head);
     closeSync(descriptor);
     return head.toString('latin1', 0, length);

@@ -118,7 +118,10 @@ class WorkerPool {
   async run(): Promise<PoolEnd> {
     const { count, work, say } = this.#parts;
     const startMs = performance.now();
-    let [busyAtMs, wantedAtMs, lookAtMs, sayAtMs] = [startMs, startMs, startMs, startMs + 10_000];
+    let busyAtMs = startMs;
+    let wantedAtMs = startMs;
+    let lookAtMs = startMs;
+    let sayAtMs = startMs + 10_000;
     try {
       while (!work.over.aborted && this.#refusal === null) {
         const nowMs = performance.now();

@@ -18,11 +18,13 @@ const sliceNs = 1e9;
  * kind of fault. Figures that only one run has are left out.
  */
 export function compareRuns(one: readonly Op[], other: readonly Op[]): readonly ComparedFigure[] {
-  const [first, second] = [figuresOf(one), figuresOf(other)];
+  const first = figuresOf(one);
+  const second = figuresOf(other);
   return Array.from(first).flatMap(([name, { unit, values }]) => {
     const others = second.get(name)?.values;
     if (others === undefined) return [];
-    const [left, right] = [medianInterval(values), medianInterval(others)];
+    const left = medianInterval(values);
+    const right = medianInterval(others);
     return [{ name, unit, one: left, other: right, isDifferent: left.low > right.high || right.low > left.high }];
   });
 }
@@ -42,7 +44,8 @@ function figuresOf(ops: readonly Op[]): ReadonlyMap<string, Figure> {
   const succeeded = pairOps(ops).filter(({ type, final }) => type === 'ok' && !final);
   const bySlice = Map.groupBy(succeeded, ({ invokeNs }) => Math.floor((invokeNs - startNs) / sliceNs));
   for (let slice = 0; startNs + (slice + 1) * sliceNs <= endNs; slice += 1) {
-    const [fromNs, toNs] = [startNs + slice * sliceNs, startNs + (slice + 1) * sliceNs];
+    const fromNs = startNs + slice * sliceNs;
+    const toNs = startNs + (slice + 1) * sliceNs;
     const operations = bySlice.get(slice) ?? [];
     const around = windows.filter((window) => window.startNs < toNs && (window.healedNs ?? window.endNs) > fromNs);
     const whole = around.find((window) => window.startNs <= fromNs && window.endNs >= toNs);

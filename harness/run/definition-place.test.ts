@@ -52,7 +52,8 @@ test.each([
 ])(
   'the scripts of a run that has read %s (case %#) are kept only if they are small and have no secret',
   (name, text, isKept) => {
-    const [files, place] = [runFiles(join(folder, 'run')), { project: join(folder, 'app'), definition: 'kv.yaml' }];
+    const files = runFiles(join(folder, 'run'));
+    const place = { project: join(folder, 'app'), definition: 'kv.yaml' };
     write('app/kv.yaml');
     keepScripts(files, place, {
       system: { secrets: { KEY: 'a declared secret' } },

@@ -206,7 +206,8 @@ test('saving timers changes no operation, but the generator is not asked while a
     const { ops } = await run(watched(until(70e6, each(writes(9)))), slow, [0, 1], undefined, { savesTimers });
     return { ops, askedAtMs: [...askedAtMs] };
   };
-  const [usual, saving] = [await outcome(false), await outcome(true)];
+  const usual = await outcome(false);
+  const saving = await outcome(true);
   expect(saving.ops).toEqual(usual.ops);
   expect([usual.askedAtMs, saving.askedAtMs]).toEqual([
     [0, 50, 70, 100],

@@ -48,7 +48,8 @@ test('a project that has moved is no change, but another image or processor is',
     files: { [`${project}/kv`]: '1' },
     machine: { kernel: '6.1', node: 'v24', processor },
   });
-  const [stored, again] = [simulated('', inputs('/ci', 'simulated')), simulated('', inputs('/laptop', 'Opteron'))];
+  const stored = simulated('', inputs('/ci', 'simulated'));
+  const again = simulated('', inputs('/laptop', 'Opteron'));
   writeJson(stored.images, { n1: 'sha256:1' });
   writeJson(again.images, { n1: 'sha256:2' });
   expect(changedInputs(stored, again, 'abc')).toEqual([

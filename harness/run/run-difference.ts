@@ -17,7 +17,8 @@ const contextMax = 150;
  * Null: they are the same run. @throws OperatingError RUN_UNREADABLE
  */
 export function runDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
-  const [hash, otherHash] = [recordOf(one).hash, recordOf(other).hash];
+  const hash = recordOf(one).hash;
+  const otherHash = recordOf(other).hash;
   if (hash === otherHash) return textDifference(one, other, nodes, (text) => text);
   return traceDifference(one, other, nodes) ?? { place: 'the hash', one: hash, other: otherHash };
 }
@@ -31,7 +32,8 @@ export function beginningDifference(whole: RunFiles, begun: RunFiles, nodes: rea
 
 /** The inputs besides the plan in which two simulated runs differ, in words. `commit`: that of `other`. */
 export function changedInputs(one: RunFiles, other: RunFiles, commit: string | null): readonly string[] {
-  const [before, now] = [recordOf(one), recordOf(other)];
+  const before = recordOf(one);
+  const now = recordOf(other);
   const results = readJson(one.results);
   const storedCommit = isObject(results) ? String(results['commit']) : String(commit);
   const versions = [
@@ -41,7 +43,8 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
     ['Node', before.machine.node, now.machine.node],
     ["Ballotproof's commit", storedCommit, String(commit)],
   ];
-  const [model, otherModel] = [modelOf(before), modelOf(now)];
+  const model = modelOf(before);
+  const otherModel = modelOf(now);
   // Every other difference may follow from this one.
   if (model !== otherModel)
     return [`the version of Ballotproof: it had simulation model ${model}, and has ${otherModel}`];
@@ -56,7 +59,8 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
 
 /** The images, files and definition in which the programs of two simulated runs differ, in words. */
 export function changedPrograms(one: RunFiles, other: RunFiles): readonly string[] {
-  const [before, now] = [recordOf(one), recordOf(other)];
+  const before = recordOf(one);
+  const now = recordOf(other);
   const [was = {}, is = {}] = [relocatedFiles(before, now), now.files].map((files) =>
     Object.fromEntries(programsOf({ files })),
   );

@@ -21,7 +21,8 @@ export async function controlSimulation(
   open: (plan: RunPlan) => Promise<PlannedTest>,
   workOf: (plan: RunPlan) => typeof testCluster | null = () => null,
 ): Promise<void> {
-  const [files, controllerEvents] = [runFiles(places.run), new ControllerEvents()];
+  const files = runFiles(places.run);
+  const controllerEvents = new ControllerEvents();
   const events: RunEvent[] = [];
   const observe = (event: RunEvent): void => {
     if (events.push(event) >= eventsPerMessage || event.kind !== 'op')
@@ -34,7 +35,8 @@ export async function controlSimulation(
     ask('realign');
     const test = await open(plan);
     ask('realign');
-    const [environment, { stop }] = [new SupervisedEnvironment(controllerEvents), controllerEvents];
+    const environment = new SupervisedEnvironment(controllerEvents);
+    const { stop } = controllerEvents;
     await (workOf(test.plan) ?? testCluster)(
       { id: 'simulated', files },
       { ...test, environment, stop, abandon: new AbortController().signal, observe },

@@ -35,11 +35,13 @@ export type ExecutedRun = Readonly<{ judgement: Judgement; files: RunFiles }>;
  * harness itself failed
  */
 export async function executeRun(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
-  const [{ plan, profile }, { store, stop, abandon, observe = () => undefined }] = [test, options];
+  const { plan, profile } = test;
+  const { store, stop, abandon, observe = () => undefined } = options;
   const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
   await environment.reach?.(test.system, AbortSignal.any([stop, abandon])); // before the run has a directory
   const noRoom = new AbortController();
-  const [orFull, abandonOrFull] = [AbortSignal.any([stop, noRoom.signal]), AbortSignal.any([abandon, noRoom.signal])];
+  const orFull = AbortSignal.any([stop, noRoom.signal]);
+  const abandonOrFull = AbortSignal.any([abandon, noRoom.signal]);
   const execution = { ...test, environment, stop: orFull, abandon: abandonOrFull, observe };
   const source = profile.isBundled === true ? undefined : profile.source;
   const run = openRun({ storeDirectory: store, plan, source, startedAt: timeStamp(new Date()) });

@@ -22,7 +22,8 @@ export function repeatedVariables(
     .map((path) => outsidePath(relocatedPath(path, before, folders), folders));
   if (!files.every(isReadable)) return own;
   const partsOf = (list = ''): readonly string[] => list.split(':').map((part) => outsidePath(part, folders));
-  const [storedPath, ownPath] = [partsOf(searchPaths['PATH']), partsOf(own['PATH'])];
+  const storedPath = partsOf(searchPaths['PATH']);
+  const ownPath = partsOf(own['PATH']);
   const findsOther = (program: string): boolean => {
     const found = ownPath.map((folder) => join(folder, basename(program))).find(isReadable);
     return found !== undefined && realpathSync(found) !== realpathSync(program);

@@ -35,7 +35,8 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
   const startMs = (invoked[0]?.timeNs ?? 0) / 1e6 - (plan.operations?.[0]?.atMs ?? 0);
   const issued = invoked.flatMap(({ index, process, f, key, value, node = '', timeNs }): readonly IssuedOp[] => {
     if (process === 'nemesis') return [];
-    const [atMs, client] = [Math.round(timeNs / 1e6 - startMs), process % plan.concurrency];
+    const atMs = Math.round(timeNs / 1e6 - startMs);
+    const client = process % plan.concurrency;
     const op = { atMs, client, node, f, ...(key !== undefined && { key: String(key) }), value };
     return [{ op, process, isBlamed: blamed.has(index) }];
   });

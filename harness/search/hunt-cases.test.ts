@@ -80,7 +80,8 @@ test('with several runs at once, the order in which they end changes nothing', a
     await huntCases({ ...search, run }, { firstSeed: 1, runsMax: 30, atOnce: 4, onEnd: (ended) => runs.push(ended) });
     return { runs, order: search.ran };
   };
-  const [one, other] = [await hunt(({ family }) => family), await hunt(({ family }) => 50 - family)];
+  const one = await hunt(({ family }) => family);
+  const other = await hunt(({ family }) => 50 - family);
   expect(one.order).not.toEqual(other.order);
   expect(one.runs).toHaveLength(30);
   expect(one.runs).toEqual(other.runs);

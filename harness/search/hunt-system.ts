@@ -106,7 +106,8 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(freshCount, 'new situation')}${again})`);
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
-        const [isFinding, kept] = [record.isNewFailure(ended), record.keptDirectories(ended)];
+        const isFinding = record.isNewFailure(ended);
+        const kept = record.keptDirectories(ended);
         record.add(ended);
         for (const one of [directory, second?.directory ?? null]) runs.settle(one, one !== null && kept.includes(one));
         if (isFinding && directory !== null) pointLatest(store, directory);

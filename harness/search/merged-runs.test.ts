@@ -12,14 +12,17 @@ function run(verdict: VerdictKind, seed: number, fingerprint: string | null = nu
 
 test('each part has its own seeds, also after another has left', () => {
   const merged = new MergedRuns(7, null);
-  const [first, second] = [merged.join(), merged.join()];
+  const first = merged.join();
+  const second = merged.join();
   merged.leave(first);
   expect([first, second, merged.join()]).toEqual([7, 7 + seedsOfPart, 7 + 2 * seedsOfPart]);
 });
 
 test('the parts share the total of runs, and the unfinished run of a lost part goes to another', () => {
   const merged = new MergedRuns(1, 2);
-  const [one, other, late] = [merged.join(), merged.join(), merged.join()];
+  const one = merged.join();
+  const other = merged.join();
+  const late = merged.join();
   expect([one, other, late].map((part) => merged.begin(part))).toEqual([true, true, false]);
   merged.add(one, run('valid', 1), []);
   expect(merged.begin(one)).toBe(false);

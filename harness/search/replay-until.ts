@@ -46,7 +46,8 @@ export async function replayUntil(
   stored: RepeatableRun,
   place: Omit<SearchPlace, 'tries'> & AskedMoment,
 ): Promise<StoppedReplay | null> {
-  const [{ plan, open }, { runner, store, until, core }] = [stored, place];
+  const { plan, open } = stored;
+  const { runner, store, until, core } = place;
   const record = isWholeSimulation(stored.files) ? readSimulationRecord(stored.files) : null;
   if (record === null) {
     throw new UsageError(
@@ -120,7 +121,8 @@ export function stoppedReplayText({ untilMs, directory, isSame, moment, cores, .
 async function momentOf(run: RepeatableRun, place: Omit<SearchPlace, 'tries'> & AskedMoment): Promise<Moment | null> {
   const { until, core } = place;
   if (core === 'answer') return answerMoment(run, place, until);
-  const [known, cores] = [[...new Set([...run.plan.nodes, ...readdirSync(run.files.nodes)])], core?.split(',') ?? []];
+  const known = [...new Set([...run.plan.nodes, ...readdirSync(run.files.nodes)])];
+  const cores = core?.split(',') ?? [];
   const unknown = cores.find((node) => !known.includes(node));
   if (unknown !== undefined)
     throw new UsageError(`--core: there is no node "${unknown}"; ${suggestion(unknown, [...known, 'answer'])}`);
@@ -132,7 +134,8 @@ async function momentOf(run: RepeatableRun, place: Omit<SearchPlace, 'tries'> & 
 }
 
 function coreFile({ node, folder, program: inside, isGo, atNs, crash }: Core, directory: string): CoreFile {
-  const [root, path] = [join(directory, folder, 'root'), join(directory, folder, 'core')];
+  const root = join(directory, folder, 'root');
+  const path = join(directory, folder, 'core');
   const program = root + inside;
   const words = isGo ? ['dlv', 'core', program, path] : ['gdb', '-iex', `set sysroot ${root}`, program, path];
   return {

@@ -27,16 +27,14 @@ const fewSeeds = 20;
 
 /** Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. */
 export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fingerprint: string): RetestVerdict {
-  const [before, now] = [
-    tallyOf(
-      pairs.map((pair) => pair.before),
-      fingerprint,
-    ),
-    tallyOf(
-      pairs.map((pair) => pair.now),
-      fingerprint,
-    ),
-  ];
+  const before = tallyOf(
+    pairs.map((pair) => pair.before),
+    fingerprint,
+  );
+  const now = tallyOf(
+    pairs.map((pair) => pair.now),
+    fingerprint,
+  );
   const counts = `failed ${before.same} of ${before.tries} before, ${now.same} of ${now.tries} now`;
   const ended = (verdict: VerdictKind, outcome: RetestVerdict['outcome'], sentence: string): RetestVerdict => ({
     verdict,
@@ -83,7 +81,8 @@ export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fin
 function lostProof(pairs: readonly Pair[]): string | null {
   for (const subject of new Set(pairs.flatMap(({ before }) => before.proved))) {
     const count = (side: keyof Pair): number => pairs.filter((pair) => pair[side].proved.includes(subject)).length;
-    const [was, is] = [count('before'), count('now')];
+    const was = count('before');
+    const is = count('now');
     if (is < was / 2 && (was === pairs.length || isMore(was, is)))
       return `${counted(was, 'run')} of the old program saw ${subjectText(subject)} at work, and ${is === 0 ? 'none' : `only ${is}`} of the new one`;
   }
@@ -105,7 +104,8 @@ function lostService(pairs: readonly Pair[], before: Tally, now: Tally): string 
   const total = (side: keyof Pair, f: string): number =>
     pairs.reduce((sum, pair) => sum + (pair[side].served[f] ?? 0), 0);
   for (const f of new Set(pairs.flatMap((pair) => Object.keys(pair.before.served)))) {
-    const [was, is] = [total('before', f), total('now', f)];
+    const was = total('before', f);
+    const is = total('now', f);
     if (is < was / 2 && isMore(was, is))
       return `"${f}" succeeded ${counted(was, 'time')} before, and only ${counted(is, 'time')} now`;
   }

@@ -69,7 +69,8 @@ type Retest = RetestPlace &
 export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, place: RetestPlace): Promise<Retested> {
   const { files, plan } = run;
   const { runner, store, seeds, timeLimitMs, workers } = place;
-  const [fingerprint, record] = [storedFingerprint(files), readSimulationRecord(files)];
+  const fingerprint = storedFingerprint(files);
+  const record = readSimulationRecord(files);
   if (fingerprint === null || record === null)
     throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
   const earlierFiles = await earlierProgram(files, record, (await run.open(plan)).profile);
@@ -259,6 +260,7 @@ async function earlierProgram(
   }
   const name = readdirSync(files.directory).find((entry) => /^definition(\.\w+)?$/.test(entry));
   if (place === null || name === undefined) return copies;
-  const [path, copy] = [join(place.project, place.definition), join(files.directory, name)];
+  const path = join(place.project, place.definition);
+  const copy = join(files.directory, name);
   return fileTextOrNull(path) === fileTextOrNull(copy) ? copies : { ...copies, [path]: copy };
 }

@@ -55,7 +55,8 @@ export class YamlValue {
     if (value !== undefined) return value;
     const unknownKeys = problems.filter(({ code }) => code === 'unrecognized_keys');
     for (const { path, message } of unknownKeys.length > 0 ? unknownKeys : problems) {
-      const [place, key] = [this.at(...path), String(path.at(-1))];
+      const place = this.at(...path);
+      const key = String(path.at(-1));
       if (unknownKeys.length === 0 || !holdsAnchor(place.#node)) throw place.error(message);
       if (!/^(x-|\.)/.test(key)) throw place.error(`${message} If it only holds an anchor, name it "x-${key}".`);
       const owner = path.slice(0, -1).reduce<object>((outer, step) => Reflect.get(outer, step) as object, data);

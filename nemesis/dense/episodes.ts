@@ -135,7 +135,8 @@ export const reshuffle: Episode = (dealer, top) => {
 export const deposed: Episode = (dealer, top) => {
   if (!dealer.has('absence') || !dealer.has('clock')) return null;
   // Its answers are stale only after its successor has changed some keys.
-  const [healAfterMs, untilWrites] = [dealer.ms(6), dealer.rng.int(4, 12)];
+  const healAfterMs = dealer.ms(6);
+  const untilWrites = dealer.rng.int(4, 12);
   return [
     { plan: dealer.fault('absence', [top]), aim: 'leader', healAfterMs, untilWrites },
     {

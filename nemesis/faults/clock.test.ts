@@ -42,7 +42,8 @@ describe('a random clock fault', () => {
   test('jumps ahead or back by 200 ms to 60 s', () => {
     fc.assert(
       fc.property(seeds, (seed) => {
-        const [bump, back] = [draw('bump', seed), draw('back', seed)];
+        const bump = draw('bump', seed);
+        const back = draw('back', seed);
         expect(bump.kind === 'jump' && isJump(bump.offsetMs)).toBe(true);
         expect(back.kind === 'jump' && isJump(-back.offsetMs)).toBe(true);
       }),

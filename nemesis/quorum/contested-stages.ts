@@ -18,7 +18,8 @@ export function contestedClassic(
 ): readonly FaultStage[] | null {
   const roles = classicRoles(picker, quorums, moment);
   if (roles === null) return null;
-  const [{ nodes }, { leader }] = [quorums, moment];
+  const { nodes } = quorums;
+  const { leader } = moment;
   const { minority, electors, next, path, voters, reporters, witnesses } = roles;
   const cut = (grudge: Grudge) => quorumPartition('contested-classic', grudge);
   const apart = cut(cutOff(nodes, electors));

@@ -122,7 +122,8 @@ function bridge(
   const followers = without(voters, [leader]);
   const votersFirst = [...(hidesRounds ? [leader, ...followers] : [...followers, leader]), ...without(others, voters)];
   const reporters = quorums.smallest('leader-change', nodes, votersFirst);
-  const [left, right] = [without(nodes, voters), without(voters, reporters)];
+  const left = without(nodes, voters);
+  const right = without(voters, reporters);
   if (left.length === 0 || right.length === 0) return null;
   const grudge = grudgeOf(nodes.map((node) => [node, left.includes(node) ? right : right.includes(node) ? left : []]));
   return lasting(choice, quorumPartition(choice.variant, grudge));

@@ -22,8 +22,10 @@ export function restartPromised(quorums: NamedQuorums, moment: QuorumMoment): re
   const { voters, reporters, shared: witnesses } = sets;
   const around = (members: readonly string[]) =>
     members.length === nodes.length ? [] : [quorumPartition('restart-promised', cutOff(nodes, members))];
-  const [oldSide, newSide] = [around(voters), around(reporters)];
-  const [oldAsleep, newAsleep] = [asleep(without(voters, witnesses)), asleep(without(reporters, witnesses))];
+  const oldSide = around(voters);
+  const newSide = around(reporters);
+  const oldAsleep = asleep(without(voters, witnesses));
+  const newAsleep = asleep(without(reporters, witnesses));
   const meeting = [...oldSide, ...newAsleep];
   const canElect = quorums.hold('leader-change', voters);
   return [

@@ -193,7 +193,8 @@ test('messages, delays and copies are counted as the node sends them', () => {
 test('there is no waiting when the leader alone is a quorum', () => {
   const delays = (system: QuorumSystem, leader = 0): object =>
     Object.fromEntries(Object.entries(messageCosts(system, leader)).map(([path, costs]) => [path, costs?.delays]));
-  const [singleton, allAboard] = [sizes(5, 5, 1, 3), sizes(5, 1, 5, 5)];
+  const singleton = sizes(5, 5, 1, 3);
+  const allAboard = sizes(5, 1, 5, 5);
   expect(delays(singleton)).toEqual({
     classic: { elsewhere: 2, atLeader: 0 },
     leaderChange: { elsewhere: 2, atLeader: 2 },

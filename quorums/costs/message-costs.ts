@@ -33,7 +33,8 @@ export function messageCosts(system: QuorumSystem, leader = 0): Readonly<Record<
   const others = nodes - 1;
   /** A request and its answers, unless the leader's own answer is enough. */
   const roundTrip = (phase: QuorumPhase): number => (quorumTest({ system, phase })(1 << leader) ? 0 : 2);
-  const [vote, promise] = [roundTrip('classic'), roundTrip('phase1')];
+  const vote = roundTrip('classic');
+  const promise = roundTrip('phase1');
   /** A single node is the leader and the home of every client. */
   const byHome = (elsewhere: number, atLeader: number): Readonly<{ elsewhere: number; atLeader: number }> => ({
     elsewhere: others === 0 ? atLeader : elsewhere,

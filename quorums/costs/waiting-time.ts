@@ -29,7 +29,8 @@ function waitingTime(side: PathSide, local: number | null): number | null {
   const remote = nodeNames(side.system).length - known;
   const quorums = quorumsBySize(side, local);
   if (quorums === null) return null;
-  let [time, sets] = [0, 1];
+  let time = 0;
+  let sets = 1;
   for (let replies = 0; replies < remote; replies += 1) {
     time += (1 - (quorums[replies + known] ?? 0) / sets) / (remote - replies);
     sets = (sets * (remote - replies)) / (replies + 1);

@@ -35,7 +35,8 @@ function made(system: QuorumSystem, onBrokenPick: 'stop' | 'choose'): Counterexa
 
 describe('a counterexample', () => {
   test('exists for every unsafe setting up to seven nodes, and for no safe one', () => {
-    let [unsafe, safe] = [0, 0];
+    let unsafe = 0;
+    let safe = 0;
     for (const [nodes, phase1, classic, fast] of sizesUpTo(7)) {
       const { isSafe } = checkSetting({ nodes, phase1, classic, fast });
       const counterexample = counterexampleOf(cardinality(nodes, phase1, classic, fast), 'choose');

@@ -54,8 +54,10 @@ class Maker {
 
   /** Case A: `classic` chooses x in round 1, and no node in `phase1` knows of it. */
   classicQuorumMissed(phase1: NodeSet, classic: NodeSet): Counterexample {
-    const [R, Q] = [this.#members(classic), this.#members(phase1)];
-    const [c1, c2] = [firstOf(R), lastOf(Q)];
+    const R = this.#members(classic);
+    const Q = this.#members(phase1);
+    const c1 = firstOf(R);
+    const c2 = lastOf(Q);
     const Q1 = this.#phase1Around(c1, R);
     const R2 = this.#classicAround(c2, Q, R);
     return this.#counterexample(
@@ -75,8 +77,11 @@ class Maker {
 
   /** Case B with d = 0: like case A with a fast quorum, whose members receive x late. */
   fastQuorumMissed(phase1: NodeSet, fast: NodeSet): Counterexample {
-    const [F, Q] = [this.#members(fast), this.#members(phase1)];
-    const [home, c1, c2] = [firstOf(F), firstOf(Q), lastOf(Q)];
+    const F = this.#members(fast);
+    const Q = this.#members(phase1);
+    const home = firstOf(F);
+    const c1 = firstOf(Q);
+    const c2 = lastOf(Q);
     const R2 = this.#classicAround(c2, Q, F);
     return this.#counterexample(
       `the phase-1 quorum ${listOf(Q)} and the fast quorum ${listOf(F)} have no member in common`,
@@ -95,8 +100,10 @@ class Maker {
 
   /** Two values are chosen in one round. No coordinator takes part, so none can stop. */
   disjointFastQuorums(fast: NodeSet, otherFast: NodeSet): Counterexample {
-    const [X, Y] = [this.#members(fast), this.#members(otherFast)];
-    const [homeX, homeY] = [firstOf(X), firstOf(Y)];
+    const X = this.#members(fast);
+    const Y = this.#members(otherFast);
+    const homeX = firstOf(X);
+    const homeY = firstOf(Y);
     return this.#counterexample(
       `the fast quorums ${listOf(X)} and ${listOf(Y)} have no member in common`,
       [
@@ -123,7 +130,8 @@ class Maker {
     const Y = Q.filter((node) => !X.includes(node));
     const F = this.#members(forX);
     const outside = F.filter((node) => !Q.includes(node));
-    const [c1, c2] = [firstOf(X), lastOf(Y)];
+    const c1 = firstOf(X);
+    const c2 = lastOf(Y);
     const because =
       `the phase-1 quorum ${listOf(Q)} and the fast quorums ${listOf(this.#members(fast))} and ` +
       `${listOf(this.#members(otherFast))} have no member in common`;

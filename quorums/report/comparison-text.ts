@@ -6,7 +6,8 @@ import { quorumsInWords } from './quorums-in-words.ts';
 
 /** The text that `quorum compare` prints: both systems side by side, the better one in each row, and a conclusion. */
 export function comparisonText(a: QuorumSystem, b: QuorumSystem, comparison: Comparison): string {
-  const [quorumsOfA, quorumsOfB] = [quorumsInWords(a), quorumsInWords(b)];
+  const quorumsOfA = quorumsInWords(a);
+  const quorumsOfB = quorumsInWords(b);
   const { a: one, b: other, rows, sentence } = comparison;
   const { failure, zoneFailure } = one.price.circumstances;
   const zones = zoneFailure === null ? '' : `, and each zone ${percent(zoneFailure)}`;

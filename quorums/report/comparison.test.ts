@@ -13,7 +13,8 @@ function compared(a: QuorumSystem, b: QuorumSystem): Comparison {
 }
 
 test('a system that wins a row and loses none is better', () => {
-  const [better, worse] = [sizes(10, 8, 3, 7), sizes(10, 8, 4, 7)];
+  const better = sizes(10, 8, 3, 7);
+  const worse = sizes(10, 8, 4, 7);
   expect(compared(better, worse).sentence).toMatch(/^A is better than B/);
   expect(compared(worse, better).sentence).toMatch(/^B is better than A/);
   expect(compared(worse, worse).sentence).toBe('Both are equally good.');
@@ -39,7 +40,8 @@ test('the costs of an unsafe system are ignored', () => {
 });
 
 test('systems are shown side by side', () => {
-  const [a, b] = [sizes(10, 8, 3, 7), sizes(10, 7, 4, 7)];
+  const a = sizes(10, 8, 3, 7);
+  const b = sizes(10, 7, 4, 7);
   expect(comparisonText(a, b, compared(a, b))).toMatchInlineSnapshot(`
     "                                      A                  B                  better
                                           N=10 L=8 R=3 F=7   N=10 L=7 R=4 F=7

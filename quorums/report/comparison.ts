@@ -38,7 +38,8 @@ export type Comparison = Readonly<{
  * @throws UsageError when the delays do not fit its nodes
  */
 export function comparison(a: QuorumSystem, b: QuorumSystem, circumstances: Circumstances): Comparison {
-  const [one, other] = [compared(a, circumstances), compared(b, circumstances)];
+  const one = compared(a, circumstances);
+  const other = compared(b, circumstances);
   const rows = measures(circumstances)
     .map((measure) => row(measure, one.price, other.price))
     .filter((found) => found.a !== null || found.b !== null);
@@ -105,7 +106,8 @@ function measures({ delays }: Circumstances): readonly Measure[] {
 const relativeNoise = 1e-9;
 
 function row({ name, valueOf, text, isMoreBetter }: Measure, one: Price, other: Price): ComparedRow {
-  const [a, b] = [valueOf(one), valueOf(other)];
+  const a = valueOf(one);
+  const b = valueOf(other);
   const words = (value: number | null): string => (value === null ? '-' : text(value));
   return { name, a, b, texts: [words(a), words(b)], better: better(a, b, isMoreBetter) };
 }
@@ -128,7 +130,8 @@ function sentence(a: ComparedSystem, b: ComparedSystem, rows: readonly ComparedR
     return `${answers.join(', and ')}, so their costs are not compared. "ballotproof quorum check" explains why.`;
   }
   const wins = (who: 'A' | 'B'): readonly string[] => rows.filter((one) => one.better === who).map(({ name }) => name);
-  const [winsOfA, winsOfB] = [wins('A'), wins('B')];
+  const winsOfA = wins('A');
+  const winsOfB = wins('B');
   const missing = rows.some(({ better: who }) => who === null)
     ? ' Rows without a winner apply to only one of them.'
     : '';

@@ -71,7 +71,8 @@ function groupsSvg(nodes: readonly DrawnNode[]): Content {
   const groups = [...new Set(nodes.map(({ group }) => group))];
   return groups.map((group) => {
     const xs = nodes.filter((node) => node.group === group).map((node) => columnX(nodes, node));
-    const [left, right] = [Math.min(...xs) - 12, Math.max(...xs) + 12];
+    const left = Math.min(...xs) - 12;
+    const right = Math.max(...xs) + 12;
     return markup`<path d="M${left} 18 V14 H${right} V18" fill="none" stroke="black"/>
 <text x="${(left + right) / 2}" y="10" text-anchor="middle" font-style="italic">${group}</text>`;
   });

@@ -76,7 +76,8 @@ export function priceOf(system: QuorumSystem, circumstances: Circumstances): Pri
   const latencies = geography === null ? null : expectedLatencies(system, geography);
   const stops = zonesOf(system, circumstances)?.map((zone) => stoppedWithout(system, zone));
   const priceOfPath = (path: QuorumPath): PathPrice | null => {
-    const [tolerance, pathCosts] = [crashes[path], costs[path]];
+    const tolerance = crashes[path];
+    const pathCosts = costs[path];
     if (pathCosts === null) return null;
     return {
       crashesSurvived: tolerance?.survived ?? null,

@@ -86,7 +86,8 @@ function pairsOfFastQuorums(system: QuorumSystem): Readonly<{
     for (const pair of pairs) {
       const [one = 0, other = 0] = pair.split(' ').map(Number);
       for (const [isOutOfOne, isOutOfOther] of isSilent ? inBoth : inEither) {
-        const [first, second] = [next(one, node, isOutOfOne), next(other, node, isOutOfOther)];
+        const first = next(one, node, isOutOfOne);
+        const second = next(other, node, isOutOfOther);
         if (first !== null && second !== null) found.add(`${Math.min(first, second)} ${Math.max(first, second)}`);
       }
     }

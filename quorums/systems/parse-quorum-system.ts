@@ -97,7 +97,9 @@ function parseNamed(reader: JsonReader, settingOf: (nodes: number) => Cardinalit
 
 function parseLamport(reader: JsonReader): QuorumSystem {
   const field = reader.fields(['system', 'nodes', 'eF', 'eC']);
-  const [nodes, fastCrashes, classicCrashes] = [field('nodes').number(), field('eF').number(), field('eC').number()];
+  const nodes = field('nodes').number();
+  const fastCrashes = field('eF').number();
+  const classicCrashes = field('eC').number();
   return { kind: 'cardinality', ...fromLamport({ nodes, fastCrashes, classicCrashes }) };
 }
 

@@ -8,10 +8,12 @@ type PathPrice = NonNullable<Price['paths']['classic']>;
  * path.
  */
 export function gainsAndLosses(today: Price, candidate: Price): readonly string[] {
-  const [old, next] = [writePath(today), writePath(candidate)];
+  const old = writePath(today);
+  const next = writePath(candidate);
   if (old === null || next === null) return [];
   const oldName = `today's ${old.name}`;
-  const [oldLeader, nextLeader] = [today.paths.leaderChange, candidate.paths.leaderChange];
+  const oldLeader = today.paths.leaderChange;
+  const nextLeader = candidate.paths.leaderChange;
   return [
     speedSentence(old.price, next.price, { old: oldName, next: `the ${next.name}` }),
     ...crashSentence(old.price, next.price, { old: oldName, next: `The ${next.name}` }),
@@ -35,19 +37,22 @@ function writePath({ paths }: Price): Readonly<{ name: string; price: PathPrice 
 }
 
 function speedSentence(old: PathPrice, next: PathPrice, names: Names): string {
-  const [was, will] = [old.latency?.medianMs, next.latency?.medianMs];
+  const was = old.latency?.medianMs;
+  const will = next.latency?.medianMs;
   if (was !== undefined && will !== undefined) {
     const word = will < was ? 'Faster' : will > was ? 'Slower' : 'As fast as today';
     return `${word}: with your delays, a write takes ${rounded(will)} ms on ${names.next}, and ${rounded(was)} ms on ${names.old}.`;
   }
-  const [before, after] = [old.costs.delays.elsewhere, next.costs.delays.elsewhere];
+  const before = old.costs.delays.elsewhere;
+  const after = next.costs.delays.elsewhere;
   const word = after < before ? 'Probably faster' : after > before ? 'Probably slower' : 'Probably as fast as today';
   return `${word}: a write waits for ${after} message delays on ${names.next}, and for ${before} on ${names.old}. Use --latency to get times.`;
 }
 
 /** Empty if the paths are equally robust. */
 function crashSentence(old: PathPrice, next: PathPrice, names: Names): readonly string[] {
-  const [was, will] = [old.crashesSurvived, next.crashesSurvived];
+  const was = old.crashesSurvived;
+  const will = next.crashesSurvived;
   const losesZone = old.survivesAnyZone === true && next.survivesAnyZone === false;
   if (was === null || will === null || (was === will && !losesZone)) return [];
   const zone = losesZone ? `. The loss of one zone can stop it, unlike ${names.old}` : '';

@@ -14,7 +14,8 @@ type Behaviour = Readonly<{ electionMs?: number; termMs?: number; exits?: readon
 /** A cluster that really uses the quorums `used`. Its time passes only in `sleep`. */
 function modelOf(used: string, { electionMs = 1000, termMs, exits = [] }: Behaviour = {}) {
   const system = sized(used);
-  const [nodes, family] = [nodeNames(system), quorumFamily(system)];
+  const nodes = nodeNames(system);
+  const family = quorumFamily(system);
   const state = { nowMs: 0, alive: nodes, leader: nodes[1], electsAtMs: 0 };
   const up = () => nodeSetOf(state.alive, nodes);
   const leader = (): string | undefined => {

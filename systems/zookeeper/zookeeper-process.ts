@@ -56,7 +56,8 @@ type Jars = Readonly<{ check: string; classPath: string }>;
 function fromDebian(isUnpacked: boolean): Jars {
   const jar = `${debianJars}/zookeeper.jar`;
   const problem = `${jar} is missing; install the Debian package zookeeper, name a folder with --set jars=FOLDER`;
-  const [check, logger] = [`[ -f ${jar} ] || ${giveUp(problem)}`, `${debianJars}/slf4j-simple.jar`];
+  const check = `[ -f ${jar} ] || ${giveUp(problem)}`;
+  const logger = `${debianJars}/slf4j-simple.jar`;
   if (!isUnpacked) return { check, classPath: `${logger}:${jar}` };
   // The main jar names the installed one with the wire format, so the unpacked one has to come before it.
   const own = ['zookeeper-jute', 'zookeeper'].map((name) => `"$BALLOTPROOF_UNPACKED"${debianJars}/${name}.jar`);

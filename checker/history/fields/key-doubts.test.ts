@@ -12,10 +12,8 @@ function verdictOf(...records: readonly object[]): string {
   return checkHistory(timed).kind;
 }
 
-const [write, read] = [
-  { f: 'write', key: 'a', value: 3 },
-  { f: 'read', key: 'a', value: 3 },
-];
+const write = { f: 'write', key: 'a', value: 3 };
+const read = { f: 'read', key: 'a', value: 3 };
 
 test.each([
   ['a stale read', [write, { f: 'read', value: null }]],

@@ -61,7 +61,8 @@ function* missingOutcomes(seen: Seen): Generator<Raised> {
     return (row) =>
       isStated[seen.table.f[row] ?? 0] === true || (isCommon && (!seen.isAsking(row) || isEmpty(seen.output(row))));
   };
-  const [lacksAny, lacksFlag] = [lacking([...stated]), lacking(flags)];
+  const lacksAny = lacking([...stated]);
+  const lacksFlag = lacking(flags);
   // If every completion has the type `ok`, that may only mean that the operation returned.
   const isTypeOpen = isOfEvents && !hasStatedFailures && seen.observed.words.given('none') === undefined;
   const rows = seen.rows((row) => {

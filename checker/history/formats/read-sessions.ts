@@ -65,7 +65,9 @@ export async function readPlume(file: string, builder: TableBuilder, options?: T
       const [, f, keyText = '', valueText = '', sessionText = '', id = ''] =
         /^([rw])\((\d+),(\d+),(\d+),(-1|\d+)\)$/.exec(line) ?? [];
       if (f === undefined) throw malformed(place, '"w(KEY,VALUE,SESSION,TRANSACTION)" or "r(…)"', line);
-      const [key, value, session] = [exact(keyText), exact(valueText), exact(sessionText)];
+      const key = exact(keyText);
+      const value = exact(valueText);
+      const session = exact(sessionText);
       const name = `${session},${id}`;
       if (name !== present.name || id === aborted) {
         if (seen.has(name) && id !== aborted) throw malformed(place, 'consecutive lines for each transaction', line);

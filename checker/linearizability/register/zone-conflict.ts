@@ -105,7 +105,8 @@ function crossed(
   const bounds = [boundsOf(calls, uses, around), boundsOf(calls, uses, beginning)] as const;
   // A write counts from its invocation; other calls count from their return.
   const momentOf = (i: number): number => (calls.kind[i] === registerKind.write ? calls.call[i] : calls.ret[i]) ?? -1;
-  const [one, other] = [bounds[0].late, bounds[1].late];
+  const one = bounds[0].late;
+  const other = bounds[1].late;
   return {
     why: 'each of two values was seen both before and after the other',
     conflict: [...bounds[0].conflict, ...bounds[1].conflict],

@@ -38,7 +38,12 @@ type Facts = Readonly<{
 }>;
 
 function factsOf({ kind, call, ret }: Calls, own: Int32Array): Facts | null {
-  let [add, remove, presents, presentRet, presentCall, absentCall] = [-1, -1, 0, neverReturned, -1, -1];
+  let add = -1;
+  let remove = -1;
+  let presents = 0;
+  let presentRet = neverReturned;
+  let presentCall = -1;
+  let absentCall = -1;
   for (const each of own) {
     switch (kind[each] ?? setKind.readAll) {
       case setKind.present:

@@ -5,7 +5,9 @@ import { counterexampleFingerprint, type Evidence, type Fingerprint, matchFinger
 
 const system = { kind: 'cardinality', nodes: 5, phase1: 4, classic: 4, fast: 3 } as const;
 /** Encoded rounds: fast of n1, classic of n4, classic of n1. */
-const [fastOfN1, classicOfN4, classicOfN1] = [129, 268, 128];
+const fastOfN1 = 129;
+const classicOfN4 = 268;
+const classicOfN1 = 128;
 
 function expected(onBrokenPick: 'stop' | 'choose'): Fingerprint {
   const found = counterexampleOf(system, onBrokenPick);

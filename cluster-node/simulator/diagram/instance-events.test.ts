@@ -5,7 +5,8 @@ import { shortenedRows } from './instance-diagram.ts';
 import { instanceEvents } from './instance-events.ts';
 import type { RecordedEvent } from './recorded-event.ts';
 
-const [x, y] = [asValue('["c1",1,1,"write","x",1]'), asValue('["c2",1,1,"write","x",2]')];
+const x = asValue('["c1",1,1,"write","x",1]');
+const y = asValue('["c2",1,1,"write","x",2]');
 const low = roundOf(1, 0, 0);
 const high = roundOf(2, 0, 0);
 const broken = { instance: 7, sentence: 'Instance 7: two values are chosen' };

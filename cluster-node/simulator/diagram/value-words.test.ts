@@ -3,7 +3,8 @@ import { paddedNumber } from '#foundation';
 import { outcomeWords, sentenceWords, valueWords } from './value-words.ts';
 
 test('a padded value is shown as its number', () => {
-  const [one, two] = [paddedNumber(1, 1024), paddedNumber(2, 1024)];
+  const one = paddedNumber(1, 1024);
+  const two = paddedNumber(2, 1024);
   expect(valueWords(JSON.stringify(['c1', 2, 2, 'write', 'x', one]))).toBe('x=1 (c1.2)');
   expect(valueWords(JSON.stringify(['c1', 3, 3, 'cas', 'x', one, two]))).toBe('x:1→2 (c1.3)');
   expect(outcomeWords({ kind: 'ok', value: two })).toBe('ok 2');

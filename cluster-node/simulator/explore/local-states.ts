@@ -265,7 +265,8 @@ export class LocalStates {
   }
 
   #dominates(oneId: number, otherId: number): boolean {
-    const [one, other] = [this.state(oneId), this.state(otherId)];
+    const one = this.state(oneId);
+    const other = this.state(otherId);
     return one.crashes < other.crashes && (other.crashes === this.#scope.crashes || one.disk === other.disk);
   }
 

@@ -174,7 +174,8 @@ describe('a random decision', () => {
       return lost.filter((message) => message.startsWith('phase1a '));
     };
     const held = { match: { kind: 'heartbeat' }, action: { kind: 'drop' } } as const;
-    const [before, after] = [lostOf(scenario), lostOf({ ...scenario, messages: [held] })];
+    const before = lostOf(scenario);
+    const after = lostOf({ ...scenario, messages: [held] });
     expect(before.length).toBeGreaterThan(0);
     expect(after.slice(0, before.length)).toEqual(before);
   });

@@ -63,7 +63,8 @@ test('a candidate with the same failure is accepted; with "sooner" only if it fa
 });
 
 test('a candidate with another fingerprint from the same oracle is rejected', async () => {
-  const [one, other] = [directed('no-k2a'), directed('any-though-constrained')];
+  const one = directed('no-k2a');
+  const other = directed('any-though-constrained');
   expect([simulate(one), simulate(other)].map(({ violation }) => violation?.judge)).toEqual(['picking', 'picking']);
   const trials = trialsOf(one);
   expect(await trials.accepts(other)).toBe(false);

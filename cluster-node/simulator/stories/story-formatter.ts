@@ -80,7 +80,8 @@ export class StoryFormatter {
 
   #message(event: RecordedMessage): Omit<EventLine, 'atMs'> | null {
     const { message } = event;
-    const [from, to] = [this.#name(event.from), this.#name(event.to)];
+    const from = this.#name(event.from);
+    const to = this.#name(event.to);
     const words = messageWords(message, this.#names);
     const why = lossOf(event);
     const loss = why === null ? null : losses[why];

@@ -78,7 +78,8 @@ function resultsOf(
 
 /** @throws UsageError unless both systems have the same nodes. Plain sizes fit any cluster with that number of nodes. */
 function refuseOtherNodes(to: QuorumSystem, from: QuorumSystem): void {
-  const [wanted, present] = [nodeNames(to), nodeNames(from)];
+  const wanted = nodeNames(to);
+  const present = nodeNames(from);
   if (wanted.length !== present.length) {
     throw new UsageError(`${systemText(to)} has ${wanted.length} nodes, but the cluster has ${present.length}.`);
   }

@@ -13,7 +13,8 @@ export function dividedVotes(system: QuorumSystem, alive: NodeSet, leader: strin
   const half = halfOf(system, alive);
   if (half === null) return null;
   const nodes = nodeNames(system);
-  const [one, other] = [membersOf(half, nodes), membersOf(alive & ~half, nodes)];
+  const one = membersOf(half, nodes);
+  const other = membersOf(alive & ~half, nodes);
   const [home, otherHome] = [one, other].map((members) => members.find((node) => node !== leader) ?? members[0]);
   if (home === undefined || otherHome === undefined) return null;
   const grudge = Object.fromEntries([

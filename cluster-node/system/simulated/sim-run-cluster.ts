@@ -204,7 +204,8 @@ export class SimRunCluster implements Cluster {
     if (isViolated) this.#events.write(join(this.#directory, 'nodes'));
     return this.nodes.map((node) => {
       const directory = join(this.#directory, 'nodes', node);
-      const [journal, trace] = [join(directory, 'data', 'journal'), join(directory, 'trace.jsonl')];
+      const journal = join(directory, 'data', 'journal');
+      const trace = join(directory, 'trace.jsonl');
       mkdirSync(join(directory, 'data'), { recursive: true });
       writeFileSync(journal, this.#node(node).journal);
       this.#traffic.write(node, directory);

@@ -71,7 +71,8 @@ function legend({ curves }: Figure): Content {
     [xPx + 32, rowY(row)],
   ];
   const label = (xPx: number, row: number, words: string): Markup => text([xPx + 42, rowY(row) + 4], words);
-  const [leftPx, rightPx] = [plot.leftPx, plot.leftPx + plot.columnPx];
+  const leftPx = plot.leftPx;
+  const rightPx = plot.leftPx + plot.columnPx;
   return [
     ...curves.flatMap(({ protocol, sizes }, row) => [
       line(stroke(leftPx, row), looks[protocol].colour, solid),
@@ -112,7 +113,9 @@ function plotSvg(
   });
   const all = series.flatMap(({ predicted, simulated, measured }) => [...predicted, ...simulated, ...measured]);
   const yTicks = ticksUpTo(Math.max(...all.map(([, y]) => y)));
-  const [xMin, xMax, yMax] = [Math.min(...xTicks), Math.max(...xTicks), Math.max(...yTicks)];
+  const xMin = Math.min(...xTicks);
+  const xMax = Math.max(...xTicks);
+  const yMax = Math.max(...yTicks);
   const insetPx = 12;
   const xPx = (x: number): number => insetPx + ((x - xMin) / (xMax - xMin)) * (plot.widthPx - 2 * insetPx);
   const yPx = (y: number): number => plot.heightPx * (1 - y / yMax);

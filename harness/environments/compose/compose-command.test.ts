@@ -60,7 +60,8 @@ test('a secret is hidden before the lines of an error are chosen and joined', as
 
 test('an aborted call terminates its process before it rejects', async () => {
   install('docker-compose', 'trap \'echo > "$1"; exit 1\' TERM; echo > "$2"; while :; do :; done');
-  const [ended, began] = [join(directory, 'ended'), join(directory, 'began')];
+  const ended = join(directory, 'ended');
+  const began = join(directory, 'began');
   const stop = new AbortController();
   const call = { args: [ended, began], timeoutMs: 20_000, signal: stop.signal };
   const outcome = runCompose({ file: 'docker-compose', args: [], version: '' }, call).catch((error: unknown) => error);

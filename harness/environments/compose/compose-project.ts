@@ -56,7 +56,8 @@ export async function startProject(start: ProjectStart): Promise<void> {
   for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
   const assertions = new Map<string, AssertionMounts>();
   for (const [key, service] of Object.entries(file.services)) {
-    const [own, { image, platform }] = [start.assertions.folderOf(key), withOwnImage(service, file)];
+    const own = start.assertions.folderOf(key);
+    const { image, platform } = withOwnImage(service, file);
     const library = await sdkLibraryToMount(start.docker, { folder: own, inside: assertionsInside, image, platform });
     assertions.set(key, { folder: own, library });
   }

@@ -89,7 +89,8 @@ export const assertionsInside = '/ballotproof-assertions';
 /** They replace the variables and the library of the service. Its environment is a list of `name=value`, or a map. */
 function withAssertions(service: ComposeService, mounts: AssertionMounts | undefined): ComposeService {
   if (mounts === undefined) return service;
-  const [{ environment: own, volumes = [] }, { folder, library }] = [service, mounts];
+  const { environment: own, volumes = [] } = service;
+  const { folder, library } = mounts;
   const added = withAssertionVariables<string>(assertionsInside);
   const environment = Array.isArray(own)
     ? [

@@ -31,7 +31,8 @@ export async function startClockContainer(parts: EngineClusterParts): Promise<Cl
     },
   });
   const stream = await agentStream(container);
-  const [output, errors] = [new PassThrough(), new PassThrough()];
+  const output = new PassThrough();
+  const errors = new PassThrough();
   engine.docker.modem.demuxStream(stream, output, errors);
   const agent = new ClockAgent(stream, output);
   let complaints = '';

@@ -9,7 +9,8 @@ test('engine stream headers are stripped from container output', () => {
 });
 
 test.each([true, false])('the time stamps of the engine are taken out of the lines (terminal: %s)', (hasTerminal) => {
-  const [one, two] = ['1970-01-01T00:00:01.000000000Z ', '1970-01-01T00:00:02.500000000Z '];
+  const one = '1970-01-01T00:00:01.000000000Z ';
+  const two = '1970-01-01T00:00:02.500000000Z ';
   const parts = [`${one}${two}own stamp\n`, `${two}long `, `${two}line\n`, 'no stamp'];
   const header = (text: string): number[] => (hasTerminal ? [] : [1, 0, 0, 0, 0, 0, 0, text.length]);
   const output = Buffer.concat(parts.flatMap((text) => [Buffer.from(header(text)), Buffer.from(text)]));

@@ -105,7 +105,8 @@ export class FilterAgent<More = never> {
 /** The lines in the result of `agentStream`. */
 export function agentLines(docker: Docker, stream: NodeJS.ReadWriteStream): AgentLines {
   const complaints: string[] = [];
-  const [output, errors] = [new PassThrough(), new PassThrough()];
+  const output = new PassThrough();
+  const errors = new PassThrough();
   errors.on('data', (chunk: Buffer) => void complaints.push(chunk.toString()));
   docker.modem.demuxStream(stream, output, errors);
   const { promise: ended, resolve } = Promise.withResolvers<string>();

@@ -31,7 +31,8 @@ test.skipIf(isDockerAbsent || missingDisks() !== null)(
     await fillFromImage(disk, { docker: engine.docker, image, data: ['/db', '/missing'] });
     await disk.losePower();
 
-    const [db, missing] = [join(disk.mountPoint, '0'), join(disk.mountPoint, '1')];
+    const db = join(disk.mountPoint, '0');
+    const missing = join(disk.mountPoint, '1');
     expect(await stat(db)).toMatchObject({ uid: 101, gid: 102, mode: 0o40750 });
     expect(await readFile(join(db, 'table'), 'utf8')).toBe('rows\n');
     expect(await readlink(join(db, 'link'))).toBe('table');

@@ -26,7 +26,8 @@ export class RoutedLinks implements CuttableLinks {
       this.#betweenNodes.observe(links.filter(isBetweenNodes)),
       this.#fromClients.observe(links.filter(isFromClients)),
     ]);
-    const [betweenInOrder, clientsInOrder] = [between.values(), clients.values()];
+    const betweenInOrder = between.values();
+    const clientsInOrder = clients.values();
     return links.map((link) => (isFromClients(link) ? clientsInOrder : betweenInOrder).next().value ?? 'undecided');
   }
 }

@@ -26,7 +26,8 @@ export function freeSubnets(pool: string, used: readonly string[]): readonly str
 
 /** Whether two ranges share an address. */
 export function overlaps(one: string, other: string): boolean {
-  const [first, second] = [rangeOf(one), rangeOf(other)];
+  const first = rangeOf(one);
+  const second = rangeOf(other);
   return first !== null && second !== null && first.start < second.end && second.start < first.end;
 }
 

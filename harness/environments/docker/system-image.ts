@@ -44,7 +44,8 @@ export async function systemImage(
   if ('packages' in source) return imageOfPackages(engine, { ...request, packages: source.packages }, signal);
   if ('version' in source) {
     const base = await baseImage(engine);
-    const [tag, labels] = [tagOf(JSON.stringify([base, source])), { [label.name]: label.value }];
+    const tag = tagOf(JSON.stringify([base, source]));
+    const labels = { [label.name]: label.value };
     return versionImage(engine, { ...request, source, base, tag, labels }, signal);
   }
   return { id: await pulledImage(engine, source.name, { announce, signal }), [Symbol.asyncDispose]: async () => {} };
@@ -139,7 +140,8 @@ async function imageOfPackages(
     `RUN ${install} && rm -rf /var/lib/apt/lists/*`,
     `RUN ${recordDebianVersion(packages[0]?.split(/[=/\s]/)[0] ?? '')} || true\n`, // a virtual package has no version
   ].join('\n');
-  const [repository, tag] = ['ballotproof-system', tagOf(dockerfile)];
+  const repository = 'ballotproof-system';
+  const tag = tagOf(dockerfile);
   if ((await imageId(engine.docker, `${repository}:${tag}`)) === null) {
     announce(`building the image of ${system} (first use only) ...`);
   }

@@ -13,7 +13,8 @@ export async function contextDigest(folder: string, store: string): Promise<stri
   const visit = async (inside: string): Promise<void> => {
     const entries = orElse(() => readdirSync(join(folder, inside), { withFileTypes: true }), []);
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
-      const [name, path] = [join(inside, entry.name), join(folder, inside, entry.name)];
+      const name = join(inside, entry.name);
+      const path = join(folder, inside, entry.name);
       if (name === '.git' || name === 'store' || path === resolve(store)) continue;
       const isIgnored = name !== 'Dockerfile' && ignored.ignores(name);
       if (entry.isDirectory() && (!isIgnored || hasExceptions)) await visit(name);

@@ -64,14 +64,16 @@ async function pathsInIndex(name: string, jsonOf: (name: string) => Promise<Mani
 
 /** An image is listed once for each of its tags. */
 function onlyOne<Item>(images: readonly Item[], idOf: (image: Item) => string): Item {
-  const [[first], { size }] = [images, new Set(images.map(idOf))];
+  const [first] = images;
+  const { size } = new Set(images.map(idOf));
   if (first === undefined || size > 1) throw new Error(`it has ${size} images`);
   return first;
 }
 
 /** Where each file lies in the archive. Equal layers are links to one file. */
 async function partsOf(path: string): Promise<ReadonlyMap<string, Part>> {
-  const [parts, links] = [new Map<string, Part>(), new Map<string, string>()];
+  const parts = new Map<string, Part>();
+  const links = new Map<string, string>();
   for await (const entry of pipeline(createReadStream(path, { highWaterMark: 2 ** 20 }), extract(), () => undefined)) {
     const { name, type, size, linkname, byteOffset } = entry.header as typeof entry.header & { byteOffset: number };
     if (type === 'file') parts.set(posix.normalize(name), { start: byteOffset, size });

@@ -29,7 +29,8 @@ export async function imageOfSource(source: string): Promise<UnpackedImage | nul
 
 /** A cache that cannot be written only makes the next run slower. */
 export async function noteSource(source: string, id: string): Promise<void> {
-  const [path, partial] = [sourceFile(source), sourceFile(randomUUID())];
+  const path = sourceFile(source);
+  const partial = sourceFile(randomUUID());
   if (fileTextOrNull(path) === id) return;
   await madeFolder(join(path, '..'))
     .then(() => writeFile(partial, id))
@@ -77,7 +78,8 @@ export async function imageInArchive(path: string): Promise<UnpackedImage> {
   const known = await unpacked(id);
   if (known !== null) return known;
   const roots = await rootsFolder();
-  const [partial, folder] = [await mkdtemp(join(roots, '.unpacking-')), join(roots, rootName(id))];
+  const partial = await mkdtemp(join(roots, '.unpacking-'));
+  const folder = join(roots, rootName(id));
   try {
     await mkdir(join(partial, 'root'));
     await unpackLayers(layers, join(partial, 'root'));
@@ -102,7 +104,8 @@ export async function imageInArchive(path: string): Promise<UnpackedImage> {
 async function unpacked(id: string): Promise<UnpackedImage | null> {
   const folder = join(await rootsFolder(), rootName(id));
   await holdEntry(folder);
-  const [root, configFile] = [join(folder, 'root'), join(folder, 'config.json')];
+  const root = join(folder, 'root');
+  const configFile = join(folder, 'config.json');
   const status = statSync(configFile, { throwIfNoEntry: false });
   if (status?.mtimeMs !== 0 || status.uid !== process.getuid?.()) return null;
   const settings = imageSettings(JSON.parse(await readFile(configFile, 'utf8')) as ImageConfig);

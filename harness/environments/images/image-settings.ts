@@ -89,7 +89,8 @@ export function healthCheck({
 }: HealthSettings): HealthCheck | null {
   const [kind, ...words] = test;
   if (kind !== 'CMD' && kind !== 'CMD-SHELL') return null;
-  const [every, limit] = [intervalMs || usualWaitMs, timeoutMs || usualWaitMs];
+  const every = intervalMs || usualWaitMs;
+  const limit = timeoutMs || usualWaitMs;
   return {
     command: kind === 'CMD' ? words : ['/bin/sh', '-c', words.join(' ')],
     everyMs: every,

@@ -59,16 +59,19 @@ async function* uncompressed(path: string, part: Part): AsyncGenerator<Buffer> {
 async function* zstdFrames({ start, size }: Part, numberAt: NumberAt): AsyncGenerator<Part> {
   const end = start + size;
   for (let at = start; at < end; ) {
-    const [frame, kind] = [at, await numberAt(at, 4)];
+    const frame = at;
+    const kind = await numberAt(at, 4);
     if (kind >>> 4 === magic.skippable) {
       at += 8 + (await numberAt(at + 4, 4));
       continue;
     }
     if (kind !== magic.zstd) throw new Error('a layer has a damaged zstd frame');
     const flags = await numberAt(at + 4, 1);
-    const [isOneSegment, hasChecksum] = [(flags & 0x20) !== 0, (flags & 4) !== 0];
+    const isOneSegment = (flags & 0x20) !== 0;
+    const hasChecksum = (flags & 4) !== 0;
     const sizeBytes = flags >> 6 === 0 ? Number(isOneSegment) : 2 ** (flags >> 6);
-    const [windowBytes, dictionaryBytes] = [Number(!isOneSegment), (1 << (flags & 3)) >> 1];
+    const windowBytes = Number(!isOneSegment);
+    const dictionaryBytes = (1 << (flags & 3)) >> 1;
     at += 5 + windowBytes + dictionaryBytes + sizeBytes;
     for (let isLast = false; !isLast && at < end; ) {
       const block = await numberAt(at, 3);

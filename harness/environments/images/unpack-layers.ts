@@ -39,7 +39,8 @@ export async function unpackLayers(layers: readonly (() => Extract)[], root: str
       const { name, type, mode, mtime, linkname } = entry.header;
       const outside = (inside: string): string => root + pathInRoot(root, posix.join('/', inside), false);
       const path = outside(name).replace(/\/$/, '');
-      const [folder, last] = [posix.dirname(path), posix.basename(path)];
+      const folder = posix.dirname(path);
+      const last = posix.basename(path);
       if (path === root) entry.resume();
       else if (last.startsWith(whiteout)) {
         const hidden = last === opaque ? namesIn(folder) : [last.slice(whiteout.length)];

@@ -59,7 +59,8 @@ export class KubernetesEnvironment implements Environment {
 
   /** @throws NodeLost too */
   async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
-    const [api, source] = [this.#api, imageOf(system)];
+    const api = this.#api;
+    const source = imageOf(system);
     if (api === null) throw new OutsideOfCluster(system);
     const { container: setup, readyTimeoutMs = usualReadyTimeoutMs } = system;
     invariant(setup !== undefined, 'the plan has checked that the system runs in containers');

@@ -66,12 +66,15 @@ export class PodCluster implements ClusterDriver {
     const holders = await allOrFirstFailure(planned.map((one, index) => this.#connect(one, pods[index], signal)));
     const addresses = Object.fromEntries(holders.map(({ node, address }) => [node, address]));
     const { ports = null, startsFirstAlone } = setup;
-    const [steering, quality] = [linkSteering(system, place), ports === null ? null : linkQuality(system, place)];
-    const [delays, gateway] = [linkDelays(system.nodes, place), holders[0]?.gateway ?? ''];
+    const steering = linkSteering(system, place);
+    const quality = ports === null ? null : linkQuality(system, place);
+    const delays = linkDelays(system.nodes, place);
+    const gateway = holders[0]?.gateway ?? '';
     if (ports !== null && (steering !== null || quality !== null || delays !== noDelays))
       this.#proxies = await openProxiedLinks(addresses, { gateway, ports, steering, quality, delays });
     if (needsRelay(system, place)) this.#relayed = new RelayedLinks(holders, place);
-    const [proxies, packets] = [this.#proxies, this.#relayed];
+    const proxies = this.#proxies;
+    const packets = this.#relayed;
     const drivers = await allOrFirstFailure(
       holders.flatMap((holder) =>
         planned.filter(({ node }) => node === holder.node).map((one) => this.#driver(one, holder, addresses)),
@@ -98,7 +101,8 @@ export class PodCluster implements ClusterDriver {
 
   async #plan(): Promise<readonly PlannedPod[]> {
     const { api, system, setup, source, place } = this.#parts;
-    const [image, upgrade] = [await api.image(source), system.upgrade?.image ?? null];
+    const image = await api.image(source);
+    const upgrade = system.upgrade?.image ?? null;
     const upgradeImage = upgrade && (await api.image(upgrade));
     return system.nodes.map((node) => {
       // The paths of the files have to be known before the pod has an address.
@@ -147,7 +151,8 @@ export class PodCluster implements ClusterDriver {
     addresses: Readonly<Record<string, string>>,
   ): Promise<PodDriver> {
     const { system, setup, place } = this.#parts;
-    const [{ node, address }, { secrets = {} }] = [holder, system];
+    const { node, address } = holder;
+    const { secrets = {} } = system;
     const hosts = Object.entries(addresses).map(([name, at]) => `${at}\t${name}\n`);
     await holder.write(sharedFile(hostsFile), `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost\n${hosts.join('')}`);
     const parts = { holder, data: setup.data ?? [], secrets };

@@ -60,7 +60,8 @@ export class PodHolder extends FilterAgent<PodRequest> implements FilteredNetwor
   static async connect(parts: PodHolderParts, signal: AbortSignal): Promise<PodHolder> {
     const { pod, ports, closed } = parts;
     const adminPort = ports === null ? null : await forwardPort({ host: pod.address, port: ports.admin }, closed);
-    let [holder, refusal] = [null as PodHolder | null, ''];
+    let holder = null as PodHolder | null;
+    let refusal = '';
     const isAdmitted = async (): Promise<boolean> => {
       const socket = connect({ host: pod.address, port: controlPort, noDelay: true, signal: closed });
       socket.on('error', () => {}); // it closes too

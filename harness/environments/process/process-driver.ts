@@ -127,7 +127,8 @@ export class ProcessDriver implements NodeDriver {
 
   get address(): NodeAddress {
     const { network, node } = this.#parts;
-    const [client, ports] = [network.clientAddress(node), this.#latest?.ports];
+    const client = network.clientAddress(node);
+    const ports = this.#latest?.ports;
     // Its peers may send a client to any of these ports.
     const known = [...network.portsTo(node), ports?.client ?? client.port];
     const published = Object.fromEntries([
@@ -209,7 +210,8 @@ export class ProcessDriver implements NodeDriver {
   }
 
   async openPorts(): Promise<readonly number[]> {
-    const [latest, port] = [this.#latest, this.#latest?.ports?.client];
+    const latest = this.#latest;
+    const port = this.#latest?.ports?.client;
     if (latest === null || port === undefined) return [];
     if (this.living === null) latest.isPortClosed ||= !(await isPortOpen(port));
     return latest.isPortClosed ? [] : [port];

@@ -81,7 +81,8 @@ export class ProjectMounts {
     const { type, target, read_only: isReadOnly = false } = mount;
     if (type === 'tmpfs') return { kind: 'memory', target };
     if (type !== 'volume' && type !== 'bind') this.#refuse(service, `a mount of type ${type}`);
-    const [content, shared] = [this.#content(mount, service), this.#shared.get(volumeId(mount))];
+    const content = this.#content(mount, service);
+    const shared = this.#shared.get(volumeId(mount));
     if (shared !== undefined) return { kind: 'disk', ...shared, target, isReadOnly, ...content };
     const name = content.source ?? (mount.source === undefined ? `own-${service}-${place}` : `named-${mount.source}`);
     return { kind: 'volume', name, target, isReadOnly, ...content };

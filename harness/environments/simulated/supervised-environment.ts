@@ -51,7 +51,8 @@ export class SupervisedEnvironment implements Environment {
   }
 
   async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
-    const [events, { process: setup, nodes, readyTimeoutMs = 20_000 }] = [this.#events, system];
+    const events = this.#events;
+    const { process: setup, nodes, readyTimeoutMs = 20_000 } = system;
     if (events === null)
       throw new UsageError(`this command cannot simulate ${system.name}; use --environment process or docker.`);
     const ports = new Map(setup && nodes.map((node, index) => [node, portsOf(index, setup.portNames ?? [])]));

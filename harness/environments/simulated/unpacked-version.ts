@@ -56,7 +56,8 @@ async function unpack(
       ['Debian', debian],
     ] as const) {
       if (packages.length === 0) continue;
-      const [asked, installed] = [{ packages, version, architecture: process.arch, signal }, join(temporary, from)];
+      const asked = { packages, version, architecture: process.arch, signal };
+      const installed = join(temporary, from);
       const found = await (from === 'Debian'
         ? debianUnpack(asked, installed)
         : condaInstall(asked, { installed, prefix: folder }));

@@ -13,7 +13,8 @@ export async function tryClockPatch(): Promise<string | null> {
   const missing = missingClockPatch();
   if (missing !== null) return missing;
   await using agent = ClockAgent.inThread();
-  const [clocks, mark] = [new PatchedClocks('a test process', agent), randomUUID()];
+  const clocks = new PatchedClocks('a test process', agent);
+  const mark = randomUUID();
   const child = execa(process.execPath, ['--eval', printsTime], { env: { BALLOTPROOF_TRIAL: mark }, reject: false });
   let isAhead = false;
   child.stdout.on('data', (lines: Buffer) => {

@@ -27,7 +27,8 @@ export async function watchRead(path: string, at: number): Promise<WatchedByte> 
   // It stays open, because a node may replace a file that it has read.
   const file = await open(path, 'r');
   const wasRead = async (): Promise<boolean> => {
-    const [{ atimeMs, size }, numbers] = [await file.stat(), callNumbers[process.arch]];
+    const { atimeMs, size } = await file.stat();
+    const numbers = callNumbers[process.arch];
     if (atimeMs === 0 || numbers === undefined) return false;
     if (size <= at) return true;
     const range = [at - (at % alignBytes), (at % alignBytes) + 1].map(String);

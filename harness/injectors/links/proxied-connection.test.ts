@@ -11,7 +11,8 @@ async function listening(): Promise<Readonly<{ server: Server; address: { host: 
 }
 
 test('a connection still closes if it is reset while forwarding the end of its source stream', async () => {
-  const [proxy, target] = [await listening(), await listening()];
+  const proxy = await listening();
+  const target = await listening();
   const accepted = new Promise<Socket>((resolve) => {
     target.server.once('connection', (socket) => resolve(socket.on('error', () => {})));
   });

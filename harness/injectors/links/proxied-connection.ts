@@ -35,7 +35,8 @@ export class ProxiedConnection implements SteeredConnection {
     this.#source = parts.source;
     this.#target = connect({ ...parts.to, allowHalfOpen: true, noDelay: true });
     this.#line = new DelayLine(parts.delayMs);
-    const [source, target] = [this.#source, this.#target];
+    const source = this.#source;
+    const target = this.#target;
     const onSent = parts.reader?.(this) ?? ((chunk: Buffer) => this.send(chunk));
     this.#join(source, target, onSent, () => this.#line.push(0, () => this.#unlessFrozen(() => target.end())));
     this.#join(
@@ -117,7 +118,8 @@ export class ProxiedConnection implements SteeredConnection {
   /** Reads from each side as much as the other can take. */
   #pace(): void {
     if (this.#isFrozen || this.#isDialing) return;
-    const [source, target] = [this.#source, this.#target];
+    const source = this.#source;
+    const target = this.#target;
     if (this.#line.isFull || target.writableNeedDrain) source.pause();
     else source.resume();
     if (source.writableNeedDrain) target.pause();

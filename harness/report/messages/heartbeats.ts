@@ -36,7 +36,8 @@ export function heartbeatsOf(messages: readonly Message[]): ReadonlySet<Message>
       series.length >= seriesMin && usual.length <= changingMax[series[0]?.isText === true ? 'text' : 'binary'];
     const counters = isBeat && isRegular(series.map(({ message }) => message.sentNs)) ? usual : [];
     for (const [at, places] of changes.entries()) {
-      const [before, message] = [series[at]?.message as Message, series[at + 1]?.message as Message];
+      const before = series[at]?.message as Message;
+      const message = series[at + 1]?.message as Message;
       const hasSameFate = message.obstacle === before.obstacle && message.isTaken === before.isTaken;
       if (series.length >= seriesMin && hasSameFate && places.every((place) => counters.includes(place)))
         found.add(message);

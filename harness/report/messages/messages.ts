@@ -20,7 +20,8 @@ export function messagesOf({ hosts, packets }: Capture, operations: readonly Ope
   const latest = new Map<number | undefined, Packet[]>();
   for (const packet of packets) {
     const connection = packet.end === undefined ? undefined : packet.end >> 1;
-    const [open, isOfClient] = [latest.get(connection), packet.from === clients || packet.to === clients];
+    const open = latest.get(connection);
+    const isOfClient = packet.from === clients || packet.to === clients;
     const before = open?.at(-1);
     const follows = packet.kind === 'DATA' && before?.kind === 'DATA' && before.end === packet.end;
     if (follows && (packet.continues === true || (isOfClient && packet.sentNs - before.sentNs < gapNs)))
@@ -42,7 +43,8 @@ export function answerOf(operation: Operation, messages: readonly Message[]): Me
 }
 
 function joined(packets: readonly Packet[]): Message {
-  const [first, last] = [packets[0] as Packet, packets.at(-1) as Packet];
+  const first = packets[0] as Packet;
+  const last = packets.at(-1) as Packet;
   const obstacle = packets.find((packet) => packet.obstacle !== null)?.obstacle ?? null;
   const data = packets.length === 1 ? first.data : Buffer.concat(packets.map((packet) => packet.data));
   return { ...last, sentNs: first.sentNs, writtenNs: first.writtenNs, data, obstacle, operation: null };

@@ -14,14 +14,16 @@ export type PageMessages = Readonly<{
 }>;
 
 const budgetBytes = { shown: 5_000_000, folded: 1_500_000 } as const;
-const [bodyBytesMax, rowBytes] = [2000, 200];
+const bodyBytesMax = 2000;
+const rowBytes = 200;
 /** A cause comes first, so most rows are from before the focus. */
 const shareBefore = 0.85;
 
 /** Of a long run it keeps the rows around `focusMs`. */
 export function pageMessages(all: readonly Row[], lanes: readonly string[], focusMs: number): PageMessages {
   const isFolded = ({ kind }: Row): boolean => kind === 'heartbeat' || kind === 'routine';
-  const [shown, folded] = [all.filter((row) => !isFolded(row)), all.filter(isFolded)];
+  const shown = all.filter((row) => !isFolded(row));
+  const folded = all.filter(isFolded);
   const kept = [around(shown, focusMs, budgetBytes.shown), around(folded, focusMs, budgetBytes.folded)] as const;
   const span = (rows: readonly Row[]): string => `from ${seconds(rows[0])} to ${seconds(rows.at(-1))}`;
   const chosen = new Set(kept.flat());
@@ -45,7 +47,8 @@ export function pageMessages(all: readonly Row[], lanes: readonly string[], focu
 function around(rows: readonly Row[], focusMs: number, budget: number): readonly Row[] {
   const costOf = (row: Row | undefined): number => rowBytes + 1.4 * Math.min(row?.data?.length ?? 0, bodyBytesMax);
   let from = firstWhere(0, rows.length, (at) => (rows[at]?.atMs ?? 0) > focusMs);
-  let [to, used] = [from, 0];
+  let to = from;
+  let used = 0;
   for (const share of [shareBefore, 1]) {
     while (from > 0 && used < share * budget) used += costOf(rows[--from]);
     while (to < rows.length && used < budget) used += costOf(rows[to++]);

@@ -6,7 +6,11 @@ const BLOCK = { SECTION: 0x0a0d0d0a, INTERFACE: 1, NAMES: 4, PACKET: 6 } as cons
 const LINKTYPE_IPV4 = 228;
 const OPTION = { COMMENT: 1, IPV4_NAME: 1, TIME_RESOLUTION: 9 } as const;
 const PROTOCOL = { TCP: 6, UDP: 17 } as const;
-const [FIN, SYN, RST, PSH, ACK] = [1, 2, 4, 8, 16];
+const FIN = 1;
+const SYN = 2;
+const RST = 4;
+const PSH = 8;
+const ACK = 16;
 const flags: Readonly<Record<string, number>> = {
   SYN,
   'SYN-ACK': SYN | ACK,
@@ -45,10 +49,8 @@ export function* pcapngBlocks({ hosts, wallNs, packets }: Capture): Generator<Bu
       port === undefined ? given : { ...given, [(given.end ?? 0) % 2 === 0 ? 'toPort' : 'fromPort']: port };
     const isMoved = given.kind === 'SYN' && packet.toPort !== given.toPort;
     const addresses = words(hosts[packet.from]?.ip ?? 0, hosts[packet.to]?.ip ?? 0).swap32();
-    const [timeNs, comment] = [
-      wallNs + BigInt(Math.round(packet.sentNs)),
-      [fateText(packet), isMoved ? `the real port is ${given.toPort}` : ''].filter(Boolean).join(', '),
-    ];
+    const timeNs = wallNs + BigInt(Math.round(packet.sentNs));
+    const comment = [fateText(packet), isMoved ? `the real port is ${given.toPort}` : ''].filter(Boolean).join(', ');
     for (const segment of packet.kind === 'ICMP' ? [] : packet.kind === 'UDP' ? [udp(packet)] : tcp(packet, ends)) {
       const bytes = ipPacket(addresses, packet.kind === 'UDP' ? PROTOCOL.UDP : PROTOCOL.TCP, segment);
       const head = words(0, Number(timeNs >> 32n), Number(timeNs & 0xffffffffn), bytes.length, bytes.length);
@@ -80,7 +82,8 @@ function udp({ fromPort, toPort, data }: Packet): Buffer {
 /** Each packet acknowledges what its sender had received by then. */
 function tcp(packet: Packet, ends: Map<number, Sent>): readonly Buffer[] {
   const { kind, end = 0, fromPort, toPort, data, sentNs } = packet;
-  const [own, other] = [ends.get(end) ?? [], ends.get(end ^ 1) ?? []];
+  const own = ends.get(end) ?? [];
+  const other = ends.get(end ^ 1) ?? [];
   // A port may be used again, and Wireshark knows a new connection by its first sequence number.
   const first = own.at(-1)?.next ?? end;
   const received = other[firstWhere(0, other.length, (at) => (other[at]?.arrivedNs ?? 0) > sentNs) - 1]?.next ?? 0;
@@ -91,7 +94,8 @@ function tcp(packet: Packet, ends: Map<number, Sent>): readonly Buffer[] {
   ends.set(end, own);
   const options = kind.startsWith('SYN') ? synOptions : nothing;
   return Array.from({ length: Math.ceil(data.length / segmentBytesMax) || 1 }, (_, place) => {
-    const [header, from] = [Buffer.alloc(20), place * segmentBytesMax];
+    const header = Buffer.alloc(20);
+    const from = place * segmentBytesMax;
     header.writeUInt16BE(fromPort, 0);
     header.writeUInt16BE(toPort, 2);
     header.writeUInt32BE((first + from) % 2 ** 32, 4);

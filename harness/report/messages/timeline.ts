@@ -52,7 +52,8 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
     const { kind, from, to, data, operation, writtenNs, arrivedNs } = message;
     const laneOf = (host: number): string =>
       host !== clients ? (names[host] ?? '') : operation === null ? controller : clientLane(operation);
-    const [fate, link] = [fateText(message), `${from} ${to} ${kind}`];
+    const fate = fateText(message);
+    const link = `${from} ${to} ${kind}`;
     const outcome = fate.replace(/ at .*/, '');
     const isInformative = data.length > 0 || (kind === 'SYN' && outcome !== (lastFates.get(link) ?? ''));
     lastFates.set(link, outcome);

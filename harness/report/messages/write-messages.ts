@@ -24,7 +24,8 @@ export async function writeMessages(
   { ops, blamed, logs, aroundMs }: Parts,
 ): Promise<PageMessages | null> {
   if (!existsSync(files.capture)) return null;
-  const [capture, operations] = [await readCapture(files.capture), pairOps(ops)];
+  const capture = await readCapture(files.capture);
+  const operations = pairOps(ops);
   const rows = timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
   await pipeline(pcapngBlocks(capture), createWriteStream(files.packets));
   await pipeline(timelineLines(rows), createWriteStream(files.text));

@@ -78,7 +78,9 @@ if (operations.isBlamed.includes(1)) showBlamed();
 /** Keeps the operations that match all filters. */
 function choose(): void {
   const chosen = (id: string): number => Number((element(id) as HTMLSelectElement).value);
-  const [f, node, outcome] = [chosen('f'), chosen('node'), chosen('outcome')];
+  const f = chosen('f');
+  const node = chosen('node');
+  const outcome = chosen('outcome');
   const process = (element('process') as HTMLInputElement).value.trim();
   const words = (element('text') as HTMLInputElement).value.trim().toLowerCase();
   const fits: number[] = [];
@@ -171,7 +173,8 @@ function onRelease(event: PointerEvent): void {
   const startedPx = dragFromPx;
   dragFromPx = null;
   if (startedPx === null) return;
-  const [one, other] = [timeAt(startedPx), timeAt(event.offsetX)];
+  const one = timeAt(startedPx);
+  const other = timeAt(event.offsetX);
   if (Math.abs(event.offsetX - startedPx) <= 3) moveLogs(one, one);
   else show(Math.min(one, other), Math.max(one, other));
 }
@@ -245,7 +248,8 @@ function draw(): void {
 
 function drawWindows(): void {
   for (const { number, startMs, endMs: untilMs } of windows) {
-    const [left, right] = [xOf(Math.max(startMs, fromMs)), xOf(Math.min(untilMs, toMs))];
+    const left = xOf(Math.max(startMs, fromMs));
+    const right = xOf(Math.min(untilMs, toMs));
     if (right <= left) continue;
     pen.fillStyle = colour('--band');
     pen.fillRect(left, topPx, right - left, lanesTop() - topPx - 8);
@@ -305,7 +309,8 @@ function drawLanes(): void {
   }
   pen.textAlign = 'left';
   for (const { node, startMs, endMs: untilMs, text, isGap } of lanes) {
-    const [left, right] = [xOf(Math.max(startMs, fromMs)), xOf(Math.min(untilMs, toMs))];
+    const left = xOf(Math.max(startMs, fromMs));
+    const right = xOf(Math.min(untilMs, toMs));
     if (right < left) continue;
     const y = lanesTop() + node * lanePx;
     pen.fillStyle = colour(node < nodes.length ? '--lane' : isGap ? '--line' : '--leader');

@@ -7,15 +7,17 @@ import type { PageMessages, PageRow } from '../messages/page-messages.ts';
 type Entry = Readonly<{ row: PageRow; folded: number }>;
 
 const { lanes: nodes, rows, openAtMs } = JSON.parse(part('message-data').textContent ?? '{}') as PageMessages;
-const [view, filter, choice] = [
-  part('msg-view'),
-  part('msg-text') as HTMLInputElement,
-  part('msg-lane') as HTMLSelectElement,
-];
+const view = part('msg-view');
+const filter = part('msg-text') as HTMLInputElement;
+const choice = part('msg-lane') as HTMLSelectElement;
 const boxes = new Map(
   ['heartbeat', 'routine', 'disk', 'log'].map((kind) => [kind, part(`msg-${kind}`) as HTMLInputElement]),
 );
-const [listedMax, rowHeight, timeWidth, nodeWidth, clientWidth] = [400, 20, 72, 64, 30];
+const listedMax = 400;
+const rowHeight = 20;
+const timeWidth = 72;
+const nodeWidth = 64;
+const clientWidth = 30;
 
 let entries: readonly Entry[] = [];
 let first = 0;
@@ -38,7 +40,8 @@ function choose(): void {
   const chosen: Entry[] = [];
   let count = 0;
   for (const row of rows) {
-    const [isOn, last] = [boxes.get(row.kind)?.checked ?? true, chosen.at(-1)];
+    const isOn = boxes.get(row.kind)?.checked ?? true;
+    const last = chosen.at(-1);
     if (isOfNode(row) && (wanted === '' ? isOn : isFound(row))) count += Math.sign(chosen.push({ row, folded: 0 }));
     else if (row.kind === 'fault') chosen.push({ row, folded: 0 });
     else if (row.kind !== 'heartbeat' || wanted !== '' || !isOfNode(row)) continue;
@@ -96,7 +99,9 @@ function draw(listed: readonly Entry[], places: ReadonlyMap<string, number>, wid
     return next < 0 ? (first + listedMax < entries.length ? height + 200 : height - 2) : next * rowHeight + 4;
   };
   const shapes = listed.flatMap(({ row, folded }, place): readonly Element[] => {
-    const [x, y, style] = [places.get(row.lane ?? ''), (place + 0.5) * rowHeight, styleOf(row)];
+    const x = places.get(row.lane ?? '');
+    const y = (place + 0.5) * rowHeight;
+    const style = styleOf(row);
     if (folded > 0) return [];
     if (x === undefined) return [shape('line', style, { x1: timeWidth, y1: y, x2: width - 6, y2: y })];
     const endY = typeof row.endMs === 'number' ? yAt(row.endMs, place) : y + 6;

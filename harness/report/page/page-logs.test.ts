@@ -51,7 +51,8 @@ test('the lines of all nodes are merged by the time at which they began', () => 
 });
 
 test('lines get no time if the run recorded none, or if the log has become shorter', () => {
-  const [longer, shorter] = [logged('n1', [[100, 'timed\n']]), logged('n2', [[50, 'a long line\n']])];
+  const longer = logged('n1', [[100, 'timed\n']]);
+  const shorter = logged('n2', [[50, 'a long line\n']]);
   appendFileSync(longer.log, 'later\n');
   writeFileSync(shorter.log, 'other\n');
   const old = { node: 'n3', log: join(folder, 'node.log') };

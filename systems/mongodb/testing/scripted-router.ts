@@ -10,7 +10,9 @@ export type Answer = Document | 'hang up';
 /** `commands` are those that arrived, without the driver's handshakes and farewells. */
 export type ScriptedRouter = Disposable & Readonly<{ at: ClusterNode; commands: readonly Document[] }>;
 
-const [opReply, opQuery, opMessage] = [1, 2004, 2013];
+const opReply = 1;
+const opQuery = 2004;
+const opMessage = 2013;
 const hello = {
   ok: 1,
   ismaster: true,

@@ -6,7 +6,11 @@ import { PickingOracle } from './picking-oracle.ts';
 const quorums = listedQuorums({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 });
 const names = ['n1', 'n2', 'n3'];
 /** Rounds of node 0 with n = 1, 2: step 0 classic, step 1 fast, steps 2 and 3 recovery. */
-const [first, firstFast, firstRecovery, firstCoordinatedRecovery, second] = [128, 129, 130, 131, 256];
+const first = 128;
+const firstFast = 129;
+const firstRecovery = 130;
+const firstCoordinatedRecovery = 131;
+const second = 256;
 
 type Votes = readonly (readonly [number, number, string])[];
 

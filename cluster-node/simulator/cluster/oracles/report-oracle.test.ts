@@ -4,7 +4,8 @@ import { DurableMemory } from './durable-memory.ts';
 import { ReportOracle } from './report-oracle.ts';
 
 const names = ['n1', 'n2'];
-const [first, second] = [roundOf(1, 0, 0), roundOf(2, 0, 0)];
+const first = roundOf(1, 0, 0);
+const second = roundOf(2, 0, 0);
 
 /** An oracle that knows the disk of n2: a vote for x in instance 1, and one for y in instance 2. */
 function oracle(...recorded: readonly number[]): ReportOracle {

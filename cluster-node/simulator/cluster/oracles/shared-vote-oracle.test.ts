@@ -6,7 +6,8 @@ import { SharedVoteOracle } from './shared-vote-oracle.ts';
 const quorums = listedQuorums({ kind: 'cardinality', nodes: 4, phase1: 3, classic: 2, fast: 3 });
 const names = ['n1', 'n2', 'n3', 'n4'];
 /** Steps 1 and 2 of the first round of n1. */
-const [fast, recovery] = [129, 130];
+const fast = 129;
+const recovery = 130;
 
 /** An oracle according to which n2 has heard these votes in step 1, each by its voter. */
 function oracleAfter(votes: Readonly<Record<number, string>>): SharedVoteOracle {

@@ -6,7 +6,8 @@ import { SnapshotOracle } from './snapshot-oracle.ts';
 
 const system = { kind: 'cardinality', nodes: 2, phase1: 1, classic: 2, fast: null } as const;
 const executed = (values: readonly string[]) => executedLog(system, paxosRules, values);
-const [promised, higher] = [roundOf(1, 0, 0), roundOf(2, 1, 0)];
+const promised = roundOf(1, 0, 0);
+const higher = roundOf(2, 1, 0);
 const snapshot: JournalRecord = { kind: 'snapshot', instance: 1, state: '', quorumCommands: [], votes: 1 };
 const replaced: readonly JournalRecord[] = [
   { kind: 'vote', instance: 1, round: higher, value: 'x' },

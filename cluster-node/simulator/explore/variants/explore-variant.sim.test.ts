@@ -88,7 +88,8 @@ test('merging states that differ in the names of acceptors keeps the result and 
   };
   for (const mutant of [null, ...selectionByQuorums.mutants.slice(0, 1)]) {
     const scope = { variant: selectionByQuorums, mutant, plan: ['owner', 'owner'] } as const;
-    const [merged, all] = [explored({ ...scope, system: sizes(3, 2, 2) }), explored({ ...scope, system })];
+    const merged = explored({ ...scope, system: sizes(3, 2, 2) });
+    const all = explored({ ...scope, system });
     expect([merged.end, merged.depth, merged.situations]).toEqual([all.end, all.depth, all.situations]);
     expect(merged.states).toBeLessThan(all.states / 3);
   }

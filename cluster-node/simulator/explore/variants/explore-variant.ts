@@ -91,8 +91,10 @@ class PlanSearch {
   }
 
   *run(limits: ExploreLimits): Generator<undefined, Exploration['end']> {
-    const [table, totals] = [this.#table, this.#totals];
-    const [row, next] = [this.#firstRow(), this.#firstRow()];
+    const table = this.#table;
+    const totals = this.#totals;
+    const row = this.#firstRow();
+    const next = this.#firstRow();
     table.add(row, -1);
     totals.states += 1;
     for (let index = 0, depth = 0, depthEnd = 1; index < table.size; index += 1) {
@@ -151,7 +153,9 @@ class PlanSearch {
   #violation(last: number): NonNullable<VariantExploration['violation']> {
     const indices: number[] = [];
     for (let index = last; index > 0; index = this.#table.parent(index)) indices.unshift(index);
-    const [row, stored, next] = [this.#firstRow(), this.#firstRow(), this.#firstRow()];
+    const row = this.#firstRow();
+    const stored = this.#firstRow();
+    const next = this.#firstRow();
     const path = indices.map((index) => {
       this.#table.read(index, stored);
       const steps: { cell: number; id: number; event: VariantEvent }[] = [];

@@ -48,7 +48,8 @@ function share(
   lives: readonly TimedLife[],
   { fromMs, toMs }: Readonly<{ fromMs: number; toMs: number }>,
 ): number | null {
-  let [messages, suffered] = [0, 0];
+  let messages = 0;
+  let suffered = 0;
   for (const { from, to } of links) {
     for (const { life } of lives.filter(({ node }) => node === to)) {
       for (const [slot, count, bad] of life.links?.get(from) ?? []) {

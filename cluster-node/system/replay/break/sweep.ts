@@ -33,7 +33,8 @@ export async function sweepUnsafeSettings({ nodes, onBrokenPick, clock, signal }
   const failures: string[] = [];
   for (let count = 1; count <= nodes; count += 1) {
     const settings = unsafeSettings(count);
-    let [twoValues, alarms] = [0, 0];
+    let twoValues = 0;
+    let alarms = 0;
     for (const setting of settings) {
       await clock.sleep(0); // yields, so that an interrupt can be handled
       if (signal.aborted) break;

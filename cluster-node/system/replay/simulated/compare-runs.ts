@@ -47,7 +47,8 @@ function firstLines(content: Buffer | null, lines: number): Buffer | null {
 
 /** The number of the first different line, from 1. */
 function firstDifference(one: Buffer, other: Buffer): number {
-  const [left, right] = [one.toString().split('\n'), other.toString().split('\n')];
+  const left = one.toString().split('\n');
+  const right = other.toString().split('\n');
   const line = left.findIndex((text, place) => text !== right[place]);
   return (line === -1 ? left.length : line) + 1;
 }

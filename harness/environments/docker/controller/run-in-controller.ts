@@ -24,7 +24,8 @@ export async function runInController(engine: Engine, request: ControllerRequest
   const container = await docker.createContainer(containerOptions(engine, name, place));
   try {
     const stream = await agentStream(container);
-    const [output, errors] = [new PassThrough(), new PassThrough()];
+    const output = new PassThrough();
+    const errors = new PassThrough();
     docker.modem.demuxStream(stream, output, errors);
     for (const event of ['end', 'close', 'error']) stream.on(event, () => output.end());
     await container.start();

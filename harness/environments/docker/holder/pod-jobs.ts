@@ -30,7 +30,8 @@ export class PodJobs {
   }
 
   async launch({ job, container, script, isNode }: Extract<PodRequest, { kind: 'launch' }>): Promise<void> {
-    const [launcher, path] = [await this.launcher(container), jobPath(job)];
+    const launcher = await this.launcher(container);
+    const path = jobPath(job);
     writeFileSync(`${path}.sh`, `echo $$ >${path}.pid\n${script}\n`);
     await writeFile(launcherPipe(container), `${path}\n`, { flag: constants.O_WRONLY });
     const pid = await poll(() => numberIn(`${path}.pid`), patienceMs);

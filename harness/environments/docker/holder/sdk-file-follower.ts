@@ -108,7 +108,8 @@ export class SdkFileFollower {
       return hasEnded || text.length === partBytes ? text : text.slice(0, text.lastIndexOf('\n') + 1);
     };
     if (partOf(file.path, 0, file.head.length) !== file.head) {
-      const [text, { copied }] = [linesFrom(0, headBytes), file];
+      const text = linesFrom(0, headBytes);
+      const { copied } = file;
       file.earlier = (file.earlier + file.head).slice(-2 * headBytes);
       this.#append(newParts(text, file.earlier, copied));
       [file.head, file.copied] = [text, text.length];

@@ -52,7 +52,8 @@ export class PacketRelay implements Disposable {
 
   #pass(packet: Buffer, sender: RemoteInfo): void {
     const destination = destinationOf(packet) ?? '';
-    const [from, to] = [this.#nodeAt.get(sender.address), this.#nodeAt.get(destination)];
+    const from = this.#nodeAt.get(sender.address);
+    const to = this.#nodeAt.get(destination);
     if (from === undefined || to === undefined) return;
     this.#senders.add(from);
     const send = (): void => {

@@ -96,7 +96,8 @@ async function* contextFiles(dockerfile: string, installed: string): AsyncGenera
     const path = join(entry.parentPath, entry.name);
     const inside = relative(installed, path);
     if (unused.test(inside)) continue;
-    const [name, content] = [`conda/${inside}`, Buffer.alloc(0)];
+    const name = `conda/${inside}`;
+    const content = Buffer.alloc(0);
     if (entry.isSymbolicLink()) yield { name, content, type: 'symlink', linkname: await readlink(path) };
     else if (entry.isDirectory()) yield { name, content, type: 'directory', mode: 0o755 };
     else yield { name, content: await readFile(path), mode: (await stat(path)).mode & 0o100 ? 0o755 : 0o644 };

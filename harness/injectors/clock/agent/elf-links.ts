@@ -41,10 +41,12 @@ function linksOf(names: readonly string[], read: (start: number, size: number) =
   const first = segments.find((segment) => segment.readUInt32LE(0) === PT_LOAD);
   if (table === undefined || first === undefined) return null;
   const base = word(first, 16) - word(first, 8);
-  const [symbols, strings] = [content(table), content(sections[table.readUInt32LE(40)])];
+  const symbols = content(table);
+  const strings = content(sections[table.readUInt32LE(40)]);
   const versions = content(ofType(sectionTypes.versions)[0]);
   const nameAt = new Map(names.flatMap((name) => positions(strings, `${name}\0`).map((at) => [at, name] as const)));
-  const [exports, imported] = [new Map<string, number>(), new Map<number, string>()];
+  const exports = new Map<string, number>();
+  const imported = new Map<number, string>();
   for (let index = 0; index < symbols.length / entryBytes; index += 1) {
     const at = index * entryBytes;
     const name = nameAt.get(symbols.readUInt32LE(at));
@@ -59,7 +61,8 @@ function linksOf(names: readonly string[], read: (start: number, size: number) =
     for (let at = 0; at < relocations.length; at += entryBytes) {
       const type = relocations.readUInt32LE(at + 8);
       if (type !== slotTypes.data && type !== slotTypes.call) continue;
-      const [name, slot] = [imported.get(relocations.readUInt32LE(at + 12)), word(relocations, at) - base];
+      const name = imported.get(relocations.readUInt32LE(at + 12));
+      const slot = word(relocations, at) - base;
       if (name !== undefined) imports.push({ name, slot });
       if (type === slotTypes.data && someSlots.length < 8) someSlots.push(slot);
     }

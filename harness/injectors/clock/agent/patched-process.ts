@@ -58,7 +58,9 @@ export class PatchedProcess {
     if (patch === null || this.state !== 'patched') return null;
     const note = orElse(() => Memory.of(this.pid, (memory) => memory.read(patch.noteAt, 8)), null);
     if (note === null || note.readBigInt64LE() === 0n) return null;
-    const [returnedMs, trueMs, nowMs] = [note.readInt32LE(0), note.readInt32LE(4), Date.now()];
+    const returnedMs = note.readInt32LE(0);
+    const trueMs = note.readInt32LE(4);
+    const nowMs = Date.now();
     return { atMs: nowMs + ((trueMs - nowMs) | 0), aheadMs: (returnedMs - trueMs) | 0 };
   }
 

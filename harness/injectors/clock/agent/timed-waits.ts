@@ -50,7 +50,8 @@ export function wrapTimedWaits(
   const glibc = [libpthread, libc].flatMap((name) => files.filter(({ path }) => name.test(path)));
   // The linker maps all libraries before it fills the first slot.
   const isMapped = glibc.some(({ from, links }) => links.someSlots.some((slot) => memory.word(from + slot) > 2 ** 32));
-  let [isLoaded, hasWrapped] = [isMapped, false];
+  let isLoaded = isMapped;
+  let hasWrapped = false;
   for (const file of isMapped ? files : []) {
     for (const { name, slot } of file.links.imports) {
       const owner = glibc.find(({ links }) => links.exports.has(name));
