@@ -124,7 +124,7 @@ export interface ActiveFault {
 
 /** Injects faults into the cluster of an environment. */
 export interface FaultInjector {
-  /** `mayOverlap`: other faults may be in force. Then its probe and its heal wait for no answer of a node, because those may keep the node from giving one. */
+  /** `mayOverlap`: its probe and its heal wait for no answer of a node, because other faults may keep the node from giving one. */
   inject(fault: Fault, signal: AbortSignal, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault>;
   /** Undoes every fault that is in force, including those that `inject` has only begun. */
   healAll(signal: AbortSignal): Promise<void>;

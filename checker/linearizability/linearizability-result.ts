@@ -139,7 +139,7 @@ function sentencesOf({ key, operations, why }: PartViolation, model: AnyModel): 
   const [misfit, ...others] = operations;
   const reason = why === null ? '' : ` (${why})`;
   if (misfit === undefined) return [`${partName(key)} is not linearizable${reason}.`];
-  const before = others.filter((other) => precedes(other, misfit)).slice(-neighboursTold);
+  const before = others.filter((other) => precedes(other, misfit)).slice(-neighboursShownMax);
   const after = others.filter((other) => precedes(misfit, other)).slice(0, neighboursShownMax);
   const beside = others.filter((other) => !precedes(other, misfit) && !precedes(misfit, other));
   const groups = [

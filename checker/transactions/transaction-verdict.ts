@@ -93,7 +93,7 @@ function explanationOf(anomaly: Readonly<Record<string, unknown>> | undefined): 
     const sentences = explanation.map(String);
     if (sentences.length <= 2 * sentencesShownMax) return sentences;
     const left = `… (${sentences.length - 2 * sentencesShownMax} sentences left out)`;
-    return [...sentences.slice(0, sentencesShownMax), left, ...sentences.slice(-sentencesTold)];
+    return [...sentences.slice(0, sentencesShownMax), left, ...sentences.slice(-sentencesShownMax)];
   }
   const text = JSON.stringify(anomaly);
   return [`For example: ${text.length <= exampleMax ? text : `${text.slice(0, exampleMax)}…`}`];

@@ -1,10 +1,10 @@
 import {
   type HuntReport,
-  type HuntRequest,
   HuntTally,
   hunt,
   huntReport,
   type ReportedFailure,
+  type SeedHuntRequest,
   scenarioOf,
 } from '#cluster-node/simulator';
 import { shellQuoted } from '#foundation';
@@ -13,7 +13,7 @@ import { HuntStore } from './hunt-store.ts';
 import { type HuntPlan } from './plan-hunt.ts';
 
 /** `observe` gets the results so far, after each seed and with `isLast` at the end. */
-export type HuntPlace = Pick<HuntRequest, 'clock' | 'stop'> &
+export type HuntPlace = Pick<SeedHuntRequest, 'clock' | 'stop'> &
   Readonly<{ store: string; observe: (tally: HuntTally, isLast: boolean) => void }>;
 
 /** Runs seeds until the last one, the time limit or a failure, and stores the failures. @throws OperatingError STORE_NOT_WRITABLE */

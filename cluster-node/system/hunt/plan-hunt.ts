@@ -1,4 +1,4 @@
-import { type HuntRequest, type ScenarioSource } from '#cluster-node/simulator';
+import { type ScenarioSource, type SeedHuntRequest } from '#cluster-node/simulator';
 import { askedSeed, askedWorkers, durationMs, shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { readScenarioFile } from './scenario-file.ts';
 import { drawOptions, firstScenarioFlag, type ScenarioOptions, toFlags } from './scenario-options.ts';
@@ -17,7 +17,7 @@ export type HuntOptions = ScenarioOptions &
 export const huntDefaults = { timeLimit: '60', seedLimit: '60' } as const;
 
 export type HuntPlan = Pick<
-  HuntRequest,
+  SeedHuntRequest,
   'source' | 'firstSeed' | 'seeds' | 'timeLimitMs' | 'seedLimitMs' | 'workers' | 'continues'
 > &
   Readonly<{

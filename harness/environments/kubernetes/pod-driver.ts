@@ -101,8 +101,8 @@ export class PodDriver implements NodeDriver {
 
   /** Tells the launchers of the node's named processes. The holder does it before it looks at a later request. */
   expectEnd(isExpected: boolean): void {
-    const reported = isExpected ? this.#holder.write(filesInside.mayEnd, '') : this.#holder.remove(filesInside.mayEnd);
-    reported.catch(() => null); // later requests fail too
+    const written = isExpected ? this.#holder.write(filesInside.mayEnd, '') : this.#holder.remove(filesInside.mayEnd);
+    written.catch(() => null); // later requests fail too
   }
 
   async runBeside(script: string): Promise<string> {

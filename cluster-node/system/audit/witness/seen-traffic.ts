@@ -15,7 +15,7 @@ export type SlotOfLink = readonly [slot: number, messages: number, suffered: num
 
 /** A node's observations, timed by a single clock. */
 export type SeenTraffic = Readonly<{
-  /** The incarnation, from 1; absent: these traffic cover all incarnations of the node. */
+  /** The incarnation, from 1; absent: this traffic covers all incarnations of the node. */
   incarnation?: number;
   /** The quorums that the node was started with; absent: they are in its log. */
   quorums?: QuorumSystem;

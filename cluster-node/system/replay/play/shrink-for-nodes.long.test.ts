@@ -3,7 +3,7 @@ import { defaultProtocolOptions, type Mutant, mutants } from '#cluster-node';
 import {
   convictingJudges,
   drawScenario,
-  type ShrinkRequest,
+  type ScenarioShrinkRequest,
   type Shrunk,
   type SimScenario,
   shrink,
@@ -67,7 +67,10 @@ test('shrinking a passing scenario returns null', async () => {
   expect(await shrunk({ ...drawn('recovery-too-small', 1), mutant: null })).toBeNull();
 });
 
-function shrinkPlain(scenario: SimScenario, options: Pick<ShrinkRequest, 'keeps'> = {}): Promise<Shrunk | null> {
+function shrinkPlain(
+  scenario: SimScenario,
+  options: Pick<ScenarioShrinkRequest, 'keeps'> = {},
+): Promise<Shrunk | null> {
   const stop = new AbortController().signal;
   return shrink({
     ...options,

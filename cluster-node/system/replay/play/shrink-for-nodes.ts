@@ -1,4 +1,4 @@
-import { type ShrinkRequest, type Shrunk, shrink } from '#cluster-node/simulator';
+import { type ScenarioShrinkRequest, type Shrunk, shrink } from '#cluster-node/simulator';
 import { isPlayable } from './play-script.ts';
 import { simulateAsOnNodes } from './simulate-as-on-nodes.ts';
 
@@ -7,7 +7,9 @@ import { simulateAsOnNodes } from './simulate-as-on-nodes.ts';
  * an oracle finds one, or the scenario is not playable, shrinks the simulator's violation instead. Returns null if the scenario does not
  * fail.
  */
-export async function shrinkForNodes(request: Omit<ShrinkRequest, 'keeps' | 'simulate'>): Promise<Shrunk | null> {
+export async function shrinkForNodes(
+  request: Omit<ScenarioShrinkRequest, 'keeps' | 'simulate'>,
+): Promise<Shrunk | null> {
   const { clock, timeLimitMs } = request;
   const endMs = clock.nowNs() / 1e6 + timeLimitMs;
   const seen = await shrink({ ...request, keeps: isPlayable, simulate: simulateAsOnNodes });

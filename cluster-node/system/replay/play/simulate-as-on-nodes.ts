@@ -1,4 +1,10 @@
-import { type RunOptions, type SimJudge, type SimOutcome, type SimScenario, simulate } from '#cluster-node/simulator';
+import {
+  type ScenarioOptions,
+  type SimJudge,
+  type SimOutcome,
+  type SimScenario,
+  simulate,
+} from '#cluster-node/simulator';
 
 /** The simulator's judges that have no equivalent on real nodes, each with an explanation. */
 export const unseenOnNodes: ReadonlyMap<SimJudge, string> = new Map([
@@ -25,7 +31,7 @@ export const unseenOnNodes: ReadonlyMap<SimJudge, string> = new Map([
 ]);
 
 /** Like `simulate`, but continues after a violation that real nodes would not show. Its consequences may still end the run. */
-export function simulateAsOnNodes(scenario: SimScenario, options: RunOptions = {}): SimOutcome {
+export function simulateAsOnNodes(scenario: SimScenario, options: ScenarioOptions = {}): SimOutcome {
   return simulate(scenario, {
     ...options,
     onViolation: (violation) => {
