@@ -1,4 +1,12 @@
-// The library `ballotproof/checker`. docs/library.md describes it.
+/**
+ * The library `ballotproof/checker`: histories, data models and checkers. docs/library.md describes it. Other folders import more of it
+ * through internal.ts.
+ *
+ * Entry point: `checkHistory`.
+ *
+ * Invariant: `invalid` comes with evidence, and a check that runs out of time or memory gives `unknown`.
+ */
+
 export { checkFile, type FileCheck, type FileCheckOptions } from './check-file.ts';
 export { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from './check-history.ts';
 export { checkInWorker, type WorkerCheckOptions } from './check-in-worker.ts';

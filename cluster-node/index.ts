@@ -1,3 +1,11 @@
+/**
+ * The built-in system under test: a key-value store on Fast Flexible Paxos. It takes only fixes.
+ *
+ * Entry point: main.ts for a process, and `Replica` for the protocol.
+ *
+ * Invariant: whatever follows a `persist` leaves the node only after that record is on disk.
+ */
+
 export { CompactingJournal } from './adapters/compacting-journal.ts';
 export { peerFrameBytesMax } from './adapters/peer-protocol.ts';
 export { wholeJournal, wholeTrace } from './adapters/whole-files.ts';

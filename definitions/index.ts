@@ -1,3 +1,11 @@
+/**
+ * `ballotproof/system`: how users describe their own system. Other folders import more of it through internal.ts.
+ *
+ * Entry point: `defineSystem`.
+ *
+ * Invariant: YAML files and modules pass the same schema, so they get the same errors.
+ */
+
 export type {
   Action,
   ActionTools,

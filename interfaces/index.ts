@@ -1,3 +1,11 @@
+/**
+ * The types between the folders: systems, clusters, clients, faults and audits.
+ *
+ * Entry point: system.ts for a system under test, and cluster.ts for its running nodes.
+ *
+ * Invariant: it has only types, so importing it runs no code.
+ */
+
 export type { QuorumFamily, QuorumSystem } from '#quorums';
 export type * from './action.ts';
 export type * from './append-options.ts';

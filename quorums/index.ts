@@ -1,3 +1,11 @@
+/**
+ * `ballotproof/quorums`: quorum systems, their safety and costs, and schedules that break the unsafe ones.
+ *
+ * Entry point: `examineQuorums`.
+ *
+ * Invariant: it is pure, and an undecided question is never called safe.
+ */
+
 export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
 export { availability, type FailureProbabilities } from './costs/availability.ts';
 export { collisionProbability, collisionProbabilityBetween } from './costs/collision-probability.ts';

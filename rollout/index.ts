@@ -1,3 +1,11 @@
+/**
+ * `quorum certify` and `quorum measure`: whether a change of quorums is safe to roll out, and what it gains.
+ *
+ * Entry point: certify/certify.ts.
+ *
+ * Invariant: it has no objection only if its tests have also convicted the broken controls.
+ */
+
 export { type AnswerTime, answerTime } from './certify/answer-time.ts';
 export { type Certificate, type Control, type Trial } from './certify/certificate.ts';
 export { type CertifyOptions, certifiedText, certify } from './certify/certify.ts';

@@ -1,3 +1,11 @@
+/**
+ * The bundled systems, one folder each, their known findings, and the lookup of a system by its name or file.
+ *
+ * Entry point: `loadSystem`, and `readRun` for a stored run.
+ *
+ * Invariant: a bundled system is an ordinary definition, and the harness imports none of them.
+ */
+
 export { findingsVerdict, findingText } from './finding-report.ts';
 export { findingArguments, findings } from './findings.ts';
 export { knownSystems } from './known-systems.ts';

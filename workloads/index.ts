@@ -1,3 +1,11 @@
+/**
+ * What clients do: the operations of each workload, its final reads, and its check.
+ *
+ * Entry point: bundled-workloads.ts; each workload has a file.
+ *
+ * Invariant: a workload is pure, and takes its random numbers from the seed of the run.
+ */
+
 export { keysOfTransaction } from './append.ts';
 export { openingBalance } from './bank.ts';
 export { bundledWorkload, bundledWorkloads, usualAliases } from './bundled-workloads.ts';

@@ -1,4 +1,11 @@
-// `ballotproof/vitest`, for the tests of other projects. docs/vitest.md describes it.
+/**
+ * `ballotproof/vitest`: matchers for the tests of other projects. docs/vitest.md describes it.
+ *
+ * Entry point: importing this file, which registers the matchers.
+ *
+ * Invariant: a matcher passes only on the verdict that it names, and never on `unknown`.
+ */
+
 import { expect } from 'vitest';
 import { type HistoryMatchers, historyMatchers } from './history-matchers.ts';
 

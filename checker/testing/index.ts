@@ -1,4 +1,11 @@
-// Generators of histories, planted violations and slow reference checkers: for tests and benchmarks.
+/**
+ * Generators of histories, planted violations and slow reference checkers, for tests and benchmarks.
+ *
+ * Entry point: a generator for the model under test.
+ *
+ * Invariant: a seed gives the same history on every machine.
+ */
+
 export { checkRegistersPlainly } from './check-registers-plainly.ts';
 export { Disagreement, type FuzzCounts, fuzzDeciders } from './fuzz-deciders.ts';
 export { fuzzRegisters, type RegisterFuzz } from './fuzz-registers.ts';

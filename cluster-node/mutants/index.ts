@@ -1,3 +1,11 @@
+/**
+ * Protocols that are broken on purpose, to show that the checks convict them.
+ *
+ * Entry point: the list of mutants below.
+ *
+ * Invariant: a mutant replaces one rule of the protocol, and nothing else.
+ */
+
 import { acceptorMutants } from './acceptor-mutants.ts';
 import { coordinatorMutants } from './coordinator-mutants.ts';
 import { diskMutants } from './disk-mutants.ts';

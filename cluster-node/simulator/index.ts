@@ -1,4 +1,11 @@
-// The simulator: clusters in virtual time, and the tools built on them.
+/**
+ * Clusters of the built-in node in virtual time, and the tools on top of them: hunt, shrink, explore, diagrams and stories. All other
+ * programs run in the top-level folder `simulator`.
+ *
+ * Entry point: `runScenario`.
+ *
+ * Invariant: a scenario repeats event by event.
+ */
 
 export { seededRng } from '#foundation';
 export { OracleViolation } from './cluster/oracles/violation.ts';

@@ -1,3 +1,11 @@
+/**
+ * The built-in node as a system under test: its options, its nodes and clients, and the audit of its journals.
+ *
+ * Entry point: `paxosTest`.
+ *
+ * Invariant: the harness reaches it only through the interfaces that every other system has.
+ */
+
 export { checkJournals } from './audit/check-journals.ts';
 export type { PaxosFacts } from './audit/paxos-facts.ts';
 export { builtInTools } from './built-in-tools.ts';

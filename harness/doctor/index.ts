@@ -1,3 +1,11 @@
+/**
+ * `doctor` and `systems check`: try a machine or a definition before a long run.
+ *
+ * Entry point: `checkMachine` and `checkSystem`.
+ *
+ * Invariant: it reports what it has tried for real, and gives each problem a remedy.
+ */
+
 export { calmCheckOptions, checkDeclarations, type Declarations } from './check-declarations.ts';
 export type { CheckFinding } from './check-findings.ts';
 export { checkMachine } from './check-machine.ts';

@@ -1,3 +1,11 @@
+/**
+ * Where nodes run: as processes, in Docker, from Compose, in pods or in the simulator. Each has a thin driver below one `Node`.
+ *
+ * Entry point: `start` of an `Environment`, which gives the cluster of cluster.ts.
+ *
+ * Invariant: all that a cluster creates is removed on every way out, or else by the next run.
+ */
+
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, assertionRecords, withAssertionVariables } from './assertion-files.ts';
 export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';

@@ -1,3 +1,12 @@
+/**
+ * Injects, probes and heals each kind of fault, on the nodes of any environment. `nemesis/faults` plans the same kinds, and
+ * docs/contributing/faults.md pairs the files.
+ *
+ * Entry point: `NodeFaultInjector`, which has one entry for each kind.
+ *
+ * Invariant: a probe observes the cluster, and never trusts the success of a command.
+ */
+
 export type { Injectors, PreparedFault } from './begun-faults.ts';
 export { BegunFaults } from './begun-faults.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';

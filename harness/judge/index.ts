@@ -1,3 +1,11 @@
+/**
+ * Turns the files of a run into facts, and the facts into a verdict. docs/contributing/evidence.md explains the rules.
+ *
+ * Entry point: `judgeRun`; verdict-table.ts has every reason for `invalid` and `unknown`.
+ *
+ * Invariant: the same files give the same verdict, and a check that saw nothing has not passed.
+ */
+
 export type { RunOutcome } from './exit-status.ts';
 export { exitStatus, strongestOutcome } from './exit-status.ts';
 export { faultWindows, nemesisEvent } from './fault-windows.ts';

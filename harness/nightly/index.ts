@@ -1,3 +1,11 @@
+/**
+ * Runs a suite of commands for a night, and reports which findings are new.
+ *
+ * Entry point: `runNight`.
+ *
+ * Invariant: each result is stored at once, so an interrupted night can go on.
+ */
+
 export type { NightlyOptions } from './adapters/run-night.ts';
 export { mergeNights, runNight } from './adapters/run-night.ts';
 export { compareStored, storedComparisonText } from './compare-stored.ts';

@@ -1,3 +1,11 @@
+/**
+ * Turns options and a seed into the plan of a run: plain data with the workload and the schedule of faults.
+ *
+ * Entry point: `prepareRun`; run-options.ts has one entry for each option.
+ *
+ * Invariant: it starts nothing, and refuses here whatever the system cannot do.
+ */
+
 export { type CapableSystem, requireCapabilities } from './capabilities.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export {

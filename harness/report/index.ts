@@ -1,3 +1,11 @@
+/**
+ * The summary, the results and the pages of a run, and its progress on a terminal.
+ *
+ * Entry point: `writeReport`.
+ *
+ * Invariant: a report only shows the judgement, and what users or nodes wrote stays text.
+ */
+
 export { assertWritable, writeExplanation } from './explanation-files.ts';
 export { fileCheckText } from './file-check-text.ts';
 export { RunProgress } from './run-progress.ts';

@@ -1,3 +1,11 @@
+/**
+ * The phases of a run, one in each file, and the files that it stores.
+ *
+ * Entry point: `runWorkload`; `harness/runner` puts the phases in order.
+ *
+ * Invariant: an operation whose outcome is in doubt is recorded as `info`.
+ */
+
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
 export { findDefinition } from './definition-place.ts';

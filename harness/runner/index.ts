@@ -1,3 +1,11 @@
+/**
+ * Performs a whole run: starts the cluster, runs the phases, judges the files and writes the report.
+ *
+ * Entry point: `planTests`, then `runAndReport`.
+ *
+ * Invariant: the cluster is always removed, and the files are always kept.
+ */
+
 export { timeStamp } from '../run/time-stamp.ts';
 export { controlSimulation } from './control-simulation.ts';
 export { defaultEnvironment, environmentFor, environmentNamed, faultsOfPlan } from './environment-named.ts';

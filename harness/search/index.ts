@@ -1,3 +1,11 @@
+/**
+ * `hunt`, `replay`, `shrink` and `retest`: many runs of plans, on real or simulated nodes. docs/contributing/search.md explains them.
+ *
+ * Entry point: `huntSystem`, `retest`, and `planSearch` for the others.
+ *
+ * Invariant: runs are taken in the order in which they began, so the number of workers changes no verdict of a run.
+ */
+
 export { type FixedOptions, likelyCombinations } from './combinations.ts';
 export { type HuntedSystem, huntedSystemText } from './hunt-report.ts';
 export { type HuntPlace, huntSystem } from './hunt-system.ts';

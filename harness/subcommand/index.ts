@@ -1,3 +1,11 @@
+/**
+ * Runs a command of Ballotproof in a process of its own, for nights, certificates and workers.
+ *
+ * Entry point: `runCommand`.
+ *
+ * Invariant: the command ends at its time limit, and its result comes as data and not as text.
+ */
+
 export { isWorker } from './ask-owner.ts';
 export {
   type CommandMessage,

@@ -1,3 +1,11 @@
+/**
+ * Reads the YAML files of definitions and suites.
+ *
+ * Entry point: yaml-file.ts.
+ *
+ * Invariant: every error names the file and the line.
+ */
+
 export { checked, keyName, type Problem } from './schema-problems.ts';
 export * as is from './schema-values.ts';
 export { YamlValue } from './yaml-value.ts';

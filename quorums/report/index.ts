@@ -1,3 +1,11 @@
+/**
+ * The output of `quorum check`, `quorum list` and `quorum compare`, as text and as data.
+ *
+ * Entry point: one report for each of those commands.
+ *
+ * Invariant: it only formats what `quorums` has computed.
+ */
+
 export { type CheckReport, checkReport } from './check-report.ts';
 export { checkText, type NextCommands, requirementLines } from './check-text.ts';
 export { type Circumstances, usualCircumstances } from './circumstances.ts';

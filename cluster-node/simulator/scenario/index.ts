@@ -1,3 +1,11 @@
+/**
+ * Scenarios for the built-in node: their format, how a seed draws one, and how it runs and is judged.
+ *
+ * Entry point: `drawScenario` and `runScenario`.
+ *
+ * Invariant: a scenario is plain data that decides the whole run.
+ */
+
 export { type Situation, situations } from './coverage.ts';
 export { type DrawOptions, drawScenario } from './draw-scenario.ts';
 export { type Protocol, protocols } from './draw-system.ts';

@@ -1,3 +1,11 @@
+/**
+ * Nodes in Docker containers, with their images, networks and packet filters.
+ *
+ * Entry point: `DockerEnvironment`.
+ *
+ * Invariant: a holder container owns the network of each node, so its address and rules survive a restart.
+ */
+
 export { DockerEnvironment } from './docker-environment.ts';
 export { endDockerFaults } from './end-faults.ts';
 export { type Engine, findEngine, isEngine } from './engine.ts';

@@ -1,3 +1,11 @@
+/**
+ * Finds and removes what a killed run has left: processes, mounts and files.
+ *
+ * Entry point: `removeLeftOvers`.
+ *
+ * Invariant: it ends only a process that a run has recorded, and whose identity still matches.
+ */
+
 export {
   hasProc,
   hasSurelyEnded,

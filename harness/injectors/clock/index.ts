@@ -1,3 +1,11 @@
+/**
+ * Wrong clocks for real nodes, through a patched vDSO or libfaketime.
+ *
+ * Entry point: `ClockFault`.
+ *
+ * Invariant: only the clocks of a node change, and never those of the machine.
+ */
+
 export { ClockAgent } from './clock-agent.ts';
 export { type ClockedNode, ClockFault } from './clock-fault.ts';
 export type { ClockSetting } from './clock-file.ts';

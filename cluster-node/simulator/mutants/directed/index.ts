@@ -1,3 +1,11 @@
+/**
+ * Scenarios that are written by hand to convict one mutant each.
+ *
+ * Entry point: the schedules below, by the name of the mutant.
+ *
+ * Invariant: the correct protocol passes every one of them.
+ */
+
 import type { SimScenario } from '../../scenario/index.ts';
 import { acceptorSchedules } from './acceptor-schedules.ts';
 import { changeSchedules } from './change-schedules.ts';

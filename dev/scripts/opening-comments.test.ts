@@ -1,0 +1,21 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+
+const root = join(import.meta.dirname, '../..');
+
+test('each index.ts opens with the purpose, the entry point and the invariant of its folder', () => {
+  const faces = globSync('**/index.ts', { cwd: root, exclude: ['**/node_modules', 'dist', 'store'] });
+  expect(faces).toContain('harness/injectors/index.ts');
+  const lacking = faces.filter((path) => {
+    const [comment = ''] = /^\/\*\*[^]*?\*\//.exec(readFileSync(join(root, path), 'utf8')) ?? [];
+    return comment.split('\n').length < 5 || !/entry point/i.test(comment) || !/invariant/i.test(comment);
+  });
+  expect(lacking).toEqual([]);
+});
+
+test('the glossary has at most 40 terms', () => {
+  const terms = readFileSync(join(root, 'docs/contributing/glossary.md'), 'utf8').match(/^\| \*\*/gm) ?? [];
+  expect(terms.length).toBeGreaterThan(0);
+  expect(terms.length).toBeLessThanOrEqual(40);
+});
