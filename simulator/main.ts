@@ -1,9 +1,11 @@
 /** The supervisor of one simulated run. It is the first process of new namespaces, so everything that it starts ends with it. */
 import { storeFull } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
+import { RUSAGE_CHILDREN, RUSAGE_SELF, SYS } from '#simulator/tracer/constants';
+import { type Field, rusage, timeval } from '#simulator/tracer/structures';
 import { CommandInput } from './control/command-input.ts';
 import { Controller, tellCommand } from './control/control.ts';
-import { CALL, MS, SECOND } from './linux.ts';
+import { MS, SECOND } from './linux.ts';
 import { lowLimits } from './machine/limits.ts';
 import { seenProcessor, trapOwnCpuid } from './machine/processor.ts';
 import { places, storeFullStatus } from './places.ts';
@@ -86,9 +88,11 @@ function every(intervalNs: number, act: () => void): void {
 
 /** Of this process and of those that have ended. */
 function cpuMs(): number {
-  const usage = new NativeBuffer(144);
-  return [0, -1].reduce((sum, who) => {
-    syscall(CALL.getrusage, who, usage.address);
-    return sum + (usage.word(0) + usage.word(16)) * 1000 + Math.round((usage.word(8) + usage.word(24)) / 1000);
+  const usage = new NativeBuffer(rusage.sizeof);
+  const sumOf = (part: Field): number =>
+    part.get(usage.bytes, rusage.ru_utime.offset) + part.get(usage.bytes, rusage.ru_stime.offset);
+  return [RUSAGE_SELF, RUSAGE_CHILDREN].reduce((sum, who) => {
+    syscall(SYS.getrusage, who, usage.address);
+    return sum + sumOf(timeval.tv_sec) * 1000 + Math.round(sumOf(timeval.tv_usec) / 1000);
   }, 0);
 }

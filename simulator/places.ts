@@ -36,7 +36,8 @@ export type NodePlaces = Readonly<Record<'directory' | 'data' | 'log' | 'own' | 
 
 /** `own` is in memory, and has what the supervisor keeps for the node. `diskProbe` is on its disk, but outside its data. */
 export function nodePlaces(node: string): NodePlaces {
-  const [directory, own] = [`${places.run}/nodes/${node}`, `${root}/hosts/${node}`];
+  const directory = `${places.run}/nodes/${node}`;
+  const own = `${root}/hosts/${node}`;
   return {
     directory,
     data: `${directory}/data`,

@@ -85,8 +85,8 @@ export type HostNetworks = Readonly<
   Record<string, Readonly<{ address?: string; ownLoopback: boolean; published?: Readonly<Record<number, number>> }>>
 >;
 
-/** A line of the supervisor's standard output. `told` comes from the controller, and `ended` is the last line. */
-export type SupervisorMessage = Readonly<{ kind: 'told'; message: unknown }> | SimulationEnd;
+/** A line of the supervisor's standard output. `message` comes from the controller, and `ended` is the last line. */
+export type SupervisorMessage = Readonly<{ kind: 'message'; message: unknown }> | SimulationEnd;
 
 export type SimulationEnd = Readonly<{
   kind: 'ended';

@@ -1,5 +1,5 @@
 /** The code that replaces the functions of the vDSO. It reads the time from a page that the supervisor shares with a host's processes. */
-import { jumpInstruction, type Vdso } from '#simulator/tracer/vdso';
+import { jumpInstruction, machineCode, type Vdso } from '#simulator/tracer/vdso';
 
 /** The offsets in the shared page. */
 export const page = {
@@ -27,15 +27,15 @@ const entries = {
 } as const;
 const pageAddressAt = 0x11;
 
-/** Offset, bytes and instruction, for x86-64. The bytes are written out, so that no assembler is needed. */
-const listing = `
+/** In the form of `machineCode`. `virtualVdso` puts the address of the page into the `movabs`. */
+export const listing = `
   ; clock_gettime(id, result): only the wall clocks (0, 5, 11) and the monotonic ones (1, 4, 6, 7)
   00  83ff0b                ; cmp edi,0xb
   03  774d                  ; ja 52
   05  b8f3080000            ; mov eax,0x8f3
   0a  0fa3f8                ; bt eax,edi
   0d  7343                  ; jae 52
-  0f  48b90000000000000000  ; movabs rcx,PAGE
+  0f  48b90000000000000000  ; movabs rcx,0x0
   19  ff4918                ; dec dword [rcx+0x18]
   1c  7834                  ; js 52
   1e  488b4110              ; mov rax,[rcx+0x10]
@@ -60,7 +60,7 @@ const listing = `
   ; gettimeofday(result, zone)
   5a  4885f6                ; test rsi,rsi
   5d  7404                  ; je 63
-  5f  48832600              ; and [rsi],0x0
+  5f  48832600              ; and qword [rsi],0x0
   63  4885ff                ; test rdi,rdi
   66  741a                  ; je 82
   68  4889fe                ; mov rsi,rdi
@@ -99,7 +99,7 @@ const listing = `
   b9  c3                    ; ret
 `;
 
-const code = Buffer.from(Array.from(listing.matchAll(/^ {2}\w\w {2}(\w+)/gm), ([, bytes]) => bytes).join(''), 'hex');
+const code = machineCode(listing);
 
 /** The image of a vDSO whose functions use the page at `pageAddress`. @throws if there is no room for the code */
 export function virtualVdso({ image, functions, freeFrom }: Vdso, pageAddress: number): Buffer {

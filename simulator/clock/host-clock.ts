@@ -1,6 +1,7 @@
 import { closeSync, ftruncateSync, openSync } from 'node:fs';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, MS, SECOND } from '../linux.ts';
+import { MAP_SHARED, PROT_READ, PROT_WRITE, SYS } from '#simulator/tracer/constants';
+import { MS, SECOND } from '../linux.ts';
 import type { SeenClocks } from '../protocol.ts';
 import type { Agenda } from './agenda.ts';
 import { page } from './clock-code.ts';
@@ -12,8 +13,6 @@ export type Deadline = Readonly<{ isWall: boolean; ns: number }>;
 type ClockSetting = Readonly<{ path: string; epochSeconds: number; bootNs: number; stepNs: number }>;
 
 const readingsPerTurn = 1000;
-export const READ_AND_WRITE = 3;
-export const MAP_SHARED = 1;
 
 /** The wall clock and the monotonic clock of one host. Both run at one rate, and the wall clock can jump. */
 export class HostClock {
@@ -37,7 +36,7 @@ export class HostClock {
     this.#stepNs = stepNs;
     const file = openSync(path, 'w+');
     ftruncateSync(file, page.size);
-    const address = check(syscall(CALL.mmap, 0, page.size, READ_AND_WRITE, MAP_SHARED, file, 0), 'mmap');
+    const address = check(syscall(SYS.mmap, 0, page.size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0), 'mmap');
     closeSync(file);
     this.page = new NativeBuffer(page.size, address);
     this.page.setWord(page.step, stepNs);

@@ -1,23 +1,43 @@
-/** `struct timespec` and `struct timeval` in the memory of a program. `unitNs` is 1 for the first, and `US` for the second. */
+/** `struct timespec` and `struct timeval` in the memory of a program. They have one layout. `unitNs` is 1 for the first, and `US` for the second. */
+
+import {
+  CLOCK_PROCESS_CPUTIME_ID,
+  CLOCK_REALTIME,
+  CLOCK_REALTIME_ALARM,
+  CLOCK_REALTIME_COARSE,
+  CLOCK_TAI,
+  CLOCK_THREAD_CPUTIME_ID,
+} from '#simulator/tracer/constants';
+import { timespec } from '#simulator/tracer/structures';
 import { SECOND } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { Deadline } from './host-clock.ts';
 
-/** REALTIME, REALTIME_COARSE, REALTIME_ALARM and TAI. */
-const wallClocks: ReadonlySet<number> = new Set([0, 5, 8, 11]);
+const wallClocks: ReadonlySet<number> = new Set([
+  CLOCK_REALTIME,
+  CLOCK_REALTIME_COARSE,
+  CLOCK_REALTIME_ALARM,
+  CLOCK_TAI,
+]);
 
 export function isWallClock(id: number): boolean {
   return wallClocks.has(id);
 }
 
+/** A negative id names the processor time of a certain process or thread. */
+export function isProcessorClock(id: number): boolean {
+  return id === CLOCK_PROCESS_CPUTIME_ID || id === CLOCK_THREAD_CPUTIME_ID || id < 0;
+}
+
 export function readDuration({ memory }: Thread, address: number, unitNs = 1): number {
-  const value = memory.peek(address, 16);
-  return value.word(0) * SECOND + value.word(8) * unitNs;
+  const value = memory.peek(address, timespec.sizeof);
+  return value.word(timespec.tv_sec.offset) * SECOND + value.word(timespec.tv_nsec.offset) * unitNs;
 }
 
 export function readDeadline({ memory, host }: Thread, address: number, isWall: boolean): Deadline {
-  const value = memory.peek(address, 16);
-  return { isWall, ns: (value.word(0) - (isWall ? host.clock.epochSeconds : 0)) * SECOND + value.word(8) };
+  const value = memory.peek(address, timespec.sizeof);
+  const seconds = value.word(timespec.tv_sec.offset) - (isWall ? host.clock.epochSeconds : 0);
+  return { isWall, ns: seconds * SECOND + value.word(timespec.tv_nsec.offset) };
 }
 
 /** The two words of a duration, or of a time since `fromSeconds`. */

@@ -1,8 +1,9 @@
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR, POLL, pollNow } from '../linux.ts';
+import { ERRNO, POLLIN, SYS } from '#simulator/tracer/constants';
+import { pollNow } from '../linux.ts';
 import type { SimulationRequest } from '../protocol.ts';
 
-const standardInput = { descriptor: 0, events: POLL.IN };
+const standardInput = { descriptor: 0, events: POLLIN };
 
 /** The standard input of the supervisor, which comes from the command. */
 export class CommandInput {
@@ -34,8 +35,8 @@ export class CommandInput {
 
   #read(): void {
     const { address, bytes } = this.#chunk;
-    const size = syscall(CALL.read, standardInput.descriptor, address, bytes.length);
+    const size = syscall(SYS.read, standardInput.descriptor, address, bytes.length);
     if (size > 0) this.#bytes = Buffer.concat([this.#bytes, bytes.subarray(0, size)]);
-    else if (size !== -ERROR.EINTR) this.hasEnded = true;
+    else if (size !== -ERRNO.EINTR) this.hasEnded = true;
   }
 }

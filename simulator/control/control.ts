@@ -1,21 +1,23 @@
 import { writeFileSync } from 'node:fs';
-import type { Exit, NodeEvent } from '#interfaces';
+import type { Exit, Interference, InterferenceEffect, NodeEvent } from '#interfaces';
 import type { Link } from '#nemesis';
-import { type Arguments, check, NativeBuffer, syscall } from '#simulator/tracer';
+import { type Arguments, syscall } from '#simulator/tracer';
+import { SYS } from '#simulator/tracer/constants';
 import type { Disk } from '../disk/disk.ts';
-import { CALL, FLAG, MS, SIGNAL } from '../linux.ts';
+import { MS, SIGNAL } from '../linux.ts';
 import { fileTableOf, limitFiles } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
-import { StandardPipes } from '../machine/standard-pipes.ts';
+import { newPipe, StandardPipes } from '../machine/standard-pipes.ts';
+import { ConnectionTrouble } from '../network/connection-trouble.ts';
 import type { Route } from '../network/route.ts';
 import { killProcesses, signalProcess, startProgram } from '../processes/lifecycle.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { Control, ControllerEvent, SupervisorMessage } from '../protocol.ts';
 import { ImageRoot } from '../roots/image-root.ts';
+import { Stall } from '../stalls/stall.ts';
 import { rescheduleTimers } from '../system-calls/timers.ts';
 import type { ControlChannel, World } from '../world.ts';
 import { Executions } from './executions.ts';
-import { type BegunInterference, interfere } from './interfere.ts';
 
 const standardOutput = 1;
 
@@ -34,10 +36,9 @@ export class Controller implements ControlChannel {
   constructor(world: World) {
     this.#world = world;
     this.#control = controlOf(world);
-    const pipe = new NativeBuffer(8);
-    check(syscall(CALL.pipe2, pipe.address, FLAG.CLOEXEC), 'pipe2');
-    this.#events = pipe.view.getInt32(4, true);
-    startProgram(world.clients, world.request.controller, [pipe.view.getInt32(0, true)]);
+    const pipe = newPipe();
+    this.#events = pipe.write;
+    startProgram(world.clients, world.request.controller, [pipe.read]);
   }
 
   takeRequest(thread: Thread, { bufferAt, size }: Arguments<'write'>): void {
@@ -68,7 +69,7 @@ export class Controller implements ControlChannel {
 
   send(event: ControllerEvent): void {
     writeFileSync(this.#events, `${JSON.stringify(event)}\n`);
-    this.#world.clients.noteNews();
+    this.#world.clients.noteChange();
   }
 }
 
@@ -105,7 +106,7 @@ function controlOf(world: World): Control {
       world.clients.beginLife();
       world.ids.skipClients();
     },
-    tell: (message) => tellCommand({ kind: 'told', message }),
+    tell: (message) => tellCommand({ kind: 'message', message }),
     listen: (kinds) => {
       world.control.wanted.clear();
       for (const kind of kinds) world.control.wanted.add(kind);
@@ -119,7 +120,7 @@ function controlOf(world: World): Control {
       network.plugIn(host);
       host.pipes = pipes;
       startProgram(host, command, pipes?.ofProgram ?? host.root.standardStreams);
-      for (const end of pipes?.ofProgram ?? []) syscall(CALL.close, end);
+      for (const end of pipes?.ofProgram ?? []) syscall(SYS.close, end);
     },
     writeInput: (node, text) => world.named(node).pipes?.write(text),
     takeOutput: () => outputs.splice(0),
@@ -181,5 +182,23 @@ function controlOf(world: World): Control {
     watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
     wasRead: (node, byte) => world.named(node).reads.wasRead(byte),
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),
+  };
+}
+
+type BegunInterference = Readonly<{ effect: () => InterferenceEffect; end: () => void }>;
+
+/** Begins a fault that the supervisor performs itself. */
+function interfere(world: World, fault: Interference): BegunInterference {
+  if (fault.kind === 'connection') return new ConnectionTrouble(world, fault);
+  const stalls = fault.nodes.map((node) => new Stall(world.named(node), fault));
+  return {
+    effect: () =>
+      stalls
+        .map((stall) => stall.effect())
+        .reduce(
+          (sum, { hits, first, left }) => ({ hits: sum.hits + hits, first: sum.first ?? first, left: sum.left + left }),
+          { hits: 0, first: null, left: 0 },
+        ),
+    end: () => stalls.forEach((stall) => stall.end()),
   };
 }

@@ -2,7 +2,7 @@ import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs';
 import { hiddenSecrets } from '#foundation';
 import type { Command } from '#interfaces';
 import { syscall } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import { SYS } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import { nodePlaces } from '../places.ts';
 import { killProcesses, startBeside } from '../processes/lifecycle.ts';
@@ -32,7 +32,7 @@ export class Executions {
     const { host, process, path } = this.#open.get(number) as Execution;
     this.#open.delete(number);
     if (process?.hasEnded === false)
-      killProcesses([...host.processes.values()].filter(({ pid }) => syscall(CALL.getpgid, pid) === process.pid));
+      killProcesses([...host.processes.values()].filter(({ pid }) => syscall(SYS.getpgid, pid) === process.pid));
     const output = endsOf(path);
     rmSync(path);
     return hiddenSecrets(output, host.world.request.secrets);

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import type { Rng } from '#foundation';
+import { ERRNO } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
-import { ERROR, MS, SECOND, US } from '../linux.ts';
+import { MS, SECOND, US } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
@@ -13,7 +14,6 @@ import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';
 import { PageCache } from './page-cache.ts';
 import { type PowerLoss, powerLosses, totalLoss } from './power-loss.ts';
-import { ReservedSpace } from './reserved-space.ts';
 import { StoredFile } from './stored-file.ts';
 import type { UnsyncedFile } from './unsynced-file.ts';
 
@@ -57,7 +57,7 @@ export class Disk {
 
   /** The error of a write or sync; 0: none. */
   errorOf(needsRoom: boolean): number {
-    return this.trouble === 'broken' ? ERROR.EIO : this.trouble === 'full' && needsRoom ? ERROR.ENOSPC : 0;
+    return this.trouble === 'broken' ? ERRNO.EIO : this.trouble === 'full' && needsRoom ? ERRNO.ENOSPC : 0;
   }
 
   drawSyncNs(): number {
@@ -150,5 +150,42 @@ export class Disk {
   #commitLater(): void {
     const { agenda } = this.#host.world;
     agenda.set(this.#commitTimer, agenda.nowNs + commitEveryNs);
+  }
+}
+
+/** The blocks that `fallocate` has given to each inode. They are only noted, because real ones would take memory. */
+class ReservedSpace {
+  readonly #ranges = new Map<number, readonly Range[]>();
+
+  add(inode: number, range: Range): void {
+    const { from, to } = inPages(range);
+    const ranges = this.#ranges.get(inode) ?? [];
+    const joined = ranges.filter((other) => other.from <= to && other.to >= from);
+    const whole = {
+      from: Math.min(from, ...joined.map((one) => one.from)),
+      to: Math.max(to, ...joined.map((one) => one.to)),
+    };
+    this.#ranges.set(inode, [...ranges.filter((other) => !joined.includes(other)), whole]);
+  }
+
+  /** A block that is only partly in the range stays. */
+  remove(inode: number, range: Range): void {
+    const from = Math.ceil(range.from / pageBytes) * pageBytes;
+    const to = Math.floor(range.to / pageBytes) * pageBytes;
+    const ranges = this.#ranges.get(inode);
+    if (ranges === undefined || from >= to) return;
+    const parts = ranges.flatMap((one) => [
+      { from: one.from, to: Math.min(one.to, from) },
+      { from: Math.max(one.from, to), to: one.to },
+    ]);
+    this.#ranges.set(
+      inode,
+      parts.filter((part) => part.from < part.to),
+    );
+  }
+
+  /** The end of the reserved space that has this offset; the offset itself if none has. */
+  endAt(inode: number, offset: number): number {
+    return this.#ranges.get(inode)?.find(({ from, to }) => from <= offset && offset < to)?.to ?? offset;
   }
 }

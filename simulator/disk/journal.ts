@@ -1,3 +1,5 @@
+import { invariant } from '#foundation';
+
 /** A change of a name or of the blocks of a file. `inode`: the file whose data cannot be read without it. */
 export type JournalEntry = Readonly<{ inode?: number; commit?: () => void; undo?: () => void }>;
 
@@ -22,6 +24,7 @@ export class Journal {
   }
 
   add(entry: JournalEntry, at: number = this.tick()): void {
+    invariant(at > (this.#entries.at(-1)?.at ?? 0), 'the journal is in the order of its moments');
     if (this.#entries.push({ ...entry, at }) === 1) this.#onFirstEntry();
   }
 

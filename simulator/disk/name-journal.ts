@@ -49,7 +49,9 @@ export class NameJournal {
 
   /** Call it when two names have changed places. */
   recordExchange(path: string, other: string): void {
-    const [one, two, spare] = [this.#real(path), this.#real(other), `${this.#own}/exchanged`];
+    const one = this.#real(path);
+    const two = this.#real(other);
+    const spare = `${this.#own}/exchanged`;
     const undo = (): void => {
       renameSync(one, spare);
       renameSync(two, one);

@@ -72,7 +72,8 @@ function play(steps: readonly Step[], loss: PowerLoss) {
   const names: number[] = [];
   for (const one of steps) {
     const { kind, inode, range: part, fails } = one;
-    const [file, at] = [files[inode], history.length];
+    const file = files[inode];
+    const at = history.length;
     const unsynced = () => cache.file(inode, () => file);
     const call = (run: () => number) => () => (fails ? -1 : run());
     if (kind === 'write')
@@ -143,7 +144,8 @@ function canLeaveFile(
     if (synced > Math.max(...sizes)) return false;
     sizes = sizes.map((size) => Math.max(size, synced));
   }
-  const [least, most] = [Math.min(...sizes), Math.max(...sizes)];
+  const least = Math.min(...sizes);
+  const most = Math.max(...sizes);
   const isBetween = file.size % sectorBytes === 0 && least < file.size && file.size < most;
   if (isLeast ? file.size !== least : !sizes.includes(file.size) && !isBetween) return false;
   return spans.every(({ page, first, last }) => {

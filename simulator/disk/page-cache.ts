@@ -1,3 +1,10 @@
+/**
+ * The page cache of a node. Programs read and write real files in memory, which always have the latest content. For each file with changes, an
+ * `UnsyncedFile` keeps the older versions that the disk may still have. A sync forgets those from before its beginning, and only at its end. Names,
+ * new blocks and set sizes reach the disk in the order of the journal. A power failure keeps a prefix of the journal, and picks among the
+ * versions of each page. So what a finished sync has covered is never lost.
+ */
+import { invariant } from '#foundation';
 import { type FileContent, type Range, wholeFile } from './file-content.ts';
 import type { Journal } from './journal.ts';
 import type { PowerLoss } from './power-loss.ts';
@@ -70,6 +77,7 @@ export class PageCache {
       .flatMap(([file, pages]) => file.dirtyPages(lostFrom).map((page) => ({ ...page, pages })))
       .toSorted((a, b) => a.changedAt - b.changedAt || a.page - b.page);
     const contents = loss.pages(dirty);
+    invariant(contents.length === dirty.length, 'a power failure decides about each dirty page');
     dirty.forEach(({ page, pages }, index) => pages.set(page, contents[index] as Buffer));
     for (const [file, pages] of left) file.restore(pages, loss.size(file.sizes(lostFrom)));
     this.#journal.undoAll();
@@ -80,6 +88,7 @@ export class PageCache {
   #putSettledAside(): void {
     for (const [inode, file] of this.#files) {
       if (!file.isSettled && !file.content.isDeleted) continue;
+      invariant(!this.#spare.has(inode), 'the page cache has each file once');
       this.#spare.set(inode, file.content);
       this.#files.delete(inode);
     }

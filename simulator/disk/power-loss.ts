@@ -70,7 +70,8 @@ function scattered(rng: Rng): PowerLoss {
 
 /** The size grows with each write, or as the blocks of a write reach the disk. */
 function anySize(sizes: readonly number[], rng: Rng): number {
-  const [least, most] = [Math.floor(first(sizes) / sectorBytes) + 1, Math.ceil(last(sizes) / sectorBytes) - 1];
+  const least = Math.floor(first(sizes) / sectorBytes) + 1;
+  const most = Math.ceil(last(sizes) / sectorBytes) - 1;
   if (least <= most && rng.fraction() < 0.5) return rng.int(least, most) * sectorBytes;
   return rng.fraction() < 0.5 ? last(sizes) : rng.pick(sizes);
 }

@@ -2,10 +2,10 @@ import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { callNumbers, type Filter, lengthOf, spansOf } from '#simulator/tracer';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
+import { pageBytes } from './file-content.ts';
 
 type Watched = Readonly<{ device: number; inode: number; at: number }>;
 
-const pageBytes = 4096;
 /** The calls that stop only the programs of a node with a watched byte. */
 export const watchedCalls = 'pread64 preadv munmap';
 
@@ -78,7 +78,8 @@ export class ReadWatch {
 
 /** The highest bit of a page's entry in `pagemap`. */
 function isPresent(tid: number, address: number): boolean {
-  const [file, entry] = [openSync(`/proc/${tid}/pagemap`, 'r'), Buffer.alloc(8)];
+  const file = openSync(`/proc/${tid}/pagemap`, 'r');
+  const entry = Buffer.alloc(8);
   try {
     readSync(file, entry, 0, 8, 8 * Math.floor(address / pageBytes));
     return entry.readInt8(7) < 0;

@@ -1,11 +1,10 @@
 import { closeSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import { SEEK_DATA, SEEK_END, SEEK_HOLE, SYS } from '#simulator/tracer/constants';
+import { stat } from '#simulator/tracer/structures';
 import { type FileContent, inPages, pageBytes, type Range } from './file-content.ts';
 
-const SEEK = { END: 2, DATA: 3, HOLE: 4 } as const;
-const status = new NativeBuffer(144);
-const linkCountAt = 16;
+const status = new NativeBuffer(stat.sizeof);
 const chunk = Buffer.alloc(64 * pageBytes);
 const chunkPages = Array.from({ length: 64 }, (_, index) => chunk.subarray(index * pageBytes, (index + 1) * pageBytes));
 
@@ -18,21 +17,21 @@ export class StoredFile implements FileContent {
   }
 
   get size(): number {
-    return syscall(CALL.lseek, this.#file, 0, SEEK.END);
+    return syscall(SYS.lseek, this.#file, 0, SEEK_END);
   }
 
   get isDeleted(): boolean {
-    syscall(CALL.fstat, this.#file, status.address);
-    return status.word(linkCountAt) === 0;
+    syscall(SYS.fstat, this.#file, status.address);
+    return stat.st_nlink.get(status.bytes) === 0;
   }
 
   *pagesIn(range: Range): Generator<readonly [number, Buffer]> {
     const { from, to } = inPages(range);
     for (let page = from; page < to; ) {
-      page = syscall(CALL.lseek, this.#file, page, SEEK.DATA);
+      page = syscall(SYS.lseek, this.#file, page, SEEK_DATA);
       if (page < 0 || page >= to) return;
       // The search for a hole takes as long as the file is, so a short range goes page by page.
-      const hole = to - page <= chunk.length ? page + 1 : syscall(CALL.lseek, this.#file, page, SEEK.HOLE);
+      const hole = to - page <= chunk.length ? page + 1 : syscall(SYS.lseek, this.#file, page, SEEK_HOLE);
       const end = inPages({ from: page, to: Math.min(hole, to) }).to;
       while (page < end) {
         const length = Math.min(chunk.length, end - page);

@@ -1,3 +1,4 @@
+import { invariant } from '#foundation';
 import { blankPage, type FileContent, inPages, pageBytes, type Range, wholeFile } from './file-content.ts';
 import type { Journal } from './journal.ts';
 
@@ -160,6 +161,7 @@ export class UnsyncedFile {
   /** A blank page may be a hole, so it counts as one. */
   #keep(page: number, bytes: Buffer, until: number, isFreed: boolean): void {
     const versions = this.#pages.get(page) ?? [];
+    invariant(until >= (versions.at(-1)?.until ?? 0), 'the versions of a page are in order');
     this.#pages.set(page, versions);
     versions.push({ bytes, until, needsJournal: isFreed || bytes === blankPage });
     if (versions.length <= versionsMax) return;
@@ -184,7 +186,9 @@ export class UnsyncedFile {
   }
 
   #stopAwaiting(at: number): void {
-    this.#awaited.splice(this.#awaited.indexOf(at), 1);
+    const place = this.#awaited.indexOf(at);
+    invariant(place >= 0, 'a sync or a journal entry ends once');
+    this.#awaited.splice(place, 1);
   }
 
   /** Of those without a call. A size that it does not know was set by a fault, directly on the disk. */

@@ -82,7 +82,8 @@ export class Capture {
   sync(thread: Thread): (isDone: boolean) => void {
     const { host, args } = thread;
     const file = args.descriptor === undefined ? null : thread.inspect(args.descriptor);
-    const [atNs, path] = [this.#nowNs, file === null ? `(${thread.callName})` : pathOf(host, file)];
+    const atNs = this.#nowNs;
+    const path = file === null ? `(${thread.callName})` : pathOf(host, file);
     return (isDone) => this.#add({ is: 'sync', atNs, host: host.index, path, endNs: this.#nowNs, isDone });
   }
 

@@ -2,7 +2,30 @@
 import { closeSync, ftruncateSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { orElse } from '#foundation';
 import { NativeBuffer, Registers, syscall } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import {
+  ET_CORE,
+  NT_AUXV,
+  NT_PRFPREG,
+  NT_PRPSINFO,
+  NT_PRSTATUS,
+  PF_R,
+  PF_W,
+  PF_X,
+  PT_LOAD,
+  PT_NOTE,
+  PTRACE_GETFPREGS,
+  SYS,
+} from '#simulator/tracer/constants';
+import {
+  Elf64_Ehdr,
+  Elf64_Nhdr,
+  Elf64_Phdr,
+  elf_prpsinfo,
+  elf_prstatus,
+  elf_siginfo,
+  user_fpregs_struct,
+} from '#simulator/tracer/structures';
+import { elfHeader } from '../machine/elf.ts';
 import type { Thread } from '../processes/thread.ts';
 
 type Mapping = Readonly<{ start: number; end: number; rights: string; offset: number; isFile: boolean; path: string }>;
@@ -10,10 +33,6 @@ type Mapping = Readonly<{ start: number; end: number; rights: string; offset: nu
 type Segment = Mapping & Readonly<{ size: number }>;
 
 const page = 4096;
-const NOTE = { STATUS: 1, FLOATING_POINT: 2, PROCESS: 3, VECTOR: 6 } as const;
-const [PT_LOAD, PT_NOTE] = [1, 4];
-const [headerBytes, segmentBytes] = [64, 56];
-const PTRACE_GETFPREGS = 14;
 /** Bits of the highest byte of an entry in `pagemap`. */
 const PAGE = { IN_USE: 0xc0, OF_FILE: 0x20 } as const;
 /** A database may map far more than it has. */
@@ -26,29 +45,28 @@ export function writeCore(
   { threads, signal }: Readonly<{ threads: readonly Thread[]; signal: number }>,
 ): void {
   const proc = `/proc/${threads[0]?.tid}`;
-  const [core, memory, pagemap] = [
-    openSync(path, 'w', 0o600),
-    openSync(`${proc}/mem`, 'r'),
-    openSync(`${proc}/pagemap`, 'r'),
-  ];
+  const core = openSync(path, 'w', 0o600);
+  const memory = openSync(`${proc}/mem`, 'r');
+  const pagemap = openSync(`${proc}/pagemap`, 'r');
   try {
     const segments = mappingsOf(proc).map((mapping): Segment => ({ ...mapping, size: sizeInCore(mapping, pagemap) }));
     const notes = Buffer.concat([
-      note(NOTE.PROCESS, processInfo(threads[0] as Thread, proc)),
-      note(NOTE.VECTOR, readFileSync(`${proc}/auxv`)),
+      note(NT_PRPSINFO, processInfo(threads[0] as Thread, proc)),
+      note(NT_AUXV, readFileSync(`${proc}/auxv`)),
       ...threads.flatMap((thread) => threadNotes(thread, signal)),
     ]);
-    const notesAt = headerBytes + segmentBytes * (segments.length + 1);
-    const table = [programHeader(PT_NOTE, 0, [notesAt, 0, 0, notes.length, 0, 4])];
+    const notesAt = Elf64_Ehdr.sizeof + Elf64_Phdr.sizeof * (segments.length + 1);
+    const table = [Elf64_Phdr.encode({ p_type: PT_NOTE, p_offset: notesAt, p_filesz: notes.length, p_align: 4 })];
     let at = page * Math.ceil((notesAt + notes.length) / page);
     for (const segment of segments) {
       const { start, end, rights, size } = segment;
-      const flags = (rights[0] === 'r' ? 4 : 0) | (rights[1] === 'w' ? 2 : 0) | (rights[2] === 'x' ? 1 : 0);
-      table.push(programHeader(PT_LOAD, flags, [at, start, 0, size, end - start, page]));
+      const flags = (rights[0] === 'r' ? PF_R : 0) | (rights[1] === 'w' ? PF_W : 0) | (rights[2] === 'x' ? PF_X : 0);
+      const place = { p_offset: at, p_vaddr: start, p_filesz: size, p_memsz: end - start };
+      table.push(Elf64_Phdr.encode({ p_type: PT_LOAD, p_flags: flags, ...place, p_align: page }));
       copyPages(segment, { memory, pagemap, core, at });
       at += size;
     }
-    const head = Buffer.concat([fileHeader(table.length), ...table, notes]);
+    const head = Buffer.concat([elfHeader({ e_type: ET_CORE, e_phnum: table.length }), ...table, notes]);
     writeSync(core, head, 0, head.length, 0);
     ftruncateSync(core, at);
   } finally {
@@ -59,7 +77,8 @@ export function writeCore(
 function mappingsOf(proc: string): readonly Mapping[] {
   const lines = readFileSync(`${proc}/maps`, 'utf8').matchAll(/^(\w+)-(\w+) (r...) (\w+) \S+ (\d+) *(.*)/gm);
   return Array.from(lines, ([, from = '', to = '', rights = '', offset = '', inode, path = '']): Mapping => {
-    const [start, end] = [Number.parseInt(from, 16), Number.parseInt(to, 16)];
+    const start = Number.parseInt(from, 16);
+    const end = Number.parseInt(to, 16);
     return { start, end, rights, offset: Number.parseInt(offset, 16), isFile: inode !== '0', path };
   }).filter(({ path }) => !/^\[v(?:var|syscall)/.test(path));
 }
@@ -81,7 +100,8 @@ function copyPages(
   { start, size, isFile, rights, path }: Segment,
   { memory, pagemap, core, at }: Readonly<Record<'memory' | 'pagemap' | 'core' | 'at', number>>,
 ): void {
-  const [bytes, zeros] = [Buffer.alloc(page), Buffer.alloc(page)];
+  const bytes = Buffer.alloc(page);
+  const zeros = Buffer.alloc(page);
   const hasContentAnyway = path === '[vdso]' || (isFile && (rights[3] === 'p' || size <= sharedBytesMax / 4));
   for (let done = 0; done < size; done += pagesPerStep * page) {
     for (const [place, state] of pageStates(
@@ -107,52 +127,26 @@ function pageStates(pagemap: number, address: number, count: number): Uint8Array
 
 /** `struct elf_prstatus`, and the registers of floating point. */
 function threadNotes({ tid }: Thread, signal: number): readonly Buffer[] {
-  const [status, floating] = [Buffer.alloc(336), new NativeBuffer(512)];
-  status.writeInt32LE(signal, 0);
-  status.writeInt16LE(signal, 12);
-  status.writeInt32LE(tid, 32);
-  new Registers(tid).load().bytes.copy(status, 112);
-  syscall(CALL.ptrace, PTRACE_GETFPREGS, tid, 0, floating.address);
-  return [note(NOTE.STATUS, status), note(NOTE.FLOATING_POINT, floating.bytes)];
+  const status = elf_prstatus.encode({ pr_cursig: signal, pr_pid: tid, pr_reg: new Registers(tid).load().bytes });
+  elf_siginfo.si_signo.set(status, signal, elf_prstatus.pr_info.offset);
+  const floating = new NativeBuffer(user_fpregs_struct.sizeof);
+  syscall(SYS.ptrace, PTRACE_GETFPREGS, tid, 0, floating.address);
+  return [note(NT_PRSTATUS, status), note(NT_PRFPREG, floating.bytes)];
 }
 
 /** `struct elf_prpsinfo`. */
 function processInfo({ process }: Thread, proc: string): Buffer {
-  const info = Buffer.alloc(136);
-  info.writeInt32LE(process.pid, 24);
-  info.write(process.name, 40, 15);
-  info.write(readFileSync(`${proc}/cmdline`, 'utf8').replaceAll('\0', ' ').trim(), 56, 79);
+  const info = elf_prpsinfo.encode({ pr_pid: process.pid });
+  const commandLine = readFileSync(`${proc}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
+  // Both texts end with a zero.
+  elf_prpsinfo.pr_fname.slice(info).subarray(0, -1).write(process.name);
+  elf_prpsinfo.pr_psargs.slice(info).subarray(0, -1).write(commandLine);
   return info;
 }
 
 function note(type: number, content: Buffer): Buffer {
-  const head = Buffer.alloc(20);
-  for (const [place, word] of ['CORE\0'.length, content.length, type].entries()) head.writeUInt32LE(word, 4 * place);
-  head.write('CORE', 12);
-  return Buffer.concat([head, content], head.length + 4 * Math.ceil(content.length / 4));
-}
-
-function programHeader(type: number, flags: number, words: readonly number[]): Buffer {
-  const header = Buffer.alloc(segmentBytes);
-  header.writeUInt32LE(type, 0);
-  header.writeUInt32LE(flags, 4);
-  for (const [place, word] of words.entries()) header.writeBigUInt64LE(BigInt(word), 8 + 8 * place);
-  return header;
-}
-
-/** Of a core for x86-64, whose program headers follow it. */
-function fileHeader(count: number): Buffer {
-  const header = Buffer.alloc(headerBytes);
-  header.write('\x7fELF\x02\x01\x01', 'latin1');
-  for (const [at, value] of [
-    [16, 4],
-    [18, 62],
-    [20, 1],
-    [32, headerBytes],
-    [52, headerBytes],
-    [54, segmentBytes],
-    [56, count],
-  ] as const)
-    header.writeUInt16LE(value, at);
-  return header;
+  const owner = Buffer.from('CORE\0');
+  const padded = (bytes: Buffer): Buffer => Buffer.concat([bytes], 4 * Math.ceil(bytes.length / 4));
+  const head = Elf64_Nhdr.encode({ n_namesz: owner.length, n_descsz: content.length, n_type: type });
+  return Buffer.concat([head, padded(owner), padded(content)]);
 }

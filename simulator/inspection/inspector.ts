@@ -56,7 +56,8 @@ export class Inspector {
 
   /** The thread is about to write to a file. */
   atWrite(thread: Thread, file: Descriptor, size: number): void {
-    const [{ host, afterCall }, { stop }] = [thread, this.#wanted];
+    const { host, afterCall } = thread;
+    const { stop } = this.#wanted;
     if (host.isNode && file.device === host.disk?.device) this.capture?.write(thread, file, size);
     if (stop?.kind !== 'line' || stop.node !== host.name || !host.log.isOutput(file)) return;
     thread.afterCall = () => {

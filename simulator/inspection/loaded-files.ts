@@ -1,12 +1,12 @@
 import { copyFileSync, mkdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
 import { orElse } from '#foundation';
+import { AT_PHDR, AT_PHNUM, DT_DEBUG, DT_NULL, PT_DYNAMIC, PT_PHDR } from '#simulator/tracer/constants';
+import { Elf64_Dyn, Elf64_Phdr, link_map, r_debug } from '#simulator/tracer/structures';
+import { auxiliaryVector } from '../machine/elf.ts';
 import type { Thread } from '../processes/thread.ts';
 import { programFunctions } from '../stalls/program-functions.ts';
 
-const AT = { PHDR: 3n, PHNUM: 5n } as const;
-const PT = { DYNAMIC: 2, PHDR: 6 } as const;
-const DT_DEBUG = 21;
 const librariesMax = 2000;
 
 /**
@@ -32,23 +32,24 @@ export function copyLoadedFiles(thread: Thread, root: string): Readonly<{ progra
 
 /** From the list that the loader keeps for debuggers. */
 function libraryNames({ tid, memory }: Thread): readonly string[] {
-  const vector = readFileSync(`/proc/${tid}/auxv`);
-  const given = (wanted: bigint): number => {
-    for (let at = 0; at < vector.length; at += 16)
-      if (vector.readBigUInt64LE(at) === wanted) return Number(vector.readBigUInt64LE(at + 8));
-    return 0;
-  };
-  const headers = Array.from({ length: given(AT.PHNUM) }, (_, place) => given(AT.PHDR) + 56 * place);
-  const [own, dynamic] = [PT.PHDR, PT.DYNAMIC].map((type) => headers.find((at) => memory.readInt(at) === type));
+  const vector = auxiliaryVector(readFileSync(`/proc/${tid}/auxv`));
+  const headersAt = vector.get(AT_PHDR) ?? 0;
+  const headers = Array.from(
+    { length: vector.get(AT_PHNUM) ?? 0 },
+    (_, place) => headersAt + Elf64_Phdr.sizeof * place,
+  );
+  const [own, dynamic] = [PT_PHDR, PT_DYNAMIC].map((type) =>
+    headers.find((at) => memory.get(Elf64_Phdr.p_type, at) === type),
+  );
   if (own === undefined || dynamic === undefined) return [];
-  let entry = given(AT.PHDR) - memory.readWord(own + 16) + memory.readWord(dynamic + 16);
-  while (![0, DT_DEBUG].includes(memory.readWord(entry))) entry += 16;
+  let entry = headersAt - memory.get(Elf64_Phdr.p_vaddr, own) + memory.get(Elf64_Phdr.p_vaddr, dynamic);
+  while (![DT_NULL, DT_DEBUG].includes(memory.get(Elf64_Dyn.d_tag, entry))) entry += Elf64_Dyn.sizeof;
   const names: string[] = [];
   for (
-    let link = memory.readWord(memory.readWord(entry + 8) + 8);
+    let link = memory.get(r_debug.r_map, memory.get(Elf64_Dyn.d_un, entry));
     link !== 0 && names.length < librariesMax;
-    link = memory.readWord(link + 24)
+    link = memory.get(link_map.l_next, link)
   )
-    names.push(memory.readText(memory.readWord(link + 8)));
+    names.push(memory.readText(memory.get(link_map.l_name, link)));
   return names;
 }

@@ -1,15 +1,16 @@
 /** What `stat` tells about a file outside the disk of a node. A copy of the file on another machine has to look the same. */
 import { constants } from 'node:fs';
-import { AT_FDCWD, type NativeBuffer, pathAt } from '#simulator/tracer';
+import { pathAt } from '#simulator/tracer';
+import { AT_FDCWD } from '#simulator/tracer/constants';
+import { stat, timespec } from '#simulator/tracer/structures';
 import { places } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
 
-const stat = { device: 0, inode: 8, links: 16, mode: 24, size: 48, blockSize: 56, blocks: 64 } as const;
-const [accessedAt, modifiedAt, changedAt] = [72, 88, 104];
 /** Of a range for local use. */
 const device = 241 * 256;
 const blockBytes = 4096;
-const [firstFile, firstStream] = [1000, 2 ** 30];
+const firstFile = 1000;
+const firstStream = 2 ** 30;
 
 /** `isCheckedOut`: its time of modification is that of a checkout or a build. */
 type Identity = Readonly<{ inode: number; isCheckedOut: boolean }>;
@@ -20,33 +21,33 @@ export class FileIdentities {
   readonly #streams = new Map<string, Identity>();
 
   /** Rewrites the result of the call at which the thread stands. `isOld`: the file has not changed during the run. */
-  disguise(thread: Thread, status: NativeBuffer, isOld: boolean): void {
-    const type = status.view.getUint32(stat.mode, true) & constants.S_IFMT;
+  disguise(thread: Thread, status: Buffer, isOld: boolean): void {
+    const type = stat.st_mode.get(status) & constants.S_IFMT;
     const { inode, isCheckedOut } = this.#identityOf(thread, status, type);
-    status.setWord(stat.device, device);
-    status.setWord(stat.inode, inode);
-    status.setWord(stat.blockSize, blockBytes);
+    stat.st_dev.set(status, device);
+    stat.st_ino.set(status, inode);
+    stat.st_blksize.set(status, blockBytes);
     if (type === constants.S_IFDIR) {
-      status.setWord(stat.size, blockBytes);
-      status.setWord(stat.blocks, 8);
-      status.setWord(stat.links, Math.min(1, status.word(stat.links))); // as on btrfs, it does not count subfolders
+      stat.st_size.set(status, blockBytes);
+      stat.st_blocks.set(status, 8);
+      stat.st_nlink.set(status, Math.min(1, stat.st_nlink.get(status))); // as on btrfs, it does not count subfolders
     }
     if (!isOld) return;
-    status.setWord(stat.blocks, 8 * Math.ceil(status.word(stat.size) / blockBytes));
-    if (isCheckedOut) status.view.setUint32(stat.mode, status.view.getUint32(stat.mode, true) & ~0o022, true); // the umask of the user
+    stat.st_blocks.set(status, 8 * Math.ceil(stat.st_size.get(status) / blockBytes));
+    if (isCheckedOut) stat.st_mode.set(status, stat.st_mode.get(status) & ~0o022); // the umask of the user
     // Installed files keep their time, which Python and Java compare with their caches.
     const keepsTime = type === constants.S_IFREG && !isCheckedOut;
-    const seconds = keepsTime ? status.word(modifiedAt) : thread.host.clock.epochSeconds;
-    for (const at of [accessedAt, modifiedAt, changedAt]) {
-      status.setWord(at, seconds);
-      status.setWord(at + 8, 0);
+    const seconds = keepsTime ? timespec.tv_sec.get(status, stat.st_mtim.offset) : thread.host.clock.epochSeconds;
+    for (const { offset } of [stat.st_atim, stat.st_mtim, stat.st_ctim]) {
+      timespec.tv_sec.set(status, seconds, offset);
+      timespec.tv_nsec.set(status, 0, offset);
     }
   }
 
-  #identityOf({ tid, args, host: { root } }: Thread, status: NativeBuffer, type: number): Identity {
+  #identityOf({ tid, args, host: { root } }: Thread, status: Buffer, type: number): Identity {
     const isStream = type === constants.S_IFSOCK || type === constants.S_IFIFO;
     const [known, first] = isStream ? [this.#streams, firstStream] : [this.#files, firstFile];
-    const key = status.bytes.toString('latin1', stat.device, stat.links);
+    const key = status.toString('latin1', stat.st_dev.offset, stat.st_ino.offset + stat.st_ino.size);
     let identity = known.get(key);
     if (identity === undefined) {
       const { descriptor, folder = descriptor ?? AT_FDCWD, nameAt = 0 } = args;

@@ -1,28 +1,28 @@
 /** The limit of open files. The kernel enforces it, up to the real hard limit. */
 import { readdirSync } from 'node:fs';
 import { type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR } from '../linux.ts';
+import { ERRNO, RLIMIT_NOFILE, SYS } from '#simulator/tracer/constants';
+import { rlimit } from '#simulator/tracer/structures';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { FileTable } from '../protocol.ts';
 
-export const RLIMIT_NOFILE = 7;
 /** A higher limit would only slow the programs that close every possible descriptor. */
 export const filesMax = 65_536;
 
-const pair = new NativeBuffer(16);
+const real = new NativeBuffer(rlimit.sizeof);
 
 export function giveFileLimit(thread: Thread, args: Arguments<'getrlimit setrlimit prlimit64'>): void {
   const { pid = 0, valueAt = 0, oldAt = 0 } = args;
   const { memory, host } = thread;
   const process = pid === 0 ? thread.process : host.processes.get(pid);
-  if (process === undefined) return thread.answer(-ERROR.ESRCH);
+  if (process === undefined) return thread.answer(-ERRNO.ESRCH);
   const old = process.fileLimits;
   if (valueAt !== 0) {
-    const [soft = 0, hard = 0] = [valueAt, valueAt + 8]
-      .map((at) => memory.readWord(at))
+    const [soft = 0, hard = 0] = [rlimit.rlim_cur, rlimit.rlim_max]
+      .map((field) => memory.get(field, valueAt))
       .map((value) => (value < 0 ? filesMax : Math.min(value, filesMax)));
-    if (soft > hard) return thread.answer(-ERROR.EINVAL);
+    if (soft > hard) return thread.answer(-ERRNO.EINVAL);
     process.fileLimits = [soft, hard];
     limitFiles(process.pid, soft);
   }
@@ -33,8 +33,8 @@ export function giveFileLimit(thread: Thread, args: Arguments<'getrlimit setrlim
 /** Sets the real limit, and returns the one before. The process still sees that of its own. */
 export function limitFiles(pid: number, limit: number): number {
   const before = realLimit(pid);
-  pair.setWord(0, Math.min(limit, pair.word(8)));
-  syscall(CALL.prlimit64, pid, RLIMIT_NOFILE, pair.address, 0);
+  rlimit.rlim_cur.set(real.bytes, Math.min(limit, rlimit.rlim_max.get(real.bytes)));
+  syscall(SYS.prlimit64, pid, RLIMIT_NOFILE, real.address, 0);
   return before;
 }
 
@@ -47,6 +47,7 @@ export function fileTableOf({ pid }: Process): FileTable {
 
 /** The hard limit of the machine stands for `filesMax`. */
 function realLimit(pid: number): number {
-  syscall(CALL.prlimit64, pid, RLIMIT_NOFILE, 0, pair.address);
-  return pair.word(0) === pair.word(8) ? filesMax : Math.min(pair.word(0), filesMax);
+  syscall(SYS.prlimit64, pid, RLIMIT_NOFILE, 0, real.address);
+  const soft = rlimit.rlim_cur.get(real.bytes);
+  return soft === rlimit.rlim_max.get(real.bytes) ? filesMax : Math.min(soft, filesMax);
 }

@@ -1,6 +1,7 @@
 import { appendFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { cutLog, hiddenSecrets, type Secrets, secretPartLength, storeFull } from '#foundation';
 import { callNumber, syscall } from '#simulator/tracer';
+import { FALLOC_FL_KEEP_SIZE, FALLOC_FL_PUNCH_HOLE } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
 import { MS } from '../linux.ts';
 import { nodePlaces, places } from '../places.ts';
@@ -14,7 +15,7 @@ const announced = { lines: 4, length: 300 } as const;
 const standardError = 2;
 /** About so much output stays in memory. */
 const chunkBytes = 4 * 2 ** 20;
-const [fallocate, PUNCH_HOLE_AND_KEEP_SIZE] = [callNumber('fallocate'), 3];
+const fallocate = callNumber('fallocate');
 
 /** The output of a host's programs. They write to a file in memory, from which it is copied to the log without secrets, up to its limit. */
 export class HostLog {
@@ -72,7 +73,7 @@ export class HostLog {
     }
     if (this.#isCut) this.#readBytes = size;
     if (this.#readBytes - this.#freedBytes < chunkBytes) return;
-    syscall(fallocate, this.descriptor, PUNCH_HOLE_AND_KEEP_SIZE, 0, this.#readBytes);
+    syscall(fallocate, this.descriptor, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 0, this.#readBytes);
     this.#freedBytes = this.#readBytes;
   }
 

@@ -71,7 +71,7 @@ export class Host {
   #root: Root | null = null;
   /** The wall time at the last change of each file outside its disk. */
   readonly #touchedAtNs = new Map<string, number>();
-  #hasNews = false;
+  #hasChanged = false;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 
   constructor(world: World, name: string, index: number) {
@@ -144,17 +144,17 @@ export class Host {
   }
 
   /** Call it when a descriptor may have become ready. */
-  noteNews(): void {
-    this.#hasNews = true;
+  noteChange(): void {
+    this.#hasChanged = true;
     this.watchers.forget();
   }
 
   /** Sends what its programs have written, and wakes the threads whose descriptors are ready. */
   settle(): void {
-    if (!this.#hasNews) return;
+    if (!this.#hasChanged) return;
     if (this.pipes?.exchange() === true) this.watchers.forget();
     this.watchers.settle();
-    this.#hasNews = false;
+    this.#hasChanged = false;
   }
 
   /** Tells the controller of an event, if it listens. */

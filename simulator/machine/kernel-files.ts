@@ -97,7 +97,8 @@ const lines: Readonly<Record<string, Readonly<Record<string, string | number>>>>
 
 /** The files that tell how much memory a host has. Half of it is always free. `hasGroup`: a control group sets the limit. */
 export function memoryFiles(bytes: number, { hasGroup }: Readonly<{ hasGroup: boolean }>): Record<string, string> {
-  const [all, half] = [Math.floor(bytes / 1024), Math.floor(bytes / 2048)];
+  const all = Math.floor(bytes / 1024);
+  const half = Math.floor(bytes / 2048);
   return {
     '/proc/meminfo':
       table(

@@ -1,11 +1,12 @@
 /** The resource limits that programs see. They are those of a usual server, whatever the user's shell has set. */
 import { readFileSync } from 'node:fs';
 import { type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
+import { RLIMIT_NOFILE, SYS } from '#simulator/tracer/constants';
+import { rlimit } from '#simulator/tracer/structures';
 import { page } from '../clock/clock-code.ts';
-import { CALL } from '../linux.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
-import { giveFileLimit, RLIMIT_NOFILE } from './file-limit.ts';
+import { giveFileLimit } from './file-limit.ts';
 
 /** In the order of their numbers. */
 const names =
@@ -31,10 +32,10 @@ const needed: Readonly<Record<string, number>> = {
 /** The soft limits at the start, unless they are the hard ones. That of the stack decides where libraries are mapped. */
 const soft: Readonly<Record<string, number>> = { stack: stackBytes, core: 0 };
 
-const pair = new NativeBuffer(16);
+const pair = new NativeBuffer(rlimit.sizeof);
 const realHard: readonly number[] = names.map((_, resource) => {
-  syscall(CALL.prlimit64, 0, resource, 0, pair.address);
-  return pair.word(8);
+  syscall(SYS.prlimit64, 0, resource, 0, pair.address);
+  return rlimit.rlim_max.get(pair.bytes);
 });
 
 /** The real hard limits that are too low, such as `nofile=256`. */
@@ -46,9 +47,9 @@ export const lowLimits: readonly string[] = names.flatMap((name, resource) => {
 /** Sets the soft limits of the supervisor, which all programs inherit. */
 export function resetLimits(): void {
   for (const [resource, name] of names.entries()) {
-    pair.setWord(0, withinHard(resource, soft[name] ?? unlimited));
-    pair.setWord(8, withinHard(resource, unlimited));
-    syscall(CALL.prlimit64, 0, resource, pair.address, 0);
+    rlimit.rlim_cur.set(pair.bytes, withinHard(resource, soft[name] ?? unlimited));
+    rlimit.rlim_max.set(pair.bytes, withinHard(resource, unlimited));
+    syscall(SYS.prlimit64, 0, resource, pair.address, 0);
   }
 }
 
@@ -57,13 +58,17 @@ export function giveLimit(thread: Thread, args: Arguments<'getrlimit setrlimit p
   const { resource, valueAt = 0, oldAt = 0 } = args;
   if (resource === RLIMIT_NOFILE) return giveFileLimit(thread, args);
   const { memory, process } = thread;
-  const [limit, hard = unlimited] = [constant[names[resource] ?? ''], realHard[resource]];
+  const limit = constant[names[resource] ?? ''];
+  const hard = realHard[resource] ?? unlimited;
   if (limit !== undefined) {
     if (oldAt !== 0) memory.writeWords(oldAt, limit, limit);
     return thread.answer(0);
   }
   if (hard === unlimited) return;
-  const pairAt = (address: number): readonly number[] => [memory.readWord(address), memory.readWord(address + 8)];
+  const pairAt = (address: number): readonly number[] => [
+    memory.get(rlimit.rlim_cur, address),
+    memory.get(rlimit.rlim_max, address),
+  ];
   const copyAt = process.space.clockPage + page.path;
   if (valueAt !== 0) memory.writeWords(copyAt, ...pairAt(valueAt).map((value) => withinHard(resource, value)));
   if (thread.execute(valueAt === 0 ? undefined : { valueAt: copyAt }) < 0 || oldAt === 0) return;

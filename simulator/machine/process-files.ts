@@ -17,7 +17,8 @@ import { limitsText } from './limits.ts';
 type Asked = Readonly<{ asker: Thread; id: number; subject: Thread | null; process: Process }>;
 type Mount = Readonly<{ at: string; source: string; type: string; device: string }>;
 
-const [virtualBytes, residentPages] = [2 ** 26, 4096];
+const virtualBytes = 2 ** 26;
+const residentPages = 4096;
 
 const texts: Readonly<Record<string, (asked: Asked) => string>> = {
   '/proc/stat': ({ asker: { host } }) => {
@@ -68,7 +69,8 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
     const { id, process, subject } = asked;
     const { name, state, family } = describe(asked);
     const { user, group, groups } = process.user;
-    const [size, resident] = [virtualBytes / 1024, 4 * residentPages];
+    const size = virtualBytes / 1024;
+    const resident = 4 * residentPages;
     const field = (key: string, value: unknown): string => `${key}:\t${String(value)}`;
     const identity = {
       Name: name,

@@ -4,8 +4,21 @@
  */
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { callNumber, check, type Injector, NativeBuffer, REGISTER, type Registers, syscall } from '#simulator/tracer';
-import { CALL, SIGNAL } from '../linux.ts';
+import { callNumber, check, type Injector, NativeBuffer, type Registers, syscall } from '#simulator/tracer';
+import {
+  ARCH_SET_CPUID,
+  MAP_ANONYMOUS,
+  MAP_PRIVATE,
+  PROT_EXEC,
+  PROT_READ,
+  PROT_WRITE,
+  SA_ONSTACK,
+  SA_RESTORER,
+  SYS,
+} from '#simulator/tracer/constants';
+import { REGISTER, sigaction } from '#simulator/tracer/structures';
+import { machineCode } from '#simulator/tracer/vdso';
+import { SIGNAL } from '../linux.ts';
 
 type Answer = readonly [eax: number, ebx: number, ecx: number, edx: number];
 
@@ -51,8 +64,7 @@ export const seenProcessor: string = isSimulated
   ? 'simulated'
   : `${field('model name')} (features ${hash('sha256', field('flags')).slice(0, 8)})`;
 
-const [archPrctl, ARCH_SET_CPUID] = [callNumber('arch_prctl'), 0x1012];
-const rbx = 40;
+const archPrctl = callNumber('arch_prctl');
 
 /** Each exec ends the trapping, so call it for each new program. */
 export function trapCpuid(injector: Injector): void {
@@ -63,16 +75,32 @@ export function trapCpuid(injector: Injector): void {
 export function answerCpuid(registers: Registers): void {
   const [leaf, subleaf] = [REGISTER.rax, REGISTER.rcx].map((at) => registers.view.getUint32(at, true).toString(16));
   const answer = answers[`${leaf}`] ?? answers[`${leaf}.${subleaf}`];
-  for (const [index, at] of [REGISTER.rax, rbx, REGISTER.rcx, REGISTER.rdx].entries())
+  for (const [index, at] of [REGISTER.rax, REGISTER.rbx, REGISTER.rcx, REGISTER.rdx].entries())
     registers.setWord(at, answer?.[index] ?? 0);
 }
 
-/**
- * A handler of SIGSEGV that allows `cpuid`, which is then tried again; any other fault ends the process. Then the code to which it returns.
- * arch_prctl(ARCH_GET_CPUID); test eax,eax; jz +2; ud2; arch_prctl(ARCH_SET_CPUID, 1); ret; rt_sigreturn
- */
-const ownHandler = ['b89e000000bf111000000f0585c074020f0bb89e000000bf12100000be010000000f05c3', 'b80f0000000f05'];
-const [SA_RESTORER, SA_ONSTACK] = [0x4000000, 0x8000000];
+export const listings: Readonly<Record<'handler' | 'restorer', string>> = {
+  handler: `
+    ; A handler of SIGSEGV. If arch_prctl(ARCH_GET_CPUID) says that cpuid was not trapped, the fault ends the process.
+    00  b89e000000  ; mov eax,0x9e
+    05  bf11100000  ; mov edi,0x1011
+    0a  0f05        ; syscall
+    0c  85c0        ; test eax,eax
+    0e  7402        ; je 12
+    10  0f0b        ; ud2
+    ; arch_prctl(ARCH_SET_CPUID, 1), after which cpuid is tried again
+    12  b89e000000  ; mov eax,0x9e
+    17  bf12100000  ; mov edi,0x1012
+    1c  be01000000  ; mov esi,0x1
+    21  0f05        ; syscall
+    23  c3          ; ret
+  `,
+  restorer: `
+    ; rt_sigreturn
+    00  b80f000000  ; mov eax,0xf
+    05  0f05        ; syscall
+  `,
+};
 let hasOwnHandler: boolean | undefined;
 
 /**
@@ -85,12 +113,13 @@ export function trapOwnCpuid(): void {
 }
 
 function installOwnHandler(): boolean {
-  const [anyAccess, privateAndAnonymous] = [7, 0x22];
-  const address = syscall(CALL.mmap, 0, 4096, anyAccess, privateAndAnonymous, -1, 0);
+  const address = syscall(SYS.mmap, 0, 4096, PROT_READ | PROT_WRITE | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (address < 0) return false;
-  new NativeBuffer(4096, address).bytes.write(ownHandler.join(''), 'hex');
-  const action = new NativeBuffer(32);
-  const words = [address, SA_RESTORER | SA_ONSTACK, address + (ownHandler[0] ?? '').length / 2];
-  for (const [index, word] of words.entries()) action.setWord(8 * index, word);
-  return syscall(callNumber('rt_sigaction'), SIGNAL.SIGSEGV, action.address, 0, 8) === 0;
+  const handler = machineCode(listings.handler);
+  new NativeBuffer(4096, address).bytes.set(Buffer.concat([handler, machineCode(listings.restorer)]));
+  const action = new NativeBuffer(sigaction.sizeof);
+  sigaction.sa_handler.set(action.bytes, address);
+  sigaction.sa_flags.set(action.bytes, SA_RESTORER | SA_ONSTACK);
+  sigaction.sa_restorer.set(action.bytes, address + handler.length);
+  return syscall(callNumber('rt_sigaction'), SIGNAL.SIGSEGV, action.address, 0, sigaction.sa_mask.size) === 0;
 }

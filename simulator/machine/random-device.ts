@@ -7,8 +7,9 @@ import { hash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { dynamicSymbols, patchCode } from '#simulator/tracer/vdso';
-import { CALL } from '../linux.ts';
+import { MAP_PRIVATE, PROT_READ, PT_LOAD, SYS } from '#simulator/tracer/constants';
+import { Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
+import { dynamicSymbols, machineCode, patchCode } from '#simulator/tracer/vdso';
 import { places } from '../places.ts';
 import type { Root } from '../roots/root.ts';
 
@@ -18,23 +19,49 @@ type Patch = Readonly<{ address: number; code: Buffer }>;
 const library = /\/lib(?:stdc\+\+|crypto)\.so[.\d]*$/;
 /** Node has OpenSSL in its program. */
 const nodeProgram = /^node(?:js)?[-.\d]*$/;
-/** Fills rsi bytes at rdi. again: test rsi,rsi; jle done; xor edx,edx; getrandom; add rdi,rax; sub rsi,rax; jmp again; done: return 1 */
-const fill = '4885f67e1131d2b83e0100000f054801c74829c6ebeab801000000c3';
-/** movsxd rsi,esi */
-const randBytes = `4863f6${fill}`;
-/** mov rdi,rsi; mov rsi,rdx */
-const randBytesEx = `4889f74889d6${fill}`;
-const functions: Readonly<Record<string, string>> = {
-  // std::random_device::_M_getval(): push rax; mov rdi,rsp; mov esi,4; xor edx,edx; mov eax,318 (getrandom); syscall; pop rax; ret
-  _ZNSt13random_device9_M_getvalEv: '504889e7be0400000031d2b83e0100000f0558c3',
-  RAND_bytes: randBytes,
-  RAND_priv_bytes: randBytes,
-  RAND_bytes_ex: randBytesEx,
-  RAND_priv_bytes_ex: randBytesEx,
+/** Each of the two beginnings goes on with `fill`. */
+export const listings: Readonly<Record<'getValue' | 'bytes' | 'bytesEx' | 'fill', string>> = {
+  getValue: `
+    ; Returns 4 bytes from getrandom.
+    00  50          ; push rax
+    01  4889e7      ; mov rdi,rsp
+    04  be04000000  ; mov esi,0x4
+    09  31d2        ; xor edx,edx
+    0b  b83e010000  ; mov eax,0x13e
+    10  0f05        ; syscall
+    12  58          ; pop rax
+    13  c3          ; ret
+  `,
+  bytes: `
+    ; RAND_bytes(buffer, count)
+    00  4863f6  ; movsxd rsi,esi
+  `,
+  bytesEx: `
+    ; RAND_bytes_ex(context, buffer, count)
+    00  4889f7  ; mov rdi,rsi
+    03  4889d6  ; mov rsi,rdx
+  `,
+  fill: `
+    ; Fills rsi bytes at rdi from getrandom, and returns 1.
+    00  4885f6      ; test rsi,rsi
+    03  7e11        ; jle 16
+    05  31d2        ; xor edx,edx
+    07  b83e010000  ; mov eax,0x13e
+    0c  0f05        ; syscall
+    0e  4801c7      ; add rdi,rax
+    11  4829c6      ; sub rsi,rax
+    14  ebea        ; jmp 0
+    16  b801000000  ; mov eax,0x1
+    1b  c3          ; ret
+  `,
 };
-const entryAt = 24;
-const programHeader = { at: 32, count: 56, bytes: 56, offset: 8, address: 16, size: 32, typeLoad: 1 } as const;
-const [PROT_READ, MAP_PRIVATE] = [1, 2];
+const functions: Readonly<Record<string, readonly string[]>> = {
+  _ZNSt13random_device9_M_getvalEv: [listings.getValue], // std::random_device::_M_getval()
+  RAND_bytes: [listings.bytes, listings.fill],
+  RAND_priv_bytes: [listings.bytes, listings.fill],
+  RAND_bytes_ex: [listings.bytesEx, listings.fill],
+  RAND_priv_bytes_ex: [listings.bytesEx, listings.fill],
+};
 
 const copies = new Map<string, string | null>();
 /** By path. The addresses are counted from the entry point. */
@@ -78,11 +105,14 @@ function patchedCopy(path: string, copy: string): string | null {
 function patchesOfProgram(path: string): readonly Patch[] {
   const file = openSync(path, 'r');
   const { size } = fstatSync(file);
-  const mapped = check(syscall(CALL.mmap, 0, size, PROT_READ, MAP_PRIVATE, file, 0), 'mmap');
+  const mapped = check(syscall(SYS.mmap, 0, size, PROT_READ, MAP_PRIVATE, file, 0), 'mmap');
   closeSync(file);
   const elf = new NativeBuffer(size, mapped);
   try {
-    return patchesOf(elf.bytes).map(({ address, code }) => ({ address: address - elf.word(entryAt), code }));
+    return patchesOf(elf.bytes).map(({ address, code }) => ({
+      address: address - Elf64_Ehdr.e_entry.get(elf.bytes),
+      code,
+    }));
   } catch {
     return []; // another program of that name, without symbols
   }
@@ -90,20 +120,19 @@ function patchesOfProgram(path: string): readonly Patch[] {
 
 function patchesOf(elf: Buffer): readonly Patch[] {
   const symbols = dynamicSymbols(elf, Object.keys(functions));
-  return Object.entries(functions).flatMap(([name, code]) => {
+  return Object.entries(functions).flatMap(([name, parts]) => {
     const address = symbols.get(name) ?? 0; // 0: it is imported
-    return address === 0 ? [] : [{ address, code: Buffer.from(code, 'hex') }];
+    return address === 0 ? [] : [{ address, code: Buffer.concat(parts.map(machineCode)) }];
   });
 }
 
 function offsetOf(elf: Buffer, address: number): number | null {
-  const word = (at: number): number => Number(elf.readBigUInt64LE(at));
-  for (let index = 0; index < elf.readUInt16LE(programHeader.count); index += 1) {
-    const at = word(programHeader.at) + index * programHeader.bytes;
-    const inside = address - word(at + programHeader.address);
+  for (let index = 0; index < Elf64_Ehdr.e_phnum.get(elf); index += 1) {
+    const at = Elf64_Ehdr.e_phoff.get(elf) + index * Elf64_Phdr.sizeof;
+    const inside = address - Elf64_Phdr.p_vaddr.get(elf, at);
     const isInside =
-      elf.readUInt32LE(at) === programHeader.typeLoad && inside >= 0 && inside < word(at + programHeader.size);
-    if (isInside) return word(at + programHeader.offset) + inside;
+      Elf64_Phdr.p_type.get(elf, at) === PT_LOAD && inside >= 0 && inside < Elf64_Phdr.p_filesz.get(elf, at);
+    if (isInside) return Elf64_Phdr.p_offset.get(elf, at) + inside;
   }
   return null;
 }

@@ -3,15 +3,15 @@ import { hash } from 'node:crypto';
 import { constants, existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileTextOrNull, orElse } from '#foundation';
+import { AT_BASE, O_ACCMODE, O_CLOEXEC } from '#simulator/tracer/constants';
 import { nodePlaces, places } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
+import { auxiliaryVector } from './elf.ts';
 import { sdkLibrary, sdkLibraryPath } from './sdk-library.ts';
 
 /** The path of a descriptor begins with the root of its node. */
 const sdkOutput = new RegExp(`${places.run}/nodes/[^/]+/assertions/(?:[^/]+/)?\\w+\\.jsonl$`);
 const variable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
-const AT_BASE = 7n;
-const O_CLOEXEC = 0x80000;
 
 /** By the origin of a root and the path. */
 const programsWithSdk = new Map<string, boolean>();
@@ -23,7 +23,7 @@ export function isAppendOnly(path: string): boolean {
 
 /** The library that a program gets when it opens `path`; null: it wants none. A stub in another folder is replaced only for a loader. */
 export function openedSdkLibrary(thread: Thread, path: string, flags: number): string | null {
-  if (basename(path) !== basename(sdkLibraryPath) || (flags & 3) !== constants.O_RDONLY) return null;
+  if (basename(path) !== basename(sdkLibraryPath) || (flags & O_ACCMODE) !== constants.O_RDONLY) return null;
   const isWanted =
     path === sdkLibraryPath || ((flags & O_CLOEXEC) !== 0 && existsSync(thread.host.root.outside(path, true)));
   return isWanted && thread.host.isNode ? stagedLibrary(thread) : null;
@@ -35,9 +35,7 @@ export function openedSdkLibrary(thread: Thread, path: string, flags: number): s
  */
 export function seenSdkLibrary(thread: Thread, path: string): string | null | undefined {
   if (path !== sdkLibraryPath || !thread.host.isNode) return undefined;
-  const vector = readFileSync(`/proc/${thread.tid}/auxv`);
-  for (let at = 0; at < vector.length; at += 16)
-    if (vector.readBigUInt64LE(at) === AT_BASE && vector.readBigUInt64LE(at + 8) === 0n) return null;
+  if (auxiliaryVector(readFileSync(`/proc/${thread.tid}/auxv`)).get(AT_BASE) === 0) return null;
   return stagedLibrary(thread);
 }
 

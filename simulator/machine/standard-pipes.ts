@@ -1,10 +1,10 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { Rng } from '#foundation';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR, FLAG, US } from '../linux.ts';
+import { ERRNO, F_SETFL, O_CLOEXEC, O_NONBLOCK, SYS } from '#simulator/tracer/constants';
+import { US } from '../linux.ts';
 import type { Host } from './host.ts';
 
-const F_SETFL = 4;
 /** The time until a program sees its input. Without it, operations would never overlap, and a loop of messages would stop the clock. */
 const wakeNs = { min: 20 * US, max: 200 * US } as const;
 const transfer = new NativeBuffer(65_536);
@@ -25,22 +25,24 @@ export class StandardPipes {
   #isClosed = false;
 
   constructor(host: Host, onOutput: (text: string) => void) {
-    const [input, output] = [newPipe(), newPipe()];
+    const input = newPipe();
+    const output = newPipe();
     this.#host = host;
     this.#rng = host.world.rng.fork(`input ${host.starts} of ${host.name}`);
     this.#onOutput = onOutput;
     this.ofProgram = [input.read, output.write];
     [this.#input, this.#output] = [input.write, output.read];
-    for (const own of [this.#input, this.#output]) syscall(CALL.fcntl, own, F_SETFL, FLAG.NONBLOCK);
+    for (const own of [this.#input, this.#output]) syscall(SYS.fcntl, own, F_SETFL, O_NONBLOCK);
   }
 
   write(text: string): void {
-    const [{ agenda, trace, clients }, bytes] = [this.#host.world, Buffer.from(text)];
+    const { agenda, trace, clients } = this.#host.world;
+    const bytes = Buffer.from(text);
     trace.addPacket(clients, this.#host, 'DATA', bytes);
     this.#coming.push(bytes);
     agenda.after(this.#rng.int(wakeNs.min, wakeNs.max), () => {
       this.#unwritten.push(this.#coming.shift() as Buffer);
-      this.#host.noteNews();
+      this.#host.noteChange();
     });
   }
 
@@ -53,14 +55,14 @@ export class StandardPipes {
   close(): void {
     this.#drain();
     this.#isClosed = true;
-    for (const own of [this.#input, this.#output]) syscall(CALL.close, own);
+    for (const own of [this.#input, this.#output]) syscall(SYS.close, own);
   }
 
   #fill(): boolean {
     let hasMoved = false;
     for (let [first] = this.#unwritten; first !== undefined; [first] = this.#unwritten) {
-      const written = syscall(CALL.write, this.#input, transfer.address, first.copy(transfer.bytes));
-      if (written === -ERROR.EAGAIN) break;
+      const written = syscall(SYS.write, this.#input, transfer.address, first.copy(transfer.bytes));
+      if (written === -ERRNO.EAGAIN) break;
       hasMoved = true;
       // After an error, the program has closed its input.
       if (written < 0 || written === first.length) this.#unwritten.shift();
@@ -71,9 +73,10 @@ export class StandardPipes {
 
   /** One read empties a pipe of the usual size. */
   #drain(): boolean {
-    const size = syscall(CALL.read, this.#output, transfer.address, transfer.bytes.length);
+    const size = syscall(SYS.read, this.#output, transfer.address, transfer.bytes.length);
     if (size <= 0) return false;
-    const [{ trace, clients }, bytes] = [this.#host.world, transfer.bytes.subarray(0, size)];
+    const { trace, clients } = this.#host.world;
+    const bytes = transfer.bytes.subarray(0, size);
     trace.addPacket(this.#host, clients, 'DATA', bytes);
     this.#onOutput(this.#decoder.write(bytes));
     if (size === transfer.bytes.length) this.#drain();
@@ -82,6 +85,7 @@ export class StandardPipes {
 }
 
 export function newPipe(): Readonly<{ read: number; write: number }> {
-  check(syscall(CALL.pipe2, transfer.address, FLAG.CLOEXEC), 'pipe2');
-  return { read: transfer.view.getInt32(0, true), write: transfer.view.getInt32(4, true) };
+  check(syscall(SYS.pipe2, transfer.address, O_CLOEXEC), 'pipe2');
+  const [read = -1, write = -1] = new Int32Array(transfer.bytes.buffer, 0, 2);
+  return { read, write };
 }

@@ -40,7 +40,8 @@ export function userIn(outside: (path: string) => string, named: string, node: s
   const find = (all: readonly (readonly string[])[], wanted: string): readonly string[] | undefined =>
     all.find(([name, , id]) => name === wanted || id === wanted);
   const [userName = '', groupName] = (named || '0').split(':');
-  const [account, groups] = [find(rows('/etc/passwd'), userName), rows('/etc/group')];
+  const account = find(rows('/etc/passwd'), userName);
+  const groups = rows('/etc/group');
   const user = idOf(userName, account, 'user');
   const group = groupName ? idOf(groupName, find(groups, groupName), 'group') : Number(account?.[3] ?? 0);
   const others = groupName ? [] : groups.filter(([, , , members]) => members?.split(',').includes(account?.[0] ?? ':'));

@@ -1,4 +1,5 @@
-import { isPolledReady, POLL, pollNow, type Watched } from '../linux.ts';
+import { POLLIN } from '#simulator/tracer/constants';
+import { isPolledReady, pollNow, type Watched } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { Host } from './host.ts';
 
@@ -66,7 +67,7 @@ export class Watchers {
 
   /** Polls the connections, then `own`, then the waits of `threads`. */
   #poll(own: readonly Watched[]): number {
-    const all = [{ descriptor: this.#host.world.network.pollerOf(this.#host), events: POLL.IN as number }];
+    const all = [{ descriptor: this.#host.world.network.pollerOf(this.#host), events: POLLIN }];
     for (const one of own) all.push(one);
     for (const { wait } of this.threads) for (const one of wait?.watched ?? []) all.push(one);
     return pollNow(all);

@@ -1,6 +1,7 @@
 /** Addresses as numbers, and `struct sockaddr` in the memory of a program. */
 import type { Arguments } from '#simulator/tracer';
-import { FAMILY } from '../linux.ts';
+import { AF_INET, AF_INET6, AF_NETLINK } from '#simulator/tracer/constants';
+import { sockaddr, sockaddr_in, sockaddr_in6, sockaddr_nl } from '#simulator/tracer/structures';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
 
@@ -44,7 +45,7 @@ export function ipOf(text: string): number {
 
 export function addressText({ ip, port }: Address): string {
   if (isIpv6(ip)) return ip === IPV6.LOOPBACK ? `[::1]:${port}` : `port ${port} of an IPv6 address`;
-  return `${ipBytes(ip, FAMILY.INET).join('.')}:${port}`;
+  return `${ipBytes(ip, AF_INET).join('.')}:${port}`;
 }
 
 /** A `struct in_addr`, or a `struct in6_addr`. */
@@ -52,7 +53,7 @@ export function ipBytes(ip: number, family: number): Buffer {
   const bytes = Buffer.alloc(16);
   if (!isIpv6(ip)) bytes.fill(0xff, 10, 12).writeUInt32BE(ip, 12);
   else if (ip === IPV6.LOOPBACK) bytes.writeUInt8(1, 15);
-  return family === FAMILY.INET6 ? bytes : bytes.subarray(12);
+  return family === AF_INET6 ? bytes : bytes.subarray(12);
 }
 
 /** The reverse of `ipBytes`. */
@@ -65,25 +66,22 @@ export function ipIn(bytes: Buffer): number {
 }
 
 export function familyAt({ memory }: Thread, at: number): number {
-  return memory.peek(at, 2).view.getUint16(0, true);
+  return memory.get(sockaddr.sa_family, at);
 }
 
 export function readAddress({ memory }: Thread, at: number): Address {
-  const bytes = memory.read(at, 24);
-  const ip = ipIn(bytes.readUInt16LE(0) === FAMILY.INET6 ? bytes.subarray(8) : bytes.subarray(4, 8));
-  return { ip, port: bytes.readUInt16BE(2) };
+  const bytes = memory.read(at, sockaddr_in6.sin6_scope_id.offset);
+  return sockaddr.sa_family.get(bytes) === AF_INET6
+    ? { ip: ipIn(sockaddr_in6.sin6_addr.slice(bytes)), port: sockaddr_in6.sin6_port.get(bytes) }
+    : { ip: ipIn(sockaddr_in.sin_addr.slice(bytes)), port: sockaddr_in.sin_port.get(bytes) };
 }
 
 /** A `struct sockaddr`. In netlink, the port is the id of the socket. */
 export function addressBytes({ ip, port }: Address, family: number): Buffer {
-  const bytes = Buffer.alloc(family === FAMILY.NETLINK ? 12 : family === FAMILY.INET6 ? 28 : 16);
-  bytes.writeUInt16LE(family, 0);
-  if (family === FAMILY.NETLINK) bytes.writeUInt32LE(port, 4);
-  else {
-    bytes.writeUInt16BE(port, 2);
-    ipBytes(ip, family).copy(bytes, family === FAMILY.INET6 ? 8 : 4);
-  }
-  return bytes;
+  if (family === AF_NETLINK) return sockaddr_nl.encode({ nl_family: family, nl_pid: port });
+  return family === AF_INET6
+    ? sockaddr_in6.encode({ sin6_family: family, sin6_port: port, sin6_addr: ipBytes(ip, family) })
+    : sockaddr_in.encode({ sin_family: family, sin_port: port, sin_addr: ipBytes(ip, family) });
 }
 
 /** Fills the result of `accept`, `getsockname` or `recvfrom`. */

@@ -1,7 +1,8 @@
 import { invariant } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
+import { ERRNO, MSG_DONTWAIT, MSG_NOSIGNAL, POLLIN, SHUT_WR, SYS } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
-import { CALL, ERROR, MESSAGE, MS, POLL, pollNow, US } from '../linux.ts';
+import { MS, pollNow, US } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
@@ -27,7 +28,6 @@ const windowBytes = 2 ** 20;
 /** Linux takes at least so much for a program that does not read. */
 const receivedBytesMin = 131_072;
 const handedBytesMax = 16_384;
-const SHUT_WR = 1;
 const nothing = Buffer.alloc(0);
 const transfer = new NativeBuffer(2 ** 18);
 
@@ -44,7 +44,7 @@ export class ConnectionEnd implements TimedConnection {
   /** Whether a fault holds the packets for this end, and whether one ever did. */
   isHeld = false;
   hasBeenHeld = false;
-  /** The error that the program has not been told yet; 0: none. */
+  /** The error that the program has not got yet; 0: none. */
   error = 0;
   /** The options of the program's socket. */
   options: SocketOptions = new SocketOptions();
@@ -95,7 +95,7 @@ export class ConnectionEnd implements TimedConnection {
   dial(socket: number, half: number): void {
     this.#half = half;
     this.host.world.network.noteOpen(this, this.address.port);
-    syscall(CALL.sendto, socket, transfer.address, ballastBytes, MESSAGE.DONT_WAIT);
+    syscall(SYS.sendto, socket, transfer.address, ballastBytes, MSG_DONTWAIT);
     this.#send('SYN');
   }
 
@@ -109,7 +109,7 @@ export class ConnectionEnd implements TimedConnection {
   /** Whether `hand` can take so many bytes now. Those that the program has written to its socket must go first. */
   hasRoomFor(size: number): boolean {
     const isSmall = size > 0 && this.#handedBytes + size <= handedBytesMax;
-    return isSmall && this.#isReading && pollNow([{ descriptor: this.#half, events: POLL.IN }]) === 0;
+    return isSmall && this.#isReading && pollNow([{ descriptor: this.#half, events: POLLIN }]) === 0;
   }
 
   /** Takes the bytes of a write that the kernel does not run. Reading them from the socket would wake the writer for nothing. */
@@ -131,8 +131,8 @@ export class ConnectionEnd implements TimedConnection {
   collect(): void {
     this.flush();
     while (this.#isReading) {
-      const size = syscall(CALL.read, this.#half, transfer.address, transfer.bytes.length);
-      if (size === -ERROR.EAGAIN) return;
+      const size = syscall(SYS.read, this.#half, transfer.address, transfer.bytes.length);
+      if (size === -ERRNO.EAGAIN) return;
       if (size < 0) return this.#reset(); // it has closed the socket with unread data
       if (size === 0 && this.options.resetsAtClose && this.#hasGivenUp()) return this.#reset();
       this.#hasSentFin = size === 0;
@@ -146,7 +146,7 @@ export class ConnectionEnd implements TimedConnection {
   isStuck(): boolean {
     const { peer } = this;
     const isWindowClosed = peer.#isFull && peer.#arrivingBytes > receivedBytesMin;
-    return !this.#isLinked() || peer.#isIgnored || (isWindowClosed && this.options.isOn(OPTION.USER_TIMEOUT));
+    return !this.#isLinked() || peer.#isIgnored || (isWindowClosed && this.options.isOn(OPTION.TCP_USER_TIMEOUT));
   }
 
   probe(): boolean {
@@ -156,7 +156,7 @@ export class ConnectionEnd implements TimedConnection {
   }
 
   timeOut(): void {
-    this.error = ERROR.ETIMEDOUT;
+    this.error = ERRNO.ETIMEDOUT;
     this.vanish();
   }
 
@@ -170,7 +170,7 @@ export class ConnectionEnd implements TimedConnection {
   /** Gets a reset, as from a proxy or a firewall. The peer gets one too, after the data that is on its way. */
   sever(): void {
     if (this.isClosed) return;
-    this.error = this.#hasGotFin ? ERROR.EPIPE : ERROR.ECONNRESET;
+    this.error = this.#hasGotFin ? ERRNO.EPIPE : ERRNO.ECONNRESET;
     this.#reset();
   }
 
@@ -191,7 +191,8 @@ export class ConnectionEnd implements TimedConnection {
   #sendData(data: Buffer): void {
     const route = this.host.world.network.route(this.host, this.peer.host);
     const arriving = this.peer.#arriving;
-    const [count, last] = [arriving.length, arriving.at(-1)];
+    const count = arriving.length;
+    const last = arriving.at(-1);
     this.#hasWritten = false;
     for (const [place, segment] of route.segmentsOf(data, count === 0).entries())
       this.#send('DATA', segment, place > 0);
@@ -214,7 +215,8 @@ export class ConnectionEnd implements TimedConnection {
 
   #deliver(): void {
     const { agenda, network } = this.host.world;
-    const [route, capture] = [network.route(this.peer.host, this.host), this.host.world.inspector?.capture];
+    const route = network.route(this.peer.host, this.host);
+    const capture = this.host.world.inspector?.capture;
     for (let packet = this.#arriving[0]; packet !== undefined; packet = this.#arriving[0]) {
       if (packet.atNs > agenda.nowNs) return agenda.set(this.#timer, packet.atNs);
       if (packet.kind === 'SYN' && this.peer.#hasGivenUp()) return this.peer.#close();
@@ -236,7 +238,7 @@ export class ConnectionEnd implements TimedConnection {
         id: this.id,
       });
       this.#retryNs = 0;
-      this.host.noteNews();
+      this.host.noteChange();
       const size = packet.data.length;
       const left = this.#take(packet);
       if (left === 0)
@@ -274,10 +276,10 @@ export class ConnectionEnd implements TimedConnection {
     } else if (kind === 'DATA') return this.#write(packet);
     else if (kind === 'SYN') this.#takeSyn();
     else if (kind === 'SYN-ACK') {
-      syscall(CALL.read, this.#half, transfer.address, ballastBytes);
+      syscall(SYS.read, this.#half, transfer.address, ballastBytes);
       this.#establish();
     } else if (kind === 'FIN') {
-      syscall(CALL.shutdown, this.#half, SHUT_WR);
+      syscall(SYS.shutdown, this.#half, SHUT_WR);
       this.#hasGotFin = true;
     } else this.#takeReset();
     this.#update();
@@ -301,14 +303,14 @@ export class ConnectionEnd implements TimedConnection {
 
   /** After a FIN, reads still end in order, and only writes fail. */
   #takeReset(): void {
-    this.error = this.#hasGotFin ? ERROR.EPIPE : this.isEstablished ? ERROR.ECONNRESET : ERROR.ECONNREFUSED;
+    this.error = this.#hasGotFin ? ERRNO.EPIPE : this.isEstablished ? ERRNO.ECONNRESET : ERRNO.ECONNREFUSED;
     this.#close();
   }
 
   #write(packet: Packet): number {
     const size = packet.data.copy(transfer.bytes);
-    const written = syscall(CALL.sendto, this.#half, transfer.address, size, MESSAGE.NO_SIGNAL);
-    if (written < 0 && written !== -ERROR.EAGAIN) {
+    const written = syscall(SYS.sendto, this.#half, transfer.address, size, MSG_NOSIGNAL);
+    if (written < 0 && written !== -ERRNO.EAGAIN) {
       if (!this.#hasGivenUp()) return 0; // it has only shut down its reading
       this.collect(); // what the program wrote before its close
       if (!this.isClosed) this.#reset();
@@ -334,8 +336,8 @@ export class ConnectionEnd implements TimedConnection {
     this.#update();
     this.timeouts.end();
     this.host.world.network.noteClosed(this);
-    this.host.noteNews();
-    syscall(CALL.close, this.#half);
+    this.host.noteChange();
+    syscall(SYS.close, this.#half);
   }
 
   #update(): void {

@@ -1,7 +1,8 @@
 /** The way of a UDP datagram. Nothing repairs what a link does to it. */
+
+import { ERRNO } from '#simulator/tracer/constants';
 import type { Endpoint } from '../inspection/capture.ts';
 import type { Fate } from '../inspection/capture-events.ts';
-import { ERROR } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
@@ -24,13 +25,11 @@ export function sendDatagram(thread: Thread, sender: Socket, datagram: Datagram)
     return;
   }
   const target = udp.hostAt(thread, to);
-  const [here, there] = [
-    { host, address: from },
-    { host: target, address: to },
-  ];
+  const here = { host, address: from };
+  const there = { host: target, address: to };
   world.inspector?.atSend(thread, here);
   const refuse = (): boolean => {
-    if (hearsFrom(sender, to)) sender.inbox?.fail(ERROR.ECONNREFUSED);
+    if (hearsFrom(sender, to)) sender.inbox?.fail(ERRNO.ECONNREFUSED);
     return true;
   };
   transmit([here, there], 'UDP', data, () => {
@@ -62,9 +61,9 @@ function deliver(host: Host, datagram: Datagram): boolean {
   const { from, to } = datagram;
   const sockets = host.world.network.udp.receivers(host, to, (one) => one.peer === null || hearsFrom(one, from));
   const connected = sockets.filter(({ peer }) => peer !== null);
-  const turn = sockets[0]?.options.isOn(OPTION.REUSE_PORT) === true ? from.port % sockets.length : -1;
+  const turn = sockets[0]?.options.isOn(OPTION.SO_REUSEPORT) === true ? from.port % sockets.length : -1;
   const chosen = connected.at(-1) ?? sockets.at(turn);
-  return chosen?.inbox?.add(datagram, chosen.options.number(OPTION.RECEIVE_BUFFER)) === true;
+  return chosen?.inbox?.add(datagram, chosen.options.number(OPTION.SO_RCVBUF)) === true;
 }
 
 /** Without a loopback interface of its own, a host may answer from its other address. */

@@ -1,5 +1,5 @@
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR, MESSAGE } from '../linux.ts';
+import { ERRNO, MSG_DONTWAIT, MSG_NOSIGNAL, SYS } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import type { Address } from './addresses.ts';
 
@@ -17,7 +17,7 @@ const marks = new NativeBuffer(4096);
  * program's unix socket only gets a byte for each, so that `poll` and `epoll` work.
  */
 export class Inbox {
-  /** The error that the program has not been told yet; 0: none. */
+  /** The error that the program has not got yet; 0: none. */
   #error = 0;
   readonly #host: Host;
   /** The supervisor's half of the program's socket. */
@@ -64,22 +64,22 @@ export class Inbox {
 
   /** Call it when the program has closed the socket. */
   close(): void {
-    syscall(CALL.close, this.#half);
+    syscall(SYS.close, this.#half);
     this.#half = -1;
   }
 
   #mark(): boolean {
-    const result = syscall(CALL.sendto, this.#half, marks.address, 1, MESSAGE.NO_SIGNAL);
+    const result = syscall(SYS.sendto, this.#half, marks.address, 1, MSG_NOSIGNAL);
     if (result === 1) this.#marks += 1;
-    this.#host.noteNews();
-    return result === 1 || result === -ERROR.EAGAIN;
+    this.#host.noteChange();
+    return result === 1 || result === -ERRNO.EAGAIN;
   }
 
   /** One mark stays for as long as there is something to read. */
   #unmark(copy: number): void {
     const kept = this.#waiting.length > 0 || this.#error !== 0 ? 1 : 0;
     if (this.#marks <= kept) return;
-    syscall(CALL.recvfrom, copy, marks.address, this.#marks - kept, MESSAGE.DONT_WAIT);
+    syscall(SYS.recvfrom, copy, marks.address, this.#marks - kept, MSG_DONTWAIT);
     this.#marks = kept;
   }
 }

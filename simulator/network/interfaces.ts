@@ -1,5 +1,28 @@
 /** The interfaces that programs see. Real ones would need modules of the kernel, which not every machine has. */
-import { FAMILY } from '../linux.ts';
+
+import {
+  AF_INET,
+  ARPHRD_ETHER,
+  ARPHRD_LOOPBACK,
+  IFF_BROADCAST,
+  IFF_LOOPBACK,
+  IFF_LOWER_UP,
+  IFF_MULTICAST,
+  IFF_RUNNING,
+  IFF_UP,
+  SIOCGIFADDR,
+  SIOCGIFBRDADDR,
+  SIOCGIFDSTADDR,
+  SIOCGIFFLAGS,
+  SIOCGIFHWADDR,
+  SIOCGIFINDEX,
+  SIOCGIFMETRIC,
+  SIOCGIFMTU,
+  SIOCGIFNAME,
+  SIOCGIFNETMASK,
+  SIOCGIFTXQLEN,
+} from '#simulator/tracer/constants';
+import { sockaddr } from '#simulator/tracer/structures';
 import type { Host } from '../machine/host.ts';
 import { addressBytes, ipBytes, loopback, prefixBits } from './addresses.ts';
 import { intBytes } from './socket-options.ts';
@@ -19,16 +42,15 @@ export type Interface = Readonly<{
 
 export const INDEX = { LOOPBACK: 1, ETHERNET: 2 } as const;
 
-const IFF = { UP: 1, BROADCAST: 2, LOOPBACK: 8, RUNNING: 0x40, MULTICAST: 0x1000, LOWER_UP: 0x10000 } as const;
-const working = IFF.UP | IFF.RUNNING | IFF.LOWER_UP;
+const working = IFF_UP | IFF_RUNNING | IFF_LOWER_UP;
 
 export function interfacesOf({ ip }: Host): readonly [Interface, Interface] {
   return [
     {
       name: 'lo',
       index: INDEX.LOOPBACK,
-      flags: working | IFF.LOOPBACK,
-      type: 772,
+      flags: working | IFF_LOOPBACK,
+      type: ARPHRD_LOOPBACK,
       mtu: 65_536,
       mac: Buffer.alloc(6),
       ip: loopback,
@@ -37,10 +59,10 @@ export function interfacesOf({ ip }: Host): readonly [Interface, Interface] {
     {
       name: 'eth0',
       index: INDEX.ETHERNET,
-      flags: working | IFF.BROADCAST | IFF.MULTICAST,
-      type: 1,
+      flags: working | IFF_BROADCAST | IFF_MULTICAST,
+      type: ARPHRD_ETHER,
       mtu: 1500,
-      mac: Buffer.from([0x02, 0x42, ...ipBytes(ip, FAMILY.INET)]),
+      mac: Buffer.from([0x02, 0x42, ...ipBytes(ip, AF_INET)]),
       ip,
       prefixBits,
     },
@@ -53,37 +75,22 @@ export function maskOf(one: Interface): number {
 
 /** 0: it has none. */
 export function broadcastOf(one: Interface): number {
-  return (one.flags & IFF.BROADCAST) === 0 ? 0 : (one.ip | ~maskOf(one)) >>> 0;
+  return (one.flags & IFF_BROADCAST) === 0 ? 0 : (one.ip | ~maskOf(one)) >>> 0;
 }
 
-const socketAddress = (ip: number): Buffer => addressBytes({ ip, port: 0 }, FAMILY.INET);
-
-export const SIOCGIF = {
-  NAME: 0x8910,
-  CONF: 0x8912,
-  FLAGS: 0x8913,
-  ADDR: 0x8915,
-  DSTADDR: 0x8917,
-  BRDADDR: 0x8919,
-  NETMASK: 0x891b,
-  METRIC: 0x891d,
-  MTU: 0x8921,
-  HWADDR: 0x8927,
-  INDEX: 0x8933,
-  TXQLEN: 0x8942,
-} as const;
+const socketAddress = (ip: number): Buffer => addressBytes({ ip, port: 0 }, AF_INET);
 
 /** What each `ioctl` puts after the name in a `struct ifreq`. */
 export const interfaceFacts: Readonly<Record<number, (one: Interface) => Buffer>> = {
-  [SIOCGIF.NAME]: ({ index }) => intBytes(index),
-  [SIOCGIF.FLAGS]: ({ flags }) => intBytes(flags & 0xffff),
-  [SIOCGIF.ADDR]: ({ ip }) => socketAddress(ip),
-  [SIOCGIF.DSTADDR]: ({ ip }) => socketAddress(ip),
-  [SIOCGIF.BRDADDR]: (one) => socketAddress(broadcastOf(one)),
-  [SIOCGIF.NETMASK]: (one) => socketAddress(maskOf(one)),
-  [SIOCGIF.METRIC]: () => intBytes(0),
-  [SIOCGIF.MTU]: ({ mtu }) => intBytes(mtu),
-  [SIOCGIF.HWADDR]: ({ type, mac }) => Buffer.concat([intBytes(type).subarray(0, 2), mac], 16),
-  [SIOCGIF.INDEX]: ({ index }) => intBytes(index),
-  [SIOCGIF.TXQLEN]: () => intBytes(1000),
+  [SIOCGIFNAME]: ({ index }) => intBytes(index),
+  [SIOCGIFFLAGS]: ({ flags }) => intBytes(flags & 0xffff),
+  [SIOCGIFADDR]: ({ ip }) => socketAddress(ip),
+  [SIOCGIFDSTADDR]: ({ ip }) => socketAddress(ip),
+  [SIOCGIFBRDADDR]: (one) => socketAddress(broadcastOf(one)),
+  [SIOCGIFNETMASK]: (one) => socketAddress(maskOf(one)),
+  [SIOCGIFMETRIC]: () => intBytes(0),
+  [SIOCGIFMTU]: ({ mtu }) => intBytes(mtu),
+  [SIOCGIFHWADDR]: ({ type, mac }) => sockaddr.encode({ sa_family: type, sa_data: mac }),
+  [SIOCGIFINDEX]: ({ index }) => intBytes(index),
+  [SIOCGIFTXQLEN]: () => intBytes(1000),
 };

@@ -7,8 +7,11 @@ import type { Host } from '../machine/host.ts';
 
 export const namePort = 53;
 
+/** The offsets of the flags and of the number of answers in the header. */
+const flagsAt = 2;
+const answerCountAt = 6;
 const headerBytes = 12;
-const FLAG = { ANSWER: 0x8000, WANTS_RECURSION: 0x100, HAS_RECURSION: 0x80, NO_SUCH_NAME: 3 } as const;
+const DNS = { ANSWER: 0x8000, WANTS_RECURSION: 0x100, HAS_RECURSION: 0x80, NO_SUCH_NAME: 3 } as const;
 const TYPE_A = 1;
 /** An A record for the name of the question, which lasts for 600 s, without its address. */
 const recordStart = Buffer.from('c00c00010001000002580004', 'hex');
@@ -20,7 +23,7 @@ export function nameAnswer({ root }: Host, query: Buffer): Buffer | null {
   for (let size = query[at] ?? 0; size > 0; at += 1 + size, size = query[at] ?? 0)
     labels.push(query.toString('latin1', at + 1, at + 1 + size));
   const end = at + 5; // the last label is empty; the type and the class follow
-  if (query.length < end || (query.readUInt16BE(2) & FLAG.ANSWER) !== 0) return null;
+  if (query.length < end || (query.readUInt16BE(flagsAt) & DNS.ANSWER) !== 0) return null;
   const hosts = fileTextOrNull(root.outside(root.replacement('/etc/hosts') ?? '', true)) ?? '';
   const addresses = hosts.split('\n').flatMap((line) => {
     const [address = '', ...names] = line.replace(/#.*/, '').toLowerCase().split(/\s+/);
@@ -28,9 +31,9 @@ export function nameAnswer({ root }: Host, query: Buffer): Buffer | null {
   });
   const given = query.readUInt16BE(at + 1) === TYPE_A ? addresses : [];
   const records = given.flatMap((address) => [recordStart, Buffer.from(address.split('.').map(Number))]);
-  const answer = Buffer.concat([query.subarray(0, end), ...records]).fill(0, 6, headerBytes);
-  const kept = query.readUInt16BE(2) & FLAG.WANTS_RECURSION;
-  answer.writeUInt16BE(kept | FLAG.ANSWER | FLAG.HAS_RECURSION | (addresses.length > 0 ? 0 : FLAG.NO_SUCH_NAME), 2);
-  answer.writeUInt16BE(given.length, 6);
+  const answer = Buffer.concat([query.subarray(0, end), ...records]).fill(0, answerCountAt, headerBytes);
+  const kept = query.readUInt16BE(flagsAt) & DNS.WANTS_RECURSION;
+  answer.writeUInt16BE(kept | DNS.ANSWER | DNS.HAS_RECURSION | (addresses.length > 0 ? 0 : DNS.NO_SUCH_NAME), flagsAt);
+  answer.writeUInt16BE(given.length, answerCountAt);
   return answer;
 }

@@ -1,7 +1,8 @@
 import type { Rng } from '#foundation';
 import { BadLinks } from '#nemesis';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, FLAG, POLL } from '../linux.ts';
+import { EPOLL_CTL_ADD, EPOLL_CTL_DEL, EPOLLIN, O_CLOEXEC, SYS } from '#simulator/tracer/constants';
+import { epoll_event } from '#simulator/tracer/structures';
 import type { Host } from '../machine/host.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { World } from '../world.ts';
@@ -14,7 +15,7 @@ import { Socket } from './socket.ts';
 
 export type SocketKind = Readonly<{ family: number; isDatagram: boolean }>;
 
-const EPOLL = { ADD: 1, DELETE: 2, eventBytes: 12, eventsMax: 4096 } as const;
+const eventsMax = 4096;
 const darkChance = 1 / 2;
 
 /** The simulated network. No packet of it is real, and the namespaces have no way out. */
@@ -33,8 +34,8 @@ export class Network {
   /** For each host, the connections that have bytes to flush. */
   readonly #withHanded: readonly ConnectionEnd[][];
   readonly #watched = new Map<number, ConnectionEnd>();
-  readonly #events = new NativeBuffer(EPOLL.eventBytes * EPOLL.eventsMax);
-  readonly #change = new NativeBuffer(16);
+  readonly #events = new NativeBuffer(epoll_event.sizeof * eventsMax);
+  readonly #change = new NativeBuffer(epoll_event.sizeof);
   /** The open ends of all connections, each with the port from which it was dialled. */
   readonly #open = new Map<ConnectionEnd, number>();
   readonly #powerRng: Rng;
@@ -49,7 +50,7 @@ export class Network {
     this.#routes = hosts.map((from) =>
       hosts.map((to) => new Route({ from: from.name, to: to.name }, rng, this.badLinks)),
     );
-    this.#pollers = hosts.map(() => check(syscall(CALL.epoll_create1, FLAG.CLOEXEC), 'epoll_create1'));
+    this.#pollers = hosts.map(() => check(syscall(SYS.epoll_create1, O_CLOEXEC), 'epoll_create1'));
     this.#withHanded = hosts.map(() => []);
   }
 
@@ -89,10 +90,8 @@ export class Network {
     const port = socket.address.port || this.tcp.drawEphemeral();
     if (port === null) return null;
     socket.address = { ip, port };
-    const [own, other] = [
-      new ConnectionEnd(this.#ends++, from, socket.address),
-      new ConnectionEnd(this.#ends++, to, address),
-    ];
+    const own = new ConnectionEnd(this.#ends++, from, socket.address);
+    const other = new ConnectionEnd(this.#ends++, to, address);
     [own.peer, other.peer, socket.end] = [other, own, own];
     own.options = socket.options;
     own.dial(copy, from.sockets.join(copy));
@@ -128,13 +127,13 @@ export class Network {
   }
 
   watch(end: ConnectionEnd, half: number, isWatched: boolean): void {
-    const { view, address } = this.#change;
-    view.setUint32(0, POLL.IN, true);
-    view.setUint32(4, end.id, true);
-    syscall(CALL.epoll_ctl, this.#pollers[end.host.index], isWatched ? EPOLL.ADD : EPOLL.DELETE, half, address);
+    const { bytes, address } = this.#change;
+    epoll_event.events.set(bytes, EPOLLIN);
+    epoll_event.data.set(bytes, end.id);
+    syscall(SYS.epoll_ctl, this.#pollers[end.host.index], isWatched ? EPOLL_CTL_ADD : EPOLL_CTL_DEL, half, address);
     if (isWatched) this.#watched.set(end.id, end);
     else this.#watched.delete(end.id);
-    end.host.noteNews();
+    end.host.noteChange();
   }
 
   noteHanded(end: ConnectionEnd): void {
@@ -154,10 +153,10 @@ export class Network {
 
   /** Sends what the programs of a host have written to their sockets, in an order that does not depend on the kernel. */
   collect({ index }: Host): void {
-    const { address, view } = this.#events;
-    const count = syscall(CALL.epoll_wait, this.#pollers[index], address, EPOLL.eventsMax, 0);
+    const { address, bytes } = this.#events;
+    const count = syscall(SYS.epoll_wait, this.#pollers[index], address, eventsMax, 0);
     if (count <= 0) return;
-    const ids = Array.from({ length: count }, (_, at) => view.getUint32(EPOLL.eventBytes * at + 4, true));
+    const ids = Array.from({ length: count }, (_, at) => epoll_event.data.get(bytes, epoll_event.sizeof * at));
     for (const id of ids.sort((one, other) => one - other)) this.#watched.get(id)?.collect();
   }
 

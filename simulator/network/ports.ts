@@ -1,5 +1,10 @@
-import type { Rng } from '#foundation';
-import { ERROR } from '../linux.ts';
+/**
+ * The ports of all hosts. A bound socket gets a unique abstract name in the kernel. The supervisor does not see `close`, so a binding lasts for as
+ * long as the kernel knows that name. Two sockets of a host share a port and an address only by the rules of SO_REUSEADDR and SO_REUSEPORT.
+ * Ephemeral ports go round in order, and skip those that are bound, are assigned to a node, or have an open end of a connection.
+ */
+import { invariant, type Rng } from '#foundation';
+import { ERRNO } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Address, addressText, IPV6, isAny, isGroup, isIpv6, isLoopback } from './addresses.ts';
@@ -57,6 +62,7 @@ export class Ports {
   /** Call it with 1 when an end of a connection from `port` opens, and with -1 when it closes. */
   countEnd(port: number, change: 1 | -1): void {
     const count = (this.#connected.get(port) ?? 0) + change;
+    invariant(count >= 0, 'an end of a connection closes once, after it has opened');
     if (count === 0) this.#connected.delete(port);
     else this.#connected.set(port, count);
   }
@@ -65,11 +71,12 @@ export class Ports {
   bind(socket: Socket, copy: number, { ip, port: wanted }: Address): number {
     const { host, options } = socket;
     const isOwn = isAny(ip) || isLoopback(ip) || ip === host.ip || (socket.inbox !== null && isGroup(ip, host));
-    if (!isOwn && !options.isOn(OPTION.FREE_BIND)) return -ERROR.EADDRNOTAVAIL;
-    if (socket.isBound || socket.end !== null || (options.isOn(OPTION.IPV6_ONLY) && !isIpv6(ip))) return -ERROR.EINVAL;
+    if (!isOwn && !options.isOn(OPTION.IP_FREEBIND)) return -ERRNO.EADDRNOTAVAIL;
+    if (socket.isBound || socket.end !== null || (options.isOn(OPTION.IPV6_V6ONLY) && !isIpv6(ip)))
+      return -ERRNO.EINVAL;
     const port = wanted || this.drawEphemeral();
     const binding = { socket, ip, name: `${this.#protocol} ${this.#names++}` };
-    if (port === null || this.#isTaken(port, binding)) return -ERROR.EADDRINUSE;
+    if (port === null || this.#isTaken(port, binding)) return -ERRNO.EADDRINUSE;
     const result = bindAs(copy, binding.name);
     if (result !== 0) return result;
     this.#bindings.set(port, [...this.#openBindings(port), binding]);
@@ -80,12 +87,13 @@ export class Ports {
 
   /** Returns 0 or a negated error number. */
   listen(socket: Socket, copy: number, backlog: number): number {
-    if (socket.end !== null) return -ERROR.EINVAL;
+    if (socket.end !== null) return -ERRNO.EINVAL;
     socket.backlog = Math.min(backlog >>> 0, backlogMax);
     const bound = socket.isBound ? 0 : this.bind(socket, copy, socket.address);
     if (bound !== 0 || socket.queue !== null) return bound;
     const { ip, port } = socket.address;
-    const result = this.#isTaken(port, { socket, ip }) ? -ERROR.EADDRINUSE : listenOn(copy);
+    invariant(port !== 0, 'a socket that listens has a port');
+    const result = this.#isTaken(port, { socket, ip }) ? -ERRNO.EADDRINUSE : listenOn(copy);
     if (result !== 0) return result;
     socket.queue = [];
     this.#noteListener(socket.host, port);
@@ -112,6 +120,7 @@ export class Ports {
 
   /** Joins `half` to the listener of an arriving connection. Returns whether there is one. */
   admit(end: ConnectionEnd, half: number): boolean {
+    invariant(!end.isEstablished, 'a listener admits a connection once');
     const { ip, port } = end.address;
     const listeners = (this.#bindings.get(port) ?? []).filter((one) => listensOn(end.host, one));
     const chosen = this.#rng
@@ -168,7 +177,7 @@ export class Ports {
       const overlaps = socket.covers(ip, otherIp) || other.covers(otherIp, ip);
       if (other.host !== socket.host || other === socket || !overlaps) return false;
       const haveBoth = (option: string): boolean => socket.options.isOn(option) && other.options.isOn(option);
-      return !haveBoth(OPTION.REUSE_PORT) && !(haveBoth(OPTION.REUSE_ADDRESS) && other.queue === null);
+      return !haveBoth(OPTION.SO_REUSEPORT) && !(haveBoth(OPTION.SO_REUSEADDR) && other.queue === null);
     });
   }
 

@@ -4,7 +4,8 @@ import { segmentsOf } from './segments.ts';
 
 /** The sizes of the first part in many tries. */
 function firstSizes(size: number, way: Parameters<typeof segmentsOf>[1]): readonly number[] {
-  const [rng, data] = [seededRng(1), Buffer.from(Array.from({ length: size }, (_, at) => at % 251))];
+  const rng = seededRng(1);
+  const data = Buffer.from(Array.from({ length: size }, (_, at) => at % 251));
   const sizes = Array.from({ length: 300 }, () => {
     const parts = segmentsOf(data, way, rng);
     expect(Buffer.concat(parts).equals(data) && parts.every(({ length }) => length > 0)).toBe(true);

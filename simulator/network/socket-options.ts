@@ -1,40 +1,61 @@
 import { constants } from 'node:os';
+import { linger, timeval, ucred } from '#simulator/tracer/structures';
 
 const { EINVAL } = constants.errno;
 
-/** Options by level and name. */
+/** Options as `LEVEL/NUMBER`. */
 export const OPTION = {
-  TIME_TO_LIVE: '0/2',
+  IP_TTL: '0/2',
   IP_OPTIONS: '0/4',
-  MTU: '0/14',
-  FREE_BIND: '0/15',
-  REUSE_ADDRESS: '1/2',
-  TYPE: '1/3',
-  ERROR: '1/4',
-  SEND_BUFFER: '1/7',
-  RECEIVE_BUFFER: '1/8',
-  KEEP_ALIVE: '1/9',
-  LINGER: '1/13',
-  REUSE_PORT: '1/15',
-  PEER: '1/17',
-  RECEIVE_TIMEOUT: '1/20',
-  SEND_TIMEOUT: '1/21',
-  DEVICE: '1/25',
-  LISTENS: '1/30',
-  PROTOCOL: '1/38',
-  DOMAIN: '1/39',
-  NO_DELAY: '6/1',
-  SEGMENT_SIZE: '6/2',
-  CORK: '6/3',
-  KEEP_IDLE: '6/4',
-  KEEP_INTERVAL: '6/5',
-  KEEP_COUNT: '6/6',
-  SYN_COUNT: '6/7',
-  INFO: '6/11',
-  CONGESTION: '6/13',
-  USER_TIMEOUT: '6/18',
-  HOP_LIMIT: '41/16',
-  IPV6_ONLY: '41/26',
+  IP_PKTINFO: '0/8',
+  IP_RECVTTL: '0/12',
+  IP_RECVTOS: '0/13',
+  IP_MTU: '0/14',
+  IP_FREEBIND: '0/15',
+  IP_ADD_MEMBERSHIP: '0/35',
+  IP_ADD_SOURCE_MEMBERSHIP: '0/39',
+  SO_ORIGINAL_DST: '0/80',
+  SO_REUSEADDR: '1/2',
+  SO_TYPE: '1/3',
+  SO_ERROR: '1/4',
+  SO_SNDBUF: '1/7',
+  SO_RCVBUF: '1/8',
+  SO_KEEPALIVE: '1/9',
+  SO_LINGER: '1/13',
+  SO_REUSEPORT: '1/15',
+  SO_PEERCRED: '1/17',
+  SO_RCVTIMEO: '1/20',
+  SO_SNDTIMEO: '1/21',
+  SO_BINDTODEVICE: '1/25',
+  SO_TIMESTAMP: '1/29',
+  SO_ACCEPTCONN: '1/30',
+  SO_TIMESTAMPNS: '1/35',
+  SO_TIMESTAMPING: '1/37',
+  SO_PROTOCOL: '1/38',
+  SO_DOMAIN: '1/39',
+  SO_ZEROCOPY: '1/60',
+  TCP_NODELAY: '6/1',
+  TCP_MAXSEG: '6/2',
+  TCP_CORK: '6/3',
+  TCP_KEEPIDLE: '6/4',
+  TCP_KEEPINTVL: '6/5',
+  TCP_KEEPCNT: '6/6',
+  TCP_SYNCNT: '6/7',
+  TCP_INFO: '6/11',
+  TCP_CONGESTION: '6/13',
+  TCP_USER_TIMEOUT: '6/18',
+  TCP_ULP: '6/31',
+  TCP_ZEROCOPY_RECEIVE: '6/35',
+  UDP_CORK: '17/1',
+  UDP_SEGMENT: '17/103',
+  UDP_GRO: '17/104',
+  IPV6_UNICAST_HOPS: '41/16',
+  IPV6_JOIN_GROUP: '41/20',
+  IPV6_V6ONLY: '41/26',
+  IPV6_RECVPKTINFO: '41/49',
+  IPV6_PKTINFO: '41/50',
+  IPV6_RECVHOPLIMIT: '41/51',
+  IPV6_RECVTCLASS: '41/66',
 } as const;
 
 /** `initial`: the default of Linux. `range`: the values that it takes; absent: all. `kept`: what it makes of a value. */
@@ -43,36 +64,36 @@ type Rule = Readonly<{ initial: number; range?: readonly [number, number]; kept?
 const flag: Rule = { initial: 0, kept: (value) => (value === 0 ? 0 : 1) };
 const buffer: Rule = { initial: 212_992, kept: (value) => 2 * Math.min(Math.max(value >>> 0, 2304), 4 * 2 ** 20) };
 const rules: Readonly<Record<string, Rule>> = {
-  [OPTION.REUSE_ADDRESS]: flag,
-  [OPTION.REUSE_PORT]: flag,
-  [OPTION.KEEP_ALIVE]: flag,
-  [OPTION.NO_DELAY]: flag,
-  [OPTION.CORK]: flag,
-  [OPTION.IPV6_ONLY]: flag,
-  [OPTION.SEND_BUFFER]: buffer,
-  [OPTION.RECEIVE_BUFFER]: buffer,
-  [OPTION.TIME_TO_LIVE]: { initial: 64 },
-  [OPTION.HOP_LIMIT]: { initial: 64 },
-  [OPTION.MTU]: { initial: 1500 },
-  [OPTION.SEGMENT_SIZE]: { initial: 1448 },
-  [OPTION.KEEP_IDLE]: { initial: 7200, range: [1, 32_767] },
-  [OPTION.KEEP_INTERVAL]: { initial: 75, range: [1, 32_767] },
-  [OPTION.KEEP_COUNT]: { initial: 9, range: [1, 127] },
-  [OPTION.SYN_COUNT]: { initial: 6, range: [1, 127] },
-  [OPTION.USER_TIMEOUT]: { initial: 0, range: [0, 2 ** 31 - 1] },
+  [OPTION.SO_REUSEADDR]: flag,
+  [OPTION.SO_REUSEPORT]: flag,
+  [OPTION.SO_KEEPALIVE]: flag,
+  [OPTION.TCP_NODELAY]: flag,
+  [OPTION.TCP_CORK]: flag,
+  [OPTION.IPV6_V6ONLY]: flag,
+  [OPTION.SO_SNDBUF]: buffer,
+  [OPTION.SO_RCVBUF]: buffer,
+  [OPTION.IP_TTL]: { initial: 64 },
+  [OPTION.IPV6_UNICAST_HOPS]: { initial: 64 },
+  [OPTION.IP_MTU]: { initial: 1500 },
+  [OPTION.TCP_MAXSEG]: { initial: 1448 },
+  [OPTION.TCP_KEEPIDLE]: { initial: 7200, range: [1, 32_767] },
+  [OPTION.TCP_KEEPINTVL]: { initial: 75, range: [1, 32_767] },
+  [OPTION.TCP_KEEPCNT]: { initial: 9, range: [1, 127] },
+  [OPTION.TCP_SYNCNT]: { initial: 6, range: [1, 127] },
+  [OPTION.TCP_USER_TIMEOUT]: { initial: 0, range: [0, 2 ** 31 - 1] },
 };
 /** The options whose value is a structure, with its size. */
 const structures: Readonly<Record<string, number>> = {
-  [OPTION.LINGER]: 8,
-  [OPTION.RECEIVE_TIMEOUT]: 16,
-  [OPTION.SEND_TIMEOUT]: 16,
+  [OPTION.SO_LINGER]: linger.sizeof,
+  [OPTION.SO_RCVTIMEO]: timeval.sizeof,
+  [OPTION.SO_SNDTIMEO]: timeval.sizeof,
 };
 /** The defaults of other options that are no numbers. The peer of a TCP socket has no process and no user. */
 const defaults: Readonly<Record<string, Buffer>> = {
   [OPTION.IP_OPTIONS]: Buffer.alloc(0),
-  [OPTION.DEVICE]: Buffer.alloc(0),
-  [OPTION.CONGESTION]: Buffer.from('cubic'.padEnd(16, '\0')),
-  [OPTION.PEER]: Buffer.concat([0, -1, -1].map(intBytes)),
+  [OPTION.SO_BINDTODEVICE]: Buffer.alloc(0),
+  [OPTION.TCP_CONGESTION]: Buffer.from('cubic'.padEnd(16, '\0')),
+  [OPTION.SO_PEERCRED]: ucred.encode({ pid: 0, uid: -1, gid: -1 }),
 };
 
 /** The options of a socket. Those that the simulation does not know are only stored. */
@@ -97,7 +118,8 @@ export class SocketOptions {
 
   /** Null: it is unknown, and has not been set. */
   bytes(option: string): Buffer | null {
-    const [rule, size] = [rules[option], structures[option]];
+    const rule = rules[option];
+    const size = structures[option];
     const initial = rule === undefined ? (size === undefined ? null : Buffer.alloc(size)) : intBytes(rule.initial);
     return this.#values.get(option) ?? initial ?? defaults[option] ?? null;
   }
@@ -114,7 +136,8 @@ export class SocketOptions {
 
   /** Whether SO_LINGER makes a `close` reset the connection. */
   get resetsAtClose(): boolean {
-    return this.isOn(OPTION.LINGER) && this.#values.get(OPTION.LINGER)?.readInt32LE(4) === 0;
+    const value = this.#values.get(OPTION.SO_LINGER);
+    return value !== undefined && linger.l_onoff.get(value) !== 0 && linger.l_linger.get(value) === 0;
   }
 }
 

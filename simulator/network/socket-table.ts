@@ -1,6 +1,6 @@
 import { readdirSync, readlinkSync } from 'node:fs';
 import { orElse } from '#foundation';
-import { FAMILY } from '../linux.ts';
+import { AF_INET, AF_INET6 } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import { type Address, IPV6, ipBytes } from './addresses.ts';
 
@@ -11,11 +11,11 @@ const heading = '  sl  local_address rem_address   st tx_queue rx_queue tr tm->w
  * the real ones, because `ss` and `lsof` look for them in the links of `/proc/PID/fd`.
  */
 export function socketTable(host: Host, name: string): string {
-  const family = name.endsWith('6') ? FAMILY.INET6 : FAMILY.INET;
+  const family = name.endsWith('6') ? AF_INET6 : AF_INET;
   const hex = (number: number, digits: number): string => number.toString(16).toUpperCase().padStart(digits, '0');
   const text = ({ ip, port }: Address): string =>
     `${ipBytes(ip, family).swap32().toString('hex').toUpperCase()}:${hex(port, 4)}`;
-  const nobody = { ip: family === FAMILY.INET6 ? IPV6.ANY : 0, port: 0 };
+  const nobody = { ip: family === AF_INET6 ? IPV6.ANY : 0, port: 0 };
   const rows = [...ownersOf(host)].flatMap(([inode, user]) => {
     const socket = host.world.network.socketWith(inode);
     if (socket?.family !== family || (socket.inbox !== null) !== name.startsWith('udp') || socket.address.port === 0)

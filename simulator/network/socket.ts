@@ -1,13 +1,9 @@
-import { FAMILY } from '../linux.ts';
+import { AF_INET6, TCP_CLOSE, TCP_ESTABLISHED, TCP_LISTEN, TCP_SYN_SENT } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import { type Address, IPV6, isIpv6 } from './addresses.ts';
 import type { ConnectionEnd } from './connection-end.ts';
 import type { Inbox } from './inbox.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
-
-export const PROTOCOL = { TCP: 6, UDP: 17 } as const;
-/** The first byte of TCP_INFO. */
-export const STATE = { ESTABLISHED: 1, SYN_SENT: 2, CLOSE: 7, LISTEN: 10 } as const;
 
 /** What the supervisor knows about a socket of a program: TCP, UDP or netlink. */
 export class Socket {
@@ -24,7 +20,7 @@ export class Socket {
   peer: Address | null = null;
   /** TCP: null if it is not connected. */
   end: ConnectionEnd | null = null;
-  /** TCP: whether `connect` has told the program how the handshake ended. */
+  /** TCP: whether `connect` has reported to the program how the handshake ended. */
   hasResult = false;
   /** TCP: the connections that wait for `accept`; null: it does not listen. */
   queue: ConnectionEnd[] | null = null;
@@ -34,23 +30,24 @@ export class Socket {
     this.host = host;
     this.family = family;
     this.inbox = inbox;
-    this.address = { ip: family === FAMILY.INET6 ? IPV6.ANY : 0, port: 0 };
+    this.address = { ip: family === AF_INET6 ? IPV6.ANY : 0, port: 0 };
   }
 
   get isBound(): boolean {
     return this.boundIp !== null;
   }
 
+  /** As in `tcpi_state` of TCP_INFO. */
   get state(): number {
     const { end, queue, peer } = this;
-    if (queue !== null) return STATE.LISTEN;
-    if (end === null || end.isClosed) return peer === null ? STATE.CLOSE : STATE.ESTABLISHED;
-    return end.isEstablished ? STATE.ESTABLISHED : STATE.SYN_SENT;
+    if (queue !== null) return TCP_LISTEN;
+    if (end === null || end.isClosed) return peer === null ? TCP_CLOSE : TCP_ESTABLISHED;
+    return end.isEstablished ? TCP_ESTABLISHED : TCP_SYN_SENT;
   }
 
   /** Whether it takes the packets for `ip` if it is bound to `own`. */
   covers(own: number, ip: number): boolean {
-    if (own === IPV6.ANY) return isIpv6(ip) || !this.options.isOn(OPTION.IPV6_ONLY);
+    if (own === IPV6.ANY) return isIpv6(ip) || !this.options.isOn(OPTION.IPV6_V6ONLY);
     return own === ip || (own === 0 && !isIpv6(ip));
   }
 }

@@ -12,7 +12,8 @@ type Story = Readonly<{
 
 /** The second at which the connection times out; null: not within a day. */
 function endOf({ options: values, begins, healsAt = Number.POSITIVE_INFINITY }: Story): number | null {
-  const [agenda, options] = [new Agenda(), new SocketOptions()];
+  const agenda = new Agenda();
+  const options = new SocketOptions();
   for (const [option, value] of Object.entries(values)) options.set(option, intBytes(value));
   const answers = (): boolean => agenda.nowNs >= healsAt * 1e9;
   let end: number | null = null;
@@ -32,20 +33,33 @@ function endOf({ options: values, begins, healsAt = Number.POSITIVE_INFINITY }: 
   return end;
 }
 
-const probing = { [OPTION.KEEP_ALIVE]: 1, [OPTION.KEEP_IDLE]: 10, [OPTION.KEEP_INTERVAL]: 5, [OPTION.KEEP_COUNT]: 3 };
+const probing = {
+  [OPTION.SO_KEEPALIVE]: 1,
+  [OPTION.TCP_KEEPIDLE]: 10,
+  [OPTION.TCP_KEEPINTVL]: 5,
+  [OPTION.TCP_KEEPCNT]: 3,
+};
 
 test.each<readonly [string, Story, number | null]>([
   ['a connect', { begins: 'connecting', options: {} }, 127],
-  ['a connect with TCP_SYNCNT', { begins: 'connecting', options: { [OPTION.SYN_COUNT]: 1 } }, 3],
-  ['a connect with TCP_USER_TIMEOUT', { begins: 'connecting', options: { [OPTION.USER_TIMEOUT]: 5000 } }, 5],
+  ['a connect with TCP_SYNCNT', { begins: 'connecting', options: { [OPTION.TCP_SYNCNT]: 1 } }, 3],
+  ['a connect with TCP_USER_TIMEOUT', { begins: 'connecting', options: { [OPTION.TCP_USER_TIMEOUT]: 5000 } }, 5],
   ['data', { begins: 'sending', options: {} }, 924.6],
   ['data with keepalives, which are only for idle connections', { begins: 'sending', options: probing }, 924.6],
-  ['data with TCP_USER_TIMEOUT', { begins: 'sending', options: { [OPTION.USER_TIMEOUT]: 5000 } }, 5.2],
-  ['data that gets through in time', { begins: 'sending', options: { [OPTION.USER_TIMEOUT]: 5000 }, healsAt: 5 }, null],
-  ['an idle connection', { begins: 'idle', options: { [OPTION.USER_TIMEOUT]: 5000 } }, null],
-  ['SO_KEEPALIVE', { begins: 'idle', options: { [OPTION.KEEP_ALIVE]: 1 } }, 7200 + 9 * 75],
+  ['data with TCP_USER_TIMEOUT', { begins: 'sending', options: { [OPTION.TCP_USER_TIMEOUT]: 5000 } }, 5.2],
+  [
+    'data that gets through in time',
+    { begins: 'sending', options: { [OPTION.TCP_USER_TIMEOUT]: 5000 }, healsAt: 5 },
+    null,
+  ],
+  ['an idle connection', { begins: 'idle', options: { [OPTION.TCP_USER_TIMEOUT]: 5000 } }, null],
+  ['SO_KEEPALIVE', { begins: 'idle', options: { [OPTION.SO_KEEPALIVE]: 1 } }, 7200 + 9 * 75],
   ['keepalives with their options', { begins: 'idle', options: probing }, 25],
-  ['keepalives with TCP_USER_TIMEOUT', { begins: 'idle', options: { ...probing, [OPTION.USER_TIMEOUT]: 38_000 } }, 40],
+  [
+    'keepalives with TCP_USER_TIMEOUT',
+    { begins: 'idle', options: { ...probing, [OPTION.TCP_USER_TIMEOUT]: 38_000 } },
+    40,
+  ],
   ['keepalives whose last probe is answered', { begins: 'idle', options: probing, healsAt: 20 }, null],
 ])('the timeout of %s', (_, story, seconds) => {
   expect(endOf(story)).toBe(seconds);

@@ -12,7 +12,8 @@ export interface TimedConnection {
   timeOut(): void;
 }
 
-const [MS, SECOND] = [1e6, 1e9];
+const MS = 1e6;
+const SECOND = 1e9;
 /** The least and the longest pause before Linux sends a packet again. */
 const retryNs = { min: 200 * MS, max: 120 * SECOND } as const;
 /** The default of `tcp_retries2` gives this. */
@@ -74,11 +75,11 @@ export class Timeouts {
 
   #patienceNs(): number {
     const { options, isEstablished } = this.#connection;
-    const userNs = options.number(OPTION.USER_TIMEOUT) * MS;
+    const userNs = options.number(OPTION.TCP_USER_TIMEOUT) * MS;
     // It counts from the first repetition.
     if (isEstablished) return userNs === 0 ? kernelLimitNs : retryNs.min + userNs;
     let synNs = 0;
-    for (let tries = 0; tries <= options.number(OPTION.SYN_COUNT); tries += 1)
+    for (let tries = 0; tries <= options.number(OPTION.TCP_SYNCNT); tries += 1)
       synNs += Math.min(2 ** tries * SECOND, retryNs.max);
     return userNs === 0 ? synNs : Math.min(synNs, Math.max(SECOND, userNs));
   }
@@ -87,23 +88,23 @@ export class Timeouts {
     const { options } = this.#connection;
     const { nowNs } = this.#agenda;
     const silentNs = nowNs - this.#heardAtNs;
-    if (!this.#probesPeer || silentNs < options.number(OPTION.KEEP_IDLE) * SECOND) return this.#awaitIdleness();
-    const userNs = options.number(OPTION.USER_TIMEOUT) * MS;
+    if (!this.#probesPeer || silentNs < options.number(OPTION.TCP_KEEPIDLE) * SECOND) return this.#awaitIdleness();
+    const userNs = options.number(OPTION.TCP_USER_TIMEOUT) * MS;
     const isOver =
-      userNs === 0 ? this.#probes >= options.number(OPTION.KEEP_COUNT) : this.#probes > 0 && silentNs >= userNs;
+      userNs === 0 ? this.#probes >= options.number(OPTION.TCP_KEEPCNT) : this.#probes > 0 && silentNs >= userNs;
     if (isOver) return this.#connection.timeOut();
     if (this.#connection.probe()) this.noteHeard();
     else this.#probes += 1;
-    this.#lookAt(nowNs + options.number(OPTION.KEEP_INTERVAL) * SECOND);
+    this.#lookAt(nowNs + options.number(OPTION.TCP_KEEPINTVL) * SECOND);
   }
 
   #awaitIdleness(): void {
     if (!this.#probesPeer) return;
-    this.#lookAt(this.#heardAtNs + this.#connection.options.number(OPTION.KEEP_IDLE) * SECOND);
+    this.#lookAt(this.#heardAtNs + this.#connection.options.number(OPTION.TCP_KEEPIDLE) * SECOND);
   }
 
   get #probesPeer(): boolean {
-    return this.#connection.isEstablished && this.#connection.options.isOn(OPTION.KEEP_ALIVE);
+    return this.#connection.isEstablished && this.#connection.options.isOn(OPTION.SO_KEEPALIVE);
   }
 
   #lookAt(atNs: number): void {

@@ -1,4 +1,5 @@
-import { type AnyArguments, placeOf, REGISTER, syscall } from '#simulator/tracer';
+import { type AnyArguments, placeOf, syscall } from '#simulator/tracer';
+import { REGISTER } from '#simulator/tracer/structures';
 import type { Process } from './process.ts';
 import { Thread } from './thread.ts';
 
@@ -25,7 +26,7 @@ export class AsyncCall extends Thread {
   private constructor(owner: Process, request: AsyncRequest) {
     super(process.pid, owner);
     this.#request = request;
-    this.registers.setWord(REGISTER.call, request.call);
+    this.registers.setWord(REGISTER.orig_rax, request.call);
     this.registers.setArguments(request.values);
     this.hasNewCall = true;
     owner.cleanUps.add(this.#cancel);

@@ -6,12 +6,13 @@ import {
   blockedSignals,
   EVENT,
   memoryUse,
-  REGISTER,
   type Report,
   stepOneInstruction,
   vectorRegisters,
   waitFor,
 } from '#simulator/tracer';
+import { X86_EFLAGS_AF, X86_EFLAGS_PF, X86_EFLAGS_RF } from '#simulator/tracer/constants';
+import { REGISTER } from '#simulator/tracer/structures';
 import { SIGNAL } from '../linux.ts';
 import { signalBit } from './signal-state.ts';
 import type { Thread } from './thread.ts';
@@ -24,7 +25,7 @@ const pagesMax = 1024;
 const addressMax = 2 ** 47;
 const codeBytes = 32;
 /** Parity and half carry follow each counter. The flag for resuming depends on where the thread was interrupted. */
-const flags = { at: 144, ignored: 0x1_0014 } as const;
+const ignoredFlags = X86_EFLAGS_PF | X86_EFLAGS_AF | X86_EFLAGS_RF;
 /** No thread counts through a block in real time. `landing` is no simple part of it, so that other counters do not land near an edge. */
 const counting = { block: 2n ** 40n, landing: 298_876_543_211n, max: 2n ** 62n } as const;
 
@@ -49,7 +50,8 @@ function search(thread: Thread, stepper: Stepper, lengthMax: number): number | n
   const first = stepper.step();
   if (first === null) return null;
   stepper.forgetPages();
-  const [states, vectors] = [[first], vectorRegisters(tid)];
+  const states = [first];
+  const vectors = vectorRegisters(tid);
   const growthSoFar = (): Growth | null => (vectorRegisters(tid).equals(vectors) ? stepper.growth : null);
   let growth: Growth | null = null;
   while (growth === null) {
@@ -75,7 +77,8 @@ function search(thread: Thread, stepper: Stepper, lengthMax: number): number | n
 function skipRounds({ memory }: Thread, growth: Growth): boolean {
   const valueAt = (address: number): bigint => memory.read(address, 8).readBigInt64LE();
   const leader = Math.min(...growth.keys());
-  const [value, added] = [valueAt(leader), growth.get(leader) ?? 1n];
+  const value = valueAt(leader);
+  const added = growth.get(leader) ?? 1n;
   const rounds = ((value / counting.block + 1n) * counting.block + counting.landing - value) / added;
   const later = Array.from(growth, ([address, each]) => [address, valueAt(address) + rounds * each] as const);
   if (later.some(([, sum]) => sum > counting.max)) return false;
@@ -102,7 +105,8 @@ class Stepper {
     for (const [page, before] of this.#pages) {
       const now = this.#thread.memory.read(page, pageBytes);
       for (let at = now.equals(before) ? pageBytes : 0; at < pageBytes; at += 8) {
-        const [from, to] = [before.readBigInt64LE(at), now.readBigInt64LE(at)];
+        const from = before.readBigInt64LE(at);
+        const to = now.readBigInt64LE(at);
         if (from === to) continue;
         if (from < 0n || to < from || this.#isCounter.get(page + at) !== true) return null;
         growth.set(page + at, to - from);
@@ -134,7 +138,7 @@ class Stepper {
       return null;
     }
     const bytes = Buffer.from(registers.load().bytes);
-    bytes.writeUInt32LE(bytes.readUInt32LE(flags.at) & ~flags.ignored, flags.at);
+    bytes.writeUInt32LE(bytes.readUInt32LE(REGISTER.eflags) & ~ignoredFlags, REGISTER.eflags);
     return String(registers.word(REGISTER.rip)).padStart(16) + bytes.toString('latin1');
   }
 }

@@ -1,14 +1,11 @@
 import { constants } from 'node:fs';
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, FLAG } from '../linux.ts';
-import { SOCK_STREAM, SOL_SOCKET } from '../network/unix-sockets.ts';
+import { F_GETFL, FIONREAD, O_NONBLOCK, SEEK_CUR, SO_TYPE, SOCK_STREAM, SYS } from '#simulator/tracer/constants';
+import { stat } from '#simulator/tracer/structures';
+import { kernelOption } from '../network/unix-sockets.ts';
 
-const status = new NativeBuffer(144);
+const status = new NativeBuffer(stat.sizeof);
 const count = new NativeBuffer(8);
-const F_GETFL = 3;
-const FIONREAD = 0x541b;
-const SEEK_CUR = 1;
-const SO_TYPE = 3;
 /** The device numbers of /dev/random and /dev/urandom. */
 const randomDevices: readonly number[] = [0x108, 0x109];
 
@@ -25,38 +22,37 @@ export class Descriptor {
   readonly isStream: boolean;
 
   constructor(copy: number) {
-    syscall(CALL.fstat, copy, status.address);
-    const type = status.view.getUint32(24, true) & constants.S_IFMT;
+    syscall(SYS.fstat, copy, status.address);
+    const type = status.view.getUint32(stat.st_mode.offset, true) & constants.S_IFMT;
     this.copy = copy;
-    this.device = status.word(0);
-    this.inode = status.word(8);
-    this.size = status.word(48);
+    this.device = status.word(stat.st_dev.offset);
+    this.inode = status.word(stat.st_ino.offset);
+    this.size = status.word(stat.st_size.offset);
     this.isFile = type === constants.S_IFREG;
     this.isSocket = type === constants.S_IFSOCK;
-    this.isRandom = type === constants.S_IFCHR && randomDevices.includes(status.word(40));
+    this.isRandom = type === constants.S_IFCHR && randomDevices.includes(status.word(stat.st_rdev.offset));
     this.isStream = this.isSocket || type === constants.S_IFIFO || type === 0;
   }
 
   get flags(): number {
-    return syscall(CALL.fcntl, this.copy, F_GETFL);
+    return syscall(SYS.fcntl, this.copy, F_GETFL);
   }
 
   get blocks(): boolean {
-    return this.isStream && (this.flags & FLAG.NONBLOCK) === 0;
+    return this.isStream && (this.flags & O_NONBLOCK) === 0;
   }
 
   /** Whether it is a socket that keeps the limits of messages. */
   get hasDatagrams(): boolean {
-    count.view.setInt32(4, 4, true);
-    const isAnswered = syscall(CALL.getsockopt, this.copy, SOL_SOCKET, SO_TYPE, count.address, count.address + 4) === 0;
-    return isAnswered && count.view.getInt32(0, true) !== SOCK_STREAM;
+    const type = kernelOption(this.copy, SO_TYPE, 4);
+    return type !== null && type.readInt32LE() !== SOCK_STREAM;
   }
 
   get unreadBytes(): number {
-    return syscall(CALL.ioctl, this.copy, FIONREAD, count.address) < 0 ? 0 : count.view.getInt32(0, true);
+    return syscall(SYS.ioctl, this.copy, FIONREAD, count.address) < 0 ? 0 : count.view.getInt32(0, true);
   }
 
   get offset(): number {
-    return syscall(CALL.lseek, this.copy, 0, SEEK_CUR);
+    return syscall(SYS.lseek, this.copy, 0, SEEK_CUR);
   }
 }

@@ -1,10 +1,9 @@
 import { readFileSync, writeSync } from 'node:fs';
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, POLL, pollNow } from '../linux.ts';
+import { F_GETSIG, F_SETSIG, POLLIN, SYS } from '#simulator/tracer/constants';
+import { pollNow } from '../linux.ts';
 import type { Thread } from './thread.ts';
 
-const F_SETSIG = 10;
-const F_GETSIG = 11;
 const one = Buffer.from(new BigUint64Array([1n]).buffer);
 const drained = new NativeBuffer(8);
 
@@ -28,10 +27,10 @@ export class EventFiles<State> {
 
   /** Completes the call of the thread with a new descriptor. Returns the state of a closed file that had the same id. */
   create(thread: Thread, flags: number, stateOf: (descriptor: number) => State): State | undefined {
-    const descriptor = thread.execute({ count: 0, flags }, CALL.eventfd2);
+    const descriptor = thread.execute({ count: 0, flags }, SYS.eventfd2);
     if (descriptor < 0) return undefined;
     const copy = thread.copyOf(descriptor);
-    syscall(CALL.fcntl, copy, F_SETSIG, this.#mark);
+    syscall(SYS.fcntl, copy, F_SETSIG, this.#mark);
     const id = idOf(copy);
     const closed = this.#states.get(id);
     this.#states.delete(id);
@@ -41,7 +40,7 @@ export class EventFiles<State> {
 
   /** Undefined: the descriptor is of another kind. */
   of(copy: number): State | undefined {
-    if (this.#states.size === 0 || syscall(CALL.fcntl, copy, F_GETSIG) !== this.#mark) return undefined;
+    if (this.#states.size === 0 || syscall(SYS.fcntl, copy, F_GETSIG) !== this.#mark) return undefined;
     return this.#states.get(idOf(copy));
   }
 }
@@ -51,7 +50,7 @@ export function addEvent(copy: number): void {
 }
 
 export function clearEvents(copy: number): void {
-  if (pollNow([{ descriptor: copy, events: POLL.IN }]) > 0) syscall(CALL.read, copy, drained.address, 8);
+  if (pollNow([{ descriptor: copy, events: POLLIN }]) > 0) syscall(SYS.read, copy, drained.address, 8);
 }
 
 function idOf(copy: number): string {

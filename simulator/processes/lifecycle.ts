@@ -13,7 +13,16 @@ import {
   syscall,
   waitFor,
 } from '#simulator/tracer';
-import { CALL, SIGNAL } from '../linux.ts';
+import {
+  ADDR_NO_RANDOMIZE,
+  CLONE_THREAD,
+  CLONE_VFORK,
+  CLONE_VM,
+  PR_SET_TSC,
+  PR_TSC_SIGSEGV,
+  SYS,
+} from '#simulator/tracer/constants';
+import { SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { wakeRobustFutexes } from '../system-calls/futex.ts';
 import { callFilter, clientFilter } from '../system-calls/untraced.ts';
@@ -24,10 +33,6 @@ import { Thread } from './thread.ts';
 
 export type Ended = Extract<Report, { kind: 'ended' }>;
 
-const ADDR_NO_RANDOMIZE = 0x40000;
-const PR_SET_TSC = 26;
-const PR_TSC_SIGSEGV = 2;
-const CLONE = { VM: 0x100, VFORK: 0x4000, THREAD: 0x10000 } as const;
 const noInput = openSync('/dev/null', 'r');
 
 /** Starts the main process of a host. By default it has no input, and its output goes to the log. */
@@ -61,8 +66,8 @@ function start(host: Host, command: Command, stdio: Program['stdio'], onExit: (e
   try {
     pid = launch({ command: [command.file, ...command.args], env, stdio, outside }, (injector, placeholder) => {
       root.enter(injector, placeholder);
-      check(injector.call(CALL.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
-      check(injector.call(CALL.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
+      check(injector.call(SYS.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
+      check(injector.call(SYS.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
       installFilter(injector, host.isNode ? host.reads.filter(callFilter) : clientFilter);
     });
   } catch (error) {
@@ -88,15 +93,15 @@ export function addThread(tid: number, process: Process): Thread {
 /** At the event of a `clone`, `fork` or `vfork`. */
 export function adoptChild(thread: Thread): void {
   const { process, host, callName } = thread;
-  const flags = callName === 'vfork' ? CLONE.VM | CLONE.VFORK : (thread.args.flags ?? 0);
+  const flags = callName === 'vfork' ? CLONE_VM | CLONE_VFORK : (thread.args.flags ?? 0);
   const id = newThreadOf(thread.tid);
   waitFor(id);
   host.world.ids.taken(host, id);
-  const child = (flags & CLONE.THREAD) === 0 ? new Process(id, host, process) : process;
-  if ((flags & CLONE.VM) !== 0) child.space = process.space;
+  const child = (flags & CLONE_THREAD) === 0 ? new Process(id, host, process) : process;
+  if ((flags & CLONE_VM) !== 0) child.space = process.space;
   addThread(id, child);
   if (child.space !== process.space) host.stall?.atFork(process, child);
-  if ((flags & CLONE.VFORK) === 0) return;
+  if ((flags & CLONE_VFORK) === 0) return;
   child.holdsParent = true;
   thread.waitUntil({ isReady: () => !child.holdsParent || !process.waitingForChild.add(thread) });
 }
@@ -112,7 +117,7 @@ export function signalProcess(process: Process, signal: number): void {
     const state = first === undefined ? null : signalState(first);
     if (state === null || ((state.caught | state.blocked) & signalBit(signal)) === 0n) return;
   }
-  syscall(CALL.kill, process.pid, signal);
+  syscall(SYS.kill, process.pid, signal);
   if (signal === SIGNAL.SIGKILL) endProcess(process, null);
   else noticeSignal(process);
 }
@@ -133,7 +138,7 @@ function setPaused(process: Process, isPaused: boolean): void {
 
 /** Kills processes at once, so that none of them sees the end of another. */
 export function killProcesses(processes: readonly Process[]): void {
-  for (const { pid } of processes) syscall(CALL.kill, pid, SIGNAL.SIGKILL);
+  for (const { pid } of processes) syscall(SYS.kill, pid, SIGNAL.SIGKILL);
   for (const process of processes) endProcess(process, null, false);
 }
 
@@ -161,10 +166,10 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
     ended = report ?? ended;
   }
   process.hasEnded = true;
-  syscall(CALL.close, process.pidfd);
+  syscall(SYS.close, process.pidfd);
   for (const cleanUp of process.cleanUps) cleanUp();
   host.processes.delete(process.pid);
-  host.noteNews();
+  host.noteChange();
   host.memory.noteEnd();
   host.crashes.noteEnd(process, exitOf(ended));
   process.onExit?.(exitOf(ended));

@@ -1,6 +1,6 @@
 import type { Exit } from '#interfaces';
 import { check, syscall } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import { SYS } from '#simulator/tracer/constants';
 import { filesMax } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { User } from '../machine/users.ts';
@@ -48,7 +48,7 @@ export class Process {
   user: User;
   /** The soft and the hard limit of open files. */
   fileLimits: readonly [number, number];
-  /** Null: its parent is told. */
+  /** Null: its parent gets the status. */
   onExit: ((exit: Exit) => void) | null = null;
   /** Whether its parent waits for it to exec or exit. */
   holdsParent = false;
@@ -61,7 +61,7 @@ export class Process {
 
   constructor(pid: number, host: Host, parent: Process | null) {
     this.pid = pid;
-    this.pidfd = check(syscall(CALL.pidfd_open, pid, 0), 'pidfd_open');
+    this.pidfd = check(syscall(SYS.pidfd_open, pid, 0), 'pidfd_open');
     this.host = host;
     this.parent = parent;
     this.name = parent?.name ?? 'sh';

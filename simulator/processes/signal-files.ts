@@ -1,7 +1,8 @@
 /** A real signalfd shows the signals of whoever polls it, which would be the supervisor. So it is an eventfd that follows those of its process. */
 import { readdirSync } from 'node:fs';
 import { syscall } from '#simulator/tracer';
-import { CALL, SIGNAL } from '../linux.ts';
+import { SYS } from '#simulator/tracer/constants';
+import { SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { addEvent, EventFiles } from './event-files.ts';
 import type { Process } from './process.ts';
@@ -24,13 +25,13 @@ export function noteSignalFile(process: Process): void {
 export function updateSignalFiles(process: Process, pending: () => bigint): void {
   if (!usingHosts.has(process.host)) return;
   const update = (descriptor: number): boolean => {
-    const copy = syscall(CALL.pidfd_getfd, process.pidfd, descriptor, 0);
+    const copy = syscall(SYS.pidfd_getfd, process.pidfd, descriptor, 0);
     const file = signalFiles.of(copy);
     if (file !== undefined && (pending() & file.mask) !== 0n) {
       addEvent(copy);
-      process.host.noteNews();
+      process.host.noteChange();
     }
-    syscall(CALL.close, copy);
+    syscall(SYS.close, copy);
     return file !== undefined;
   };
   if (descriptors.get(process)?.every(update) === true) return;

@@ -3,16 +3,17 @@ import {
   type AnyArguments,
   callName,
   placeOf,
-  REGISTER,
   RETURN_TRAP,
   Registers,
   RemoteMemory,
   resumeUntilReturn,
   syscall,
 } from '#simulator/tracer';
+import { SYS } from '#simulator/tracer/constants';
+import { REGISTER } from '#simulator/tracer/structures';
 import { Timer } from '../clock/agenda.ts';
 import type { Deadline } from '../clock/host-clock.ts';
-import { CALL, type Watched } from '../linux.ts';
+import type { Watched } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { Refusal } from '../refusals/refusal.ts';
 import type { World } from '../world.ts';
@@ -110,10 +111,10 @@ export class Thread {
     const { registers } = this;
     const { call } = registers;
     this.world.turns.requireTurn(this);
-    registers.setWord(REGISTER.call, -1);
+    registers.setWord(REGISTER.orig_rax, -1);
     registers.setWord(REGISTER.rax, result);
     registers.store();
-    registers.setWord(REGISTER.call, call);
+    registers.setWord(REGISTER.orig_rax, call);
     this.isCallDone = true;
   }
 
@@ -126,7 +127,7 @@ export class Thread {
     this.world.turns.requireTurn(this);
     if (changes !== undefined) {
       own.bytes.set(this.registers.bytes);
-      own.setWord(REGISTER.call, call);
+      own.setWord(REGISTER.orig_rax, call);
       for (const [name, value] of Object.entries(changes)) own.setWord(placeOf(call, name).offset, value);
       own.store();
     }
@@ -148,7 +149,7 @@ export class Thread {
 
   /** A copy of one of its descriptors, until the call ends; negative: it is not open. */
   copyOf(descriptor: number): number {
-    const copy = syscall(CALL.pidfd_getfd, this.process.pidfd, descriptor, 0);
+    const copy = syscall(SYS.pidfd_getfd, this.process.pidfd, descriptor, 0);
     if (copy >= 0) this.#copies.push(copy);
     return copy;
   }
@@ -165,7 +166,7 @@ export class Thread {
 
   closeCopies(): void {
     if (this.#copies.length === 0) return;
-    for (const copy of this.#copies) syscall(CALL.close, copy);
+    for (const copy of this.#copies) syscall(SYS.close, copy);
     this.#copies = [];
   }
 

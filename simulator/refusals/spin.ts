@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { fileTextOrNull } from '#foundation';
-import { interrupt, isStopped, REGISTER, waitFor } from '#simulator/tracer';
+import { interrupt, isStopped, waitFor } from '#simulator/tracer';
+import { REGISTER } from '#simulator/tracer/structures';
 import type { Thread } from '../processes/thread.ts';
 import { functionAt } from '../stalls/program-functions.ts';
 import { Refusal } from './refusal.ts';
@@ -28,7 +29,8 @@ function placeOf({ tid, registers }: Thread): string {
   const maps = fileTextOrNull(`/proc/${tid}/maps`) ?? '';
   for (const [, ...fields] of maps.matchAll(/^(\w+)-(\w+) \S+ (\w+) \S+ \d+ +(\S.*)/gm)) {
     const [start = 0, end = 0, offset = 0] = fields.map((field) => Number.parseInt(field, 16));
-    const [path = '', at] = [fields[3], address - start + offset];
+    const path = fields[3] ?? '';
+    const at = address - start + offset;
     if (address < start || address >= end) continue;
     return path.startsWith('/') ? `${functionAt(path, at) ?? `0x${at.toString(16)}`} of ${basename(path)}` : path;
   }

@@ -1,4 +1,5 @@
 import { callNumbers } from '#simulator/tracer';
+import { CLONE_THREAD } from '#simulator/tracer/constants';
 import { MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { Spin } from './spin.ts';
@@ -22,7 +23,6 @@ const forking: Loop = { deed: 'starts processes', ns: 2 * MS, usual: 100 };
 const loopOf: (Loop | undefined)[] = Array.from({ length: 512 });
 for (const [names, loop] of Object.entries({ ...polls, 'clone fork vfork': forking }))
   for (const call of callNumbers(names)) loopOf[call] = loop;
-const CLONE_THREAD = 0x10000;
 /** A longer time between two forks is a pause. */
 const forkGapNs = MS;
 const spinNs = SECOND;
@@ -39,7 +39,7 @@ const lastPreemption = { afterNs: 2 * MS, part: 1 / 4, lastNs: 100 * MS } as con
  */
 export class Spins {
   readonly #forks = new WeakMap<Thread, Readonly<{ rounds: number; atNs: number }>>();
-  readonly #hastyPolls = new WeakMap<Thread, Readonly<{ rounds: number; calls: number }>>();
+  readonly #immediatePolls = new WeakMap<Thread, Readonly<{ rounds: number; calls: number }>>();
   readonly #shares = new Map<Thread, number>();
   #sinceNs = 0;
   #spunNs = 0;
@@ -55,18 +55,20 @@ export class Spins {
     if (loop !== undefined && loop !== forking) return this.#poll(thread, loop);
     thread.polls = 0;
     if (loop === undefined || ((thread.args.flags ?? 0) & CLONE_THREAD) !== 0) return 0;
-    const [last, atNs] = [this.#forks.get(thread), thread.world.agenda.nowNs];
+    const last = this.#forks.get(thread);
+    const atNs = thread.world.agenda.nowNs;
     const rounds = last !== undefined && atNs - last.atNs < forkGapNs ? last.rounds + 1 : 1;
     this.#forks.set(thread, { rounds, atNs });
     return this.#add(thread, forking, rounds);
   }
 
   /** At each poll without a timeout. Returns how long it may wait for a descriptor: twice as long with each round in which nothing else happens. */
-  noteHastyPoll(thread: Thread): number {
+  noteImmediatePoll(thread: Thread): number {
     if (thread.busyness < pollingBusyness || !thread.host.isNode) return 0;
-    const [last, { calls }] = [this.#hastyPolls.get(thread), thread.process];
+    const last = this.#immediatePolls.get(thread);
+    const { calls } = thread.process;
     const rounds = last?.calls === calls - 1 ? last.rounds + 1 : 0;
-    this.#hastyPolls.set(thread, { rounds, calls });
+    this.#immediatePolls.set(thread, { rounds, calls });
     return rounds === 0 ? 0 : Math.min(preemption.lastNs, 100 * US * 2 ** rounds);
   }
 

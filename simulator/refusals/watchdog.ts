@@ -5,13 +5,14 @@ import {
   interrupt,
   letSignalInterrupt,
   NativeBuffer,
-  REGISTER,
   type Report,
   resume,
   syscall,
   waitFor,
 } from '#simulator/tracer';
-import { CALL, SECOND, SIGNAL } from '../linux.ts';
+import { ITIMER_REAL, SYS } from '#simulator/tracer/constants';
+import { itimerval, REGISTER, timeval } from '#simulator/tracer/structures';
+import { SECOND, SIGNAL } from '../linux.ts';
 import { findClosedLoop, type LoopSearch } from '../processes/closed-loop.ts';
 import type { Thread } from '../processes/thread.ts';
 import { Spin } from './spin.ts';
@@ -19,6 +20,7 @@ import { Spin } from './spin.ts';
 const tickMs = 100;
 /** After so much processor time in one step, the watchdog looks for a closed loop. It looks again, and further, each time that has doubled. */
 const search = { firstMs: 40, instructionsPerMs: 8 } as const;
+/** Only the kernel's inner headers have it. */
 const ERESTARTNOINTR = 513;
 /** The processor time of one step. The limit is not in real time, so that a busy machine does not end a run. */
 const spinMs = 5000;
@@ -57,9 +59,10 @@ export class Watchdog {
     this.#onTick = onTick;
     process.on('SIGALRM', () => undefined);
     letSignalInterrupt(SIGNAL.SIGALRM);
-    const interval = new NativeBuffer(32);
-    for (const at of [8, 24]) interval.setWord(at, tickMs * 1000);
-    syscall(CALL.setitimer, 0, interval.address, 0);
+    const interval = new NativeBuffer(itimerval.sizeof);
+    for (const { offset } of [itimerval.it_interval, itimerval.it_value])
+      timeval.tv_usec.set(interval.bytes, tickMs * 1000, offset);
+    syscall(SYS.setitimer, ITIMER_REAL, interval.address, 0);
   }
 
   /** Waits for the next report about `target`, while `thread` runs. @throws Refusal */
@@ -134,8 +137,8 @@ export class Watchdog {
     const now = { cpuMs, calls: thread.process.calls };
     const { first, last } = second.cpuMs.get(thread) ?? { first: now, last: now };
     second.cpuMs.set(thread, { first, last: now });
-    const isHasty = !thread.host.isNode || cpuMs - last.cpuMs <= (now.calls - last.calls) * pollRoundMs;
-    if (spins.isPolling(thread) && isHasty) second.pollingMs += Math.min(tickMs, cpuMs - last.cpuMs);
+    const hasShortRounds = !thread.host.isNode || cpuMs - last.cpuMs <= (now.calls - last.calls) * pollRoundMs;
+    if (spins.isPolling(thread) && hasShortRounds) second.pollingMs += Math.min(tickMs, cpuMs - last.cpuMs);
     if (second.pollingMs >= spinMs || cpuMs - first.cpuMs >= crawlMs + (now.calls - first.calls) * crawlMsPerCall)
       throw new Spin(thread, 'computes without a pause, so that simulated time stands still');
   }

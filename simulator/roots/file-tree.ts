@@ -114,7 +114,8 @@ export class FileTree {
   #showEntries(from: string, at: string): void {
     this.memory(at);
     for (const name of orElse(() => readdirSync(from).toSorted(), [])) {
-      const [source, target] = [posix.join(from, name), posix.join(at, name)];
+      const source = posix.join(from, name);
+      const target = posix.join(at, name);
       if (orElse(() => lstatSync(source).isSymbolicLink(), false)) this.link(target, readlinkSync(source));
       else if (!leftOut.test(source) || leftOut.test(from)) this.show(source, target);
     }

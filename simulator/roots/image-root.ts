@@ -1,4 +1,16 @@
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  lstatSync,
+  lutimesSync,
+  mkdirSync,
+  readdirSync,
+  readlinkSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { invariant, orElse, pathInRoot } from '#foundation';
 import type { Host } from '../machine/host.ts';
 import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
@@ -7,7 +19,6 @@ import { userIn } from '../machine/users.ts';
 import { nodePlaces } from '../places.ts';
 import type { Container, ContainerMount } from '../protocol.ts';
 import { Refusal } from '../refusals/refusal.ts';
-import { copyFiles } from './copy-files.ts';
 import { isInside } from './file-tree.ts';
 import { NodeRoot } from './node-root.ts';
 
@@ -96,4 +107,18 @@ export class ImageRoot extends NodeRoot {
     invariant(path !== undefined, 'the request has each source of a container', { key });
     return path;
   }
+}
+
+/** Copies a folder in the order of the names, so that the copy is the same on every machine. A missing one becomes an empty one. */
+function copyFiles(from: string, to: string): void {
+  const status = lstatSync(from, { throwIfNoEntry: false });
+  if (status === undefined) return void mkdirSync(to, { recursive: true });
+  if (status.isDirectory()) {
+    mkdirSync(to, { recursive: true });
+    chmodSync(to, status.mode);
+    for (const name of readdirSync(from).toSorted()) copyFiles(`${from}/${name}`, `${to}/${name}`);
+  } else if (status.isSymbolicLink()) symlinkSync(readlinkSync(from), to);
+  else if (status.isFile()) copyFileSync(from, to);
+  else return;
+  lutimesSync(to, status.mtime, status.mtime);
 }

@@ -14,8 +14,8 @@ export function temporaryEntry(path: string): string | null {
 }
 
 /**
- * The root of a node that runs programs of this machine: a copy of it, made on writing. Its temporary folders have only what the node is told
- * about, because what other programs leave there would change a run.
+ * The root of a node that runs programs of this machine: a copy of it, made on writing. Its temporary folders have only what its command
+ * names, because what other programs leave there would change a run.
  */
 export class MachineRoot extends NodeRoot {
   readonly #shown = new Set<string>();

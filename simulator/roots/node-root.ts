@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync } from 'node:fs';
 import { pathInRoot } from '#foundation';
 import type { Command } from '#interfaces';
 import { check, type Injector } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import { CLONE_NEWIPC, SYS } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import { machinePath } from '../machine/machine-files.ts';
 import { type User, usualUser } from '../machine/users.ts';
@@ -11,7 +11,6 @@ import { detachedCopy } from '../sandbox/mounts.ts';
 import { FileTree, isInside } from './file-tree.ts';
 import { isKernelPath, type Root, supervisorDescriptors } from './root.ts';
 
-const CLONE_NEWIPC = 0x8000000;
 const devices = ['null', 'zero', 'full', 'random', 'urandom', 'tty'].map((name) => `/dev/${name}`);
 /** A write there would change the real kernel. */
 const kernelSettings = ['sys', 'sysrq-trigger', 'irq', 'bus', 'fs'].map((name) => `/proc/${name}`);
@@ -74,17 +73,17 @@ export abstract class NodeRoot implements Root {
   enter(injector: Injector, pid: number): void {
     const text = (path: string): number => injector.place(Buffer.from(`${path}\0`));
     if (this.#ipcNamespace === null) {
-      check(injector.call(CALL.unshare, CLONE_NEWIPC), 'making a namespace for shared memory');
+      check(injector.call(SYS.unshare, CLONE_NEWIPC), 'making a namespace for shared memory');
       this.#ipcNamespace = openSync(`/proc/${pid}/ns/ipc`, 'r');
     } else {
-      const namespace = check(injector.call(CALL.open, text(`/proc/1/fd/${this.#ipcNamespace}`), 0), 'open');
-      check(injector.call(CALL.setns, namespace, CLONE_NEWIPC), 'joining the namespace for shared memory');
-      injector.call(CALL.close, namespace);
+      const namespace = check(injector.call(SYS.open, text(`/proc/1/fd/${this.#ipcNamespace}`), 0), 'open');
+      check(injector.call(SYS.setns, namespace, CLONE_NEWIPC), 'joining the namespace for shared memory');
+      injector.call(SYS.close, namespace);
     }
     this.#detached ??= detachedCopy(this.tree.top);
-    check(injector.call(CALL.chroot, text(`/proc/1/fd/${this.#detached}`)), 'chroot');
+    check(injector.call(SYS.chroot, text(`/proc/1/fd/${this.#detached}`)), 'chroot');
     this.tree.folder(this.workingFolder); // the node may have removed it
-    check(injector.call(CALL.chdir, text(this.workingFolder)), 'chdir');
+    check(injector.call(SYS.chdir, text(this.workingFolder)), 'chdir');
   }
 
   loseMemory(): void {

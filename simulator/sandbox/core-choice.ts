@@ -2,7 +2,8 @@ import { randomInt } from 'node:crypto';
 import { cpus } from 'node:os';
 import { SystemClock } from '#foundation';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, MS } from '../linux.ts';
+import { SYS } from '#simulator/tracer/constants';
+import { MS } from '../linux.ts';
 
 const everyMs = 300;
 const idleShareMin = 0.6;
@@ -19,9 +20,9 @@ export class CoreChoice {
 
   constructor() {
     const { address, bytes, view } = this.#mask;
-    check(syscall(CALL.sched_getaffinity, 0, bytes.length, address), 'sched_getaffinity');
+    check(syscall(SYS.sched_getaffinity, 0, bytes.length, address), 'sched_getaffinity');
     this.#allowed = Buffer.from(bytes);
-    check(syscall(CALL.getcpu, address), 'getcpu');
+    check(syscall(SYS.getcpu, address), 'getcpu');
     this.#move(view.getUint32(0, true), []);
   }
 
@@ -43,7 +44,7 @@ export class CoreChoice {
   #move(core: number, threads: readonly number[]): void {
     const { address, bytes } = this.#mask;
     bytes.fill(0).writeUInt8(1 << (core % 8), core >> 3);
-    for (const tid of [0, ...threads]) syscall(CALL.sched_setaffinity, tid, bytes.length, address);
+    for (const tid of [0, ...threads]) syscall(SYS.sched_setaffinity, tid, bytes.length, address);
   }
 }
 

@@ -1,11 +1,22 @@
 import { closeSync, mkdirSync, openSync, statfsSync } from 'node:fs';
-import { AT_FDCWD, check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, FLAG } from '../linux.ts';
+import { check, NativeBuffer, syscall } from '#simulator/tracer';
+import {
+  AT_FDCWD,
+  AT_RECURSIVE,
+  MNT_DETACH,
+  MS_BIND,
+  MS_NODEV,
+  MS_NOEXEC,
+  MS_NOSUID,
+  MS_RDONLY,
+  MS_REC,
+  MS_REMOUNT,
+  O_CLOEXEC,
+  O_PATH,
+  OPEN_TREE_CLONE,
+  SYS,
+} from '#simulator/tracer/constants';
 
-const MS = { RDONLY: 1, NOSUID: 2, NODEV: 4, NOEXEC: 8, REMOUNT: 32, BIND: 0x1000, REC: 0x4000 } as const;
-const MNT_DETACH = 2;
-const [OPEN_TREE_CLONE, AT_RECURSIVE] = [1, 0x8000];
-const O_PATH = 0x200000;
 const slotBytes = 4096;
 const texts = new NativeBuffer(4 * slotBytes);
 /** A descriptor of each file system in memory, by its path. Another mount may cover it later. */
@@ -36,14 +47,14 @@ export function bindDirectory(from: string, to: string): void {
 
 /** `to` exists, and is of the same kind as `from`. */
 export function bind(from: string, to: string): void {
-  check(mount(from, to, MS.BIND | MS.REC, ''), `mounting ${to}`);
+  check(mount(from, to, MS_BIND | MS_REC, ''), `mounting ${to}`);
 }
 
 export function makeReadOnly(path: string): void {
-  const flags = MS.REMOUNT | MS.BIND | MS.RDONLY | MS.NOSUID;
+  const flags = MS_REMOUNT | MS_BIND | MS_RDONLY | MS_NOSUID;
   // An ordinary user must keep the flags that the machine has set.
-  if ([0, MS.NODEV, MS.NOEXEC].some((kept) => mount('none', path, flags | kept, '') === 0)) return;
-  check(mount('none', path, flags | MS.NODEV | MS.NOEXEC, ''), `protecting ${path}`);
+  if ([0, MS_NODEV, MS_NOEXEC].some((kept) => mount('none', path, flags | kept, '') === 0)) return;
+  check(mount('none', path, flags | MS_NODEV | MS_NOEXEC, ''), `protecting ${path}`);
 }
 
 /**
@@ -60,18 +71,18 @@ export function mountOverlay(from: string, to: string, layer: string): boolean {
 
 /** A copy of the mounts at `path` that hangs nowhere. So the paths of its files begin at its top, also for the supervisor. */
 export function detachedCopy(path: string): number {
-  const flags = OPEN_TREE_CLONE | AT_RECURSIVE | FLAG.CLOEXEC;
-  return check(syscall(CALL.open_tree, AT_FDCWD, textAt(0, path), flags), `copying the mounts of ${path}`);
+  const flags = OPEN_TREE_CLONE | AT_RECURSIVE | O_CLOEXEC;
+  return check(syscall(SYS.open_tree, AT_FDCWD, textAt(0, path), flags), `copying the mounts of ${path}`);
 }
 
 export function unmount(path: string): void {
-  check(syscall(CALL.umount2, textAt(0, path), MNT_DETACH), `unmounting ${path}`);
+  check(syscall(SYS.umount2, textAt(0, path), MNT_DETACH), `unmounting ${path}`);
 }
 
 /** A new file system has its type as its source. */
 function mount(source: string, target: string, flags: number, options: string): number {
   const [from, to, data] = [source, target, options].map((text, slot) => textAt(slot, text));
-  return syscall(CALL.mount, from, to, from, flags, data);
+  return syscall(SYS.mount, from, to, from, flags, data);
 }
 
 /** The address of a C string, until the slot is used again. */

@@ -1,21 +1,27 @@
-import { closeSync, mkdirSync, openSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { orElse } from '#foundation';
+import {
+  closeSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { invariant, orElse } from '#foundation';
 import { clientsSender } from '#nemesis';
 import { syscall } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import { F_SETFD, FD_CLOEXEC, O_PATH, PR_SET_THP_DISABLE, SYS } from '#simulator/tracer/constants';
 import { resetLimits } from '../machine/limits.ts';
 import { machineFiles } from '../machine/machine-files.ts';
 import { nodePlaces, packagesFolder, places } from '../places.ts';
 import type { SimulationRequest } from '../protocol.ts';
 import { projectLevels } from '../user-folders.ts';
-import { showEarlierFiles } from './earlier-files.ts';
-import { bindDirectory, mountMemory } from './mounts.ts';
-
-const O_PATH = 0x200000;
-const F_SETFD = 2;
-const FD_CLOEXEC = 1;
-const PR_SET_THP_DISABLE = 41;
+import { bind, bindDirectory, makeReadOnly, mountMemory } from './mounts.ts';
 
 /** Makes the supervisor's new namespaces look the same in every run. Nothing of this is seen outside. */
 export function prepareSandbox({ directory, folders, nodes, networks, earlierFiles = {} }: SimulationRequest): void {
@@ -44,7 +50,7 @@ export function prepareSandbox({ directory, folders, nodes, networks, earlierFil
   }
   withholdDescriptors();
   resetLimits();
-  syscall(CALL.prctl, PR_SET_THP_DISABLE, 1); // with huge pages, the memory of a node would depend on the machine
+  syscall(SYS.prctl, PR_SET_THP_DISABLE, 1); // with huge pages, the memory of a node would depend on the machine
 }
 
 /** Lets a path such as `../bin/server` lead where it does outside. */
@@ -62,5 +68,47 @@ function linkAboveProject(project: string | null): void {
 /** The user's shell may leave descriptors open. A node could reach the real machine through them. */
 function withholdDescriptors(): void {
   for (const descriptor of readdirSync('/proc/self/fd').map(Number))
-    if (descriptor > 2) syscall(CALL.fcntl, descriptor, F_SETFD, FD_CLOEXEC);
+    if (descriptor > 2) syscall(SYS.fcntl, descriptor, F_SETFD, FD_CLOEXEC);
+}
+
+/** Shows copies of earlier files at their paths, only in the supervisor's namespace. `copies`: as in `SimulationRequest.earlierFiles`. */
+function showEarlierFiles(copies: Readonly<Record<string, string>>): void {
+  const inMemory = new Set<string>();
+  for (const path of Object.keys(copies).filter((file) => !existsSync(file))) {
+    let folder = dirname(path);
+    while (!existsSync(folder)) folder = dirname(folder);
+    // A mount on the root would not cover it.
+    invariant(path === resolve(path) && realpathSync(folder) !== '/', 'a missing file is made only in memory', {
+      path,
+    });
+    if (!inMemory.has(folder)) moveToMemory(folder);
+    mkdirSync(dirname(path), { recursive: true });
+    for (let made = dirname(path); made !== dirname(folder); made = dirname(made)) inMemory.add(made);
+    // A link that leads nowhere has been left out, so nothing is written through it.
+    writeFileSync(path, '', { flag: 'wx' });
+  }
+  for (const [path, copy] of Object.entries(copies)) {
+    bind(copy, path);
+    makeReadOnly(path);
+  }
+}
+
+/** Covers a folder with one that has the same entries, so that a new entry does not reach the real one. */
+function moveToMemory(folder: string): void {
+  const descriptor = openSync(folder, O_PATH);
+  const names = readdirSync(folder).filter((name) => existsSync(join(folder, name)));
+  mountMemory(folder, (statSync(folder).mode & 0o7777).toString(8));
+  for (const name of names.toSorted()) {
+    const real = `/proc/self/fd/${descriptor}/${name}`;
+    const shown = join(folder, name);
+    const status = orElse(() => lstatSync(real), null);
+    if (status === null) continue;
+    if (status.isSymbolicLink()) symlinkSync(readlinkSync(real), shown);
+    else {
+      if (status.isDirectory()) mkdirSync(shown);
+      else writeFileSync(shown, '');
+      bind(real, shown);
+    }
+  }
+  closeSync(descriptor);
 }

@@ -1,5 +1,8 @@
 import { closeSync, openSync, readFileSync, readSync, statSync, writeSync } from 'node:fs';
 import type { Rng } from '#foundation';
+import { AT_ENTRY } from '#simulator/tracer/constants';
+import { INSTRUCTION } from '#simulator/tracer/vdso';
+import { auxiliaryVector } from '../machine/elf.ts';
 import type { Process } from '../processes/process.ts';
 import { type ProgramFunctions, programFunctions } from './program-functions.ts';
 
@@ -7,8 +10,7 @@ type Breakpoint = Readonly<{ name: string; address: number; original: Buffer }>;
 
 /** Most functions of a large program never run, and a breakpoint in those costs only its page. */
 const breakpointsMax = 512;
-const int3 = Buffer.from([0xcc]);
-const AT_ENTRY = 9n;
+const int3 = Buffer.from(INSTRUCTION.int3, 'hex');
 
 /** By device and inode. */
 const programs = new Map<string, ProgramFunctions>();
@@ -83,10 +85,7 @@ function functionsOf(path: string): ProgramFunctions {
 }
 
 function entryOf(process: Process): number {
-  const vector = readFileSync(`${folderOf(process)}/auxv`);
-  let at = 0;
-  while (vector.readBigUInt64LE(at) !== AT_ENTRY) at += 16;
-  return Number(vector.readBigUInt64LE(at + 8));
+  return auxiliaryVector(readFileSync(`${folderOf(process)}/auxv`)).get(AT_ENTRY) ?? 0;
 }
 
 /** Only procfs can write to code. */

@@ -1,4 +1,6 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { SHF_EXECINSTR, STT_FUNC } from '#simulator/tracer/constants';
+import { Elf64_Ehdr, Elf64_Shdr, Elf64_Sym } from '#simulator/tracer/structures';
 
 /** `address`: counted from the entry point of the program, so it holds wherever the program is loaded. */
 export type ProgramFunction = Readonly<{ name: string; address: number }>;
@@ -9,8 +11,11 @@ export type ProgramFunctions = Readonly<{ functions: readonly ProgramFunction[];
 type Section = Readonly<{ address: number; at: number; size: number; isCode: boolean; bytes: () => Buffer }>;
 type Sections = ReadonlyMap<string, Section>;
 
-const [SECTION_BYTES, SYMBOL_BYTES] = [64, 24];
-const [SHF_EXECINSTR, STT_FUNC] = [4, 2];
+/** The offsets in Go's `pcHeader`, `functab` and `_func`, and in the header of the table for unwinding. No C header has them. */
+const pcHeader = { magic: 0, nfunc: 8, textStart: 24, funcnameOffset: 32, pclnOffset: 64 } as const;
+const functab = { entryoff: 0, funcoff: 4, sizeof: 8 } as const;
+const goFunc = { nameOff: 4 } as const;
+const ehFrameHdr = { fde_count: 8, table: 12, rowBytes: 8 } as const;
 /** The tables of Go 1.18 and of Go 1.20 and later. */
 const goMagics: readonly number[] = [0xfffffff0, 0xfffffff1];
 /** Version 1, with a count and a table of 32-bit numbers. */
@@ -62,8 +67,8 @@ function withSections<Result>(path: string, use: (sections: Sections, entry: num
     return bytes.subarray(0, readSync(file, bytes, 0, size, at));
   };
   try {
-    const header = read(0, 64);
-    return use(sectionsOf(header, read), word(header, 24));
+    const header = read(0, Elf64_Ehdr.sizeof);
+    return use(sectionsOf(header, read), Elf64_Ehdr.e_entry.get(header));
   } catch (error) {
     if (error instanceof RangeError) return null;
     throw error;
@@ -78,38 +83,42 @@ function allFunctions(sections: Sections): readonly ProgramFunction[] {
 }
 
 function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer): Sections {
-  const table = read(word(header, 40), SECTION_BYTES * header.readUInt16LE(60));
-  const sections = rows(table, SECTION_BYTES).map((row) => ({
-    nameAt: row.readUInt32LE(0),
-    isCode: (word(row, 8) & SHF_EXECINSTR) !== 0,
-    address: word(row, 16),
-    at: word(row, 24),
-    size: word(row, 32),
-    bytes: () => read(word(row, 24), word(row, 32)),
+  const table = read(Elf64_Ehdr.e_shoff.get(header), Elf64_Shdr.sizeof * Elf64_Ehdr.e_shnum.get(header));
+  const sections = rows(table, Elf64_Shdr.sizeof).map((row) => ({
+    nameAt: Elf64_Shdr.sh_name.get(row),
+    isCode: (Elf64_Shdr.sh_flags.get(row) & SHF_EXECINSTR) !== 0,
+    address: Elf64_Shdr.sh_addr.get(row),
+    at: Elf64_Shdr.sh_offset.get(row),
+    size: Elf64_Shdr.sh_size.get(row),
+    bytes: () => read(Elf64_Shdr.sh_offset.get(row), Elf64_Shdr.sh_size.get(row)),
   }));
-  const names = sections[header.readUInt16LE(62)]?.bytes();
+  const names = sections[Elf64_Ehdr.e_shstrndx.get(header)]?.bytes();
   return new Map(names === undefined ? [] : sections.map((section) => [text(names, section.nameAt), section]));
 }
 
 /** Null: the program is stripped. */
 function symbols(sections: Sections, tableName: string, namesName: string): readonly ProgramFunction[] | null {
-  const [table, names] = [sections.get(tableName)?.bytes(), sections.get(namesName)?.bytes()];
+  const table = sections.get(tableName)?.bytes();
+  const names = sections.get(namesName)?.bytes();
   if (table === undefined || names === undefined) return null;
-  return rows(table, SYMBOL_BYTES)
-    .filter((row) => (row.readUInt8(4) & 0xf) === STT_FUNC && word(row, 16) > 0)
-    .map((row) => ({ name: text(names, row.readUInt32LE(0)), address: word(row, 8) }));
+  return rows(table, Elf64_Sym.sizeof)
+    .filter((row) => (Elf64_Sym.st_info.get(row) & 0xf) === STT_FUNC && Elf64_Sym.st_size.get(row) > 0)
+    .map((row) => ({ name: text(names, Elf64_Sym.st_name.get(row)), address: Elf64_Sym.st_value.get(row) }));
 }
 
 function goFunctions(sections: Sections): readonly ProgramFunction[] {
   const table = (sections.get('.gopclntab') ?? sections.get('.data.rel.ro.gopclntab'))?.bytes();
-  if (table === undefined || !goMagics.includes(table.readUInt32LE(0))) return [];
-  const [count, namesAt, functionsAt] = [word(table, 8), word(table, 32), word(table, 64)];
+  if (table === undefined || !goMagics.includes(table.readUInt32LE(pcHeader.magic))) return [];
+  const count = word(table, pcHeader.nfunc);
+  const namesAt = word(table, pcHeader.funcnameOffset);
+  const functionsAt = word(table, pcHeader.pclnOffset);
   // The table may leave out where the code begins. Without code in C, which brings the table for unwinding, that is the section's start.
-  const codeAt = word(table, 24) || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
+  const codeAt =
+    word(table, pcHeader.textStart) || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
   if (codeAt === 0) return [];
-  return rows(table.subarray(functionsAt, functionsAt + 8 * count), 8).map((row) => ({
-    name: text(table, namesAt + table.readUInt32LE(functionsAt + row.readUInt32LE(4) + 4)),
-    address: codeAt + row.readUInt32LE(0),
+  return rows(table.subarray(functionsAt, functionsAt + functab.sizeof * count), functab.sizeof).map((row) => ({
+    name: text(table, namesAt + table.readUInt32LE(functionsAt + row.readUInt32LE(functab.funcoff) + goFunc.nameOff)),
+    address: codeAt + row.readUInt32LE(functab.entryoff),
   }));
 }
 
@@ -117,7 +126,8 @@ function unwoundFunctions(sections: Sections): readonly ProgramFunction[] {
   const section = sections.get('.eh_frame_hdr');
   const table = section?.bytes();
   if (section === undefined || table?.toString('hex', 0, 4) !== usualUnwindHeader) return [];
-  return rows(table.subarray(12, 12 + 8 * table.readUInt32LE(8)), 8).map((row) => {
+  const size = ehFrameHdr.rowBytes * table.readUInt32LE(ehFrameHdr.fde_count);
+  return rows(table.subarray(ehFrameHdr.table, ehFrameHdr.table + size), ehFrameHdr.rowBytes).map((row) => {
     const address = section.address + row.readInt32LE(0);
     return { name: `0x${address.toString(16)}`, address };
   });

@@ -1,6 +1,7 @@
 import { type Rng, seededRng } from '#foundation';
 import type { Interference, InterferenceEffect } from '#interfaces';
-import { callNumbers, REGISTER } from '#simulator/tracer';
+import { callNumbers } from '#simulator/tracer';
+import { REGISTER } from '#simulator/tracer/structures';
 import { Timer } from '../clock/agenda.ts';
 import { type Bounds, drawBetween } from '../draw-between.ts';
 import { MS, US } from '../linux.ts';
@@ -71,7 +72,7 @@ export class Stall {
       return void this.#holdBriefly(thread, `before ${callName}`, stallNs);
     thread.afterCall = () => {
       thread.closeCopies();
-      this.#host.noteNews();
+      this.#host.noteChange();
       this.#holdBriefly(thread, `after ${callName}`, stallNs);
     };
   }
@@ -126,7 +127,8 @@ export class Stall {
     if (agenda.nowNs < this.#restsUntilNs) return;
     for (const process of this.#processes) {
       const { space } = process;
-      const [breakpoints, seenNs] = [this.#breakpoints.get(space), this.#firstSeenNs.get(space)];
+      const breakpoints = this.#breakpoints.get(space);
+      const seenNs = this.#firstSeenNs.get(space);
       if (breakpoints !== undefined) breakpoints.setAgain(process, this.#rng);
       else if (seenNs === undefined) this.#firstSeenNs.set(space, agenda.nowNs);
       else if (agenda.nowNs - seenNs >= startNs) this.#breakpoints.set(space, new Breakpoints(process, this.#rng));

@@ -1,6 +1,18 @@
 /** The calls on UDP and netlink sockets. The supervisor answers all of them. */
 import { type AnyArguments, type Arguments, lengthOf, spansOf } from '#simulator/tracer';
-import { ERROR, FAMILY, MESSAGE } from '../linux.ts';
+import {
+  AF_INET,
+  AF_INET6,
+  AF_NETLINK,
+  AF_UNSPEC,
+  ERRNO,
+  MSG_DONTWAIT,
+  MSG_MORE,
+  MSG_PEEK,
+  MSG_TRUNC,
+  UIO_MAXIOV,
+} from '#simulator/tracer/constants';
+import { mmsghdr, msghdr } from '#simulator/tracer/structures';
 import { type Address, addressBytes, familyAt, giveAddress, isAny, isGroup, sourceFor } from '../network/addresses.ts';
 import { multicastRefusal, sendDatagram } from '../network/datagrams.ts';
 import type { Inbox } from '../network/inbox.ts';
@@ -8,16 +20,14 @@ import { netlinkAnswers } from '../network/netlink.ts';
 import type { Socket } from '../network/socket.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
-import { chosenSource, giveControlMessages, HEADER } from './control-messages.ts';
+import { chosenSource, giveControlMessages } from './control-messages.ts';
 import { destinationAt } from './socket-addresses.ts';
 import { streamWait } from './stream-wait.ts';
 
 /** A UDP or netlink socket, with the descriptor that a call has named. */
 export type DatagramSocket = Readonly<{ socket: Socket; inbox: Inbox; descriptor: Descriptor }>;
 
-const dataBytesMax = { [FAMILY.INET]: 65_507, [FAMILY.INET6]: 65_527 } as const;
-/** A `struct mmsghdr`. */
-const ENTRY = { sizeAt: 56, bytes: 64, countMax: 1024 } as const;
+const dataBytesMax = { [AF_INET]: 65_507, [AF_INET6]: 65_527 } as const;
 const kernel: Address = { ip: 0, port: 0 };
 
 /** Null: it is another kind of descriptor. */
@@ -29,8 +39,8 @@ export function datagramSocket({ world }: Thread, descriptor: Descriptor | null)
 /** `connect` only chooses the addresses, so programs use it to learn their own. */
 export function connectDatagrams(thread: Thread, args: Arguments<'connect'>, own: DatagramSocket): number {
   const { socket } = own;
-  if (socket.family === FAMILY.NETLINK) return 0;
-  if (familyAt(thread, args.addressAt) === 0) {
+  if (socket.family === AF_NETLINK) return 0;
+  if (familyAt(thread, args.addressAt) === AF_UNSPEC) {
     socket.peer = null;
     socket.address = { ...socket.address, ip: socket.boundIp ?? socket.address.ip };
     return 0;
@@ -57,7 +67,7 @@ export function receiveDatagrams(thread: Thread, own: DatagramSocket): void {
     if (error !== 0 || inbox.next === undefined) thread.answer(error === 0 ? ifEmpty : -error);
     else thread.answer(forMessages(thread, (message) => receiveOne(thread, message, own)));
   };
-  if (!descriptor.blocks || (flags & MESSAGE.DONT_WAIT) !== 0) take(-ERROR.EAGAIN);
+  if (!descriptor.blocks || (flags & MSG_DONTWAIT) !== 0) take(-ERRNO.EAGAIN);
   else thread.waitUntil(streamWait(thread, descriptor, 'in', () => take(0))); // only `shutdown` wakes it for nothing
 }
 
@@ -66,11 +76,11 @@ function forMessages({ args, memory }: Thread, handle: (message: AnyArguments) =
   const { listAt, count = 0 } = args;
   if (listAt === undefined) return handle(args);
   let done = 0;
-  for (; done < Math.min(count >>> 0, ENTRY.countMax); done += 1) {
-    const messageAt = listAt + done * ENTRY.bytes;
+  for (; done < Math.min(count >>> 0, UIO_MAXIOV); done += 1) {
+    const messageAt = listAt + done * mmsghdr.sizeof;
     const result = handle({ messageAt });
     if (result < 0) return done === 0 ? result : done;
-    memory.writeInt(messageAt + ENTRY.sizeAt, result);
+    memory.set(mmsghdr.msg_len, messageAt, result);
   }
   return done;
 }
@@ -81,25 +91,24 @@ function sendOne(thread: Thread, message: AnyArguments, own: DatagramSocket): nu
   const { messageAt } = message;
   const spans = spansOf(memory, message);
   const size = lengthOf(spans);
-  if (size < 0 || size > dataBytesMax[socket.family === FAMILY.INET6 ? FAMILY.INET6 : FAMILY.INET])
-    return -ERROR.EMSGSIZE;
+  if (size < 0 || size > dataBytesMax[socket.family === AF_INET6 ? AF_INET6 : AF_INET]) return -ERRNO.EMSGSIZE;
   const data = Buffer.concat(spans.map(({ address, length }) => memory.read(address, length)));
-  if (socket.family === FAMILY.NETLINK) {
+  if (socket.family === AF_NETLINK) {
     for (const answer of netlinkAnswers(host, socket.address.port, data))
       inbox.add({ from: kernel, to: socket.address, data: answer });
     return size;
   }
   // Each datagram would have to wait for the next write.
-  if (((thread.args.flags ?? 0) & MESSAGE.MORE) !== 0)
+  if (((thread.args.flags ?? 0) & MSG_MORE) !== 0)
     throw thread.refusal('uses MSG_MORE with UDP, which is not simulated');
   const { addressAt = 0, addressSize = 0 } =
     messageAt === undefined
       ? message
-      : { addressAt: memory.readWord(messageAt), addressSize: memory.readInt(messageAt + HEADER.addressSize) };
+      : { addressAt: memory.get(msghdr.msg_name, messageAt), addressSize: memory.get(msghdr.msg_namelen, messageAt) };
   const to = addressAt === 0 ? socket.peer : destinationAt(thread, { addressAt, addressSize }, socket);
-  if (to === null || typeof to === 'number') return to ?? -ERROR.EDESTADDRREQ;
+  if (to === null || typeof to === 'number') return to ?? -ERRNO.EDESTADDRREQ;
   if (isGroup(to.ip, host)) throw multicastRefusal(thread);
-  const from = to.port === 0 ? -ERROR.EINVAL : sourceOf(own, to);
+  const from = to.port === 0 ? -ERRNO.EINVAL : sourceOf(own, to);
   if (typeof from === 'number') return from;
   const error = inbox.takeError(descriptor.copy);
   if (error !== 0) return -error;
@@ -112,7 +121,7 @@ function sendOne(thread: Thread, message: AnyArguments, own: DatagramSocket): nu
 function sourceOf({ socket, descriptor }: DatagramSocket, to: Address): Address | number {
   const { host } = socket;
   if (!socket.isBound && host.world.network.udp.bind(socket, descriptor.copy, socket.address) !== 0)
-    return -ERROR.EAGAIN;
+    return -ERRNO.EAGAIN;
   const { ip, port } = socket.address;
   return { ip: isAny(ip) ? sourceFor(host, to.ip) : ip, port };
 }
@@ -122,7 +131,7 @@ function receiveOne(thread: Thread, message: AnyArguments, { socket, inbox, desc
   const { flags = 0 } = thread.args;
   const { messageAt } = message;
   const datagram = inbox.next;
-  if (datagram === undefined) return -ERROR.EAGAIN;
+  if (datagram === undefined) return -ERRNO.EAGAIN;
   const { data, from } = datagram;
   let size = 0;
   for (const { address, length } of spansOf(memory, message)) {
@@ -133,12 +142,12 @@ function receiveOne(thread: Thread, message: AnyArguments, { socket, inbox, desc
   const { addressAt = 0, addressSizeAt = 0 } =
     messageAt === undefined
       ? message
-      : { addressAt: memory.readWord(messageAt), addressSizeAt: messageAt + HEADER.addressSize };
+      : { addressAt: memory.get(msghdr.msg_name, messageAt), addressSizeAt: messageAt + msghdr.msg_namelen.offset };
   giveAddress(thread, { addressAt, addressSizeAt }, addressBytes(from, socket.family));
   if (messageAt !== undefined) {
     const lost = giveControlMessages(thread, messageAt, socket, datagram);
-    memory.writeInt(messageAt + HEADER.flags, lost | (size < data.length ? MESSAGE.TRUNCATED : 0));
+    memory.set(msghdr.msg_flags, messageAt, lost | (size < data.length ? MSG_TRUNC : 0));
   }
-  if ((flags & MESSAGE.PEEK) === 0) inbox.shift(descriptor.copy);
-  return (flags & MESSAGE.TRUNCATED) === 0 ? size : data.length;
+  if ((flags & MSG_PEEK) === 0) inbox.shift(descriptor.copy);
+  return (flags & MSG_TRUNC) === 0 ? size : data.length;
 }

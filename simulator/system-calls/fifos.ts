@@ -2,14 +2,13 @@
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { orElse } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
+import { ERRNO, O_ACCMODE, O_PATH, POLLIN, SYS } from '#simulator/tracer/constants';
 import { statusAt } from '../disk/name-journal.ts';
-import { CALL, ERROR, POLL, pollNow } from '../linux.ts';
+import { pollNow } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { isKernelPath, supervisorDescriptors } from '../roots/root.ts';
 import { scratch } from './scratch.ts';
-import { O_PATH } from './syncs.ts';
 
-const O_ACCMODE = 3;
 const nothing = new NativeBuffer(8);
 const waiters = new Set<Thread>();
 /** Until a program makes one, no `open` has to look for one. */
@@ -70,6 +69,6 @@ function openAgain(thread: Thread, fifo: string, place: number): number {
 
 /** Without data, a read fails only if there is a writer. */
 function hasSeenWriter(reader: number): boolean {
-  if (pollNow([{ descriptor: reader, events: POLL.IN }]) > 0) return true;
-  return syscall(CALL.read, reader, nothing.address, 1) === -ERROR.EAGAIN;
+  if (pollNow([{ descriptor: reader, events: POLLIN }]) > 0) return true;
+  return syscall(SYS.read, reader, nothing.address, 1) === -ERRNO.EAGAIN;
 }

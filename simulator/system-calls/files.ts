@@ -2,12 +2,28 @@
 import { constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { SystemClock } from '#foundation';
-import { type AnyArguments, type Arguments, AT_FDCWD, NativeBuffer, pathAt } from '#simulator/tracer';
+import { type AnyArguments, type Arguments, pathAt } from '#simulator/tracer';
+import {
+  AT_FDCWD,
+  AT_STATX_SYNC_TYPE,
+  ERRNO,
+  F_OFD_SETLKW,
+  F_SETFL,
+  F_SETLKW,
+  LOCK_NB,
+  O_ACCMODE,
+  O_NONBLOCK,
+  O_PATH,
+  RESOLVE_IN_ROOT,
+  STATX_BASIC_STATS,
+  SYS,
+} from '#simulator/tracer/constants';
+import { open_how, stat, statx, timespec } from '#simulator/tracer/structures';
 import { page } from '../clock/clock-code.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
 import { statusAt } from '../disk/name-journal.ts';
-import { CALL, ERROR, FLAG, MS } from '../linux.ts';
+import { MS } from '../linux.ts';
 import { pathFor } from '../machine/process-files.ts';
 import { seededLibrary } from '../machine/random-device.ts';
 import { isAppendOnly, openedSdkLibrary, seenSdkLibrary } from '../machine/sdk-output.ts';
@@ -19,51 +35,25 @@ import { openFifo } from './fifos.ts';
 import { answerMissing, type Handlers, handlers } from './handlers.ts';
 import { lock } from './locks.ts';
 import { touchPath } from './names.ts';
-import { O_PATH } from './syncs.ts';
 
-const stat = { device: 0, inode: 8, links: 16, owner: 28, times: [72, 88, 104], size: 144 } as const;
-/** For each field, its offset in `struct stat` and in `struct statx`, and its size. A device number becomes two. */
-const statx = {
-  fields: [
-    [56, 4, 4],
-    [16, 16, 4],
-    [28, 20, 8],
-    [24, 28, 2],
-    [8, 32, 8],
-    [48, 40, 8],
-    [64, 48, 8],
-    [72, 64, 12],
-    [104, 96, 12],
-    [88, 112, 12],
-  ],
-  devices: [
-    [40, 128],
-    [0, 136],
-  ],
-  size: 256,
-} as const;
-const STATX_BASIC_STATS = 0x7ff;
-const AT_STATX_SYNC = 0x6000;
-const status = new NativeBuffer(stat.size);
+const times = [stat.st_atim, stat.st_mtim, stat.st_ctim];
+const status = Buffer.alloc(stat.sizeof);
 /** The real number depends on the other mounts of the machine. This one is of a range for local use. */
 const diskDevice = 240 * 256;
-const LOCK_NB = 4;
-const F_SETFL = 4;
-const openHow = { flags: 0, resolve: 16 } as const;
-const RESOLVE_IN_ROOT = 0x10;
 const creatFlags = constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC;
-/** F_SETLKW and F_OFD_SETLKW. The command before each does the same without waiting. */
-const waitingLocks: readonly number[] = [7, 38];
+/** The command before each does the same without waiting. */
+const waitingLocks: readonly number[] = [F_SETLKW, F_OFD_SETLKW];
 /** A process may write these, without any effect. */
 const idleSettings = /^\/proc\/\w+\/(?:oom_score_adj|oom_adj|coredump_filter)$/;
 const realClock = new SystemClock();
 const realStartMs = realClock.wallMs();
 
 export const fileCalls: Handlers = handlers({
-  'open openat creat': open,
+  'open openat': (thread, { folder = AT_FDCWD, nameAt, flags }) => open(thread, { folder, nameAt, flags }, true),
+  creat: (thread, { nameAt }) => open(thread, { folder: AT_FDCWD, nameAt, flags: creatFlags }, false),
   openat2: openRestricted,
   'stat lstat fstat newfstatat': (thread, args) => {
-    if (readStatus(thread, args)) thread.memory.write(args.resultAt, status.bytes);
+    if (readStatus(thread, args)) thread.memory.write(args.resultAt, status);
   },
   statx: giveExtendedStatus,
   'utime utimes utimensat futimesat': setTimes,
@@ -71,41 +61,43 @@ export const fileCalls: Handlers = handlers({
     if ((operation & LOCK_NB) === 0) lock(thread, { operation: operation | LOCK_NB });
   },
   fcntl: (thread, { command, value }) => {
-    if (command === F_SETFL && (value & FLAG.NONBLOCK) === 0) thread.host.streams.forgetAll();
+    if (command === F_SETFL && (value & O_NONBLOCK) === 0) thread.host.streams.forgetAll();
     if (waitingLocks.includes(command)) lock(thread, { command: command - 1 });
   },
 });
 
-function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }: Arguments<'openat creat'>): void {
+/** `hasFlags`: they are an argument of the call, which can be changed. */
+function open(thread: Thread, { folder, nameAt, flags }: Arguments<'openat'>, hasFlags: boolean): void {
   const { tid, host, process } = thread;
   const path = pathAt(tid, folder, nameAt);
   const { disk, root } = host;
   if (openFifo(thread, path, flags)) return;
   const target = (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0 ? path : root.outside(path, true);
   if (disk?.names.has(target) === true) return openOnDisk(thread, disk, target, flags);
-  if (thread.callName !== 'creat' && (isAppendOnly(path) || isLog(thread, path))) {
+  if (hasFlags && (isAppendOnly(path) || isLog(thread, path))) {
     // The output is a file, but must behave as a pipe does: `>/dev/stderr` cuts nothing off.
     return void thread.execute({ flags: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }
-  const isRead = (flags & 3) === constants.O_RDONLY;
+  const isRead = (flags & O_ACCMODE) === constants.O_RDONLY;
   const library = openedSdkLibrary(thread, path, flags);
   if (library !== null) return void thread.execute(redirection(thread, path, library) ?? undefined);
   if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path);
   if (isRead) noteUnseen(thread, path);
   const other = isRead ? seededLibrary(root, path) : idleSettings.test(path) ? '/dev/null' : null;
   const changes = redirection(thread, path, other ?? pathFor(thread, path));
-  if (changes === null) thread.answer(-ERROR.ENOENT);
+  if (changes === null) thread.answer(-ERRNO.ENOENT);
   else if (changes !== undefined) thread.execute(changes);
   else if ((flags & (constants.O_CREAT | constants.O_TRUNC)) !== 0) openElsewhere(thread, target, flags);
 }
 
 /** Its restrictions would also apply to a file that the supervisor puts in place of the wanted one. So it serves only ordinary files. */
 function openRestricted(thread: Thread, { folder, nameAt, howAt }: Arguments<'openat2'>): void {
-  const [path, { root }] = [pathAt(thread.tid, folder, nameAt), thread.host];
+  const path = pathAt(thread.tid, folder, nameAt);
+  const { root } = thread.host;
   const isOrdinary =
     !isKernelPath(path) && root.replacement(path) === path && statusAt(root.outside(path, true))?.isFIFO() !== true;
-  if (isOrdinary && (thread.memory.readWord(howAt + openHow.resolve) & RESOLVE_IN_ROOT) === 0)
-    open(thread, { folder, nameAt, flags: thread.memory.readInt(howAt + openHow.flags) });
+  if (isOrdinary && (thread.memory.get(open_how.resolve, howAt) & RESOLVE_IN_ROOT) === 0)
+    open(thread, { folder, nameAt, flags: thread.memory.readInt(howAt + open_how.flags.offset) }, true);
   else answerMissing(thread, `openat2 of ${JSON.stringify(path)}`, 'ENOSYS');
 }
 
@@ -177,29 +169,34 @@ function readStatus(
   if (host.world.request.listsSeen === true && nameAt !== undefined && !thread.process.isController)
     host.noteInput(pathAt(thread.tid, folder, nameAt), host.world.seen);
   const changes = nameAt === undefined ? undefined : statusRedirection(thread, folder, nameAt);
-  if (changes === null) thread.answer(-ERROR.ENOENT);
+  if (changes === null) thread.answer(-ERRNO.ENOENT);
   if (changes === null || thread.execute(own === undefined ? changes : { ...own, ...changes }, call) < 0) return false;
-  status.bytes.set(memory.read(resultAt, stat.size));
-  const isOnDisk = status.word(stat.device) === host.disk?.device;
-  const writtenAtNs = host.touchedAtNs(status.word(stat.device), status.word(stat.inode));
-  if (isOnDisk) {
-    status.setWord(stat.device, diskDevice);
-    status.setWord(stat.links, status.word(stat.links) - (host.disk?.names.keptLinks(status.word(stat.inode)) ?? 0));
-  } else if (host.isNode || !host.world.hosts.some(({ disk }) => disk?.device === status.word(stat.device))) {
+  status.set(memory.read(resultAt, stat.sizeof));
+  const device = stat.st_dev.get(status);
+  const inode = stat.st_ino.get(status);
+  const writtenAtNs = host.touchedAtNs(device, inode);
+  if (device === host.disk?.device) {
+    stat.st_dev.set(status, diskDevice);
+    stat.st_nlink.set(status, stat.st_nlink.get(status) - host.disk.names.keptLinks(inode));
+  } else if (host.isNode || !host.world.hosts.some(({ disk }) => disk?.device === device)) {
     // The faults of the controller name the files on the disk of a node by their real numbers.
-    const changedMs = status.word(stat.times[2]) * 1000 + status.word(stat.times[2] + 8) / MS;
-    host.identities.disguise(thread, status, changedMs < realStartMs - 20);
+    host.identities.disguise(thread, status, timeMs(stat.st_ctim.offset) < realStartMs - 20);
   }
   const [seconds, nanoseconds] = timeWords(writtenAtNs ?? 0, 1, host.clock.epochSeconds);
-  for (const at of stat.times) {
-    const realMs = status.word(at) * 1000 + status.word(at + 8) / MS;
+  for (const { offset } of times) {
+    const realMs = timeMs(offset);
     if (realMs < realStartMs - 20 || realMs > realClock.wallMs() + 20) continue;
-    status.setWord(at, seconds);
-    status.setWord(at + 8, nanoseconds);
+    timespec.tv_sec.set(status, seconds, offset);
+    timespec.tv_nsec.set(status, nanoseconds, offset);
   }
-  status.view.setUint32(stat.owner, thread.process.user.user[1], true);
-  status.view.setUint32(stat.owner + 4, thread.process.user.group[1], true);
+  stat.st_uid.set(status, thread.process.user.user[1]);
+  stat.st_gid.set(status, thread.process.user.group[1]);
   return true;
+}
+
+/** The time at an offset of `status`. */
+function timeMs(offset: number): number {
+  return timespec.tv_sec.get(status, offset) * 1000 + timespec.tv_nsec.get(status, offset) / MS;
 }
 
 /** A file gets the current time, unless the call names one. The kernel has set the real time, which `stat` replaces. */
@@ -214,14 +211,27 @@ function setTimes(thread: Thread, { folder = AT_FDCWD, nameAt }: Arguments<'utim
 /** It runs as `newfstatat`, whose result fits into the same memory. */
 function giveExtendedStatus(thread: Thread, args: Arguments<'statx'>): void {
   const { resultAt, flags } = args;
-  if (!readStatus(thread, args, { resultAt, flags: flags & ~AT_STATX_SYNC }, CALL.newfstatat)) return;
-  const result = Buffer.alloc(statx.size);
-  result.writeUInt32LE(STATX_BASIC_STATS);
-  for (const [from, to, size] of statx.fields) status.bytes.copy(result, to, from, from + size);
-  for (const [from, to] of statx.devices) {
-    const device = status.word(from);
-    result.writeUInt32LE((device >> 8) & 0xfff, to);
-    result.writeUInt32LE((device & 0xff) | ((device >> 12) & 0xfff00), to + 4);
-  }
+  if (!readStatus(thread, args, { resultAt, flags: flags & ~AT_STATX_SYNC_TYPE }, SYS.newfstatat)) return;
+  const major = (device: number): number => (device >> 8) & 0xfff;
+  const minor = (device: number): number => (device & 0xff) | ((device >> 12) & 0xfff00);
+  const result = statx.encode({
+    stx_mask: STATX_BASIC_STATS,
+    stx_blksize: stat.st_blksize.get(status),
+    stx_nlink: stat.st_nlink.get(status),
+    stx_uid: stat.st_uid.get(status),
+    stx_gid: stat.st_gid.get(status),
+    stx_mode: stat.st_mode.get(status),
+    stx_ino: stat.st_ino.slice(status),
+    stx_size: stat.st_size.get(status),
+    stx_blocks: stat.st_blocks.get(status),
+    // The upper half of `tv_nsec` is 0, and lands in a reserved field.
+    stx_atime: stat.st_atim.slice(status),
+    stx_ctime: stat.st_ctim.slice(status),
+    stx_mtime: stat.st_mtim.slice(status),
+    stx_rdev_major: major(stat.st_rdev.get(status)),
+    stx_rdev_minor: minor(stat.st_rdev.get(status)),
+    stx_dev_major: major(stat.st_dev.get(status)),
+    stx_dev_minor: minor(stat.st_dev.get(status)),
+  });
   thread.memory.write(resultAt, result);
 }

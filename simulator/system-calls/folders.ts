@@ -2,7 +2,18 @@
 import { statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { type Arguments, callNumber, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR } from '../linux.ts';
+import {
+  ERRNO,
+  EXT4_SUPER_MAGIC,
+  PIPEFS_MAGIC,
+  PROC_SUPER_MAGIC,
+  SEEK_SET,
+  SOCKFS_MAGIC,
+  SYS,
+  SYSFS_MAGIC,
+  TMPFS_MAGIC,
+} from '#simulator/tracer/constants';
+import { dirent64, statfs } from '#simulator/tracer/structures';
 import type { Host } from '../machine/host.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -11,34 +22,53 @@ import { type Handlers, handlers } from './handlers.ts';
 /** `place` orders the entries, and is the position in the folder. As on ext4 it is a hash, so it stays when other entries go. */
 type Entry = Readonly<{ place: number; inode: number; type: number; name: Buffer }>;
 
-const dirent = { inode: 0, next: 8, size: 16, type: 18, name: 19 } as const;
-const [getdents64, SEEK_SET] = [callNumber('getdents64'), 0];
+const getdents64 = callNumber('getdents64');
 const endPlace = 2 ** 30 + 2;
 const proc = statSync('/proc');
 const chunk = new NativeBuffer(65_536);
 /** The folder that each thread is reading, so that a large one is not listed again for each call. */
 const listings = new WeakMap<Thread, Readonly<{ id: string; entries: readonly Entry[] }>>();
 
-const statfs = { type: 0, id: 56, flags: 80 } as const;
-const MAGIC = { EXT4: 0xef53, TMPFS: 0x1021994, PROC: 0x9fa0, SYSFS: 0x62656572, PIPE: 0x50495045, SOCKET: 0x534f434b };
+const shownTypes: readonly number[] = [
+  EXT4_SUPER_MAGIC,
+  TMPFS_MAGIC,
+  PROC_SUPER_MAGIC,
+  SYSFS_MAGIC,
+  PIPEFS_MAGIC,
+  SOCKFS_MAGIC,
+];
+/** Only the kernel's inner headers have it. */
 const ST_VALID = 0x20;
-const [blocks, inodes] = [2 ** 22, 2 ** 20];
+const blocks = 2 ** 22;
+const inodes = 2 ** 20;
 
 export const folderCalls: Handlers = handlers({
-  'getdents getdents64': listFolder,
+  getdents: (thread, args) => listFolder(thread, args, false),
+  getdents64: (thread, args) => listFolder(thread, args, true),
   'statfs fstatfs': (thread, { resultAt }) => {
     const { memory } = thread;
     if (thread.execute() < 0) return;
-    const real = memory.readWord(resultAt + statfs.type);
-    const type = Object.values(MAGIC).includes(real) ? real : MAGIC.EXT4;
+    const real = memory.read(resultAt, statfs.sizeof);
+    const type = statfs.f_type.get(real);
+    const fixed = statfs.encode({
+      f_type: shownTypes.includes(type) ? type : EXT4_SUPER_MAGIC,
+      f_bsize: 4096,
+      f_blocks: blocks,
+      f_bfree: blocks / 2,
+      f_bavail: blocks / 2,
+      f_files: inodes,
+      f_ffree: inodes / 2,
+      f_namelen: 255,
+      f_frsize: 4096,
+      f_flags: ST_VALID,
+    });
     // The disk of a node is a tmpfs of this size, whose free space repeats.
-    if (real !== MAGIC.TMPFS || memory.readWord(resultAt + 16) !== blocks)
-      memory.writeWords(resultAt, type, 4096, blocks, blocks / 2, blocks / 2, inodes, inodes / 2);
-    memory.writeWords(resultAt + statfs.id, 0, 255, 4096, ST_VALID);
+    if (type === TMPFS_MAGIC && statfs.f_blocks.get(real) === blocks) real.copy(fixed, 0, 0, statfs.f_fsid.offset);
+    memory.write(resultAt, fixed);
   },
 });
 
-function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'getdents64'>): void {
+function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'getdents64'>, is64: boolean): void {
   const folder = thread.inspect(descriptor);
   const from = folder?.offset ?? -1;
   if (folder === null || from < 0 || folder.isFile) return;
@@ -50,19 +80,21 @@ function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'g
   listings.set(thread, { id, entries });
   const records: Buffer[] = [];
   // Entries with the same place go out together.
-  let [bytes, whole, next] = [0, 0, from];
+  let bytes = 0;
+  let whole = 0;
+  let next = from;
   for (const [index, entry] of entries.entries()) {
     if (entry.place < from) continue;
     const after = entries[index + 1]?.place ?? endPlace;
-    const record = recordOf(entry, after, thread.registers.call === getdents64);
+    const record = recordOf(entry, after, is64);
     bytes += record.length;
     if (bytes > size) break;
     records.push(record);
     if (after !== entry.place) [whole, next] = [bytes, after];
   }
-  syscall(CALL.lseek, folder.copy, next, SEEK_SET);
+  syscall(SYS.lseek, folder.copy, next, SEEK_SET);
   thread.memory.write(bufferAt, Buffer.concat(records, whole));
-  thread.answer(whole === 0 && bytes > 0 ? -ERROR.EINVAL : whole);
+  thread.answer(whole === 0 && bytes > 0 ? -ERRNO.EINVAL : whole);
 }
 
 /** /proc lists only the processes of the host. */
@@ -77,28 +109,30 @@ function entriesFor({ disk, processes }: Host, folder: Descriptor): readonly Ent
 /** In their order; or a negated error number. Outside the disk, the inode numbers are not those of `stat`, as on an overlay. */
 function entriesOf({ copy }: Descriptor, isOnDisk: boolean): readonly Entry[] | number {
   const entries: Entry[] = [];
-  syscall(CALL.lseek, copy, 0, SEEK_SET);
+  syscall(SYS.lseek, copy, 0, SEEK_SET);
   for (;;) {
     const count = syscall(getdents64, copy, chunk.address, chunk.bytes.length);
     if (count < 0) return count;
     if (count === 0) return entries.sort((one, other) => one.place - other.place || one.name.compare(other.name));
-    for (let at = 0; at < count; at += chunk.view.getUint16(at + dirent.size, true)) {
-      const name = Buffer.from(chunk.bytes.subarray(at + dirent.name, chunk.bytes.indexOf(0, at + dirent.name)));
+    for (let at = 0; at < count; at += dirent64.d_reclen.get(chunk.bytes, at)) {
+      const name = Buffer.from(
+        chunk.bytes.subarray(at + dirent64.d_name.offset, chunk.bytes.indexOf(0, at + dirent64.d_name.offset)),
+      );
       const isDots = name.length <= 2 && name.every((byte) => byte === 0x2e);
       const place = isDots ? name.length - 1 : 2 + (crc32(name) >>> 2);
-      const inode = isOnDisk ? chunk.word(at + dirent.inode) : place + 1;
-      entries.push({ place, inode, type: chunk.view.getUint8(at + dirent.type), name });
+      const inode = isOnDisk ? dirent64.d_ino.get(chunk.bytes, at) : place + 1;
+      entries.push({ place, inode, type: dirent64.d_type.get(chunk.bytes, at), name });
     }
   }
 }
 
 /** The older call has the type at the end. */
 function recordOf({ inode, type, name }: Entry, next: number, is64: boolean): Buffer {
-  const record = Buffer.alloc(8 * Math.ceil((dirent.name + name.length + 1) / 8));
-  record.writeUIntLE(inode, dirent.inode, 6);
-  record.writeUInt32LE(next, dirent.next);
-  record.writeUInt16LE(record.length, dirent.size);
-  record.writeUInt8(type, is64 ? dirent.type : record.length - 1);
-  name.copy(record, is64 ? dirent.name : dirent.type);
+  const record = Buffer.alloc(8 * Math.ceil((dirent64.d_name.offset + name.length + 1) / 8));
+  dirent64.d_ino.set(record, inode);
+  dirent64.d_off.set(record, next);
+  dirent64.d_reclen.set(record, record.length);
+  record.writeUInt8(type, is64 ? dirent64.d_type.offset : record.length - 1);
+  name.copy(record, is64 ? dirent64.d_name.offset : dirent64.d_type.offset);
   return record;
 }

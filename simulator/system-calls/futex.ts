@@ -1,31 +1,37 @@
-/** Futexes: how threads wait for each other. */
+/**
+ * Futexes: how threads wait for each other. The kernel never sees one. A waiter is in one queue, by its address in a process or by its place in
+ * shared memory, from its call until it is woken, times out, takes a signal or dies. Only one thread runs, so nothing comes between the comparison
+ * of the word and the entry into the queue, and no wake is lost. The seed chooses whom a wake takes.
+ */
+import { invariant } from '#foundation';
 import type { Arguments } from '#simulator/tracer';
+import {
+  ERRNO,
+  FUTEX_CLOCK_REALTIME,
+  FUTEX_CMP_REQUEUE,
+  FUTEX_LOCK_PI,
+  FUTEX_LOCK_PI2,
+  FUTEX_OWNER_DIED,
+  FUTEX_PRIVATE_FLAG,
+  FUTEX_REQUEUE,
+  FUTEX_TID_MASK,
+  FUTEX_TRYLOCK_PI,
+  FUTEX_UNLOCK_PI,
+  FUTEX_WAIT,
+  FUTEX_WAIT_BITSET,
+  FUTEX_WAITERS,
+  FUTEX_WAKE,
+  FUTEX_WAKE_BITSET,
+  FUTEX_WAKE_OP,
+} from '#simulator/tracer/constants';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDeadline, readDuration } from '../clock/time-values.ts';
-import { ERROR } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { FutexWaiter, Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { sharedParts } from './shared-memory.ts';
 
-const OPERATION = {
-  WAIT: 0,
-  WAKE: 1,
-  REQUEUE: 3,
-  COMPARE_AND_REQUEUE: 4,
-  WAKE_OP: 5,
-  LOCK_PI: 6,
-  UNLOCK_PI: 7,
-  TRYLOCK_PI: 8,
-  WAIT_BITSET: 9,
-  WAKE_BITSET: 10,
-  LOCK_PI2: 13,
-} as const;
-const PRIVATE = 128;
-const WALL_CLOCK = 256;
-const OWNER_DIED = 0x4000_0000;
-const [HAS_WAITERS, OWNER] = [1 << 31, OWNER_DIED - 1];
 const allBits = -1;
 
 /** An address, or a place in shared memory. */
@@ -34,26 +40,26 @@ type Futex = Arguments<'futex'>;
 
 export const futexCalls: Handlers = handlers({
   futex: (thread, args) => {
-    const operation = args.operation & ~(PRIVATE | WALL_CLOCK);
+    const operation = args.operation & ~(FUTEX_PRIVATE_FLAG | FUTEX_CLOCK_REALTIME);
     switch (operation) {
-      case OPERATION.WAIT:
-      case OPERATION.WAIT_BITSET:
-        return wait(thread, args, operation === OPERATION.WAIT_BITSET);
-      case OPERATION.WAKE:
+      case FUTEX_WAIT:
+      case FUTEX_WAIT_BITSET:
+        return wait(thread, args, operation === FUTEX_WAIT_BITSET);
+      case FUTEX_WAKE:
         return thread.answer(wake(thread, keyOf(thread, args), args.value));
-      case OPERATION.WAKE_BITSET:
+      case FUTEX_WAKE_BITSET:
         return thread.answer(wake(thread, keyOf(thread, args), args.value, args.bitsOrExpected));
-      case OPERATION.WAKE_OP:
+      case FUTEX_WAKE_OP:
         return changeAndWake(thread, args);
-      case OPERATION.LOCK_PI:
-      case OPERATION.LOCK_PI2:
-      case OPERATION.TRYLOCK_PI:
+      case FUTEX_LOCK_PI:
+      case FUTEX_LOCK_PI2:
+      case FUTEX_TRYLOCK_PI:
         return lock(thread, args, operation);
-      case OPERATION.UNLOCK_PI:
+      case FUTEX_UNLOCK_PI:
         return unlock(thread, args);
-      case OPERATION.REQUEUE:
-      case OPERATION.COMPARE_AND_REQUEUE:
-        return requeue(thread, args, operation === OPERATION.COMPARE_AND_REQUEUE);
+      case FUTEX_REQUEUE:
+      case FUTEX_CMP_REQUEUE:
+        return requeue(thread, args, operation === FUTEX_CMP_REQUEUE);
       default:
         throw thread.refusal(`uses operation ${operation} of the system call futex, which is not simulated`);
     }
@@ -71,14 +77,15 @@ export function wakeChangedFutexes({ space }: Process): void {
 export function wakeRobustFutexes(host: Host): void {
   for (const waiter of [...host.world.sharedFutexes.values()].flat()) {
     const { thread, address, value } = waiter;
-    if (thread.host === host && (thread.memory.readInt(address) & ~value & OWNER_DIED) !== 0) release(waiter);
+    if (thread.host === host && (thread.memory.readInt(address) & ~value & FUTEX_OWNER_DIED) !== 0) release(waiter);
   }
 }
 
 function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
   const value = thread.memory.readInt(args.wordAt);
-  if (value !== args.value) return thread.answer(-ERROR.EAGAIN);
-  const [bits, deadline] = [isAbsolute ? args.bitsOrExpected : allBits, deadlineOf(thread, args, isAbsolute)];
+  if (value !== args.value) return thread.answer(-ERRNO.EAGAIN);
+  const bits = isAbsolute ? args.bitsOrExpected : allBits;
+  const deadline = deadlineOf(thread, args, isAbsolute);
   const waiter: FutexWaiter = { thread, address: args.wordAt, value, bits, key: keyOf(thread, args), isWoken: false };
   enter(waiter);
   const giveUp = (error: number): void => {
@@ -89,9 +96,9 @@ function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
     isReady: () => waiter.isWoken,
     onReady: () => thread.answer(0),
     deadline,
-    onTimeout: () => giveUp(ERROR.ETIMEDOUT),
+    onTimeout: () => giveUp(ERRNO.ETIMEDOUT),
     // Without a deadline, the kernel sees the signal, and restarts the call if the handler asks for that.
-    onSignal: () => (deadline === null ? leave(waiter) : giveUp(ERROR.EINTR)),
+    onSignal: () => (deadline === null ? leave(waiter) : giveUp(ERRNO.EINTR)),
     onEnd: () => leave(waiter),
   });
 }
@@ -100,11 +107,11 @@ function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
 function lock(thread: Thread, args: Futex, operation: number): void {
   const { memory, tid } = thread;
   const { wordAt, timeoutAt } = args;
-  const value = memory.readInt(wordAt) | HAS_WAITERS;
-  const owner = value & OWNER;
-  if (owner === tid) return thread.answer(-ERROR.EDEADLK);
+  const value = memory.readInt(wordAt) | FUTEX_WAITERS;
+  const owner = value & FUTEX_TID_MASK;
+  if (owner === tid) return thread.answer(-ERRNO.EDEADLK);
   memory.writeInt(wordAt, owner === 0 ? value | tid : value);
-  if (owner === 0 || operation === OPERATION.TRYLOCK_PI) return thread.answer(owner === 0 ? 0 : -ERROR.EAGAIN);
+  if (owner === 0 || operation === FUTEX_TRYLOCK_PI) return thread.answer(owner === 0 ? 0 : -ERRNO.EAGAIN);
   const waiter: FutexWaiter = {
     thread,
     address: wordAt,
@@ -113,7 +120,7 @@ function lock(thread: Thread, args: Futex, operation: number): void {
     key: keyOf(thread, args),
     isWoken: false,
   };
-  const isWall = operation === OPERATION.LOCK_PI || (args.operation & WALL_CLOCK) !== 0;
+  const isWall = operation === FUTEX_LOCK_PI || (args.operation & FUTEX_CLOCK_REALTIME) !== 0;
   enter(waiter);
   thread.waitUntil({
     isReady: () => waiter.isWoken,
@@ -121,7 +128,7 @@ function lock(thread: Thread, args: Futex, operation: number): void {
     deadline: timeoutAt === 0 ? null : readDeadline(thread, timeoutAt, isWall),
     onTimeout: () => {
       leave(waiter);
-      thread.answer(-ERROR.ETIMEDOUT);
+      thread.answer(-ERRNO.ETIMEDOUT);
     },
     onSignal: () => {
       leave(waiter);
@@ -132,7 +139,7 @@ function lock(thread: Thread, args: Futex, operation: number): void {
 }
 
 function unlock(thread: Thread, args: Futex): void {
-  if ((thread.memory.readInt(args.wordAt) & OWNER) !== thread.tid) return thread.answer(-ERROR.EPERM);
+  if ((thread.memory.readInt(args.wordAt) & FUTEX_TID_MASK) !== thread.tid) return thread.answer(-ERRNO.EPERM);
   thread.memory.writeInt(args.wordAt, 0);
   wake(thread, keyOf(thread, args), 1);
   thread.answer(0);
@@ -140,7 +147,7 @@ function unlock(thread: Thread, args: Futex): void {
 
 function deadlineOf(thread: Thread, { operation, timeoutAt }: Futex, isAbsolute: boolean): Deadline | null {
   if (timeoutAt === 0) return null;
-  if (isAbsolute) return readDeadline(thread, timeoutAt, (operation & WALL_CLOCK) !== 0);
+  if (isAbsolute) return readDeadline(thread, timeoutAt, (operation & FUTEX_CLOCK_REALTIME) !== 0);
   return thread.host.clock.after(readDuration(thread, timeoutAt));
 }
 
@@ -157,7 +164,7 @@ function wake(thread: Thread, key: Key, countMax: number, bits: number = allBits
 }
 
 function requeue(thread: Thread, args: Futex, compares: boolean): void {
-  if (compares && thread.memory.readInt(args.wordAt) !== args.bitsOrExpected) return thread.answer(-ERROR.EAGAIN);
+  if (compares && thread.memory.readInt(args.wordAt) !== args.bitsOrExpected) return thread.answer(-ERRNO.EAGAIN);
   const key = keyOf(thread, args);
   const woken = wake(thread, key, args.value);
   const movedMax = args.timeoutAt | 0; // a requeue has a count in place of the timeout
@@ -173,7 +180,9 @@ function requeue(thread: Thread, args: Futex, compares: boolean): void {
 /** Changes the other word. Its waiters are woken too if its old value passes a comparison. */
 function changeAndWake(thread: Thread, args: Futex): void {
   const { bitsOrExpected: code, otherWordAt } = args;
-  const [given, compared, old] = [(code << 8) >> 20, (code << 20) >> 20, thread.memory.readInt(otherWordAt)];
+  const given = (code << 8) >> 20;
+  const compared = (code << 20) >> 20;
+  const old = thread.memory.readInt(otherWordAt);
   const operand = code < 0 ? 1 << given : given;
   const value = [operand, old + operand, old | operand, old & ~operand, old ^ operand][(code >> 28) & 7];
   const results = [
@@ -185,14 +194,14 @@ function changeAndWake(thread: Thread, args: Futex): void {
     old >= compared,
   ];
   const passes = results[(code >> 24) & 15];
-  if (value === undefined || passes === undefined) return thread.answer(-ERROR.ENOSYS);
+  if (value === undefined || passes === undefined) return thread.answer(-ERRNO.ENOSYS);
   thread.memory.writeInt(otherWordAt, value | 0);
   const woken = wake(thread, keyOf(thread, args), args.value);
   thread.answer(woken + (passes ? wake(thread, keyOf(thread, args, otherWordAt), args.timeoutAt | 0) : 0));
 }
 
 function keyOf(thread: Thread, { operation, wordAt }: Futex, address = wordAt): Key {
-  const part = (operation & PRIVATE) === 0 ? sharedParts(thread, address, 1)[0] : undefined;
+  const part = (operation & FUTEX_PRIVATE_FLAG) === 0 ? sharedParts(thread, address, 1)[0] : undefined;
   if (part === undefined) return address;
   // The inode of System V memory is its id, which counts from 0 on each host.
   const device = part.path.startsWith('/SYSV') ? thread.host.name : part.device;
@@ -204,6 +213,7 @@ function tableOf({ process, world }: Thread, key: Key): Map<Key, FutexWaiter[]> 
 }
 
 function enter(waiter: FutexWaiter): void {
+  invariant(!waiter.isWoken, 'a woken thread enters no queue of a futex');
   const table = tableOf(waiter.thread, waiter.key);
   const waiters = table.get(waiter.key);
   if (waiters === undefined) table.set(waiter.key, [waiter]);
@@ -214,11 +224,13 @@ function leave(waiter: FutexWaiter): void {
   const table = tableOf(waiter.thread, waiter.key);
   const waiters = table.get(waiter.key) ?? [];
   const place = waiters.indexOf(waiter);
+  invariant(waiter.isWoken === (place === -1), 'a thread is in the queue of its futex until it is woken');
   if (place >= 0) waiters.splice(place, 1);
   if (waiters.length === 0) table.delete(waiter.key);
 }
 
 function release(waiter: FutexWaiter): void {
+  invariant(!waiter.isWoken && !waiter.thread.hasEnded, 'a futex wakes a living thread, and only once');
   leave(waiter);
   waiter.isWoken = true;
   waiter.thread.wake();

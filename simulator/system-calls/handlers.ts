@@ -1,5 +1,5 @@
 import type { AnyArguments, Arguments } from '#simulator/tracer';
-import { ERROR } from '../linux.ts';
+import { ERRNO } from '#simulator/tracer/constants';
 import type { Thread } from '../processes/thread.ts';
 
 /** Handles the call at which a thread stands. It answers the call, or lets the thread wait. If it does neither, the kernel runs the call. */
@@ -20,7 +20,7 @@ export function answering(result: number): Handler<unknown> {
 }
 
 /** Answers with an error because `what` is not simulated. It is named later if the program fails. */
-export function answerMissing(thread: Thread, what: string, error: keyof typeof ERROR): void {
+export function answerMissing(thread: Thread, what: string, error: keyof typeof ERRNO): void {
   thread.world.gaps.noteMissing(thread, what, error);
-  thread.answer(-ERROR[error]);
+  thread.answer(-ERRNO[error]);
 }

@@ -1,5 +1,13 @@
+/**
+ * The system calls that stop a thread, with a file for each family. `untraced.ts` lists those that never stop.
+ * The entry points are `beginCall`, at the stop before a call, and `handleCall`, when the thread has the turn.
+ * A handler answers the call, parks the thread, or lets the kernel run the call.
+ * The kernel runs only what cannot block, because no other thread runs meanwhile.
+ * Results depend only on the seed and the virtual time. A call without a handler ends the run with a refusal.
+ */
 import { callNumber, callNumbers } from '#simulator/tracer';
-import { ERROR, US } from '../linux.ts';
+import { ERRNO } from '#simulator/tracer/constants';
+import { US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { asyncIoCalls } from './async-io.ts';
 import { countCall } from './count-call.ts';
@@ -35,7 +43,7 @@ const missing = (error: 'ENOSYS' | 'EPERM') => (thread: Thread) =>
 /** Programs have a fallback for these, because older kernels lack them. */
 const missingCalls: Handlers = {
   // The C library tries these two in every program.
-  'rseq clone3': answering(-ERROR.ENOSYS),
+  'rseq clone3': answering(-ERRNO.ENOSYS),
   [`io_uring_setup io_uring_enter io_uring_register io_pgetevents futex_waitv userfaultfd perf_event_open landlock_create_ruleset
     sched_getattr sched_setattr name_to_handle_at add_key request_key keyctl kcmp move_pages migrate_pages set_mempolicy_home_node
     memfd_secret process_madvise vmsplice tee fanotify_init quotactl quotactl_fd`]: missing('ENOSYS'),

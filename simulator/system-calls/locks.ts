@@ -1,12 +1,13 @@
 /** Locks of files. A call that would wait for one is tried again and again. */
 import { readFileSync } from 'node:fs';
 import type { AnyArguments } from '#simulator/tracer';
-import { ERROR, MS } from '../linux.ts';
+import { ERRNO, F_SETLK, F_WRLCK } from '#simulator/tracer/constants';
+import { flock } from '#simulator/tracer/structures';
+import { MS } from '../linux.ts';
 import type { Process } from '../processes/process.ts';
 import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 
-const [F_SETLK, F_WRLCK] = [6, 1];
 const againNs = 10 * MS;
 
 /** A lock that belongs to a process. `to` is its last byte. */
@@ -23,9 +24,9 @@ export function lock(thread: Thread, changes: AnyArguments): void {
       waiters.delete(thread);
       // With a pending signal, the kernel's own call does not wait.
       if (thread.isSignalled && canTakeSignal(thread, null)) return;
-      if (thread.execute(changes) !== -ERROR.EAGAIN) return;
+      if (thread.execute(changes) !== -ERRNO.EAGAIN) return;
       const wanted = changes.command === F_SETLK ? wantedBy(thread) : null;
-      if (wanted !== null && isDeadlock(thread.process, wanted)) return thread.answer(-ERROR.EDEADLK);
+      if (wanted !== null && isDeadlock(thread.process, wanted)) return thread.answer(-ERRNO.EDEADLK);
       waiters.set(thread, wanted);
       thread.repeatCall();
     },
@@ -38,11 +39,11 @@ function wantedBy(thread: Thread): Lock | null {
   const { descriptor = -1, value: lockAt = 0 } = thread.args;
   const file = thread.inspect(descriptor);
   if (file === null) return null;
-  const request = thread.memory.peek(lockAt, 24);
-  const start = request.word(8) + ([0, file.offset, file.size][request.view.getInt16(2, true)] ?? 0);
-  const length = request.word(16) || Number.POSITIVE_INFINITY;
+  const request = thread.memory.peek(lockAt, flock.sizeof).bytes;
+  const start = flock.l_start.get(request) + ([0, file.offset, file.size][flock.l_whence.get(request)] ?? 0);
+  const length = flock.l_len.get(request) || Number.POSITIVE_INFINITY;
   const [from, to] = length < 0 ? [start + length, start - 1] : [start, start + length - 1];
-  return { inode: file.inode, from, to, isWrite: request.view.getInt16(0, true) === F_WRLCK };
+  return { inode: file.inode, from, to, isWrite: flock.l_type.get(request) === F_WRLCK };
 }
 
 /** Whether the holders of the lock wait for the process, also through others. */

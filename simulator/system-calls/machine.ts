@@ -1,23 +1,28 @@
 /** What programs ask about their machine. */
-import { ERROR, MS, SECOND } from '../linux.ts';
+
+import { ERRNO } from '#simulator/tracer/constants';
+import { rusage, sysinfo, timespec, tms, utsname } from '#simulator/tracer/structures';
+import { MS, SECOND } from '../linux.ts';
 import { kernelRelease } from '../machine/kernel-files.ts';
 import { giveLimit } from '../machine/limits.ts';
 import type { Thread } from '../processes/thread.ts';
 import { answering, answerMissing, type Handlers, handlers } from './handlers.ts';
 
-const utsFieldBytes = 65;
 const randomBytesMax = 2 ** 25 - 1;
 
 export const machineCalls: Handlers = handlers({
   getrandom: (thread, { bufferAt, size }) => giveRandomBytes(thread, bufferAt, size),
   uname: (thread, { resultAt }) => {
     const fields = ['Linux', thread.host.root.hostname, kernelRelease, '#1', 'x86_64', '(none)'];
-    give(thread, resultAt, Buffer.from(fields.map((field) => field.padEnd(utsFieldBytes, '\0')).join('')));
+    give(thread, resultAt, Buffer.from(fields.map((field) => field.padEnd(utsname.sysname.size, '\0')).join('')));
   },
   sysinfo: (thread, { resultAt }) => {
     const upSeconds = Math.floor(thread.host.clock.monotonicNs / SECOND);
     const { limitBytes } = thread.host.memory;
-    thread.memory.writeWords(resultAt, upSeconds, 0, 0, 0, limitBytes, limitBytes / 2, 0, 0, 0, 0, 1, 0, 0, 1);
+    thread.memory.write(
+      resultAt,
+      sysinfo.encode({ uptime: upSeconds, totalram: limitBytes, freeram: limitBytes / 2, procs: 1, mem_unit: 1 }),
+    );
     thread.answer(0);
   },
   sched_getaffinity: (thread, { resultAt }) => {
@@ -28,20 +33,20 @@ export const machineCalls: Handlers = handlers({
     give(thread, cpuAt, Buffer.alloc(4));
     give(thread, nodeAt, Buffer.alloc(4));
   },
-  getrusage: (thread, { resultAt }) => give(thread, resultAt, Buffer.alloc(144)),
+  getrusage: (thread, { resultAt }) => give(thread, resultAt, rusage.encode({})),
   times: (thread, { resultAt }) => {
-    give(thread, resultAt, Buffer.alloc(32));
+    give(thread, resultAt, tms.encode({}));
     thread.answer(Math.floor(thread.host.clock.monotonicNs / (10 * MS)));
   },
   'prlimit64 getrlimit setrlimit': giveLimit,
-  sched_rr_get_interval: (thread, { resultAt }) => give(thread, resultAt, Buffer.alloc(16)),
+  sched_rr_get_interval: (thread, { resultAt }) => give(thread, resultAt, timespec.encode({})),
   // Programs test their own addresses in this way.
   'process_vm_readv process_vm_writev': (thread, { pid }) => {
     if (pid !== thread.process.pid) answerMissing(thread, 'access to the memory of another process', 'EPERM');
   },
   getpriority: answering(20), // a nice value of 0
   'sched_setaffinity setpriority sched_setscheduler sched_setparam ioprio_set ioprio_get': answering(0),
-  personality: (thread, { flags }) => (flags === -1 ? undefined : thread.answer(-ERROR.EPERM)),
+  personality: (thread, { flags }) => (flags === -1 ? undefined : thread.answer(-ERRNO.EPERM)),
 });
 
 export function giveRandomBytes(thread: Thread, address: number, wanted: number): void {

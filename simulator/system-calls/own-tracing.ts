@@ -1,32 +1,39 @@
 /** A program may stop its own threads and read their registers, from a child that shares its memory. LeakSanitizer does so at each exit. */
 import { Registers, vectorRegisters } from '#simulator/tracer';
-import { ERROR, SIGNAL } from '../linux.ts';
+import {
+  ERRNO,
+  NT_PRSTATUS,
+  NT_X86_XSTATE,
+  PTRACE_ATTACH,
+  PTRACE_DETACH,
+  PTRACE_GETREGS,
+  PTRACE_GETREGSET,
+} from '#simulator/tracer/constants';
+import { iovec } from '#simulator/tracer/structures';
+import { SIGNAL } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { answerMissing, type Handlers, handlers } from './handlers.ts';
-
-const REQUEST = { GETREGS: 12, ATTACH: 16, DETACH: 17, GETREGSET: 0x4204 } as const;
-const NT = { PRSTATUS: 1, X86_XSTATE: 0x202 } as const;
 
 export const tracingCalls: Handlers = handlers({
   ptrace: (thread, { command, tid, value, resultAt }) => {
     const { host, process, memory } = thread;
     const target = [...host.threads()].find((one) => one.tid === tid);
-    const isKnown = Object.values<number>(REQUEST).includes(command);
-    if (isKnown && target === undefined) return thread.answer(-ERROR.ESRCH);
+    const isKnown = [PTRACE_GETREGS, PTRACE_ATTACH, PTRACE_DETACH, PTRACE_GETREGSET].includes(command);
+    if (isKnown && target === undefined) return thread.answer(-ERRNO.ESRCH);
     if (!isKnown || target?.process.space !== process.space || target.process === process)
       return answerMissing(thread, 'the system call ptrace', 'EPERM');
-    if (command === REQUEST.ATTACH) {
+    if (command === PTRACE_ATTACH) {
       target.tracer = process;
       process.cleanUps.add(() => detach(target));
-    } else if (target.tracer !== process) return thread.answer(-ERROR.ESRCH);
-    else if (command === REQUEST.DETACH) detach(target);
-    else if (command === REQUEST.GETREGS) memory.write(resultAt, new Registers(tid).load().bytes);
-    else if (!Object.values<number>(NT).includes(value)) return thread.answer(-ERROR.EINVAL);
+    } else if (target.tracer !== process) return thread.answer(-ERRNO.ESRCH);
+    else if (command === PTRACE_DETACH) detach(target);
+    else if (command === PTRACE_GETREGS) memory.write(resultAt, new Registers(tid).load().bytes);
+    else if (![NT_PRSTATUS, NT_X86_XSTATE].includes(value)) return thread.answer(-ERRNO.EINVAL);
     else {
-      const all = value === NT.PRSTATUS ? new Registers(tid).load().bytes : vectorRegisters(tid);
-      const bytes = all.subarray(0, memory.readWord(resultAt + 8));
-      memory.write(memory.readWord(resultAt), bytes);
-      memory.writeWords(resultAt + 8, bytes.length);
+      const all = value === NT_PRSTATUS ? new Registers(tid).load().bytes : vectorRegisters(tid);
+      const bytes = all.subarray(0, memory.get(iovec.iov_len, resultAt));
+      memory.write(memory.get(iovec.iov_base, resultAt), bytes);
+      memory.set(iovec.iov_len, resultAt, bytes.length);
     }
     thread.answer(0);
   },

@@ -1,8 +1,10 @@
 /** Waiting for descriptors. The supervisor polls copies of them, and lets the kernel run the call when that would not block. */
 import type { Arguments } from '#simulator/tracer';
+import { ERRNO, POLLIN, POLLOUT, POLLPRI } from '#simulator/tracer/constants';
+import { pollfd } from '#simulator/tracer/structures';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDuration, timeWords } from '../clock/time-values.ts';
-import { ERROR, MS, POLL, US, type Watched } from '../linux.ts';
+import { MS, US, type Watched } from '../linux.ts';
 import { readMask } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
@@ -19,7 +21,7 @@ type Poll = Readonly<{
 }>;
 
 /** How much a poll without a timeout adds to the busyness of a thread. A loop of them soon takes time. */
-const hastiness = { ofNode: 100, ofClient: 5 } as const;
+const immediateBusyness = { ofNode: 100, ofClient: 5 } as const;
 
 export const pollCalls: Handlers = handlers({
   'epoll_wait epoll_pwait epoll_pwait2': (thread, { descriptor, timeoutMs, timeoutAt = 0, maskAt = 0 }) => {
@@ -39,7 +41,7 @@ export const pollCalls: Handlers = handlers({
 
 function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPause, clear, left }: Poll): void {
   const { host } = thread;
-  if (timeoutNs === 0) return pollHastily(thread, list);
+  if (timeoutNs === 0) return pollImmediately(thread, list);
   const watched = list();
   if (watched.some(({ descriptor }) => descriptor < 0)) return; // the kernel reports it
   const deadline = timeoutNs === null ? null : deadlineOf(thread, timeoutNs);
@@ -50,7 +52,7 @@ function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPaus
     if (result === null) thread.execute();
     thread.memory.writeWords(left.address, ...timeWords(host.clock.leftNs(deadline), left.unitNs));
   };
-  const interrupt = (): void => complete(-ERROR.EINTR);
+  const interrupt = (): void => complete(-ERRNO.EINTR);
   thread.waitUntil({
     watched,
     isReady: () => host.watchers.isReady(watched),
@@ -68,10 +70,10 @@ function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPaus
 }
 
 /** The kernel runs a poll without a timeout. A thread that does nothing else is preempted first, until a descriptor is ready. */
-function pollHastily(thread: Thread, list: Poll['watched']): void {
+function pollImmediately(thread: Thread, list: Poll['watched']): void {
   const { host, world } = thread;
-  thread.busyness += host.isNode ? hastiness.ofNode : hastiness.ofClient;
-  const sleepNs = world.spins.noteHastyPoll(thread);
+  thread.busyness += host.isNode ? immediateBusyness.ofNode : immediateBusyness.ofClient;
+  const sleepNs = world.spins.noteImmediatePoll(thread);
   const watched = sleepNs === 0 ? null : list();
   if (watched === null || watched.some(({ descriptor }) => descriptor < 0)) return;
   const { busyness } = thread;
@@ -99,15 +101,15 @@ function timed(thread: Thread, address: number, unitNs: number): Pick<Poll, 'tim
 }
 
 function pollList(thread: Thread, { listAt, count }: Arguments<'poll ppoll'>): Pick<Poll, 'watched' | 'clear'> {
-  const list = thread.memory.read(listAt, 8 * count);
-  const entries = Array.from({ length: count }, (_, index) => 8 * index);
+  const list = thread.memory.read(listAt, pollfd.sizeof * count);
+  const entries = Array.from({ length: count }, (_, index) => pollfd.sizeof * index);
   return {
     watched: () =>
       entries
-        .filter((at) => list.readInt32LE(at) >= 0)
-        .map((at) => ({ descriptor: thread.copyOf(list.readInt32LE(at)), events: list.readUInt16LE(at + 4) })),
+        .filter((at) => pollfd.fd.get(list, at) >= 0)
+        .map((at) => ({ descriptor: thread.copyOf(pollfd.fd.get(list, at)), events: pollfd.events.get(list, at) })),
     clear: () => {
-      for (const at of entries) list.writeUInt16LE(0, at + 6);
+      for (const at of entries) pollfd.revents.set(list, 0, at);
       thread.memory.write(listAt, list);
     },
   };
@@ -117,9 +119,9 @@ function select(thread: Thread, args: Arguments<'select'>, waiting: Omit<Poll, '
   const count = Math.max(0, args.count);
   const size = Math.ceil(count / 8);
   const sets = [
-    { address: args.readsAt, events: POLL.IN },
-    { address: args.writesAt, events: POLL.OUT },
-    { address: args.urgentAt, events: POLL.PRIORITY },
+    { address: args.readsAt, events: POLLIN },
+    { address: args.writesAt, events: POLLOUT },
+    { address: args.urgentAt, events: POLLPRI },
   ].filter(({ address }) => address !== 0);
   const listed = sets.flatMap(({ address, events }) => {
     const bits = thread.memory.read(address, size);
@@ -129,12 +131,12 @@ function select(thread: Thread, args: Arguments<'select'>, waiting: Omit<Poll, '
     return members.map((member) => ({ descriptor: thread.copyOf(member), events }));
   });
   // The kernel ignores a descriptor beyond the table of the process, and would wait. The size of that table depends on the caller.
-  if (listed.some(({ descriptor }) => descriptor < 0)) thread.answer(-ERROR.EBADF);
+  if (listed.some(({ descriptor }) => descriptor < 0)) thread.answer(-ERRNO.EBADF);
   else
     poll(thread, {
       ...waiting,
       // There is no urgent data, and `poll` would report a hang-up.
-      watched: () => listed.filter(({ events }) => events !== POLL.PRIORITY),
+      watched: () => listed.filter(({ events }) => events !== POLLPRI),
       clear: () => sets.forEach(({ address }) => thread.memory.write(address, Buffer.alloc(size))),
     });
 }

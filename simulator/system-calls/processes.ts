@@ -1,33 +1,41 @@
 /** Starting, ending and waiting for processes and threads. `processes/lifecycle.ts` handles the events that follow. */
-import { AT_FDCWD, pathAt, placeOf, syscall } from '#simulator/tracer';
+import { pathAt, placeOf, syscall } from '#simulator/tracer';
+import {
+  AT_FDCWD,
+  CLD_CONTINUED,
+  CLD_STOPPED,
+  CLONE_UNTRACED,
+  P_PGID,
+  SYS,
+  WCONTINUED,
+  WNOHANG,
+  WNOWAIT,
+  WSTOPPED,
+} from '#simulator/tracer/constants';
+import { rusage, siginfo_t } from '#simulator/tracer/structures';
 import { page } from '../clock/clock-code.ts';
-import { CALL, SIGNAL } from '../linux.ts';
+import { SIGNAL } from '../linux.ts';
 import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { giveTracedStop } from './own-tracing.ts';
 
-const WNOHANG = 1;
-const CLONE_UNTRACED = 0x80_0000;
 /** For each change of a child: the option that asks for it, its status for `wait4`, and its code and signal for `waitid`. */
 const changes = {
-  stopped: { option: 2, status: (SIGNAL.SIGSTOP << 8) | 0x7f, code: 5, signal: SIGNAL.SIGSTOP },
-  continued: { option: 8, status: 0xffff, code: 6, signal: SIGNAL.SIGCONT },
+  stopped: { option: WSTOPPED, status: (SIGNAL.SIGSTOP << 8) | 0x7f, code: CLD_STOPPED, signal: SIGNAL.SIGSTOP },
+  continued: { option: WCONTINUED, status: 0xffff, code: CLD_CONTINUED, signal: SIGNAL.SIGCONT },
 } as const;
-const WNOWAIT = 0x100_0000;
-const P_PGID = 2;
-const rusageBytes = 144;
-const siginfo = { pid: 16, times: 32 } as const;
 
 type Change = Readonly<Record<'pid' | 'status' | 'code' | 'signal', number>>;
 
 /** Programs try each folder of PATH, so these calls count only when they succeed. */
 export const execCalls: Handlers = handlers({
-  'execve execveat': (thread, { nameAt = 0 }) => {
+  execve: (thread, { nameAt }) => {
     thread.mayEndOthers = true;
     // It may be a script, which the new process does not show as its program.
-    if (thread.callName === 'execve') thread.host.noteInput(pathAt(thread.tid, AT_FDCWD, nameAt));
+    thread.host.noteInput(pathAt(thread.tid, AT_FDCWD, nameAt));
   },
+  execveat: (thread) => void (thread.mayEndOthers = true),
 });
 
 export const processCalls: Handlers = handlers({
@@ -35,7 +43,7 @@ export const processCalls: Handlers = handlers({
   clone: ({ world, host, registers }, { flags }) => {
     world.ids.prepare(host);
     if ((flags & CLONE_UNTRACED) === 0) return;
-    registers.setWord(placeOf(CALL.clone, 'flags').offset, (flags & ~CLONE_UNTRACED) >>> 0);
+    registers.setWord(placeOf(SYS.clone, 'flags').offset, (flags & ~CLONE_UNTRACED) >>> 0);
     registers.store();
   },
   exit_group: (thread, { status }) => {
@@ -57,7 +65,7 @@ export const processCalls: Handlers = handlers({
         return true;
       }
       const pid = thread.execute({ options: options | WNOHANG });
-      if (pid > 0 && usageAt !== 0) thread.memory.write(usageAt, Buffer.alloc(rusageBytes));
+      if (pid > 0 && usageAt !== 0) thread.memory.write(usageAt, rusage.encode({}));
       return pid !== 0;
     });
   },
@@ -66,20 +74,26 @@ export const processCalls: Handlers = handlers({
     waitForChild(thread, options, () => {
       const change = idType > P_PGID ? null : takeChange(thread, [-1, id, -id][idType] ?? -1, options);
       if (change !== null) {
-        thread.memory.writeWords(info, SIGNAL.SIGCHLD, change.code, change.pid, change.signal, 0, 0);
+        const found = siginfo_t.encode({
+          si_signo: SIGNAL.SIGCHLD,
+          si_code: change.code,
+          si_pid: change.pid,
+          si_status: change.signal,
+        });
+        thread.memory.write(info, found.subarray(0, siginfo_t.si_stime.offset + siginfo_t.si_stime.size));
         thread.answer(0);
         return true;
       }
       if (thread.execute({ infoAt: info, options: options | WNOHANG, usageAt: 0 }) < 0) return true;
-      thread.memory.writeWords(info + siginfo.times, 0, 0);
-      return thread.memory.readInt(info + siginfo.pid) !== 0;
+      for (const time of [siginfo_t.si_utime, siginfo_t.si_stime]) thread.memory.set(time, info, 0);
+      return thread.memory.get(siginfo_t.si_pid, info) !== 0;
     });
   },
 });
 
 /** The supervisor pauses processes itself, so the kernel cannot report that. `wanted` is as in `wait4`. */
 function takeChange({ host, process }: Thread, wanted: number, options: number): Change | null {
-  const groupOf = (pid: number): number => syscall(CALL.getpgid, pid);
+  const groupOf = (pid: number): number => syscall(SYS.getpgid, pid);
   for (const child of host.processes.values()) {
     const { parent, pid, change } = child;
     if (parent !== process || change === null || (options & changes[change].option) === 0) continue;

@@ -1,5 +1,6 @@
 /** Files that are mapped with `MAP_SHARED`. */
 import { readFileSync } from 'node:fs';
+import { MAP_ANONYMOUS, PROT_WRITE } from '#simulator/tracer/constants';
 import type { Disk, DiskFile } from '../disk/disk.ts';
 import type { Range } from '../disk/file-content.ts';
 import { statusAt } from '../disk/name-journal.ts';
@@ -7,10 +8,6 @@ import type { Host } from '../machine/host.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
-
-export const MAP_SHARED = 1;
-export const PROT_WRITE = 2;
-const MAP_ANONYMOUS = 0x20;
 
 /** `device` is as in `stat`. */
 export type SharedPart = Readonly<{ device: number; inode: number; range: Range; path: string }>;
@@ -46,7 +43,8 @@ export function sharedParts({ tid }: Thread, address: number, length: number): r
   const maps = readFileSync(`/proc/${tid}/maps`, 'utf8');
   return [...maps.matchAll(/^(\w+)-(\w+) ...s (\w+) (\w+):(\w+) (\d+) *(.*)/gm)].flatMap(([, ...fields]) => {
     const [start = 0, end = 0, offset = 0, major = 0, minor = 0] = fields.map((field) => Number.parseInt(field, 16));
-    const [from, to] = [Math.max(start, address), Math.min(end, address + length)];
+    const from = Math.max(start, address);
+    const to = Math.min(end, address + length);
     if (from >= to) return [];
     const device = (minor & 0xff) + major * 0x100 + (minor >> 8) * 0x100000;
     const range = { from: offset + from - start, to: offset + to - start };

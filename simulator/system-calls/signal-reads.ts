@@ -1,6 +1,8 @@
 /** `signalfd`, and reading from its descriptor. */
 import { type AnyArguments, spansOf } from '#simulator/tracer';
-import { CALL, ERROR, SIGNAL } from '../linux.ts';
+import { ERRNO, SI_TIMER, SYS } from '#simulator/tracer/constants';
+import { siginfo_t, signalfd_siginfo, timespec } from '#simulator/tracer/structures';
+import { SIGNAL } from '../linux.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import { clearEvents } from '../processes/event-files.ts';
 import { noteSignalFile, type SignalFile, signalFiles } from '../processes/signal-files.ts';
@@ -10,8 +12,9 @@ import { type Handlers, handlers } from './handlers.ts';
 import { scratch } from './scratch.ts';
 import { streamWait } from './stream-wait.ts';
 
-const recordBytes = 128;
-const SI_TIMER = -2;
+const recordBytes = signalfd_siginfo.sizeof;
+
+const sigsetBytes = 8;
 
 export const signalFileCalls: Handlers = handlers({
   'signalfd signalfd4': (thread, { descriptor, maskAt, flags = 0 }) => {
@@ -20,7 +23,7 @@ export const signalFileCalls: Handlers = handlers({
     else {
       const copy = thread.copyOf(descriptor);
       const file = signalFiles.of(copy);
-      if (file === undefined) return thread.answer(copy < 0 ? -ERROR.EBADF : -ERROR.EINVAL);
+      if (file === undefined) return thread.answer(copy < 0 ? -ERRNO.EBADF : -ERRNO.EINVAL);
       file.mask = mask;
       clearEvents(copy);
       thread.answer(descriptor);
@@ -33,13 +36,14 @@ export const signalFileCalls: Handlers = handlers({
 /** A read gives one signal. If more are pending, the descriptor becomes ready again. */
 export function readSignal(thread: Thread, stream: Descriptor, file: SignalFile, args: AnyArguments): void {
   const [target] = spansOf(thread.memory, args);
-  if (target === undefined || target.length < recordBytes) return thread.answer(-ERROR.EINVAL);
+  if (target === undefined || target.length < recordBytes) return thread.answer(-ERRNO.EINVAL);
   const take = (): void => {
-    const bytes = Buffer.alloc(24);
+    // The mask, and a timeout of 0.
+    const bytes = Buffer.alloc(sigsetBytes + timespec.sizeof);
     bytes.writeBigUInt64LE(file.mask);
     const maskAt = scratch(thread, bytes);
-    const changes = { maskAt, infoAt: target.address, timeoutAt: maskAt + 8, size: 8 };
-    if (thread.execute(changes, CALL.rt_sigtimedwait) > 0) {
+    const changes = { maskAt, infoAt: target.address, timeoutAt: maskAt + sigsetBytes, size: sigsetBytes };
+    if (thread.execute(changes, SYS.rt_sigtimedwait) > 0) {
       thread.memory.write(target.address, recordOf(thread.memory.read(target.address, recordBytes)));
       thread.answer(recordBytes);
     }
@@ -57,16 +61,16 @@ export function readSignal(thread: Thread, stream: Descriptor, file: SignalFile,
 
 /** Turns a `siginfo_t` into a `struct signalfd_siginfo`. The processor times of a child stay 0. */
 function recordOf(info: Buffer): Buffer {
-  const record = Buffer.alloc(recordBytes);
-  const move = (from: number, to: number, size = 4): number => info.copy(record, to, from, from + size);
-  const code = info.readInt32LE(8);
-  move(0, 0, 12);
-  move(16, code === SI_TIMER ? 24 : 12);
-  move(20, code === SI_TIMER ? 32 : 16);
-  if (code > 0 && info.readInt32LE(0) === SIGNAL.SIGCHLD) move(24, 40);
-  if (code < 0) {
-    move(24, 44);
-    move(24, 48, 8);
-  }
-  return record;
+  const signal = siginfo_t.si_signo.get(info);
+  const code = siginfo_t.si_code.get(info);
+  return signalfd_siginfo.encode({
+    ssi_signo: signal,
+    ssi_errno: siginfo_t.si_errno.get(info),
+    ssi_code: code,
+    ...(code === SI_TIMER
+      ? { ssi_tid: siginfo_t.si_timerid.get(info), ssi_overrun: siginfo_t.si_overrun.get(info) }
+      : { ssi_pid: siginfo_t.si_pid.get(info), ssi_uid: siginfo_t.si_uid.get(info) }),
+    ...(code > 0 && signal === SIGNAL.SIGCHLD && { ssi_status: siginfo_t.si_status.get(info) }),
+    ...(code < 0 && { ssi_int: siginfo_t.si_int.get(info), ssi_ptr: siginfo_t.si_value.slice(info) }),
+  });
 }

@@ -1,8 +1,9 @@
 /** Sending and waiting for signals. A signal never leaves its host. */
 import { fileTextOrNull } from '#foundation';
 import { type Arguments, syscall } from '#simulator/tracer';
+import { ERRNO, SYS } from '#simulator/tracer/constants';
 import { readDuration } from '../clock/time-values.ts';
-import { CALL, ERROR, SIGNAL } from '../linux.ts';
+import { SIGNAL } from '../linux.ts';
 import { isZombie } from '../machine/process-files.ts';
 import { signalProcess } from '../processes/lifecycle.ts';
 import type { Process } from '../processes/process.ts';
@@ -16,12 +17,12 @@ const forProcess: readonly number[] = [SIGNAL.SIGKILL, SIGNAL.SIGSTOP, SIGNAL.SI
 export const signalCalls: Handlers = handlers({
   'kill rt_sigqueueinfo': (thread, { pid, signal }) => send(thread, pid, signal),
   pidfd_open: (thread, { pid }) => {
-    if (pid > 0 && !thread.host.processes.has(pid) && !isZombie(pid)) thread.answer(-ERROR.ESRCH);
+    if (pid > 0 && !thread.host.processes.has(pid) && !isZombie(pid)) thread.answer(-ERRNO.ESRCH);
   },
   pidfd_send_signal: (thread, { descriptor, signal }) => {
     const pid = /^Pid:\s+(\S+)/m.exec(fileTextOrNull(`/proc/${thread.tid}/fdinfo/${descriptor}`) ?? '')?.[1];
     if (Number(pid) > 0) send(thread, Number(pid), signal);
-    else thread.answer(pid === undefined ? -ERROR.EBADF : -ERROR.ESRCH);
+    else thread.answer(pid === undefined ? -ERRNO.EBADF : -ERRNO.ESRCH);
   },
   'tkill tgkill rt_tgsigqueueinfo': signalThread,
   // With a pending signal, the kernel's own call returns at once.
@@ -32,11 +33,11 @@ export const signalCalls: Handlers = handlers({
     thread.waitUntil({
       isReady: () => (signalState(thread).pending & awaited) !== 0n,
       deadline: timeoutAt === 0 ? null : thread.host.clock.after(readDuration(thread, timeoutAt)),
-      onTimeout: () => thread.answer(-ERROR.EAGAIN),
+      onTimeout: () => thread.answer(-ERRNO.EAGAIN),
       mask: signalState(thread).blocked & ~awaited,
       awaited,
-      onSignal: () => thread.answer(-ERROR.EINTR),
-      onPause: () => thread.answer(-ERROR.EINTR),
+      onSignal: () => thread.answer(-ERRNO.EINTR),
+      onPause: () => thread.answer(-ERRNO.EINTR),
     });
   },
 });
@@ -48,22 +49,22 @@ function send(thread: Thread, pid: number, signal: number): void {
   // The kernel runs the call, so that the signal names its sender.
   if (only !== undefined && signal !== 0 && !forProcess.includes(signal))
     return void (thread.execute() === 0 && noticeSignal(only));
-  thread.answer(targets.length === 0 && !isZombie(pid) ? -ERROR.ESRCH : 0);
+  thread.answer(targets.length === 0 && !isZombie(pid) ? -ERRNO.ESRCH : 0);
   if (signal !== 0) for (const process of targets) signalProcess(process, signal);
 }
 
 function targetsOf({ host, process: sender }: Thread, pid: number): readonly Process[] {
-  const group = pid === 0 ? syscall(CALL.getpgid, sender.pid) : -pid;
+  const group = pid === 0 ? syscall(SYS.getpgid, sender.pid) : -pid;
   return [...host.processes.values()].filter((process) => {
     if (pid > 0) return process.pid === pid;
-    return pid === -1 ? process !== sender && process.parent !== null : syscall(CALL.getpgid, process.pid) === group;
+    return pid === -1 ? process !== sender && process.parent !== null : syscall(SYS.getpgid, process.pid) === group;
   });
 }
 
 /** The kernel runs the call, because the C library checks who sent its own signals. */
 function signalThread(thread: Thread, { tid, signal }: Arguments<'tkill'>): void {
   const target = [...thread.host.threads()].find((candidate) => candidate.tid === tid);
-  if (target === undefined) return thread.answer(-ERROR.ESRCH);
+  if (target === undefined) return thread.answer(-ERRNO.ESRCH);
   thread.host.crashes.noteSignal(thread.process, target.process, signal);
   if (forProcess.includes(signal)) {
     thread.answer(0);

@@ -1,5 +1,7 @@
 /** The addresses that programs give to their TCP and UDP sockets. A number in place of an address is a negated error number. */
-import { ERROR, FAMILY } from '../linux.ts';
+
+import { AF_INET, AF_INET6, ERRNO } from '#simulator/tracer/constants';
+import { sockaddr_in, sockaddr_in6 } from '#simulator/tracer/structures';
 import {
   type Address,
   familyAt,
@@ -18,25 +20,34 @@ import type { Thread } from '../processes/thread.ts';
 
 export type Named = Readonly<{ addressAt: number; addressSize: number }>;
 
-/** For `bind`. */
-export function addressAt(thread: Thread, named: Named, { family, inbox }: Socket): Address | number {
-  const given = familyAt(thread, named.addressAt) || FAMILY.INET; // old programs leave it at 0
-  const isAllowed = given === family || (given === FAMILY.INET && inbox !== null && thread.callName !== 'bind');
-  if (named.addressSize < ((isAllowed ? given : family) === FAMILY.INET6 ? 24 : 16)) return -ERROR.EINVAL;
-  return isAllowed ? readAddress(thread, named.addressAt) : -ERROR.EAFNOSUPPORT;
+/** `allowsIpv4`: also if the socket is of IPv6. */
+export function addressAt(
+  thread: Thread,
+  named: Named,
+  { family }: Socket,
+  allowsIpv4: boolean = false,
+): Address | number {
+  const given = familyAt(thread, named.addressAt) || AF_INET; // old programs leave it at 0
+  const isAllowed = given === family || (given === AF_INET && allowsIpv4);
+  if (
+    named.addressSize <
+    ((isAllowed ? given : family) === AF_INET6 ? sockaddr_in6.sin6_scope_id.offset : sockaddr_in.sizeof)
+  )
+    return -ERRNO.EINVAL;
+  return isAllowed ? readAddress(thread, named.addressAt) : -ERRNO.EAFNOSUPPORT;
 }
 
 /** For `connect`, and for a datagram. */
 export function destinationAt(thread: Thread, named: Named, socket: Socket): Address | number {
-  const address = addressAt(thread, named, socket);
+  const address = addressAt(thread, named, socket, socket.inbox !== null);
   if (typeof address === 'number') return address;
   const ip = address.ip === IPV6.ANY ? IPV6.LOOPBACK : address.ip || loopback;
   const own = socket.boundIp ?? socket.address.ip;
   const isOtherVersion =
-    own === IPV6.ANY ? !isIpv6(ip) && socket.options.isOn(OPTION.IPV6_ONLY) : isIpv6(own) !== isIpv6(ip);
-  if (ip === IPV6.OTHER || isOtherVersion) return -ERROR.ENETUNREACH;
+    own === IPV6.ANY ? !isIpv6(ip) && socket.options.isOn(OPTION.IPV6_V6ONLY) : isIpv6(own) !== isIpv6(ip);
+  if (ip === IPV6.OTHER || isOtherVersion) return -ERRNO.ENETUNREACH;
   const leavesHost = !isLoopback(ip) && ip !== socket.host.ip;
-  if (socket.host.hasOwnLoopback && !isAny(own) && isLoopback(own) && leavesHost) return -ERROR.EINVAL;
+  if (socket.host.hasOwnLoopback && !isAny(own) && isLoopback(own) && leavesHost) return -ERRNO.EINVAL;
   return ip === ipOf(gatewayAddress) ? publishedAt(thread, address.port) : { ip, port: address.port };
 }
 
@@ -45,5 +56,5 @@ function publishedAt({ world }: Thread, port: number): Address | number {
     const own = world.request.networks?.[name]?.published?.[port];
     if (own !== undefined) return { ip, port: own };
   }
-  return -ERROR.ECONNREFUSED;
+  return -ERRNO.ECONNREFUSED;
 }

@@ -1,13 +1,10 @@
 /** The errors of TCP sockets. The kernel has only a unix socket, and would show a reset or a timeout as an orderly end. */
-import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR } from '../linux.ts';
+
+import { ERRNO, SO_ERROR } from '#simulator/tracer/constants';
 import type { Socket } from '../network/socket.ts';
-import { SOL_SOCKET } from '../network/unix-sockets.ts';
+import { kernelOption } from '../network/unix-sockets.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
-
-const SO_ERROR = 4;
-const ignored = new NativeBuffer(8);
 
 /** Whether `answerError` may have something to say. */
 export function mayFail(socket: Socket | null): boolean {
@@ -19,12 +16,12 @@ export function answerError(thread: Thread, stream: Descriptor, direction: 'in' 
   const socket = thread.world.network.socketOf(stream);
   if (socket === null || !mayFail(socket) || (direction === 'in' && stream.unreadBytes > 0)) return false;
   // After a FIN and a reset, reads end in order. A write gets its EPIPE from the kernel, with the signal.
-  if (socket.end?.error === ERROR.EPIPE) {
+  if (socket.end?.error === ERRNO.EPIPE) {
     if (direction === 'out') takeError(socket, stream);
     else clearKernelError(stream);
     return false;
   }
-  thread.answer(-(takeError(socket, stream) || (direction === 'in' ? ERROR.ENOTCONN : ERROR.EPIPE)));
+  thread.answer(-(takeError(socket, stream) || (direction === 'in' ? ERRNO.ENOTCONN : ERRNO.EPIPE)));
   return true;
 }
 
@@ -39,8 +36,7 @@ export function takeError({ end }: Socket, stream: Descriptor): number {
 
 /** The unix socket has an error of its own if its other half was closed with unread data. */
 function clearKernelError({ copy }: Descriptor): void {
-  ignored.view.setInt32(4, 4, true);
-  syscall(CALL.getsockopt, copy, SOL_SOCKET, SO_ERROR, ignored.address, ignored.address + 4);
+  kernelOption(copy, SO_ERROR, 4);
 }
 
 function isUnconnected({ end, hasResult }: Socket): boolean {

@@ -1,12 +1,32 @@
 /** Sockets. TCP, UDP and netlink are simulated. Unix sockets are real, but reach only programs of the simulation. */
-import { type Arguments, AT_FDCWD, pathAt } from '#simulator/tracer';
+import { type Arguments, pathAt } from '#simulator/tracer';
+import {
+  AF_INET,
+  AF_INET6,
+  AF_NETLINK,
+  AF_UNIX,
+  AT_FDCWD,
+  ERRNO,
+  F_GETFD,
+  FD_CLOEXEC,
+  IPPROTO_TCP,
+  IPPROTO_UDP,
+  NETLINK_ROUTE,
+  O_CLOEXEC,
+  O_NONBLOCK,
+  SOCK_DGRAM,
+  SOCK_STREAM,
+  SYS,
+  TCP_CLOSE,
+  TCP_ESTABLISHED,
+} from '#simulator/tracer/constants';
+import { sockaddr_un } from '#simulator/tracer/structures';
 import { statusAt } from '../disk/name-journal.ts';
-import { CALL, ERROR, FAMILY, FLAG } from '../linux.ts';
 import { addressBytes, giveAddress, IPV6 } from '../network/addresses.ts';
 import type { SocketKind } from '../network/network.ts';
-import { PROTOCOL, type Socket, STATE } from '../network/socket.ts';
+import type { Socket } from '../network/socket.ts';
 import { OPTION, type SocketOptions } from '../network/socket-options.ts';
-import { SOCK_DGRAM, SOCK_STREAM, withBuffer } from '../network/unix-sockets.ts';
+import { withBuffer } from '../network/unix-sockets.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
 import { connectDatagrams } from './datagram-calls.ts';
@@ -16,8 +36,6 @@ import { takeError } from './socket-errors.ts';
 import { getOption, givePeerUser, setOption } from './socket-option-calls.ts';
 import { streamWait } from './stream-wait.ts';
 
-const NETLINK_ROUTE = 0;
-const F_GETFD = 1;
 const renewals = new WeakMap<Thread, Generator<void>>();
 
 type SocketHandler<Args> = (thread: Thread, args: Args, socket: Socket, descriptor: Descriptor) => void;
@@ -26,12 +44,12 @@ type WithAddress = Arguments<'bind connect'>;
 export const socketCalls: Handlers = handlers({
   socket: (thread, { family, type: typeAndFlags, protocol }) => {
     const type = typeAndFlags & 15;
-    if (family === FAMILY.UNIX) return;
-    const isInternet = family === FAMILY.INET || family === FAMILY.INET6;
-    if (!isInternet && family !== FAMILY.NETLINK)
+    if (family === AF_UNIX) return;
+    const isInternet = family === AF_INET || family === AF_INET6;
+    if (!isInternet && family !== AF_NETLINK)
       return answerMissing(thread, `a socket of family ${family}`, 'EAFNOSUPPORT');
     const isDatagram = !isInternet || type === SOCK_DGRAM;
-    const own = !isInternet ? NETLINK_ROUTE : isDatagram ? PROTOCOL.UDP : PROTOCOL.TCP;
+    const own = !isInternet ? NETLINK_ROUTE : isDatagram ? IPPROTO_UDP : IPPROTO_TCP;
     if ((protocol !== 0 && protocol !== own) || (!isDatagram && type !== SOCK_STREAM))
       return answerMissing(
         thread,
@@ -39,9 +57,9 @@ export const socketCalls: Handlers = handlers({
         'EPROTONOSUPPORT',
       );
     if (isInternet) thread.host.crashes.noteSocket(thread.process);
-    const number = thread.execute({ family: FAMILY.UNIX, type: typeAndFlags - type + SOCK_STREAM, protocol: 0 });
+    const number = thread.execute({ family: AF_UNIX, type: typeAndFlags - type + SOCK_STREAM, protocol: 0 });
     const socket = adopt(thread, number, { family, isDatagram });
-    if (socket?.family === FAMILY.NETLINK) socket.address = { ip: 0, port: thread.process.pid };
+    if (socket?.family === AF_NETLINK) socket.address = { ip: 0, port: thread.process.pid };
   },
   bind: (thread, args) => {
     const { network } = thread.world;
@@ -52,7 +70,7 @@ export const socketCalls: Handlers = handlers({
     onFreshSocket(bind)(thread, args);
   },
   listen: onFreshSocket((thread, { backlog }, socket, { copy }) =>
-    thread.answer(socket.inbox === null ? thread.world.network.tcp.listen(socket, copy, backlog) : -ERROR.EOPNOTSUPP),
+    thread.answer(socket.inbox === null ? thread.world.network.tcp.listen(socket, copy, backlog) : -ERRNO.EOPNOTSUPP),
   ),
   connect: (thread, args) => {
     checkUnixAddress(thread, args.addressAt, args.addressSize);
@@ -61,15 +79,15 @@ export const socketCalls: Handlers = handlers({
   'accept accept4': (thread, args) => {
     const listener = thread.inspect(args.descriptor);
     const socket = thread.world.network.socketOf(listener);
-    if (socket?.inbox) return thread.answer(-ERROR.EOPNOTSUPP);
+    if (socket?.inbox) return thread.answer(-ERRNO.EOPNOTSUPP);
     const take = (): void => (socket === null ? undefined : accept(thread, args, socket));
     if (listener?.blocks === true && socket?.queue !== null) thread.waitUntil(streamWait(thread, listener, 'in', take));
     else take();
   },
   shutdown: onSocket((thread, _, { state, inbox }) => {
-    if (state !== STATE.CLOSE) return;
+    if (state !== TCP_CLOSE) return;
     if (inbox !== null) thread.execute(); // it fails, but still wakes the readers
-    thread.answer(-ERROR.ENOTCONN);
+    thread.answer(-ERRNO.ENOTCONN);
   }),
   getsockname: onSocket((thread, args, { address, family }) => {
     giveAddress(thread, args, addressBytes(address, family));
@@ -77,7 +95,7 @@ export const socketCalls: Handlers = handlers({
   }),
   getpeername: onSocket((thread, args, { end, peer, state, family }) => {
     const address = end?.peer.address ?? peer;
-    if (address === null || state !== STATE.ESTABLISHED) return thread.answer(-ERROR.ENOTCONN);
+    if (address === null || state !== TCP_ESTABLISHED) return thread.answer(-ERRNO.ENOTCONN);
     giveAddress(thread, args, addressBytes(address, family));
     thread.answer(0);
   }),
@@ -99,9 +117,10 @@ export function checkUnixAddress(thread: Thread, address: number, size: number):
 
 /** Null: another kind of address, or an abstract name. */
 function unixPathAt({ tid, memory }: Thread, address: number, size: number): string | null {
-  const { view } = memory.peek(address, 3);
-  const isPath = size > 2 && view.getUint16(0, true) === FAMILY.UNIX && view.getUint8(2) !== 0;
-  return isPath ? pathAt(tid, AT_FDCWD, address + 2) : null;
+  const { offset } = sockaddr_un.sun_path;
+  const { bytes } = memory.peek(address, offset + 1);
+  const isPath = size > offset && sockaddr_un.sun_family.get(bytes) === AF_UNIX && bytes[offset] !== 0;
+  return isPath ? pathAt(tid, AT_FDCWD, address + offset) : null;
 }
 
 /** The kernel runs the call for all other descriptors. */
@@ -117,7 +136,7 @@ function onSocket<Args extends { descriptor: number }>(handle: SocketHandler<Arg
 function onFreshSocket<Args extends { descriptor: number }>(handle: SocketHandler<Args>): Handler<Args> {
   const handleFresh = onSocket<Args>((thread, args, socket, descriptor) => {
     if (!socket.hasResult || socket.end?.isEstablished === true) return handle(thread, args, socket, descriptor);
-    renewals.set(thread, renewal(thread, args.descriptor, socket, descriptor.flags & FLAG.NONBLOCK));
+    renewals.set(thread, renewal(thread, args.descriptor, socket, descriptor.flags & O_NONBLOCK));
     renew(thread);
   });
   return (thread, args) => (renewals.has(thread) ? renew(thread) : handleFresh(thread, args));
@@ -127,14 +146,14 @@ function onFreshSocket<Args extends { descriptor: number }>(handle: SocketHandle
 function adopt(thread: Thread, number: number, kind: SocketKind, options?: SocketOptions): Socket | null {
   const descriptor = number < 0 ? null : thread.inspect(number);
   if (descriptor === null) return null;
-  withBuffer(descriptor.copy, options?.number(OPTION.SEND_BUFFER));
+  withBuffer(descriptor.copy, options?.number(OPTION.SO_SNDBUF));
   const socket = thread.world.network.addSocket(thread.host, descriptor, kind);
   socket.options = options ?? socket.options;
   return socket;
 }
 
 function bind(thread: Thread, args: WithAddress, socket: Socket, { copy }: Descriptor): void {
-  if (socket.family === FAMILY.NETLINK) return thread.answer(0); // it may ask for events, but there are none
+  if (socket.family === AF_NETLINK) return thread.answer(0); // it may ask for events, but there are none
   const { tcp, udp } = thread.world.network;
   const address = addressAt(thread, args, socket);
   thread.answer(
@@ -146,40 +165,40 @@ function connect(thread: Thread, args: WithAddress, socket: Socket, descriptor: 
   const { network } = thread.world;
   const { inbox } = socket;
   if (inbox !== null) return thread.answer(connectDatagrams(thread, args, { socket, inbox, descriptor }));
-  if (socket.queue !== null || socket.hasResult) return thread.answer(-ERROR.EISCONN);
+  if (socket.queue !== null || socket.hasResult) return thread.answer(-ERRNO.EISCONN);
   const isFirst = socket.end === null;
   const address = socket.end?.peer.address ?? destinationAt(thread, args, socket);
   if (typeof address === 'number') return thread.answer(address);
-  if (address.ip === IPV6.MULTICAST) return thread.answer(-ERROR.ENETUNREACH);
+  if (address.ip === IPV6.MULTICAST) return thread.answer(-ERRNO.ENETUNREACH);
   const end =
     socket.end ??
     network.dial(socket, descriptor.copy, { from: thread.host, to: network.tcp.hostAt(thread, address), address });
-  if (end === null) return thread.answer(-ERROR.EADDRNOTAVAIL);
+  if (end === null) return thread.answer(-ERRNO.EADDRNOTAVAIL);
   const complete = (): void => {
     socket.hasResult = true;
-    thread.answer(end.isEstablished ? 0 : -(takeError(socket, descriptor) || ERROR.ECONNABORTED));
+    thread.answer(end.isEstablished ? 0 : -(takeError(socket, descriptor) || ERRNO.ECONNABORTED));
   };
   if (end.isClosed || end.isEstablished) return complete();
-  if (!descriptor.blocks) return thread.answer(isFirst ? -ERROR.EINPROGRESS : -ERROR.EALREADY);
+  if (!descriptor.blocks) return thread.answer(isFirst ? -ERRNO.EINPROGRESS : -ERRNO.EALREADY);
   thread.waitUntil({
     ...streamWait(thread, descriptor, 'out', complete),
-    onTimeout: () => thread.answer(-ERROR.EINPROGRESS),
-    onSignal: () => thread.answer(-ERROR.EINTR),
+    onTimeout: () => thread.answer(-ERRNO.EINPROGRESS),
+    onSignal: () => thread.answer(-ERRNO.EINTR),
   });
 }
 
 /** A unix socket connects only once. So a program that goes on with one after a refusal first makes these calls, in place of its own. */
 function* renewal(thread: Thread, number: number, old: Socket, typeFlags: number): Generator<void> {
   const { options, address, boundIp, family } = old;
-  const closesOnExec = thread.execute({ command: F_GETFD }, CALL.fcntl) === 1;
+  const closesOnExec = thread.execute({ command: F_GETFD }, SYS.fcntl) === FD_CLOEXEC;
   yield;
-  const fresh = thread.execute({ family: FAMILY.UNIX, type: SOCK_STREAM | typeFlags, protocol: 0 }, CALL.socket);
+  const fresh = thread.execute({ family: AF_UNIX, type: SOCK_STREAM | typeFlags, protocol: 0 }, SYS.socket);
   const socket = adopt(thread, fresh, { family, isDatagram: false }, options);
   yield;
   thread.host.streams.forget(number);
-  thread.execute({ source: fresh, descriptor: number, flags: closesOnExec ? FLAG.CLOEXEC : 0 }, CALL.dup3);
+  thread.execute({ source: fresh, descriptor: number, flags: closesOnExec ? O_CLOEXEC : 0 }, SYS.dup3);
   yield;
-  thread.execute({ descriptor: fresh }, CALL.close);
+  thread.execute({ descriptor: fresh }, SYS.close);
   if (socket !== null && boundIp !== null)
     thread.world.network.tcp.bind(socket, thread.copyOf(number), { ...address, ip: boundIp });
 }

@@ -1,31 +1,22 @@
 /** Syncs. One of a node's disk takes time, and covers what was written before it began. No sync reaches a real disk. */
 import { fstatSync, readlinkSync } from 'node:fs';
+import { ERRNO, MS_SYNC, O_PATH } from '#simulator/tracer/constants';
 import type { Disk } from '../disk/disk.ts';
 import { wholeFile } from '../disk/file-content.ts';
 import type { SyncRequest } from '../disk/page-cache.ts';
-import { ERROR } from '../linux.ts';
 import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { sharedParts } from './shared-memory.ts';
 
-export const O_PATH = 0x200000;
-const MS_SYNC = 4;
-
 export const syncCalls: Handlers = handlers({
-  'fsync fdatasync': (thread, { descriptor }) =>
-    thread.host.rules.apply(thread, () => {
-      const file = openFile(thread, descriptor);
-      if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
-      thread.host.uses.noteSync(file);
-      const isDataOnly = thread.callName === 'fdatasync' && file.isFile;
-      sync(thread, diskOf(thread, file), { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, 0);
-    }),
-  sync: (thread) => sync(thread, thread.host.disk, 'everything', 0),
+  fsync: (thread, { descriptor }) => syncFile(thread, descriptor, false),
+  fdatasync: (thread, { descriptor }) => syncFile(thread, descriptor, true),
+  sync: (thread) => sync(thread, thread.host.disk, 'everything', { reportsError: false }),
   syncfs: (thread, { descriptor }) => {
     const file = openFile(thread, descriptor);
-    if (file !== null) sync(thread, diskOf(thread, file), 'everything', 0);
+    if (file !== null) sync(thread, diskOf(thread, file), 'everything');
   },
   msync: (thread, { memoryAt, size, flags }) => {
     const { disk } = thread.host;
@@ -34,19 +25,32 @@ export const syncCalls: Handlers = handlers({
     if (parts.length === 0) return;
     const result = thread.execute();
     // If a part of the memory is not mapped, Linux still syncs the rest.
-    if (result === 0 || result === -ERROR.ENOMEM) sync(thread, disk, { parts, isDataOnly: true }, result);
+    if (result === 0 || result === -ERRNO.ENOMEM) sync(thread, disk, { parts, isDataOnly: true }, { result });
   },
   sync_file_range: runInKernel, // it makes nothing durable
 });
 
-/** The thread gets `result`, unless the disk is broken. `disk` null: the file is on no simulated disk. */
-export function sync(thread: Thread, disk: Disk | null, request: SyncRequest, result: number): void {
+function syncFile(thread: Thread, descriptor: number, isDataEnough: boolean): void {
+  thread.host.rules.apply(thread, () => {
+    const file = openFile(thread, descriptor);
+    if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
+    thread.host.uses.noteSync(file);
+    const isDataOnly = isDataEnough && file.isFile;
+    sync(thread, diskOf(thread, file), { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly });
+  });
+}
+
+/** The thread gets `result`, or with `reportsError` the error of a broken disk. `disk` null: the file is on no simulated disk. */
+export function sync(
+  thread: Thread,
+  disk: Disk | null,
+  request: SyncRequest,
+  { result = 0, reportsError = true }: Readonly<{ result?: number; reportsError?: boolean }> = {},
+): void {
   if (disk === null) return thread.answer(result);
   thread.host.announce('sync');
-  const [endSync, noteEnd] = [
-    disk.cache.beginSync(request),
-    thread.host.isNode ? thread.world.inspector?.capture?.sync(thread) : undefined,
-  ];
+  const endSync = disk.cache.beginSync(request);
+  const noteEnd = thread.host.isNode ? thread.world.inspector?.capture?.sync(thread) : undefined;
   const end = (isDone: boolean): void => {
     endSync(isDone);
     noteEnd?.(isDone);
@@ -58,7 +62,7 @@ export function sync(thread: Thread, disk: Disk | null, request: SyncRequest, re
       onTimeout: () => {
         const error = disk.errorOf(false);
         end(error === 0);
-        thread.answer(error === 0 || thread.callName === 'sync' ? result : -error); // `sync` cannot report an error
+        thread.answer(error === 0 || !reportsError ? result : -error);
       },
       onEnd,
     });

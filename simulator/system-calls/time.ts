@@ -1,12 +1,14 @@
 /** Reading the clocks, and sleeping. */
+
+import { ERRNO, TIMER_ABSTIME } from '#simulator/tracer/constants';
+import { timeval, timex } from '#simulator/tracer/structures';
 import type { Deadline } from '../clock/host-clock.ts';
-import { isWallClock, readDeadline, readDuration, timeWords } from '../clock/time-values.ts';
-import { ERROR, MS, SECOND, US } from '../linux.ts';
+import { isProcessorClock, isWallClock, readDeadline, readDuration, timeWords } from '../clock/time-values.ts';
+import { MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { callNs } from './count-call.ts';
 import { answering, type Handlers, handlers } from './handlers.ts';
 
-const TIMER_ABSTIME = 1;
 const yieldNs = 20 * US;
 /** Runtimes poll with sleeps of microseconds, and each one costs a stop. A sleep may always take longer than asked. */
 const sleepMinNs = MS;
@@ -14,11 +16,11 @@ const sleepMinNs = MS;
 const nap = { belowNs: 50 * US, lastsNsMax: 20 * MS } as const;
 
 /** `tolerance` is 500 parts per million. */
-const timex = { errorUs: 1000, tolerance: 500 << 16, tickUs: 10_000 } as const;
+const quality = { errorUs: 1000, tolerance: 500 << 16, tickUs: 10_000 } as const;
 
 export const timeCalls: Handlers = handlers({
   clock_gettime: (thread, { clock, resultAt }) => {
-    const isProcessorTime = clock === 2 || clock === 3 || clock < 0;
+    const isProcessorTime = isProcessorClock(clock);
     const otherNs = isProcessorTime ? thread.process.calls * callNs : thread.host.clock.monotonicNs;
     thread.memory.writeWords(resultAt, ...(isWallClock(clock) ? wallWords(thread, 1) : timeWords(otherNs)));
     // The vDSO makes this call only after many readings without any other call.
@@ -44,12 +46,23 @@ export const timeCalls: Handlers = handlers({
     thread.answer(0);
     thread.waitUntil({ deadline: thread.host.clock.after(yieldNs) });
   },
-  'settimeofday clock_settime': answering(-ERROR.EPERM),
+  'settimeofday clock_settime': answering(-ERRNO.EPERM),
   // A program may ask how good the clock is. It seems synchronised, also while a fault has moved it.
   'adjtimex clock_adjtime': (thread, { resultAt }) => {
-    if (thread.memory.readInt(resultAt) !== 0) return thread.answer(-ERROR.EPERM);
-    const { errorUs, tolerance, tickUs } = timex;
-    thread.memory.writeWords(resultAt, 0, 0, 0, errorUs, errorUs, 0, 2, 1, tolerance, ...wallWords(thread, US), tickUs);
+    if (thread.memory.get(timex.modes, resultAt) !== 0) return thread.answer(-ERRNO.EPERM);
+    const { errorUs, tolerance, tickUs } = quality;
+    const [seconds, microseconds] = wallWords(thread, US);
+    const time = timeval.encode({ tv_sec: seconds, tv_usec: microseconds });
+    const state = timex.encode({
+      maxerror: errorUs,
+      esterror: errorUs,
+      constant: 2,
+      precision: 1,
+      tolerance,
+      time,
+      tick: tickUs,
+    });
+    thread.memory.write(resultAt, state.subarray(0, timex.ppsfreq.offset));
     thread.answer(0);
   },
 });
@@ -72,7 +85,7 @@ function sleep(thread: Thread, deadline: Deadline, leftAt: number): void {
     onTimeout: () => thread.answer(0),
     onSignal: () => {
       if (leftAt !== 0) thread.memory.writeWords(leftAt, ...timeWords(thread.host.clock.leftNs(deadline)));
-      thread.answer(-ERROR.EINTR);
+      thread.answer(-ERRNO.EINTR);
     },
   });
 }

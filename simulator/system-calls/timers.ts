@@ -1,10 +1,20 @@
 /** Timers that send signals, and timers that are descriptors. */
 import { readdirSync } from 'node:fs';
 import { type AnyArguments, type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
+import {
+  ERRNO,
+  ITIMER_REAL,
+  SI_TIMER,
+  SIGEV_NONE,
+  SIGEV_THREAD_ID,
+  SYS,
+  TIMER_ABSTIME,
+} from '#simulator/tracer/constants';
+import { itimerspec, itimerval, sigevent, siginfo_t } from '#simulator/tracer/structures';
 import type { Deadline } from '../clock/host-clock.ts';
 import { Interval } from '../clock/interval.ts';
-import { isWallClock, readDeadline, readDuration } from '../clock/time-values.ts';
-import { CALL, ERROR, SECOND, SIGNAL, US } from '../linux.ts';
+import { isProcessorClock, isWallClock, readDeadline, readDuration } from '../clock/time-values.ts';
+import { SECOND, SIGNAL, US } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { addEvent, clearEvents, EventFiles } from '../processes/event-files.ts';
 import { signalProcess } from '../processes/lifecycle.ts';
@@ -13,12 +23,8 @@ import { noticeSignal, signalBit, signalState } from '../processes/signal-state.
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
-const ITIMER_REAL = 0;
-const TIMER_ABSTIME = 1;
-const SIGEV = { NONE: 1, THREAD_ID: 4 } as const;
-const SI_TIMER = -2;
 const signalMax = 64;
-const info = new NativeBuffer(128);
+const info = new NativeBuffer(siginfo_t.sizeof);
 
 type ClockTimer = Readonly<{ interval: Interval; isWall: boolean }>;
 /** `place`: where its descriptor was last seen. */
@@ -47,29 +53,24 @@ export const timerCalls: Handlers = handlers({
     thread.answer(Math.ceil(alarm.leftNs / SECOND));
     alarm.set(after(thread, seconds * SECOND), 0);
   },
-  // Timers of processor time never expire.
-  'setitimer getitimer': (thread, { timer, valueAt = 0, oldAt }) => {
-    const alarm = timer === ITIMER_REAL ? alarmOf(thread.process) : null;
-    const [everyNs, firstNs] = [readDuration(thread, valueAt, US), readDuration(thread, valueAt + 16, US)];
-    if (alarm === null && oldAt !== 0) thread.memory.writeWords(oldAt, 0, 0, 0, 0);
-    alarm?.give(thread, oldAt, US);
-    if (thread.callName === 'setitimer') alarm?.set(after(thread, firstNs), everyNs);
-    thread.answer(0);
+  setitimer: (thread, { timer, valueAt, oldAt }) => {
+    const everyNs = readDuration(thread, valueAt + itimerval.it_interval.offset, US);
+    const firstNs = readDuration(thread, valueAt + itimerval.it_value.offset, US);
+    giveItimer(thread, timer, oldAt);
+    // Timers of processor time never expire.
+    if (timer === ITIMER_REAL) alarmOf(thread.process).set(after(thread, firstNs), everyNs);
   },
+  getitimer: (thread, { timer, oldAt }) => giveItimer(thread, timer, oldAt),
   timer_create: createTimer,
-  'timer_settime timer_gettime timer_getoverrun timer_delete': (thread, args) => {
-    const { process, callName } = thread;
-    const timers = signalTimers.get(process) ?? [];
-    const timer = timers[args.id];
-    if (timer?.space !== process.space) return thread.answer(-ERROR.EINVAL);
-    if (callName === 'timer_settime') setTimer(thread, timer, args);
-    if (callName === 'timer_gettime') timer.interval.give(thread, args.resultAt ?? 0, 1);
-    if (callName === 'timer_delete') {
-      timer.interval.set(null, 0);
-      timers[args.id] = undefined;
-    }
-    thread.answer(callName === 'timer_getoverrun' ? timer.overruns : 0);
-  },
+  timer_settime: (thread, args) => withTimer(thread, args.id, (timer) => setTimer(thread, timer, args)),
+  timer_gettime: (thread, { id, resultAt }) =>
+    withTimer(thread, id, ({ interval }) => interval.give(thread, resultAt, 1)),
+  timer_getoverrun: (thread, { id }) => thread.answer(timerOf(thread, id)?.overruns ?? -ERRNO.EINVAL),
+  timer_delete: (thread, { id }) =>
+    withTimer(thread, id, ({ interval }) => {
+      interval.set(null, 0);
+      signalTimers.get(thread.process)?.splice(id, 1, undefined);
+    }),
   timerfd_create: (thread, { clock, flags }) => {
     const { process, host } = thread;
     const closed = timerFiles.create(thread, flags, (descriptor) => {
@@ -90,15 +91,36 @@ export const timerCalls: Handlers = handlers({
   timerfd_gettime: (thread, { descriptor, resultAt }) => {
     const file = timerFiles.of(thread.copyOf(descriptor));
     file?.interval.give(thread, resultAt, 1);
-    thread.answer(file === undefined ? -ERROR.EINVAL : 0);
+    thread.answer(file === undefined ? -ERRNO.EINVAL : 0);
   },
 });
 
+function giveItimer(thread: Thread, timer: number, address: number): void {
+  if (timer === ITIMER_REAL) alarmOf(thread.process).give(thread, address, US);
+  else if (address !== 0) thread.memory.write(address, itimerval.encode({}));
+  thread.answer(0);
+}
+
+function timerOf({ process }: Thread, id: number): SignalTimer | null {
+  const timer = signalTimers.get(process)?.[id];
+  return timer?.space === process.space ? timer : null;
+}
+
+/** Answers the call with 0 after `use`, or with an error if the process has no such timer. */
+function withTimer(thread: Thread, id: number, use: (timer: SignalTimer) => void): void {
+  const timer = timerOf(thread, id);
+  if (timer !== null) use(timer);
+  thread.answer(timer === null ? -ERRNO.EINVAL : 0);
+}
+
 function setTimer(thread: Thread, { interval, isWall }: ClockTimer, args: AnyArguments): void {
   const { flags = 0, valueAt = 0, oldAt = 0 } = args;
-  const [everyNs, firstNs] = [readDuration(thread, valueAt), readDuration(thread, valueAt + 16)];
+  const everyNs = readDuration(thread, valueAt + itimerspec.it_interval.offset);
+  const firstNs = readDuration(thread, valueAt + itimerspec.it_value.offset);
   const isAbsolute = (flags & TIMER_ABSTIME) !== 0 && firstNs !== 0;
-  const deadline = isAbsolute ? readDeadline(thread, valueAt + 16, isWall) : after(thread, firstNs);
+  const deadline = isAbsolute
+    ? readDeadline(thread, valueAt + itimerspec.it_value.offset, isWall)
+    : after(thread, firstNs);
   interval.give(thread, oldAt, 1);
   interval.set(deadline, everyNs);
 }
@@ -109,14 +131,18 @@ function createTimer(thread: Thread, { clock, eventAt, resultAt }: Arguments<'ti
   if (!signalTimers.has(process)) process.cleanUps.add(() => timers.forEach((one) => one?.interval.set(null, 0)));
   signalTimers.set(process, timers);
   const id = timers.includes(undefined) ? timers.indexOf(undefined) : timers.length;
-  const event = memory.read(eventAt, 20); // a `struct sigevent`
-  if (eventAt === 0) [id, 0, SIGNAL.SIGALRM].forEach((value, index) => event.writeInt32LE(value, 4 * index));
-  const [signal, how, tid] = [event.readInt32LE(8), event.readInt32LE(12), event.readInt32LE(16)];
-  const target = how === SIGEV.THREAD_ID ? [...process.threads].find((one) => one.tid === tid) : null;
-  if (target === undefined || (how !== SIGEV.NONE && (signal < 1 || signal > signalMax)))
-    return thread.answer(-ERROR.EINVAL);
+  const event =
+    eventAt === 0
+      ? sigevent.encode({ sigev_value: id, sigev_signo: SIGNAL.SIGALRM })
+      : memory.read(eventAt, sigevent.sizeof);
+  const signal = sigevent.sigev_signo.get(event);
+  const how = sigevent.sigev_notify.get(event);
+  const tid = sigevent.sigev_notify_thread_id.get(event);
+  const target = how === SIGEV_THREAD_ID ? [...process.threads].find((one) => one.tid === tid) : null;
+  if (target === undefined || (how !== SIGEV_NONE && (signal < 1 || signal > signalMax)))
+    return thread.answer(-ERRNO.EINVAL);
   // Timers of processor time never expire.
-  const isSilent = how === SIGEV.NONE || clock === 2 || clock === 3 || clock < 0;
+  const isSilent = how === SIGEV_NONE || isProcessorClock(clock);
   let isQueued = false;
   const interval = new Interval(host, () => {
     const [receiver] = target === null ? process.threads : [target];
@@ -127,11 +153,17 @@ function createTimer(thread: Thread, { clock, eventAt, resultAt }: Arguments<'ti
     timer.overruns = isOverrun ? timer.overruns + 1 : 0;
     if (isOverrun) return;
     isQueued = true;
-    [signal, SI_TIMER >>> 0, id].forEach((value, index) => info.setWord(8 * index, value));
-    event.copy(info.bytes, 24, 0, 8);
+    info.bytes.set(
+      siginfo_t.encode({
+        si_signo: signal,
+        si_code: SI_TIMER,
+        si_timerid: id,
+        si_value: sigevent.sigev_value.slice(event),
+      }),
+    );
     if (signal === SIGNAL.SIGKILL || signal === SIGNAL.SIGSTOP) return signalProcess(process, signal);
-    if (target === null) syscall(CALL.rt_sigqueueinfo, process.pid, signal, info.address);
-    else syscall(CALL.rt_tgsigqueueinfo, process.pid, tid, signal, info.address);
+    if (target === null) syscall(SYS.rt_sigqueueinfo, process.pid, signal, info.address);
+    else syscall(SYS.rt_tgsigqueueinfo, process.pid, tid, signal, info.address);
     noticeSignal(process, target ?? undefined);
   });
   const timer: SignalTimer = { interval, isWall: isWallClock(clock), space: process.space, overruns: 0 };
@@ -143,13 +175,13 @@ function createTimer(thread: Thread, { clock, eventAt, resultAt }: Arguments<'ti
 /** Counts an expiry in the file. A timer ends when no process has its file. */
 function expire(file: TimerFile): void {
   for (const place of placesOf(file)) {
-    const copy = syscall(CALL.pidfd_getfd, place.process.pidfd, place.descriptor, 0);
+    const copy = syscall(SYS.pidfd_getfd, place.process.pidfd, place.descriptor, 0);
     const isFound = timerFiles.of(copy) === file;
     if (isFound) addEvent(copy);
-    syscall(CALL.close, copy);
+    syscall(SYS.close, copy);
     if (!isFound) continue;
     file.place = place;
-    file.host.noteNews();
+    file.host.noteChange();
     return;
   }
   file.interval.set(null, 0);

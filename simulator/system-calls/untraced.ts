@@ -1,5 +1,5 @@
 import { callNumber, callNumbers, type Filter } from '#simulator/tracer';
-import { MAP_SHARED, PROT_WRITE } from './shared-memory.ts';
+import { MAP_SHARED, PROT_WRITE } from '#simulator/tracer/constants';
 
 /** The calls that run without a stop. They never wait for another thread, and tell nothing that differs between equal runs. */
 const untraced = callNumbers(`

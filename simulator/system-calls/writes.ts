@@ -1,11 +1,19 @@
 /** Writing. The kernel must never block, because the thread has the turn. So the supervisor makes a large blocking write itself. */
 import { type Arguments, lengthOf, NativeBuffer, type Span, spansOf, syscall } from '#simulator/tracer';
+import {
+  ERRNO,
+  MSG_DONTWAIT,
+  MSG_FASTOPEN,
+  MSG_NOSIGNAL,
+  MSG_OOB,
+  SPLICE_F_NONBLOCK,
+  SYS,
+} from '#simulator/tracer/constants';
+import { msghdr } from '#simulator/tracer/structures';
 import { controlDescriptor } from '../control/ask.ts';
-import { CALL, ERROR, MESSAGE } from '../linux.ts';
 import type { Socket } from '../network/socket.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
-import { HEADER } from './control-messages.ts';
 import { datagramSocket, sendDatagrams } from './datagram-calls.ts';
 import { writeFile } from './file-writes.ts';
 import { answerMissing, type Handlers, handlers } from './handlers.ts';
@@ -15,23 +23,24 @@ import { streamWait } from './stream-wait.ts';
 
 /** A pipe or socket that is writable takes so much at once. */
 const sureBytes = 4096;
-const SPLICE_F_NONBLOCK = 2;
 const transfer = new NativeBuffer(65_536);
 
 export const writeCalls: Handlers = handlers({
   write: (thread, args) => {
     const { control } = thread.world;
     if (args.descriptor === controlDescriptor && thread.process.isController) control.takeRequest(thread, args);
-    else write(thread, args);
+    else write(thread, args, true);
   },
-  'writev pwrite64 pwritev': write,
+  pwrite64: (thread, args) => write(thread, args, true),
+  'writev pwritev': write,
   sendto: (thread, args) => {
     if (args.addressAt !== 0) checkUnixAddress(thread, args.addressAt, args.addressSize);
     write(thread, args);
   },
   sendmsg: (thread, args) => {
-    const header = thread.memory.peek(args.messageAt, 12);
-    if (header.word(0) !== 0) checkUnixAddress(thread, header.word(0), header.view.getInt32(8, true));
+    const header = thread.memory.peek(args.messageAt, msghdr.msg_iov.offset).bytes;
+    const addressAt = msghdr.msg_name.get(header);
+    if (addressAt !== 0) checkUnixAddress(thread, addressAt, msghdr.msg_namelen.get(header));
     write(thread, args);
   },
   sendmmsg: (thread, { descriptor }) => {
@@ -43,7 +52,7 @@ export const writeCalls: Handlers = handlers({
   sendfile: (thread, { descriptor, size }) => {
     const target = thread.inspect(descriptor);
     if (datagramSocket(thread, target) !== null) return answerMissing(thread, 'sendfile with UDP', 'EINVAL');
-    if (target?.isFile === true) writeFile(thread, target, null, size);
+    if (target?.isFile === true) writeFile(thread, target, { offset: null, length: size });
     const end = thread.world.network.socketOf(target)?.end;
     if (end) thread.world.inspector?.atSend(thread, end);
     if (target === null || answerError(thread, target, 'out') || !target.blocks) return;
@@ -53,7 +62,8 @@ export const writeCalls: Handlers = handlers({
 
 /** One side is a pipe. The call waits for its source, and then for its target. */
 function splice(thread: Thread, args: Arguments<'splice'>): void {
-  const [source, target] = [thread.inspect(args.source), thread.inspect(args.descriptor)];
+  const source = thread.inspect(args.source);
+  const target = thread.inspect(args.descriptor);
   if (source === null || target === null || args.size === 0) return;
   if ([source, target].some((one) => one.isRandom || datagramSocket(thread, one) !== null))
     return answerMissing(thread, 'splice with UDP or random bytes', 'EINVAL');
@@ -69,7 +79,7 @@ function splice(thread: Thread, args: Arguments<'splice'>): void {
   const move = (): void => {
     if (target.isFile && source.unreadBytes > 0) {
       const offset = args.offsetAt === 0 ? null : thread.memory.readWord(args.offsetAt);
-      return writeFile(thread, target, offset, Math.min(args.size, source.unreadBytes));
+      return writeFile(thread, target, { offset, length: Math.min(args.size, source.unreadBytes) });
     }
     const size = target.isSocket && target.blocks ? Math.min(args.size, sureBytes) : args.size;
     thread.execute({ size, flags: args.flags | SPLICE_F_NONBLOCK });
@@ -77,32 +87,37 @@ function splice(thread: Thread, args: Arguments<'splice'>): void {
   whenReady(source, 'in', () => whenReady(target, 'out', move));
 }
 
-function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev sendto sendmsg'>): void {
+/** `mayBeShort`: as in `writeFile`. */
+function write(
+  thread: Thread,
+  args: Arguments<'write writev pwrite64 pwritev sendto sendmsg'>,
+  mayBeShort = false,
+): void {
   const { descriptor, offset = null, flags = 0, messageAt } = args;
   const { rules, streams } = thread.host;
   rules.apply(thread, () => {
     const known = offset === null ? streams.of(thread.process, descriptor) : undefined;
-    const special = flags & (MESSAGE.URGENT | MESSAGE.FAST_OPEN);
+    const special = flags & (MSG_OOB | MSG_FASTOPEN);
     if (known !== undefined && !mayFail(known.socket) && special === 0) return sendDirectly(thread, known.socket);
     const target = thread.inspect(descriptor);
     if (target === null) return;
-    if (target.isFile) return writeFile(thread, target, offset, lengthOf(spansOf(thread.memory, args)));
+    if (target.isFile)
+      return writeFile(thread, target, { offset, length: lengthOf(spansOf(thread.memory, args)), mayBeShort });
     const socket = thread.world.network.socketOf(target);
-    if (socket !== null && special === MESSAGE.URGENT)
-      throw thread.refusal('sends urgent data, which is not simulated');
+    if (socket !== null && special === MSG_OOB) throw thread.refusal('sends urgent data, which is not simulated');
     if (socket !== null && special !== 0) return answerMissing(thread, 'MSG_FASTOPEN', 'EOPNOTSUPP');
     const datagrams = datagramSocket(thread, target);
-    if (datagrams !== null) return offset === null ? sendDatagrams(thread, datagrams) : thread.answer(-ERROR.ESPIPE);
+    if (datagrams !== null) return offset === null ? sendDatagrams(thread, datagrams) : thread.answer(-ERRNO.ESPIPE);
     if (!target.isStream || answerError(thread, target, 'out')) return;
     socket?.end?.noteWrite(thread);
     if (!target.blocks) return streams.add(thread.process, descriptor, socket);
-    if ((flags & MESSAGE.DONT_WAIT) !== 0) return;
+    if ((flags & MSG_DONTWAIT) !== 0) return;
     const spans = spansOf(thread.memory, args);
     const whenWritable = (go: () => void): void => thread.waitUntil(streamWait(thread, target, 'out', go));
     if (lengthOf(spans) <= sureBytes || target.hasDatagrams) whenWritable(() => answerError(thread, target, 'out'));
-    else if (messageAt !== undefined && thread.memory.readWord(messageAt + HEADER.controlSize) !== 0) {
+    else if (messageAt !== undefined && thread.memory.get(msghdr.msg_controllen, messageAt) !== 0) {
       // Only the program itself can pass its descriptors. It may get a short write.
-      whenWritable(() => thread.execute({ flags: flags | MESSAGE.DONT_WAIT }));
+      whenWritable(() => thread.execute({ flags: flags | MSG_DONTWAIT }));
     } else writeInParts(thread, target, spans);
   });
 }
@@ -130,11 +145,11 @@ function writeInParts(thread: Thread, target: Descriptor, spans: readonly Span[]
       if (wait.isReady?.() !== true) return false;
       const size = bytes.copy(transfer.bytes, 0, done, target.isSocket ? bytes.length : done + sureBytes);
       const written = target.isSocket
-        ? syscall(CALL.sendto, target.copy, transfer.address, size, MESSAGE.DONT_WAIT | MESSAGE.NO_SIGNAL)
-        : syscall(CALL.write, target.copy, transfer.address, size);
+        ? syscall(SYS.sendto, target.copy, transfer.address, size, MSG_DONTWAIT | MSG_NOSIGNAL)
+        : syscall(SYS.write, target.copy, transfer.address, size);
       if (written < 0) break;
       done += written;
-      thread.host.noteNews();
+      thread.host.noteChange();
     }
     return true;
   };

@@ -9,7 +9,8 @@ export type TraceDifference = Readonly<{ number: number; one: string | null; oth
 
 /** Compares two trace files of runs with these nodes. Null: they are equal. @throws if a file cannot be read */
 export function firstDifference(onePath: string, otherPath: string, nodes: readonly string[]): TraceDifference | null {
-  const [one, other] = [gunzipSync(readFileSync(onePath)), gunzipSync(readFileSync(otherPath))];
+  const one = gunzipSync(readFileSync(onePath));
+  const other = gunzipSync(readFileSync(otherPath));
   if (one.equals(other)) return null;
   let at = 0;
   while (one[at] === other[at]) at += 1;
@@ -22,7 +23,8 @@ export function firstDifference(onePath: string, otherPath: string, nodes: reado
 function recordText(bytes: Buffer, nodes: readonly string[]): string {
   const name = (offset: number): string => nodes[bytes.readUInt8(offset)] ?? clientsSender;
   const time = `at ${(bytes.readDoubleLE(record.timeNs) / 1e9).toFixed(7)} s`;
-  const [kind, subject] = [bytes.readUInt16LE(record.kind), bytes.readUInt32LE(record.subject)];
+  const kind = bytes.readUInt16LE(record.kind);
+  const subject = bytes.readUInt32LE(record.subject);
   if (bytes.readUInt8(record.receiver) === noReceiver) {
     return `${time}, thread ${subject} of ${name(record.host)} calls ${callName(kind)}`;
   }

@@ -1,6 +1,7 @@
 /** The arguments of system calls, by name. No other file knows their positions. */
 import { callName, callNumbers, type Words } from './call-numbers.ts';
 import type { NativeBuffer } from './native.ts';
+import { REGISTER } from './structures.ts';
 
 /**
  * The arguments in their order. Those at the end that nothing uses are left out. An `int` has 32 bits, and the upper half of its register may
@@ -147,8 +148,15 @@ export type Arguments<Calls extends string> = Readonly<OneOf<Words<Calls>>> & An
 /** The arguments of a call that is not known to the type checker. A name that the call lacks is undefined. */
 export type AnyArguments<Name extends string = ArgumentName> = Readonly<Partial<Record<Name, number>>>;
 
-/** The offsets of rdi, rsi, rdx, r10, r8 and r9 in `struct user_regs_struct`. */
-export const argumentOffsets: readonly number[] = [112, 104, 96, 56, 72, 64];
+/** The offsets of the registers that hold the arguments. */
+export const argumentOffsets: readonly number[] = [
+  REGISTER.rdi,
+  REGISTER.rsi,
+  REGISTER.rdx,
+  REGISTER.r10,
+  REGISTER.r8,
+  REGISTER.r9,
+];
 
 type Place = Readonly<{ index: number; offset: number; isInt: boolean }>;
 type Source = NativeBuffer & Readonly<{ call: number }>;

@@ -1,4 +1,10 @@
-// Importing this loads the FFI package. Only a process that traces does so; others import `#simulator/tracer/availability`, `#simulator/tracer/call-numbers` and `#simulator/tracer/vdso`.
+/**
+ * Tracing Linux programs on x86-64: ptrace, seccomp, the memory of other processes, and the arguments of system calls.
+ * `launch` starts a traced program, and `seize` attaches to one that runs. `waitFor` reports their stops.
+ * All calls for one tracee come from the thread that has seized it. A failed call returns its negated error number, as in the kernel.
+ * Importing this loads the FFI package, so only a process that traces does so. Others import one of the files that need none:
+ * `#simulator/tracer/availability`, `call-numbers`, `constants`, `structures` and `vdso`.
+ */
 export { type AnyArguments, type Arguments, placeOf } from './call-arguments.ts';
 export { callName, callNumber, callNumbers } from './call-numbers.ts';
 export { ERRNO, SIGNAL, SYS } from './constants.ts';
@@ -14,7 +20,6 @@ export {
   isStopped,
   newThreadOf,
   passOn,
-  REGISTER,
   RETURN_TRAP,
   Registers,
   type Report,
@@ -27,4 +32,5 @@ export {
 } from './ptrace.ts';
 export { type Filter, installFilter } from './seccomp.ts';
 export { lengthOf, type Span, spansOf } from './spans.ts';
-export { AT_FDCWD, numbersOfKind, pathAt, stoppedCall, syncsEachWrite } from './stopped-call.ts';
+export { numbersOfKind, pathAt, stoppedCall, syncsEachWrite } from './stopped-call.ts';
+export { REGISTER } from './structures.ts';

@@ -1,12 +1,11 @@
-import { SIGNAL, SYS } from './constants.ts';
+import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE, SIGNAL, SYS } from './constants.ts';
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
-import { EVENT, REGISTER, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
-import { readVdso } from './vdso.ts';
+import { EVENT, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
+import { REGISTER } from './structures.ts';
+import { INSTRUCTION, readVdso } from './vdso.ts';
 
-const SYSCALL_INSTRUCTION = Buffer.from([0x0f, 0x05]);
-const READ_AND_WRITE = 3;
-const PRIVATE_AND_ANONYMOUS = 0x22;
+const SYSCALL_INSTRUCTION = Buffer.from(INSTRUCTION.syscall, 'hex');
 
 /**
  * Makes a stopped tracee issue system calls. This stands in for the code that a C program would run between `fork`
@@ -35,7 +34,7 @@ export class Injector {
     registers.setWord(REGISTER.rip, this.#instruction);
     registers.setWord(REGISTER.rax, call);
     // Otherwise the kernel would move `rip` back, to restart a call that the stop has interrupted.
-    registers.setWord(REGISTER.call, -1);
+    registers.setWord(REGISTER.orig_rax, -1);
     registers.setArguments(values);
     registers.store();
     for (;;) {
@@ -51,7 +50,10 @@ export class Injector {
 
   /** Copies bytes to new memory in the tracee, and returns their address there. */
   place(bytes: Uint8Array): number {
-    const address = check(this.call(SYS.mmap, 0, bytes.length, READ_AND_WRITE, PRIVATE_AND_ANONYMOUS, -1, 0), 'mmap');
+    const address = check(
+      this.call(SYS.mmap, 0, bytes.length, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0),
+      'mmap',
+    );
     this.#memory.write(address, bytes);
     return address;
   }

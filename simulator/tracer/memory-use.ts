@@ -1,14 +1,37 @@
-import { REGISTER, type Registers } from './ptrace.ts';
+import type { Registers } from './ptrace.ts';
+import { REGISTER } from './structures.ts';
 
 /** The offsets of the registers in `struct user_regs_struct`, by their numbers in an instruction. */
-const numbered: readonly number[] = [80, 88, 96, 40, 152, 32, 104, 112, 72, 64, 56, 48, 24, 16, 8, 0];
+const numbered: readonly number[] = (
+  [
+    'rax',
+    'rcx',
+    'rdx',
+    'rbx',
+    'rsp',
+    'rbp',
+    'rsi',
+    'rdi',
+    'r8',
+    'r9',
+    'r10',
+    'r11',
+    'r12',
+    'r13',
+    'r14',
+    'r15',
+  ] as const
+).map((name) => REGISTER[name]);
 const RDI = 7;
 /** By prefix, the offsets of the bases of fs and gs. */
-const segments: Readonly<Record<number, number>> = { 0x64: 168, 0x65: 176 };
+const segments: Readonly<Record<number, number>> = { 0x64: REGISTER.fs_base, 0x65: REGISTER.gs_base };
 const prefixes: readonly number[] = [0x26, 0x2e, 0x36, 0x3e, 0x64, 0x65, 0x66, 0x67, 0xf0, 0xf2, 0xf3];
 /** The lengths of VEX and EVEX prefixes. */
 const vectorPrefixes: Readonly<Record<number, number>> = { 0xc5: 2, 0xc4: 3, 0x62: 4 };
-const [EVEX, SHORT_VEX, SHORT_ADDRESS, ESCAPE] = [0x62, 0xc5, 0x67, 0x0f];
+const EVEX = 0x62;
+const SHORT_VEX = 0xc5;
+const SHORT_ADDRESS = 0x67;
+const ESCAPE = 0x0f;
 const stringWrites: readonly number[] = [0xa4, 0xa5, 0xaa, 0xab];
 /** pushf and popf would show the stepping. Then come stores to a 64-bit address, and interrupts. */
 const unsteppable: readonly number[] = [0x9c, 0x9d, 0xa2, 0xa3, 0xcc, 0xcd];
@@ -39,7 +62,8 @@ export function memoryUse(code: Buffer, registers: Registers): MemoryUse | null 
   while (at < 14 && prefixes.includes(code.readUInt8(at))) at += 1;
   const own = [...code.subarray(0, at)];
   let extension = code.readUInt8(at) >> 4 === 4 ? code.readUInt8(at++) : 0;
-  const [opcode, next] = [code.readUInt8(at), code.readUInt8(at + 1)];
+  const opcode = code.readUInt8(at);
+  const next = code.readUInt8(at + 1);
   if (unsteppable.includes(opcode) || (opcode === ESCAPE && next === SYSCALL)) return null;
   const vector = vectorPrefixes[opcode];
   if (vector !== undefined && opcode !== SHORT_VEX) extension = ~next >> 5;
@@ -47,7 +71,8 @@ export function memoryUse(code: Buffer, registers: Registers): MemoryUse | null 
   const stack = registers.word(REGISTER.rsp);
   const places = [stack - 8, stack - 1, ...(stringWrites.includes(opcode) ? [value(RDI), value(RDI) + 7] : [])];
   const operand = code.readUInt8(at++);
-  const [mode, hasIndex] = [operand >> 6, (operand & 7) === 4];
+  const mode = operand >> 6;
+  const hasIndex = (operand & 7) === 4;
   if (mode === 3 || (vector === undefined && !usesOperand(opcode, next)))
     return { places, operands: [], counts: false };
   const last = hasIndex ? code.readUInt8(at++) : operand;

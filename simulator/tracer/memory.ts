@@ -1,12 +1,13 @@
 import { ERRNO, SYS } from './constants.ts';
 import { check, NativeBuffer, syscall } from './native.ts';
+import { type Field, iovec } from './structures.ts';
 
 const CHUNK = 65_536;
 const TEXT_STEP = 256;
 const transfer = new NativeBuffer(CHUNK);
 /** Two `struct iovec`: the local one, then the remote one. */
-const vectors = new NativeBuffer(32);
-vectors.setWord(0, transfer.address);
+const vectors = new NativeBuffer(2 * iovec.sizeof);
+iovec.iov_base.set(vectors.bytes, transfer.address);
 
 /** The memory of another process. What is not mapped reads as zeros. */
 export class RemoteMemory {
@@ -31,6 +32,16 @@ export class RemoteMemory {
       this.peek(address + done, size).bytes.copy(bytes, done, 0, size);
     }
     return bytes;
+  }
+
+  /** Reads a field of the structure at `address`. */
+  get(field: Field, address: number): number {
+    return field.get(this.peek(address + field.offset, field.size).bytes, -field.offset);
+  }
+
+  set(field: Field, address: number, value: number): void {
+    field.set(transfer.bytes, value, -field.offset);
+    this.#copy(SYS.process_vm_writev, address + field.offset, field.size);
   }
 
   readWord(address: number): number {
@@ -72,10 +83,10 @@ export class RemoteMemory {
   }
 
   #copy(call: number, address: number, length: number): number {
-    vectors.setWord(8, length);
-    vectors.setWord(16, address);
-    vectors.setWord(24, length);
-    const copied = syscall(call, this.#pid, vectors.address, 1, vectors.address + 16, 1);
+    vectors.setWord(iovec.iov_len.offset, length);
+    vectors.setWord(iovec.sizeof + iovec.iov_base.offset, address);
+    vectors.setWord(iovec.sizeof + iovec.iov_len.offset, length);
+    const copied = syscall(call, this.#pid, vectors.address, 1, vectors.address + iovec.sizeof, 1);
     // A bad pointer or a dying process is the program's affair. Anything else, such as a refusal, is ours.
     return copied === -ERRNO.EFAULT || copied === -ERRNO.ESRCH ? 0 : check(copied, 'process_vm_readv or writev');
   }

@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { getSystemErrorName } from 'node:util';
 import { ffiPackage } from './availability.ts';
+import { POSIX_SPAWN_SETPGROUP, POSIX_SPAWN_SETSIGDEF, POSIX_SPAWN_SETSIGMASK } from './constants.ts';
 
 /** The part of koffi that the tracer uses. */
 type Koffi = Readonly<{
@@ -73,7 +74,6 @@ const destroyActions = libc.func('int posix_spawn_file_actions_destroy(void *)')
 const initAttributes = libc.func('int posix_spawnattr_init(void *)');
 const setFlags = libc.func('int posix_spawnattr_setflags(void *, short)');
 const setDefaultSignals = libc.func('int posix_spawnattr_setsigdefault(void *, void *)');
-const POSIX_SPAWN = { SETPGROUP: 2, SETSIGDEF: 4, SETSIGMASK: 8 } as const;
 
 /**
  * Starts a process in a process group of its own, with no environment and default signal handling (Node ignores
@@ -87,7 +87,7 @@ export function spawnUnknownToLibuv(path: string, argv: readonly string[], stdio
   for (const [target, source] of stdio.entries()) addDup2(actions, source, target);
   initAttributes(attributes);
   setDefaultSignals(attributes, Buffer.alloc(128, 0xff));
-  setFlags(attributes, POSIX_SPAWN.SETPGROUP | POSIX_SPAWN.SETSIGDEF | POSIX_SPAWN.SETSIGMASK);
+  setFlags(attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
   const pid: [number] = [0];
   const error = posixSpawn(pid, path, actions, attributes, [...argv, null], [null]);
   destroyActions(actions);

@@ -3,34 +3,51 @@
  * from the thread that seized it. That may be a worker, but never the thread pool of an asynchronous FFI call.
  */
 import { type AnyArguments, argumentOffsets, argumentsIn } from './call-arguments.ts';
-import { ERRNO, SIGNAL, SYS } from './constants.ts';
+import {
+  __WALL,
+  __WNOTHREAD,
+  ERRNO,
+  NT_X86_XSTATE,
+  PTRACE_CONT,
+  PTRACE_GETEVENTMSG,
+  PTRACE_GETREGS,
+  PTRACE_GETREGSET,
+  PTRACE_GETSIGMASK,
+  PTRACE_INTERRUPT,
+  PTRACE_LISTEN,
+  PTRACE_O_EXITKILL,
+  PTRACE_O_TRACECLONE,
+  PTRACE_O_TRACEEXEC,
+  PTRACE_O_TRACEFORK,
+  PTRACE_O_TRACESECCOMP,
+  PTRACE_O_TRACESYSGOOD,
+  PTRACE_O_TRACEVFORK,
+  PTRACE_SEIZE,
+  PTRACE_SETREGS,
+  PTRACE_SETSIGMASK,
+  PTRACE_SINGLESTEP,
+  PTRACE_SYSCALL,
+  SIGNAL,
+  SYS,
+  WUNTRACED,
+} from './constants.ts';
 import { check, NativeBuffer, syscall } from './native.ts';
+import { iovec, REGISTER, user_regs_struct } from './structures.ts';
 
-const REQUEST = {
-  CONT: 7,
-  SINGLESTEP: 9,
-  GETREGS: 12,
-  SETREGS: 13,
-  SYSCALL: 24,
-  GETEVENTMSG: 0x4201,
-  GETREGSET: 0x4204,
-  SEIZE: 0x4206,
-  INTERRUPT: 0x4207,
-  LISTEN: 0x4208,
-  GETSIGMASK: 0x420a,
-  SETSIGMASK: 0x420b,
-} as const;
-const OPTION = { SYSGOOD: 1, FORK: 2, VFORK: 4, CLONE: 8, EXEC: 0x10, SECCOMP: 0x80, EXITKILL: 0x100000 } as const;
-const WAIT = { UNTRACED: 2, NOTHREAD: 0x20000000, ALL: 0x40000000 } as const;
+const options =
+  PTRACE_O_TRACESYSGOOD |
+  PTRACE_O_TRACEFORK |
+  PTRACE_O_TRACEVFORK |
+  PTRACE_O_TRACECLONE |
+  PTRACE_O_TRACEEXEC |
+  PTRACE_O_TRACESECCOMP |
+  PTRACE_O_EXITKILL;
 
-/** Why a thread stopped. `NONE` means that a signal is about to be delivered. */
+/** Why a thread stopped: `PTRACE_EVENT_…`. `NONE` means that a signal is about to be delivered. */
 export const EVENT = { NONE: 0, FORK: 1, VFORK: 2, CLONE: 3, EXEC: 4, SECCOMP: 7, STOP: 128 } as const;
 
 /** The "signal" of the stop that `resumeUntilReturn` asks for. */
 export const RETURN_TRAP = 0x85;
-
-/** Offsets in `struct user_regs_struct`. `call` is `orig_rax`; -1 there makes the kernel skip the system call. */
-export const REGISTER = { rax: 80, rcx: 88, rdx: 96, call: 120, rip: 128, rsp: 152 } as const;
 
 /** A copy of the registers of one stopped thread. Use `word` and `setWord` with the offsets of `REGISTER`. */
 export class Registers extends NativeBuffer {
@@ -39,17 +56,17 @@ export class Registers extends NativeBuffer {
   readonly #tid: number;
 
   constructor(tid: number) {
-    super(216);
+    super(user_regs_struct.sizeof);
     this.#tid = tid;
   }
 
   load(): this {
-    syscall(SYS.ptrace, REQUEST.GETREGS, this.#tid, 0, this.address);
+    syscall(SYS.ptrace, PTRACE_GETREGS, this.#tid, 0, this.address);
     return this;
   }
 
   store(): void {
-    syscall(SYS.ptrace, REQUEST.SETREGS, this.#tid, 0, this.address);
+    syscall(SYS.ptrace, PTRACE_SETREGS, this.#tid, 0, this.address);
   }
 
   /** Those that are left out become 0. */
@@ -59,7 +76,7 @@ export class Registers extends NativeBuffer {
 
   /** The number of the system call at which the thread stands. */
   get call(): number {
-    return this.view.getInt32(REGISTER.call, true);
+    return this.view.getInt32(REGISTER.orig_rax, true);
   }
 }
 
@@ -77,7 +94,7 @@ const answer = new NativeBuffer(8);
 export function waitFor(target: number, onSignal?: () => void): Report | undefined {
   let tid: number;
   for (;;) {
-    tid = syscall(SYS.wait4, target, answer.address, WAIT.ALL | WAIT.NOTHREAD | WAIT.UNTRACED);
+    tid = syscall(SYS.wait4, target, answer.address, __WALL | __WNOTHREAD | WUNTRACED);
     if (tid !== -ERRNO.EINTR) break;
     onSignal?.();
   }
@@ -91,26 +108,20 @@ export function waitFor(target: number, onSignal?: () => void): Report | undefin
 
 /** Traces a thread and all that it starts. They die with the tracer. Returns 0 or a negated error number. */
 export function seize(tid: number): number {
-  return syscall(
-    SYS.ptrace,
-    REQUEST.SEIZE,
-    tid,
-    0,
-    Object.values(OPTION).reduce<number>((all, one) => all | one, 0),
-  );
+  return syscall(SYS.ptrace, PTRACE_SEIZE, tid, 0, options);
 }
 
 export function interrupt(tid: number): void {
-  syscall(SYS.ptrace, REQUEST.INTERRUPT, tid);
+  syscall(SYS.ptrace, PTRACE_INTERRUPT, tid);
 }
 
 export function resume(tid: number, signal = 0): void {
-  syscall(SYS.ptrace, REQUEST.CONT, tid, 0, signal);
+  syscall(SYS.ptrace, PTRACE_CONT, tid, 0, signal);
 }
 
 /** Lets the pending system call run, and stops the thread again when it returns. */
 export function resumeUntilReturn(tid: number): void {
-  syscall(SYS.ptrace, REQUEST.SYSCALL, tid);
+  syscall(SYS.ptrace, PTRACE_SYSCALL, tid);
 }
 
 /** Lets a stopped thread go on as if it were not traced. */
@@ -120,40 +131,39 @@ export function passOn({ tid, event, signal }: Report & Readonly<{ kind: 'stoppe
 }
 
 export function stepOneInstruction(tid: number): void {
-  syscall(SYS.ptrace, REQUEST.SINGLESTEP, tid);
+  syscall(SYS.ptrace, PTRACE_SINGLESTEP, tid);
 }
 
 /** The signals that a stopped thread blocks. `next` replaces them. */
 export function blockedSignals(tid: number, next?: bigint): bigint {
   if (next !== undefined) answer.view.setBigUint64(0, next, true);
-  syscall(SYS.ptrace, next === undefined ? REQUEST.GETSIGMASK : REQUEST.SETSIGMASK, tid, 8, answer.address);
+  syscall(SYS.ptrace, next === undefined ? PTRACE_GETSIGMASK : PTRACE_SETSIGMASK, tid, 8, answer.address);
   return answer.view.getBigUint64(0, true);
 }
 
-const NT_X86_XSTATE = 0x202;
 /** An `iovec`, and the room that it describes. */
-const extended = new NativeBuffer(16 + 16_384);
+const extended = new NativeBuffer(iovec.sizeof + 16_384);
 
 /** The floating-point and vector registers of a stopped thread. */
 export function vectorRegisters(tid: number): Buffer {
-  extended.setWord(0, extended.address + 16);
-  extended.setWord(8, extended.bytes.length - 16);
-  check(syscall(SYS.ptrace, REQUEST.GETREGSET, tid, NT_X86_XSTATE, extended.address), 'PTRACE_GETREGSET');
-  return Buffer.from(extended.bytes.subarray(16, 16 + extended.word(8)));
+  iovec.iov_base.set(extended.bytes, extended.address + iovec.sizeof);
+  iovec.iov_len.set(extended.bytes, extended.bytes.length - iovec.sizeof);
+  check(syscall(SYS.ptrace, PTRACE_GETREGSET, tid, NT_X86_XSTATE, extended.address), 'PTRACE_GETREGSET');
+  return Buffer.from(extended.bytes.subarray(iovec.sizeof, iovec.sizeof + iovec.iov_len.get(extended.bytes)));
 }
 
 /** Leaves a thread paused by SIGSTOP until SIGCONT comes, as if it were not traced. */
 export function keepPaused(tid: number): void {
-  syscall(SYS.ptrace, REQUEST.LISTEN, tid);
+  syscall(SYS.ptrace, PTRACE_LISTEN, tid);
 }
 
 /** Whether a thread still stands at its stop. It leaves it unasked only when its process is being ended. */
 export function isStopped(tid: number): boolean {
-  return syscall(SYS.ptrace, REQUEST.GETEVENTMSG, tid, 0, answer.address) === 0;
+  return syscall(SYS.ptrace, PTRACE_GETEVENTMSG, tid, 0, answer.address) === 0;
 }
 
 /** At a clone or fork event: the id of the new thread. At an exec event: the id that the thread had before. */
 export function newThreadOf(tid: number): number {
-  check(syscall(SYS.ptrace, REQUEST.GETEVENTMSG, tid, 0, answer.address), 'PTRACE_GETEVENTMSG');
+  check(syscall(SYS.ptrace, PTRACE_GETEVENTMSG, tid, 0, answer.address), 'PTRACE_GETEVENTMSG');
   return answer.word(0);
 }

@@ -1,7 +1,24 @@
 import { type ArgumentName, placeOf } from './call-arguments.ts';
-import { SYS } from './constants.ts';
+import {
+  BPF_ABS,
+  BPF_ALU,
+  BPF_AND,
+  BPF_JEQ,
+  BPF_JMP,
+  BPF_K,
+  BPF_LD,
+  BPF_RET,
+  BPF_W,
+  PR_SET_NO_NEW_PRIVS,
+  SECCOMP_FILTER_FLAG_TSYNC,
+  SECCOMP_RET_ALLOW,
+  SECCOMP_RET_TRACE,
+  SECCOMP_SET_MODE_FILTER,
+  SYS,
+} from './constants.ts';
 import type { Injector } from './injector.ts';
 import { check } from './native.ts';
+import { seccomp_data, sock_filter, sock_fprog } from './structures.ts';
 
 /**
  * The system calls that stop a thread for the tracer: those in `traced`, or all but `untraced`. Without the tracer they fail with ENOSYS.
@@ -17,35 +34,37 @@ export type Filter =
 
 export type CallArgument = Readonly<{ call: number; argument: ArgumentName; bits?: number }>;
 
-const BPF = { LOAD_WORD: 0x20, AND: 0x54, JUMP_IF_EQUAL: 0x15, RETURN: 0x06 } as const;
-const VERDICT = { ALLOW: 0x7fff0000, TRACE: 0x7ff00000 } as const;
-const PR_SET_NO_NEW_PRIVS = 38;
-const SET_MODE_FILTER = 1;
-const ALL_THREADS = 1;
+const loadWord = BPF_LD | BPF_W | BPF_ABS;
+const jumpIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
 
 /** Installs the filter in all threads of the tracee. It needs no privileges, outlives `exec`, and cannot be removed. */
 export function installFilter(injector: Injector, filter: Filter): void {
   const program = [
-    instruction(BPF.LOAD_WORD, 0), // The number of the call.
+    instruction(loadWord, seccomp_data.nr.offset),
     ...('traced' in filter
-      ? [...filter.traced.flatMap((call) => rule(call, VERDICT.TRACE)), instruction(BPF.RETURN, VERDICT.ALLOW)]
+      ? [...filter.traced.flatMap((call) => rule(call, SECCOMP_RET_TRACE)), instruction(BPF_RET, SECCOMP_RET_ALLOW)]
       : [
-          ...(filter.untracedWithZero ?? []).flatMap((one) => ruleWithZero(one, VERDICT.ALLOW, VERDICT.TRACE)),
+          ...(filter.untracedWithZero ?? []).flatMap((one) => ruleWithZero(one, SECCOMP_RET_ALLOW, SECCOMP_RET_TRACE)),
           ...(filter.tracedWithZero ?? [])
             .filter(({ call }) => filter.untraced.includes(call))
-            .flatMap((one) => ruleWithZero(one, VERDICT.TRACE, VERDICT.ALLOW)),
-          ...filter.untraced.flatMap((call) => rule(call, VERDICT.ALLOW)),
-          instruction(BPF.RETURN, VERDICT.TRACE),
+            .flatMap((one) => ruleWithZero(one, SECCOMP_RET_TRACE, SECCOMP_RET_ALLOW)),
+          ...filter.untraced.flatMap((call) => rule(call, SECCOMP_RET_ALLOW)),
+          instruction(BPF_RET, SECCOMP_RET_TRACE),
         ]),
   ];
-  const header = injector.placeWords([program.length, injector.place(Buffer.concat(program))]);
+  const header = injector.place(
+    sock_fprog.encode({ len: program.length, filter: injector.place(Buffer.concat(program)) }),
+  );
   check(injector.call(SYS.prctl, PR_SET_NO_NEW_PRIVS, 1), 'PR_SET_NO_NEW_PRIVS');
-  const obstacle = check(injector.call(SYS.seccomp, SET_MODE_FILTER, ALL_THREADS, header), 'seccomp');
+  const obstacle = check(
+    injector.call(SYS.seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, header),
+    'seccomp',
+  );
   if (obstacle !== 0) throw new Error(`thread ${obstacle} has a seccomp filter of its own`);
 }
 
 function rule(call: number, verdict: number): Buffer[] {
-  return [instruction(BPF.JUMP_IF_EQUAL, call, 1), instruction(BPF.RETURN, verdict)];
+  return [instruction(jumpIfEqual, call, 1), instruction(BPF_RET, verdict)];
 }
 
 function ruleWithZero(
@@ -54,19 +73,14 @@ function ruleWithZero(
   otherwise: number,
 ): Buffer[] {
   return [
-    instruction(BPF.JUMP_IF_EQUAL, call, 5),
-    instruction(BPF.LOAD_WORD, 16 + 8 * placeOf(call, argument).index),
-    instruction(BPF.AND, bits),
+    instruction(jumpIfEqual, call, 5),
+    instruction(loadWord, seccomp_data.args.offset + 8 * placeOf(call, argument).index),
+    instruction(BPF_ALU | BPF_AND | BPF_K, bits),
     ...rule(0, ifZero),
-    instruction(BPF.RETURN, otherwise),
+    instruction(BPF_RET, otherwise),
   ];
 }
 
-/** A `struct sock_filter`. */
 function instruction(code: number, operand: number, skipIfFalse = 0): Buffer {
-  const bytes = Buffer.alloc(8);
-  bytes.writeUInt16LE(code, 0);
-  bytes.writeUInt8(skipIfFalse, 3);
-  bytes.writeUInt32LE(operand, 4);
-  return bytes;
+  return sock_filter.encode({ code, jf: skipIfFalse, k: operand });
 }

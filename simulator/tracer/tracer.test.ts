@@ -8,8 +8,9 @@ import { callName, callNumber } from './call-numbers.ts';
 import { ERRNO, SYS } from './constants.ts';
 import { launch } from './launch.ts';
 import { RemoteMemory } from './memory.ts';
-import { EVENT, passOn, REGISTER, Registers, resume, waitFor } from './ptrace.ts';
+import { EVENT, passOn, Registers, resume, waitFor } from './ptrace.ts';
 import { installFilter } from './seccomp.ts';
+import { REGISTER } from './structures.ts';
 import { readVdso } from './vdso.ts';
 
 test('a launched program stops at the chosen calls, and the tracer can answer in place of the kernel', () => {
@@ -29,7 +30,7 @@ test('a launched program stops at the chosen calls, and the tracer can answer in
     const registers = new Registers(pid).load();
     const { bufferAt = 0 } = registers.args;
     if (report.event === EVENT.SECCOMP && new RemoteMemory(pid).readText(bufferAt).startsWith('two')) {
-      registers.setWord(REGISTER.call, -1);
+      registers.setWord(REGISTER.orig_rax, -1);
       registers.setWord(REGISTER.rax, -ERRNO.EIO);
       registers.store();
     }
@@ -47,9 +48,9 @@ test('the names of arguments follow the current call, and an int ignores the upp
   const registers = new Registers(0);
   const { args } = registers;
   for (const [index, offset] of argumentOffsets.entries()) registers.setWord(offset, 2 ** 32 + index);
-  registers.setWord(REGISTER.call, callNumber('openat'));
+  registers.setWord(REGISTER.orig_rax, callNumber('openat'));
   expect([args.folder, args.nameAt, args.flags]).toEqual([0, 2 ** 32 + 1, 2]);
-  registers.setWord(REGISTER.call, callNumber('open'));
+  registers.setWord(REGISTER.orig_rax, callNumber('open'));
   expect([args.folder, args.nameAt, args.flags]).toEqual([undefined, 2 ** 32, 1]);
   expect(() => placeOf(registers.call, 'folder')).toThrow('the system call open has no argument "folder"');
 });

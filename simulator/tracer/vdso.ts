@@ -1,5 +1,7 @@
 /** The vDSO: the small ELF image with the clock functions, which the kernel maps into every process. This file needs no FFI. */
 import { closeSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
+import { SHT_DYNSYM } from './constants.ts';
+import { Elf64_Ehdr, Elf64_Shdr, Elf64_Sym } from './structures.ts';
 
 export type Vdso = Readonly<{
   address: number;
@@ -12,9 +14,16 @@ export type Vdso = Readonly<{
   freeFrom: number;
 }>;
 
-const SHT_DYNSYM = 11;
-const SECTION_BYTES = 64;
-const SYMBOL_BYTES = 24;
+/** The single instructions that the tracer and the supervisor write or look for, in hexadecimal. */
+export const INSTRUCTION = { syscall: '0f05', int3: 'cc', cpuid: '0fa2', rdtsc: '0f31', rdtscp: '0f01f9' } as const;
+
+/**
+ * The bytes of a listing, whose lines have an offset, bytes, and after a semicolon the instruction. The bytes are written out, so that only the
+ * tests need an assembler. The targets of jumps and `[rel …]` are offsets in the listing.
+ */
+export function machineCode(listing: string): Buffer {
+  return Buffer.from(Array.from(listing.matchAll(/^ +\w+ {2}(\w+)/gm), ([, bytes]) => bytes).join(''), 'hex');
+}
 
 /** @throws if the process has ended, has no vDSO, or belongs to somebody else */
 export function readVdso(pid: number): Vdso {
@@ -24,9 +33,9 @@ export function readVdso(pid: number): Vdso {
   const address = Number(`0x${range[1]}`);
   const image = Buffer.alloc(Number(`0x${range[2]}`) - address);
   withMemory(pid, 'r', (file) => readSync(file, image, 0, image.length, address));
-  const sectionsAt = Number(image.readBigUInt64LE(40));
-  const sections = image.readUInt16LE(60);
-  const freeFrom = Math.ceil((sectionsAt + SECTION_BYTES * sections) / 16) * 16;
+  const sectionsAt = Elf64_Ehdr.e_shoff.get(image);
+  const sections = Elf64_Ehdr.e_shnum.get(image);
+  const freeFrom = Math.ceil((sectionsAt + Elf64_Shdr.sizeof * sections) / 16) * 16;
   const dataAddress = Number(`0x${/^(\w+)-.*\[vvar\]$/m.exec(maps)?.[1] ?? range[1]}`);
   return { address, dataAddress, image, functions: dynamicSymbols(image), freeFrom };
 }
@@ -55,15 +64,15 @@ function withMemory<T>(pid: number, flags: 'r' | 'r+', act: (file: number) => T)
 
 /** The addresses of the symbols that an ELF file exports, or of those in `wanted`. @throws if it has none */
 export function dynamicSymbols(elf: Buffer, wanted?: readonly string[]): ReadonlyMap<string, number> {
-  const word = (at: number): number => Number(elf.readBigUInt64LE(at));
-  const [sectionsAt, count] = [word(40), elf.readUInt16LE(60)];
+  const sectionsAt = Elf64_Ehdr.e_shoff.get(elf);
+  const count = Elf64_Ehdr.e_shnum.get(elf);
   const sections = Array.from({ length: count }, (_, index) => {
-    const at = sectionsAt + SECTION_BYTES * index;
+    const at = sectionsAt + Elf64_Shdr.sizeof * index;
     return {
-      type: elf.readUInt32LE(at + 4),
-      start: word(at + 24),
-      size: word(at + 32),
-      link: elf.readUInt32LE(at + 40),
+      type: Elf64_Shdr.sh_type.get(elf, at),
+      start: Elf64_Shdr.sh_offset.get(elf, at),
+      size: Elf64_Shdr.sh_size.get(elf, at),
+      link: Elf64_Shdr.sh_link.get(elf, at),
     };
   });
   const table = sections.find(({ type }) => type === SHT_DYNSYM);
@@ -73,9 +82,10 @@ export function dynamicSymbols(elf: Buffer, wanted?: readonly string[]): Readonl
   const texts = elf.subarray(names.start, names.start + names.size);
   // Node has some 39,000 symbols, so decoding all names would slow the start of each run.
   const places = wanted && new Set(wanted.flatMap((name) => placesOf(`${name}\0`, texts)));
-  for (let at = table.start; at < table.start + table.size; at += SYMBOL_BYTES) {
-    const name = elf.readUInt32LE(at);
-    if (places?.has(name) !== false) offsets.set(texts.toString('latin1', name, texts.indexOf(0, name)), word(at + 8));
+  for (let at = table.start; at < table.start + table.size; at += Elf64_Sym.sizeof) {
+    const name = Elf64_Sym.st_name.get(elf, at);
+    if (places?.has(name) !== false)
+      offsets.set(texts.toString('latin1', name, texts.indexOf(0, name)), Elf64_Sym.st_value.get(elf, at));
   }
   return offsets;
 }

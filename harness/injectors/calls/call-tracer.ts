@@ -113,7 +113,7 @@ export class CallTracer {
       case 'EIO':
       case 'ENOSPC': {
         const registers = this.#registersOf(tid);
-        registers.setWord(REGISTER.call, -1);
+        registers.setWord(REGISTER.orig_rax, -1);
         registers.setWord(REGISTER.rax, -ERRNO[outcome]);
         registers.store();
         this.#matcher.hit(hit.rule, hit.call);

@@ -1,3 +1,5 @@
+import { machineCode } from '#simulator/tracer/vdso';
+
 /** The offsets in the patch. Its first two words are data, then come `clockCode` and an entry for each timed wait. */
 export const layout = {
   /** What is added to the wall clock, in nanoseconds. */
@@ -15,8 +17,8 @@ export const waitEntryBytes = 16;
 /** Follows each deadline that the patch has converted to the true clock. */
 export const deadlineMark = 'move';
 
-/** Offset, bytes and instruction, for x86-64. The bytes are written out, so that no assembler is needed. */
-const listing = `
+/** In the form of `machineCode`. `[rel 0]` is `layout.offset`, and `[rel 8]` is `layout.note`. */
+export const listing = `
   ; time(result)
   010  57              ; push rdi
   011  4883ec10        ; sub rsp,0x10
@@ -64,7 +66,7 @@ const listing = `
   077  48f7e1          ; mul rcx
   07a  48034608        ; add rax,[rsi+0x8]
   07e  4989c1          ; mov r9,rax
-  081  48030578ffffff  ; add rax,[offset]
+  081  48030578ffffff  ; add rax,[rel 0]
   088  4989c0          ; mov r8,rax
   08b  48f7f1          ; div rcx
   08e  488906          ; mov [rsi],rax
@@ -80,7 +82,7 @@ const listing = `
   0a8  48f7f1          ; div rcx
   0ab  48c1e020        ; shl rax,0x20
   0af  4c09c0          ; or rax,r8
-  0b2  488b0d4fffffff  ; mov rcx,[note]
+  0b2  488b0d4fffffff  ; mov rcx,[rel 8]
   0b9  488901          ; mov [rcx],rax
   0bc  31c0            ; xor eax,eax
   0be  c3              ; ret
@@ -124,7 +126,7 @@ const listing = `
   127  498b02          ; mov rax,[r10]
   12a  48f7e1          ; mul rcx
   12d  49034208        ; add rax,[r10+0x8]
-  131  488b3dc8feffff  ; mov rdi,[offset]
+  131  488b3dc8feffff  ; mov rdi,[rel 0]
   138  4829f8          ; sub rax,rdi
   13b  885618          ; mov byte [rsi+0x18],dl
   ; A clock that is behind may be corrected during the wait, so wait in slices.
@@ -160,7 +162,4 @@ const listing = `
 `;
 
 /** The replacement of the vDSO's time functions, and the wrapper of glibc's timed waits. */
-export const clockCode: Buffer = Buffer.from(
-  Array.from(listing.matchAll(/^ {2}\w{3} {2}(\w+)/gm), ([, bytes]) => bytes).join(''),
-  'hex',
-);
+export const clockCode: Buffer = machineCode(listing);

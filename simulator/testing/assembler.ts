@@ -1,0 +1,37 @@
+/** Assembles with `as` and `objcopy` of binutils, to check the machine code that is written out as bytes. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** The bytes of a text in Intel syntax, in hexadecimal. */
+export function assembled(source: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'assembler-'));
+  try {
+    execFileSync('as', ['--64', '-o', 'code.o'], { cwd: folder, input: `.intel_syntax noprefix\n${source}\n` });
+    execFileSync('objcopy', ['-O', 'binary', '-j', '.text', 'code.o', 'code'], { cwd: folder });
+    return readFileSync(join(folder, 'code'), 'hex');
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** The bytes of the instructions in a listing for `machineCode`. @throws if an instruction does not begin at the offset that its line has */
+export function assembledListing(listing: string): string {
+  const lines = Array.from(listing.matchAll(/^ +(\w+) {2}\w+ +; (.*)/gm), ([, offset = '', instruction = '']) => ({
+    at: Number.parseInt(offset, 16),
+    instruction: instruction
+      .replace(/\b(byte|word|dword|qword) \[/, '$1 ptr [')
+      .replace(/\[rel (\w+)\]/, '[rip+start+0x$1]')
+      .replace(/^(j\w+|call) (\w+)$/, (_, jump: string, target: string) => `${jump} at${Number.parseInt(target, 16)}`),
+  }));
+  const first = lines[0]?.at ?? 0;
+  const text = lines.map(({ at, instruction }) => `at${at}: ${instruction}`).join('\n');
+  // A table of the real offsets follows the code.
+  const offsets = lines.map(({ at }) => `.short at${at} - start`).join('\n');
+  const bytes = Buffer.from(assembled(`start: .org ${first}\n${text}\n${offsets}`), 'hex');
+  const tableAt = bytes.length - 2 * lines.length;
+  const wrong = lines.find(({ at }, index) => bytes.readUInt16LE(tableAt + 2 * index) !== at);
+  if (wrong !== undefined) throw new Error(`"${wrong.instruction}" does not begin at 0x${wrong.at.toString(16)}`);
+  return bytes.toString('hex', first, tableAt);
+}
