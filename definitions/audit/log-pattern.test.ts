@@ -3,6 +3,7 @@ import { logPattern, logPatternObjection, logPatternText } from './log-pattern.t
 
 test.each([
   ['/[1-9] lost/', '3 lost', '0 lost'],
+  ['checksum mismatch', '\u001b[31mchecksum\u001b[0m mismatch', '\u001b[31mchecksum\u001b[0m match'],
   ['/torn page/', 'a torn page', 'torn'],
   ['/corrupt/', 'is corrupt', 'sound'],
   ['/corrupt/i', 'CORRUPT', 'sound'],

@@ -1,9 +1,12 @@
 /** The entries of `alarms` and `allowedAlarms`: texts, or regular expressions between slashes. */
 
-/** Whether a line has the text, or matches the regular expression. A text that only looks like one is found too. */
+import { stripVTControlCharacters } from 'node:util';
+
+/** Whether a line has the text, or matches the regular expression, with or without its colours. A text that only looks like one is found too. */
 export function logPattern(entry: string): (line: string) => boolean {
   const expression = logPatternObjection(entry) === null ? expressionOf(entry) : null;
-  return (line) => line.includes(entry) || expression?.test(line) === true;
+  const matches = (line: string): boolean => line.includes(entry) || expression?.test(line) === true;
+  return (line) => matches(line) || (line.includes('\u001b') && matches(stripVTControlCharacters(line)));
 }
 
 /** The entry as a plan stores it. The group keeps `/word/` from being read as a path. */

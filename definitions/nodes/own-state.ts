@@ -25,6 +25,8 @@ export function digestOf(answer: unknown, secrets: Secrets): StateDigest {
     );
   if (hash === '' || !['string', 'number', 'bigint'].includes(typeof hash))
     throw new Error(`"hash" is ${JSON.stringify(hash ?? null)}, and not a text or a number`);
+  if (typeof hash === 'number' && Math.abs(hash) > Number.MAX_SAFE_INTEGER)
+    throw new Error(`"hash" is ${hash}, which has lost digits; give it as a text`);
   const text = hiddenSecrets(String(hash), secrets);
   if (text.length > hashLengthMax) throw new Error(`"hash" has more than ${hashLengthMax} characters`);
   return { applied: Number(applied), ...(typeof applied === 'string' && { exactApplied: applied }), digest: text };

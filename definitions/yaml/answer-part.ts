@@ -9,6 +9,9 @@ export type HttpAnswer = Readonly<{
   body: string;
 }>;
 
+/** Node 20 does not give a reviver the digits of a number, so they are found in the text. */
+const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
 export const wholeBody: AnswerPart = { path: [], isBase64: false };
 
 /** Reads `0.Value`, `kvs[0].value | base64`, `.` (the whole body) or `header ETag`; null: it is none of these. */
@@ -48,10 +51,13 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
 function fromText(text: string, otherwise: string = text.replace(/[\r\n]+$/, '')): unknown {
   if (text.trim() === '') return null;
-  return orElse((): unknown => JSON.parse(text, /\d{16}/.test(text) ? withAllDigits : undefined), otherwise);
+  return orElse(
+    (): unknown => JSON.parse(/\d{16}/.test(text) ? text.replaceAll(stringOrNumber, withAllDigits) : text),
+    otherwise,
+  );
 }
 
 /** A whole number that a double would round stays a text, as revisions, terms and hashes of 64 bits have to. */
-function withAllDigits(_: string, value: unknown, { source = '' }: Readonly<{ source?: string }> = {}): unknown {
-  return /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? source : value;
+function withAllDigits(token: string): string {
+  return /^-?[1-9]\d*$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token;
 }
