@@ -1,6 +1,6 @@
 /**
  * Tracing Linux programs on x86-64: ptrace, seccomp, the memory of other processes, and the arguments of system calls.
- * `launch` starts a traced program, and `seize` attaches to one that runs. `waitFor` reports their stops.
+ * The entry points are `launch`, which starts a traced program, and `seize`, which attaches to one that runs. `waitFor` reports their stops.
  * All calls for one tracee come from the thread that has seized it. A failed call returns its negated error number, as in the kernel.
  * Importing this loads the FFI package, so only a process that traces does so. Others import one of the files that need none:
  * `#simulator/tracer/availability`, `call-numbers`, `constants`, `structures` and `vdso`.
