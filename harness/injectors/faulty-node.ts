@@ -56,7 +56,7 @@ export interface FaultyNode {
   /** Like `reconfigure`, but the node loses all its data. */
   erase?(): Promise<void>;
   hasFirstImage?(): Promise<boolean>;
-  /** While `isExpected`, the node may stop with an error, because `fault` removes a resource that it needs. It may never crash. */
+  /** While `isExpected`, the node may end with an error, because `fault` takes away something that it needs. It may never crash. */
   expectEnd?(fault: Fault, isExpected: boolean): void;
   /** Like `start`, but the fault excuses only the exit of a process that already runs. A new one has to start. @throws OperatingError */
   recover(recovery: Recovery, signal: AbortSignal): Promise<void>;
