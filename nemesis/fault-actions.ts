@@ -1,5 +1,6 @@
 import { errorMessage, InvariantViolation, OperatingError } from '#foundation';
 import type { ActiveFault, Cluster, Recorder, WindowFault } from '#interfaces';
+import { faultName } from './fault-plan.ts';
 import type { NemesisEvent } from './nemesis-event.ts';
 
 /** The fault of a window, in force. */
@@ -20,9 +21,15 @@ export class FaultActions {
   readonly #parts: FaultActionsParts;
   /** The latest activation of each different fault that the audit probes, with its window. */
   readonly #audited = new Map<string, Readonly<{ active: WindowActive; window: number }>>();
+  readonly #proved = new Set<string>();
 
   constructor(parts: FaultActionsParts) {
     this.#parts = parts;
+  }
+
+  /** Whether a probe has seen an effect of the fault with this name. */
+  hasProved(name: string): boolean {
+    return this.#proved.has(name);
   }
 
   /** Adds a fault to the audit. A probe that sees an effect does that too. */
@@ -41,6 +48,7 @@ export class FaultActions {
     const seen = await this.attempt(window, 'probe', fault, () => active.probe(this.#parts.signal));
     if (seen === null || outdated?.aborted === true) return;
     const { effective, evidence, clocks, isIdle } = seen;
+    if (effective && isIdle !== true) this.#proved.add(faultName(fault));
     if (outdated !== undefined && effective) this.audit(window, active);
     const reported = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
     this.record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...reported });

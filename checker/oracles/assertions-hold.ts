@@ -11,7 +11,7 @@ import {
 /** No `always` is false and no `unreachable` is reached. Each assertion that fails is a check of its own, with its own fingerprint. */
 export function assertionsHold(records: RunRecords): readonly OracleVerdict[] {
   const { assertions = [], assertionGaps, allowedAssertions = [] } = records;
-  if (assertions.length === 0 && assertionGaps === undefined) return [];
+  if (assertions.length + (assertionGaps?.length ?? 0) === 0) return [];
   const failed = Map.groupBy(assertions.filter(isFailedAssertion), ({ message }) => message);
   const messages = [...failed.keys()].toSorted();
   const violations = messages
@@ -22,14 +22,8 @@ export function assertionsHold(records: RunRecords): readonly OracleVerdict[] {
   const [gap] = assertionGaps ?? [];
   if (gap !== undefined) return [doubt(`assertion-${gap.code}`, gapSentence(gap))];
   // A catalog of assertions that need not be reached has arrived, and expects nothing more.
-  const isExpected = assertions.length === 0 || assertions.some(({ mustHit }) => mustHit);
-  if (assertionGaps !== undefined && reached.size === 0 && isExpected) {
-    const why =
-      assertions.length === 0
-        ? 'some are allowed to fail, but none arrived'
-        : 'the nodes declared some, but reached none';
-    return [doubt('saw-nothing', `no assertion was checked: ${why}`)];
-  }
+  if (assertionGaps !== undefined && reached.size === 0 && assertions.some(({ mustHit }) => mustHit))
+    return [doubt('saw-nothing', 'no assertion was checked: the nodes declared some, but reached none')];
   const except = messages.length === 0 ? '' : `, except those that are allowed to: ${quoted(messages)}`;
   return [held('assertions', `The nodes reached ${counted(reached.size, 'assertion')}. None failed${except}.`)];
 }

@@ -201,7 +201,7 @@ describe('assertions', () => {
     const assertionGaps = [{ node: 'n1', code: 'lost', text: '' }] as const;
     expect(codes({ assertionGaps, ...written(line('x', 'always', { condition: true })) })).toEqual(['assertion-lost']);
     expect(codes({ assertionGaps, ...written(line('x', 'always')) })).toEqual(['invalid']);
-    expect(codes({ allowedAssertions: ['x'] })).toEqual(['saw-nothing']);
+    expect(codes({ allowedAssertions: ['x'] })).toEqual([]); // an excuse declares no check
     const declared = written(line('x', 'always', { hit: false }));
     expect(codes(declared)).toEqual(['saw-nothing']);
     expect(judged(declared)).toMatch(/^valid/); // as an earlier release has recorded it

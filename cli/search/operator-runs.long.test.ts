@@ -65,11 +65,15 @@ function run(options: string): Promise<Ended> {
 }
 
 describe.skipIf(isSupervisorAbsent)('a simulated store', () => {
-  test('that is correct and runs an unpacked version is valid, also if it refuses an action', async () => {
+  test('that is correct and runs an unpacked version is unknown only for the action that it refuses', async () => {
     const faults = '--nemesis compact,note,refuse,stop --when write --time-limit 12';
     const { status, stdout, stderr } = await run(`--set version=1 --set through=store ${faults} --json`);
-    expect(status, stderr).toBe(0);
-    const outcomes = (JSON.parse(stdout) as RunResults).facts.windows.map(({ text, outcome }) => `${text}: ${outcome}`);
+    expect(status, stderr).toBe(2);
+    const { findings, facts } = JSON.parse(stdout) as RunResults;
+    expect(findings.filter(({ verdict }) => verdict === 'unknown').map(({ subject }) => subject)).toEqual([
+      'fault:refuse',
+    ]);
+    const outcomes = facts.windows.map(({ text, outcome }) => `${text}: ${outcome}`);
     expect(outcomes).toEqual(expect.arrayContaining(['compact', 'note', 'stop'].map((one) => `${one} n1: effective`)));
     expect(new Set(outcomes.filter((one) => one.startsWith('refuse')))).toEqual(new Set(['refuse n1: idle']));
   });

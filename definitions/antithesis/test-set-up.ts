@@ -48,9 +48,6 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
     ...(await Promise.all(spared.map((one) => crashOf(one, services)))).flat(),
   ];
   const ended = services.all.filter((one) => one.end !== null && services.exitsOf(one).some(isSuccess));
-  const isCommand = (allowed: string): boolean =>
-    services.commands.some(({ template, name }) => allowed === `${template}/${name}`);
-  const isExpected = execution.profile.oracles?.allowedAssertions.some((allowed) => !isCommand(allowed)) === true;
   const deviations = started.deviations?.() ?? [];
   writeJson(run.files.observations, {
     version: 1,
@@ -60,7 +57,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
     notReady: null,
     digests: null,
     alarms: [],
-    records: assertionRecords(services.output.collect(), { isExpected }),
+    records: assertionRecords(services.output.collect()),
     setUp: {
       commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
       ignored: ignoredFiles(services.all),

@@ -25,13 +25,9 @@ export function withAssertionVariables<Value>(
   return { ...added, ...own, ...added };
 }
 
-/** What a run records. `isExpected`: its definition names assertions, so it also records that none arrived. */
-export function assertionRecords(
-  collected: CollectedAssertions | undefined,
-  { isExpected }: Readonly<{ isExpected: boolean }>,
-): Partial<CollectedAssertions> {
-  if (collected === undefined) return {};
-  return isExpected || collected.assertions.length + collected.assertionGaps.length > 0 ? collected : {};
+/** What a run records: nothing if no node has used an SDK. */
+export function assertionRecords(collected: CollectedAssertions | undefined): Partial<CollectedAssertions> {
+  return collected !== undefined && collected.assertions.length + collected.assertionGaps.length > 0 ? collected : {};
 }
 
 /** Collects the assertions of a node from its files. They may contain secrets, so they are removed at the end. */

@@ -77,7 +77,7 @@ function observationsUntil({ seen }: RefusedCluster, run: StoredRun, reports: No
     final: null,
     notReady: null,
     digests: null,
-    records: { ...reports?.records, ...assertionRecords(assertions, { isExpected: false }) },
+    records: { ...reports?.records, ...assertionRecords(assertions) },
     alarms: [],
     unexpectedExits,
     recorderLagP99Ms: 0,
@@ -155,7 +155,7 @@ async function observeCluster(
   const records = {
     ...reports?.records,
     ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used)) }),
-    ...assertionRecords(cluster.assertions?.(), { isExpected: (oracles?.allowedAssertions.length ?? 0) > 0 }),
+    ...assertionRecords(cluster.assertions?.()),
   };
   return {
     version: 1,

@@ -33,6 +33,19 @@ test('faults overlap, and a later fault of the same node ends the earlier one', 
   ]);
 });
 
+test('a last try is performed only for a fault that has not taken effect', async () => {
+  const last = { isOpening: true, isLastTry: true };
+  const schedule = [
+    on('kill', 'n1'),
+    on('kill', 'n2', { ...last, atMs: 100 }),
+    on('pause', 'n3', { ...last, atMs: 1e6 }),
+  ];
+  expect((await perform(schedule)).filter((line) => line.includes('inject'))).toEqual([
+    '0 inject kill n1',
+    '1000400 inject pause n3',
+  ]);
+});
+
 test('a fault comes at its event, on the node of that event', async () => {
   const events = [
     [100, { kind: 'log-line', node: 'n2', line: 'voted' }],

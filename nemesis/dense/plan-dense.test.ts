@@ -129,3 +129,10 @@ test('an event that the run cannot see is refused by name, and left out of "any"
   expect(() => parseWhen('write,sync', obstacles)).toThrow('"sync" needs the simulator.');
   expect(parseWhen('any', obstacles).events).not.toContainEqual({ on: 'sync' });
 });
+
+test('the schedule ends with a last try of each fault that a definition declares', () => {
+  const tries = planned('partition,replace-member,replace-member:alive', 'any').filter(
+    ({ isLastTry }) => isLastTry === true,
+  );
+  expect(tries.flatMap(({ plan }) => plannedWords(plan))).toEqual(['replace-member:alive']);
+});
