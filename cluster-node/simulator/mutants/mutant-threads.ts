@@ -33,6 +33,8 @@ export class MutantThreads implements AsyncDisposable {
       minThreads: threads,
       maxThreads: threads,
     });
+    // The pool reports an error if the result of an aborted task was already on its way. All other errors reject their task.
+    this.#pool.on('error', () => undefined);
   }
 
   directed(mutant: string): Promise<DirectedResult> {
