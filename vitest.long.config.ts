@@ -1,20 +1,20 @@
-import { availableParallelism } from 'node:os';
 import type { ViteUserConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { commonSettings } from './dev/scripts/vitest-settings.ts';
 
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
   'checker/**/*',
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
-  'cli/{antithesis,documented-steps,maelstrom}',
+  'cli/{antithesis,documented-steps,maelstrom,node-limits}',
   'cli/quorum/simulated-paxos',
-  'cli/search/{debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,simulation}',
+  'cli/search/{debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,retest,simulation}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
   'dev/scripts/*',
   'harness/environments/compose/read-project',
-  'harness/environments/simulated/{native-comparison,system-calls}',
+  'harness/environments/simulated/{crashes-and-limits,native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/report/page/*',
   'harness/run/data-bugs',
@@ -33,25 +33,36 @@ const waiting = [
   'harness/judge/{defined-systems,sabotaged-processes}',
 ].map((name) => `${name}.long.test.ts`);
 
-/** Files like those of the projects `process` and `docker` that are too slow for `npm test`. They run as there, four at a time. */
+/** Files like those of the projects `process` and `docker` that are too slow for `npm test`. */
 const clusters = ['**/*.{process,docker}.long.test.ts'];
 
-/** Tests that take minutes: `npm run test:long`. The groups run one after the other. */
+/** They take over a minute, so they begin first, and do not leave a core idle at the end. */
+const slowest = /cli\/(?:documented-steps|maelstrom|search\/(?:dense-runs|stored-plan)|simulated-programs)\./;
+
+class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (slowest.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).toSorted((one, other) => rank(one) - rank(other));
+  }
+}
+
+const together = [...computing, ...waiting, ...clusters];
+
+/** Tests that take minutes: `npm run test:long`. While some files wait for real nodes, others compute. The rest runs afterwards. */
 const config: ViteUserConfig = {
   test: {
     ...commonSettings,
+    sequence: { sequencer: SlowestFirst },
     projects: [
-      { extends: true, test: { name: 'computing', include: computing, maxWorkers: availableParallelism() } },
-      { extends: true, test: { name: 'waiting', include: waiting, maxWorkers: 2, sequence: { groupOrder: 1 } } },
-      { extends: true, test: { name: 'clusters', include: clusters, maxWorkers: 4, sequence: { groupOrder: 2 } } },
+      { extends: true, test: { name: 'together', include: together, maxWorkers: 4 } },
       {
         extends: true,
         test: {
           name: 'alone',
           include: ['**/*.long.test.ts'],
-          exclude: [...computing, ...waiting, ...clusters],
+          exclude: together,
           maxWorkers: 1,
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 1 },
         },
       },
     ],
