@@ -121,6 +121,8 @@ function patchVdso(pid: number, memory: Memory): Patch {
   }
   // The vDSO is read-only for the process. The kernel leaves the last word of the stack unused.
   const patch = { at: address + freeFrom, noteAt: stack.to - 8 };
+  // After vfork, `memory` is the parent's. If the child has just started its program, that stack is not in it, and this throws.
+  memory.word(patch.noteAt);
   memory.write(patch.at + layout.code, clockCode);
   memory.setWord(patch.at + layout.note, patch.noteAt);
   for (const [name, replacement] of Object.entries(layout.functions)) {

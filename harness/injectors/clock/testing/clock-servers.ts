@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
+import { fileTextOrNull } from '#foundation';
 import type { ActiveFault, Cluster, System } from '#interfaces';
 import { ProcessEnvironment } from '../../../environments/process/index.ts';
 import { standInSystem } from '../../../environments/testing/stand-in-system.ts';
@@ -12,6 +13,7 @@ import { standInSystem } from '../../../environments/testing/stand-in-system.ts'
 const never = new AbortController().signal;
 const server = fileURLToPath(new URL('./clock-server.py', import.meta.url));
 const ports = new Map<string, number>();
+const logs = new Map<string, string>();
 
 /** Each node is a shell with two children: the server, and a shell that keeps reading the time. */
 export async function start(
@@ -29,6 +31,7 @@ export async function start(
     process: {
       command: ({ node, listen: { port } }) => {
         ports.set(node, port);
+        logs.set(node, join(directory, 'nodes', node, 'node.log'));
         return { file: 'sh', env: {}, args: ['-c', script, 'sh', server, String(port), behaviours[node] ?? ''] };
       },
     },
@@ -46,5 +49,9 @@ export async function reaches(aheadS: number): Promise<void> {
 }
 
 export async function ask(node: string, word: string): Promise<number> {
-  return Number(await text(connect(ports.get(node) ?? 0, '127.0.0.1').end(word)));
+  const answer = await text(connect(ports.get(node) ?? 0, '127.0.0.1').end(word)).catch((cause: unknown) => {
+    throw new Error(`${node} did not answer "${word}". Its log: ${fileTextOrNull(logs.get(node) ?? '')}`, { cause });
+  });
+  if (answer === '') throw new Error(`${node} hung up after "${word}"`);
+  return Number(answer);
 }
