@@ -36,6 +36,13 @@ const waiting = [
 /** Files like those of the projects `process` and `docker` that are too slow for `npm test`. */
 const clusters = ['**/*.{process,docker}.long.test.ts'];
 
+/** Files whose real nodes have to keep their timing. They bear one neighbour of their kind, but no busy machine. */
+const paced = [
+  'cli/{documented-definitions,long-run,mutants,quorum/break,search/play}',
+  'cluster-node/{large-values,system/replay/nodes/broken-protocol}',
+  'harness/injectors/clock/{clocks-in-containers,patched-clocks}',
+].map((name) => `${name}.long.test.ts`);
+
 /** They take over a minute, so they begin first, and do not leave a core idle at the end. */
 const slowest = /cli\/(?:documented-steps|maelstrom|search\/(?:dense-runs|stored-plan)|simulated-programs)\./;
 
@@ -55,14 +62,15 @@ const config: ViteUserConfig = {
     sequence: { sequencer: SlowestFirst },
     projects: [
       { extends: true, test: { name: 'together', include: together, maxWorkers: 4 } },
+      { extends: true, test: { name: 'paced', include: paced, maxWorkers: 2, sequence: { groupOrder: 1 } } },
       {
         extends: true,
         test: {
           name: 'alone',
           include: ['**/*.long.test.ts'],
-          exclude: together,
+          exclude: [...together, ...paced],
           maxWorkers: 1,
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
         },
       },
     ],
