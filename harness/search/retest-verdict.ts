@@ -75,7 +75,7 @@ export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fin
 }
 
 /**
- * A fix may only switch off the action that brought the failure, or the check that saw it. One run may miss a fault by chance, so the runs are
+ * A change can hide a failure: it switches off the action that caused it, or the check that saw it. One run may miss a fault by chance, so the runs are
  * summed. Null: the new program has proved about as much as the old one.
  */
 function lostProof(pairs: readonly Pair[]): string | null {
