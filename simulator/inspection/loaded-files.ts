@@ -3,9 +3,9 @@ import { basename, dirname, posix } from 'node:path';
 import { orElse } from '#foundation';
 import { AT_PHDR, AT_PHNUM, DT_DEBUG, DT_NULL, PT_DYNAMIC, PT_PHDR } from '#simulator/tracer/constants';
 import { Elf64_Dyn, Elf64_Phdr, link_map, r_debug } from '#simulator/tracer/structures';
+import { programFunctions } from '../code/program-functions.ts';
 import { auxiliaryVector } from '../machine/elf.ts';
 import type { Thread } from '../processes/thread.ts';
-import { programFunctions } from '../stalls/program-functions.ts';
 
 const librariesMax = 2000;
 

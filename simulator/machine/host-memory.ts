@@ -74,13 +74,19 @@ function faultsOf({ pid }: Process): number {
   return Number(fields[7] ?? 0) + Number(fields[9] ?? 0);
 }
 
-/** A page that several processes share counts once. Mapped files do not count, because Linux could drop their pages. */
+/** A page that several processes share counts once. Mapped files do not count, because Linux could drop their pages. Nor does code with breakpoints. */
 function touchedBytes({ pid, parent, space }: Process): number {
   if (parent?.space === space && !parent.hasEnded) return 0;
   const rollup = fileTextOrNull(`/proc/${pid}/smaps_rollup`) ?? '';
   const mappings = bytesIn(rollup, 'Pss_Shmem') > 2 ** 20 ? (fileTextOrNull(`/proc/${pid}/smaps`) ?? '') : '';
   const shared = sum(Array.from(mappings.matchAll(sharedMappings), ([, kilobytes]) => 1024 * Number(kilobytes)));
-  return bytesIn(rollup, 'Pss_Anon') + bytesIn(rollup, 'SwapPss') - bytesIn(rollup, 'LazyFree') + shared;
+  return (
+    bytesIn(rollup, 'Pss_Anon') +
+    bytesIn(rollup, 'SwapPss') -
+    bytesIn(rollup, 'LazyFree') +
+    shared -
+    space.breakpoints.copiedBytes
+  );
 }
 
 /** How far the process is below its peak. One step may take memory and free it again. */

@@ -57,6 +57,8 @@ export class Host {
   /** The requests of asynchronous I/O that have not ended. */
   readonly asyncCalls: Set<Thread> = new Set();
   readonly watchers: Watchers = new Watchers(this);
+  /** Told when a process has a new program, before its first instruction. */
+  readonly onExec: Set<(process: Process) => void> = new Set();
   /** The process that the supervisor started last. */
   main: Process | null = null;
   /** Whether it has crashed at a system call, and waits to be killed. */

@@ -100,7 +100,7 @@ export function adoptChild(thread: Thread): void {
   const child = (flags & CLONE_THREAD) === 0 ? new Process(id, host, process) : process;
   if ((flags & CLONE_VM) !== 0) child.space = process.space;
   addThread(id, child);
-  if (child.space !== process.space) host.stall?.atFork(process, child);
+  if (child.space !== process.space) process.space.breakpoints.atFork(child);
   if ((flags & CLONE_VFORK) === 0) return;
   child.holdsParent = true;
   thread.waitUntil({ isReady: () => !child.holdsParent || !process.waitingForChild.add(thread) });

@@ -31,6 +31,7 @@ import {
 import { REGISTER } from '#simulator/tracer/structures';
 import { patchCode, readVdso } from '#simulator/tracer/vdso';
 import { page, virtualVdso } from '../clock/clock-code.ts';
+import { Breakpoints } from '../code/breakpoints.ts';
 import { auxiliaryVector } from '../machine/elf.ts';
 import { filesMax, limitFiles } from '../machine/file-limit.ts';
 import { basicFeatures, trapCpuid } from '../machine/processor.ts';
@@ -72,9 +73,11 @@ export function prepareProgram(thread: Thread): void {
   trapCpuid(injector);
   injector.restore();
   patchCode(tid, vdso.address, virtualVdso(vdso, clockPage));
-  seedProgram(tid, `${host.root.origin}:${program}`, fixFirstStack(thread));
+  const entry = fixFirstStack(thread);
+  seedProgram(tid, `${host.root.origin}:${program}`, entry);
   host.streams.forgetAll();
-  process.space = { clockPage, futexes: new Map() };
+  process.space = { clockPage, futexes: new Map(), breakpoints: new Breakpoints(entry) };
+  for (const tell of host.onExec) tell(process);
   process.wakeParent();
 }
 

@@ -1,6 +1,7 @@
 import type { Exit } from '#interfaces';
 import { check, syscall } from '#simulator/tracer';
 import { SYS } from '#simulator/tracer/constants';
+import { Breakpoints } from '../code/breakpoints.ts';
 import { filesMax } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { User } from '../machine/users.ts';
@@ -12,6 +13,7 @@ export type AddressSpace = {
   readonly clockPage: number;
   /** The threads that wait at each address. */
   readonly futexes: Map<number | string, FutexWaiter[]>;
+  readonly breakpoints: Breakpoints;
 };
 
 export type FutexWaiter = {
@@ -68,7 +70,11 @@ export class Process {
     this.commandLine = parent?.commandLine ?? '';
     this.beganNs = host.world.agenda.nowNs;
     this.isBeside = parent?.isBeside ?? false;
-    this.space = { clockPage: parent?.space.clockPage ?? 0, futexes: new Map() };
+    this.space = {
+      clockPage: parent?.space.clockPage ?? 0,
+      futexes: new Map(),
+      breakpoints: new Breakpoints(parent?.space.breakpoints.entry ?? 0),
+    };
     this.user = parent?.user ?? host.root.user;
     this.fileLimits = parent?.fileLimits ?? [filesMax, filesMax];
     host.processes.set(pid, this);

@@ -2,8 +2,8 @@ import { basename } from 'node:path';
 import { fileTextOrNull } from '#foundation';
 import { interrupt, isStopped, waitFor } from '#simulator/tracer';
 import { REGISTER } from '#simulator/tracer/structures';
+import { functionAt } from '../code/program-functions.ts';
 import type { Thread } from '../processes/thread.ts';
-import { functionAt } from '../stalls/program-functions.ts';
 import { Refusal } from './refusal.ts';
 
 /** A thread spins in a way that cannot be simulated. */

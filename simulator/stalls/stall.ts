@@ -1,14 +1,13 @@
 import { type Rng, seededRng } from '#foundation';
 import type { Interference, InterferenceEffect } from '#interfaces';
 import { callNumbers } from '#simulator/tracer';
-import { REGISTER } from '#simulator/tracer/structures';
 import { Timer } from '../clock/agenda.ts';
 import { type Bounds, drawBetween } from '../draw-between.ts';
 import { MS, US } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { AddressSpace, Process } from '../processes/process.ts';
 import type { Thread, Wait } from '../processes/thread.ts';
-import { Breakpoints } from './breakpoints.ts';
+import { StallBreakpoints } from './stall-breakpoints.ts';
 
 type StallFault = Extract<Interference, { kind: 'stall' }>;
 
@@ -34,7 +33,7 @@ export class Stall {
   readonly #stallsEverySync: boolean;
   readonly #waits = new Map<Thread, Wait>();
   readonly #firstSeenNs = new WeakMap<AddressSpace, number>();
-  readonly #breakpoints = new WeakMap<AddressSpace, Breakpoints>();
+  readonly #breakpoints = new WeakMap<AddressSpace, StallBreakpoints>();
   readonly #timer = new Timer(() => this.#setBreakpoints());
   /** Until then, a breakpoint only shows that its function runs. */
   #restsUntilNs = 0;
@@ -77,28 +76,8 @@ export class Stall {
     };
   }
 
-  /** At a SIGTRAP. Returns whether it came from a breakpoint; otherwise it is the program's own. */
-  atTrap(thread: Thread): boolean {
-    const { process, registers, world } = thread;
-    const address = registers.load().word(REGISTER.rip) - 1;
-    const breakpoints = this.#breakpoints.get(process.space);
-    const name = breakpoints?.take(process, address) ?? null;
-    if (breakpoints === undefined || name === null) return false;
-    registers.setWord(REGISTER.rip, address);
-    registers.store();
-    if (world.agenda.nowNs < this.#restsUntilNs) return true;
-    const forNs = this.#holdBriefly(thread, `at ${name} of ${process.name}`, breakpoints.isGo ? goStallNs : stallNs);
-    this.#restsUntilNs = world.agenda.nowNs + 2 * forNs;
-    return true;
-  }
-
-  /** `child` has a copy of the memory of `parent`. */
-  atFork(parent: Process, child: Process): void {
-    this.#breakpoints.get(parent.space)?.removeFromCopy(child);
-  }
-
   effect(): InterferenceEffect {
-    const set = this.#processes.reduce((sum, { space }) => sum + (this.#breakpoints.get(space)?.count ?? 0), 0);
+    const set = this.#withBreakpoints.reduce((sum, [{ space }, own]) => sum + space.breakpoints.count(own), 0);
     // A thread that is awake goes on at its next turn.
     const left = this.#waiting.filter(({ isAwake }) => !isAwake).length + set + Number(this.#host.stall === this);
     return { hits: this.#hits, first: this.#first, left };
@@ -109,7 +88,7 @@ export class Stall {
     if (this.#host.stall !== this) return;
     this.#host.stall = null;
     this.#host.world.agenda.clear(this.#timer);
-    for (const process of this.#processes) this.#breakpoints.get(process.space)?.removeAll(process);
+    for (const [process, own] of this.#withBreakpoints) process.space.breakpoints.clear(process, own);
     for (const thread of this.#waiting) thread.wake();
   }
 
@@ -119,6 +98,20 @@ export class Stall {
 
   get #processes(): readonly Process[] {
     return [...this.#host.processes.values()].filter(({ threads }) => threads.size > 0);
+  }
+
+  get #withBreakpoints(): readonly (readonly [Process, StallBreakpoints])[] {
+    return this.#processes.flatMap((process) => {
+      const own = this.#breakpoints.get(process.space);
+      return own === undefined ? [] : [[process, own] as const];
+    });
+  }
+
+  #atFunction(thread: Thread, { name, isGo }: Readonly<{ name: string; isGo: boolean }>): void {
+    const { agenda } = thread.world;
+    if (agenda.nowNs < this.#restsUntilNs) return;
+    const forNs = this.#holdBriefly(thread, `at ${name} of ${thread.process.name}`, isGo ? goStallNs : stallNs);
+    this.#restsUntilNs = agenda.nowNs + 2 * forNs;
   }
 
   #setBreakpoints(): void {
@@ -131,7 +124,11 @@ export class Stall {
       const seenNs = this.#firstSeenNs.get(space);
       if (breakpoints !== undefined) breakpoints.setAgain(process, this.#rng);
       else if (seenNs === undefined) this.#firstSeenNs.set(space, agenda.nowNs);
-      else if (agenda.nowNs - seenNs >= startNs) this.#breakpoints.set(space, new Breakpoints(process, this.#rng));
+      else if (agenda.nowNs - seenNs >= startNs)
+        this.#breakpoints.set(
+          space,
+          new StallBreakpoints(process, this.#rng, (thread, hit) => this.#atFunction(thread, hit)),
+        );
     }
   }
 

@@ -1,11 +1,18 @@
-import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { SHF_EXECINSTR, STT_FUNC } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Shdr, Elf64_Sym } from '#simulator/tracer/structures';
+import type { Process } from '../processes/process.ts';
+import { lastAtMost } from './last-at-most.ts';
 
 /** `address`: counted from the entry point of the program, so it holds wherever the program is loaded. */
-export type ProgramFunction = Readonly<{ name: string; address: number }>;
+export type ProgramFunction = Readonly<{ name: string; address: number; size: number }>;
 
-export type ProgramFunctions = Readonly<{ functions: readonly ProgramFunction[]; isGo: boolean }>;
+export type ProgramFunctions = Readonly<{
+  functions: readonly ProgramFunction[];
+  isGo: boolean;
+  /** The one of `functions` that contains the address; null: none does. */
+  at(address: number): ProgramFunction | null;
+}>;
 
 /** `at`: its offset in the file. */
 type Section = Readonly<{ address: number; at: number; size: number; isCode: boolean; bytes: () => Buffer }>;
@@ -15,7 +22,7 @@ type Sections = ReadonlyMap<string, Section>;
 const pcHeader = { magic: 0, nfunc: 8, textStart: 24, funcnameOffset: 32, pclnOffset: 64 } as const;
 const functab = { entryoff: 0, funcoff: 4, sizeof: 8 } as const;
 const goFunc = { nameOff: 4 } as const;
-const ehFrameHdr = { fde_count: 8, table: 12, rowBytes: 8 } as const;
+const ehFrameHdr = { fde_count: 8, table: 12, rowBytes: 8, fdeInRow: 4, rangeInFde: 12 } as const;
 /** The tables of Go 1.18 and of Go 1.20 and later. */
 const goMagics: readonly number[] = [0xfffffff0, 0xfffffff1];
 /** Version 1, with a count and a table of 32-bit numbers. */
@@ -27,8 +34,11 @@ const goLibrary = new RegExp(
     unicode unique vendor weak`.replaceAll(/\s+/g, '|')})[.:/]|[^.]*$)`,
 );
 
+/** By device and inode. */
+const programs = new Map<string, ProgramFunctions>();
+
 /**
- * The functions of an ELF program at which a thread may be stalled. They come from its symbols. For a stripped program they come from the
+ * The functions of an ELF program that may get a breakpoint. They come from its symbols. For a stripped program they come from the
  * table of Go, or else from the table for unwinding, which has no names. A file with none of these has none.
  */
 export function programFunctions(path: string): ProgramFunctions {
@@ -39,10 +49,32 @@ export function programFunctions(path: string): ProgramFunctions {
       .filter(({ address }) => code.some((part) => address >= part.address && address < part.address + part.size))
       // V8 copies its built-in functions, and would copy a breakpoint with them.
       .filter(({ name }) => !(isGo ? goLibrary : /^Builtins_/).test(name))
-      .map(({ name, address }) => ({ name, address: address - entry }));
+      .map(({ name, address, size }) => ({ name, address: address - entry, size }));
     return { functions, isGo };
   });
-  return found ?? { functions: [], isGo: false };
+  const { functions = [], isGo = false } = found ?? {};
+  const sorted = functions.toSorted((a, b) => a.address - b.address);
+  const starts = sorted.map(({ address }) => address);
+  const at = (address: number): ProgramFunction | null => {
+    const last = sorted[lastAtMost(starts, address)];
+    return last !== undefined && address < last.address + last.size ? last : null;
+  };
+  return { functions, isGo, at };
+}
+
+/** The functions of the program that a living process runs. Each file is read once. */
+export function programOf(process: Process): ProgramFunctions {
+  const path = `${folderOf(process)}/exe`;
+  const { dev, ino } = statSync(path);
+  const functions = programs.get(`${dev}/${ino}`) ?? programFunctions(path);
+  programs.set(`${dev}/${ino}`, functions);
+  return functions;
+}
+
+/** The folder in /proc of a living thread, because the main thread may have ended. */
+export function folderOf({ threads, pid }: Process): string {
+  const [thread] = threads;
+  return `/proc/${thread?.tid ?? pid}`;
 }
 
 /** The name of the function at an offset of a program or library; null: its tables do not tell. */
@@ -103,7 +135,11 @@ function symbols(sections: Sections, tableName: string, namesName: string): read
   if (table === undefined || names === undefined) return null;
   return rows(table, Elf64_Sym.sizeof)
     .filter((row) => (Elf64_Sym.st_info.get(row) & 0xf) === STT_FUNC && Elf64_Sym.st_size.get(row) > 0)
-    .map((row) => ({ name: text(names, Elf64_Sym.st_name.get(row)), address: Elf64_Sym.st_value.get(row) }));
+    .map((row) => ({
+      name: text(names, Elf64_Sym.st_name.get(row)),
+      address: Elf64_Sym.st_value.get(row),
+      size: Elf64_Sym.st_size.get(row),
+    }));
 }
 
 function goFunctions(sections: Sections): readonly ProgramFunction[] {
@@ -116,9 +152,11 @@ function goFunctions(sections: Sections): readonly ProgramFunction[] {
   const codeAt =
     word(table, pcHeader.textStart) || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
   if (codeAt === 0) return [];
-  return rows(table.subarray(functionsAt, functionsAt + functab.sizeof * count), functab.sizeof).map((row) => ({
+  return rows(table.subarray(functionsAt, functionsAt + functab.sizeof * count), functab.sizeof).map((row, place) => ({
     name: text(table, namesAt + table.readUInt32LE(functionsAt + row.readUInt32LE(functab.funcoff) + goFunc.nameOff)),
     address: codeAt + row.readUInt32LE(functab.entryoff),
+    // One more row has the end of the code.
+    size: table.readUInt32LE(functionsAt + functab.sizeof * (place + 1)) - row.readUInt32LE(functab.entryoff),
   }));
 }
 
@@ -126,10 +164,14 @@ function unwoundFunctions(sections: Sections): readonly ProgramFunction[] {
   const section = sections.get('.eh_frame_hdr');
   const table = section?.bytes();
   if (section === undefined || table?.toString('hex', 0, 4) !== usualUnwindHeader) return [];
+  const frames = sections.get('.eh_frame');
+  if (frames === undefined) return [];
+  const entries = frames.bytes();
   const size = ehFrameHdr.rowBytes * table.readUInt32LE(ehFrameHdr.fde_count);
   return rows(table.subarray(ehFrameHdr.table, ehFrameHdr.table + size), ehFrameHdr.rowBytes).map((row) => {
     const address = section.address + row.readInt32LE(0);
-    return { name: `0x${address.toString(16)}`, address };
+    const entryAt = section.address + row.readInt32LE(ehFrameHdr.fdeInRow) - frames.address;
+    return { name: `0x${address.toString(16)}`, address, size: entries.readUInt32LE(entryAt + ehFrameHdr.rangeInFde) };
   });
 }
 

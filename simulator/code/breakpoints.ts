@@ -1,0 +1,158 @@
+import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { REGISTER } from '#simulator/tracer/structures';
+import type { Process } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
+import { lastAtMost } from './last-at-most.ts';
+import { folderOf } from './program-functions.ts';
+
+export type BreakpointOwner = Readonly<{
+  /** True: it only looks. The thread goes on within the same step, so the run is the same as without the breakpoint. */
+  isSilent: boolean;
+  /** Whether a forked child keeps its breakpoints. */
+  isInherited: boolean;
+  /** The thread stands before the instruction at `address`, and the breakpoint is gone. */
+  atBreakpoint(thread: Thread, address: number): void;
+}>;
+
+/** The breakpoints of one call of `set`. `originals` has the byte that each has replaced, or `int3` if it is gone. */
+type Batch = { readonly owner: BreakpointOwner; readonly addresses: Int32Array; originals: Buffer; left: number };
+
+const int3 = 0xcc;
+const pageBytes = 4096;
+const chunk = Buffer.alloc(64 * pageBytes);
+
+/**
+ * The breakpoints in one address space. Each fires once. Several owners may have one at the same address, and none can notice another.
+ * Addresses are counted from the entry point of the program. An exec begins a new table, and tells `Host.onExec`.
+ */
+export class Breakpoints {
+  /** Where the entry point is in memory. */
+  readonly entry: number;
+  #batches: Batch[] = [];
+  readonly #copiedPages = new Set<number>();
+  /** The last hit, until its owners that are not silent are told. */
+  #untold: Readonly<{ address: number; owners: readonly BreakpointOwner[] }> | null = null;
+
+  constructor(entry: number) {
+    this.entry = entry;
+  }
+
+  /** The memory that the kernel has taken for private copies of code. */
+  get copiedBytes(): number {
+    return this.#copiedPages.size * pageBytes;
+  }
+
+  /** `addresses` are starts of instructions, in ascending order. The array is kept, so it must not change. */
+  set(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
+    const batch = { owner, addresses, originals: Buffer.alloc(addresses.length, int3), left: 0 };
+    this.#patch(process, addresses, (byte, place, address) => {
+      const shared = byte === int3 ? this.#at(address) : null;
+      if (address === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true) return byte;
+      batch.originals[place] = shared?.[0]?.original ?? byte;
+      if (batch.originals[place] !== int3) batch.left += 1;
+      return int3;
+    });
+    if (batch.left > 0) this.#batches.push(batch);
+  }
+
+  count(owner: BreakpointOwner): number {
+    return this.#batches.reduce((sum, batch) => sum + (batch.owner === owner ? batch.left : 0), 0);
+  }
+
+  /** Removes all breakpoints of the owner. */
+  clear(process: Process, owner: BreakpointOwner): void {
+    this.#drop(process, (batch) => batch.owner === owner);
+  }
+
+  /** `child` has a copy of this memory. */
+  atFork(child: Process): void {
+    const copy = child.space.breakpoints;
+    copy.#batches = this.#batches.map((batch) => ({ ...batch, originals: Buffer.from(batch.originals) }));
+    copy.#drop(child, ({ owner }) => !owner.isInherited);
+  }
+
+  /** At a SIGTRAP. Removes the breakpoint, and tells its silent owners. Returns whether that was all, so that the step goes on. */
+  passes(thread: Thread): boolean {
+    if (this.#batches.length === 0) return false;
+    const { process, registers } = thread;
+    const address = registers.load().word(REGISTER.rip) - 1 - this.entry;
+    const hits = this.#at(address);
+    const [first] = hits;
+    if (first === undefined) return false;
+    withMemory(process, (memory) => writeSync(memory, Buffer.of(first.original), 0, 1, this.entry + address));
+    registers.setWord(REGISTER.rip, this.entry + address);
+    registers.store();
+    for (const { batch, place } of hits) {
+      batch.originals[place] = int3;
+      batch.left -= 1;
+    }
+    this.#batches = this.#batches.filter(({ left }) => left > 0);
+    const owners = hits.map(({ batch }) => batch.owner);
+    for (const owner of owners) if (owner.isSilent) owner.atBreakpoint(thread, address);
+    if (owners.every(({ isSilent }) => isSilent)) return true;
+    this.#untold = { address, owners: owners.filter(({ isSilent }) => !isSilent) };
+    return false;
+  }
+
+  /** After a step that a SIGTRAP has ended. Tells the other owners. Returns false if the signal is the program's own. */
+  tell(thread: Thread): boolean {
+    const hit = this.#untold;
+    if (hit === null) return false;
+    this.#untold = null;
+    for (const owner of hit.owners) owner.atBreakpoint(thread, hit.address);
+    return true;
+  }
+
+  #at(address: number): readonly Readonly<{ batch: Batch; place: number; original: number }>[] {
+    return this.#batches.flatMap((batch) => {
+      let place = lastAtMost(batch.addresses, address);
+      while (batch.addresses[place - 1] === address) place -= 1;
+      const original = batch.originals[place] ?? int3;
+      return batch.addresses[place] === address && original !== int3 ? [{ batch, place, original }] : [];
+    });
+  }
+
+  #drop(process: Process, isDropped: (batch: Batch) => boolean): void {
+    const dropped = this.#batches.filter(isDropped);
+    this.#batches = this.#batches.filter((batch) => !isDropped(batch));
+    for (const { addresses, originals } of dropped)
+      this.#patch(process, addresses, (byte, place, address) => {
+        const original = originals[place] ?? int3;
+        return original === int3 || this.#at(address).length > 0 ? byte : original;
+      });
+  }
+
+  /** Replaces the byte at each address. Pages that follow each other take one read and one write. */
+  #patch(
+    process: Process,
+    addresses: Int32Array,
+    replace: (byte: number, place: number, address: number) => number,
+  ): void {
+    const inMemory = (place: number): number => this.entry + (addresses[place] ?? Number.POSITIVE_INFINITY);
+    const pageOf = (place: number): number => Math.floor(inMemory(place) / pageBytes);
+    withMemory(process, (memory) => {
+      for (let first = 0, end = 1; first < addresses.length; first = end++) {
+        const start = inMemory(first);
+        while (inMemory(end) - start < chunk.length && pageOf(end) <= pageOf(end - 1) + 1) end += 1;
+        const length = inMemory(end - 1) - start + 1;
+        readSync(memory, chunk, 0, length, start);
+        for (let place = first; place < end; place++) {
+          const at = inMemory(place) - start;
+          chunk[at] = replace(chunk[at] ?? int3, place, addresses[place] ?? 0);
+        }
+        writeSync(memory, chunk, 0, length, start);
+        for (let page = pageOf(first); page <= pageOf(end - 1); page++) this.#copiedPages.add(page);
+      }
+    });
+  }
+}
+
+/** Only procfs can write to code. */
+function withMemory(process: Process, act: (memory: number) => void): void {
+  const memory = openSync(`${folderOf(process)}/mem`, 'r+');
+  try {
+    act(memory);
+  } finally {
+    closeSync(memory);
+  }
+}
