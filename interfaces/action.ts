@@ -44,6 +44,8 @@ export type ActionRequest = Readonly<{
   number: number;
   /** The node that leaves or joins, if `name` is `remove` or `add` of the members. */
   member?: string | undefined;
+  /** The other node of an action (default: it depends on the number). */
+  other?: string | undefined;
   at: NodeAddress;
   runBeside?: ((script: string) => Promise<string>) | undefined;
 }>;

@@ -118,6 +118,8 @@ export interface ActiveFault {
   probe(signal: AbortSignal): Promise<ProbeResult>;
   /** The damage to data that healing has repaired, for example `the flipped bit in byte 7 of wal on n1` (default: none). */
   repairs?(): readonly string[];
+  /** Resolves when the fault has nothing left to do, as an action that has succeeded. Absent: it lasts until the heal. */
+  untilDone?(): Promise<unknown>;
   /** Undoes the fault and waits for the effect: links pass messages, processes run and answer `/health`. */
   heal(signal: AbortSignal): Promise<void>;
 }

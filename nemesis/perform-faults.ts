@@ -8,24 +8,41 @@ export type PlannedFaults = Readonly<{
   when?: string;
   timeLimitMs: number;
   nemesisIntervalMs: number;
+  opTimeoutMs: number;
 }>;
 
-/** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. */
+/** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. `judgesProgress`: a dense run waits for a quorum that takes no write (default: false). */
 export type FaultSurroundings = Omit<SchedulePerformance, 'schedule'> &
   Pick<DensePerformance, 'readyTimeoutMs'> &
-  Partial<Pick<DensePerformance, 'writes'>> &
-  Readonly<{ isVirtual: boolean }>;
+  Partial<Pick<DensePerformance, 'writes' | 'burst'>> &
+  Readonly<{ isVirtual: boolean; judgesProgress?: boolean }>;
 
 /** How long a heal of a dense schedule waits for the last probe. */
 const probeMsMax = { simulated: 1, real: 500 } as const;
+/** How long a connected quorum may take no write. */
+const patience = { afterStartMs: 10_000, intervals: 20 } as const;
 
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
-  { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs }: PlannedFaults,
-  { isVirtual, writes = () => ({ [Symbol.dispose]: () => undefined }), ...surroundings }: FaultSurroundings,
+  { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs }: PlannedFaults,
+  { isVirtual, judgesProgress = false, ...surroundings }: FaultSurroundings,
 ): Promise<void> {
   if (when === undefined) return performSchedule({ ...surroundings, schedule });
   const probeMs = isVirtual ? probeMsMax.simulated : probeMsMax.real;
   const givesUpOnRenames = isVirtual && when === 'any';
-  return performDense({ ...surroundings, schedule, writes, intervalMs, timeLimitMs, probeMs, givesUpOnRenames });
+  const {
+    quorums,
+    readyTimeoutMs,
+    writes = () => ({ [Symbol.dispose]: () => undefined }),
+    burst = () => undefined,
+  } = surroundings;
+  // A node may have to start first, and a client may have to give up twice before it finds the leader.
+  const patienceMs = Math.max(
+    readyTimeoutMs + patience.afterStartMs,
+    patience.intervals * intervalMs,
+    2.5 * opTimeoutMs,
+  );
+  const progress = judgesProgress && quorums ? { quorums, patienceMs } : undefined;
+  const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames };
+  return performDense({ ...surroundings, ...timing, schedule, writes, burst, progress });
 }

@@ -11,6 +11,7 @@ export { openingBalance } from './bank.ts';
 export { bundledWorkload, bundledWorkloads, usualAliases } from './bundled-workloads.ts';
 export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
+export { Bursts } from './generator/bursts.ts';
 export { byTurns, type ClientTurn } from './generator/by-turns.ts';
 export type { Intent } from './generator/intent.ts';
 export { keepReaders } from './generator/keep-readers.ts';

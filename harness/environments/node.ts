@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { invariant, OperatingError, waitUntil } from '#foundation';
 import type {
+  ActionRequest,
   Exit,
   FailedStart,
   Fault,
@@ -269,11 +270,11 @@ export class Node implements FaultyNode, StatedNode {
     return { node, driver: driver.kind, exit, readyTimeoutMs, ports: listening?.ports ?? null, log };
   }
 
-  async act(name: string, number: number, member?: string): Promise<void> {
+  async act(name: string, number: number, nodes: Pick<ActionRequest, 'member' | 'other'>): Promise<void> {
     const { system } = this.#parts;
     invariant(system.act !== undefined, 'a run with actions has a system that performs them');
     if (!this.isRunning || (await this.driver.isReachable?.()) === false) throw new Error('it is down');
-    await system.act({ name, number, member, at: this.address, runBeside: this.runBeside });
+    await system.act({ name, number, ...nodes, at: this.address, runBeside: this.runBeside });
   }
 
   async kill(graceMs?: number): Promise<void> {

@@ -6,7 +6,8 @@ import type { FaultyNode } from './faulty-node.ts';
 /** An action on n1 whose attempts end when the test says so. */
 async function begun(): Promise<Readonly<{ fault: ActionFault; attempts: PromiseWithResolvers<void>[] }>> {
   const attempts: PromiseWithResolvers<void>[] = [];
-  const act = (_name: string, number: number): Promise<void> => (attempts[number] = Promise.withResolvers()).promise;
+  const act = (_name: string, number: number, _nodes: object): Promise<void> =>
+    (attempts[number] = Promise.withResolvers()).promise;
   const fault = new ActionFault({
     fault: { kind: 'action', name: 'compact', nodes: ['n1'] },
     nodes: [{ node: 'n1', act } as FaultyNode],

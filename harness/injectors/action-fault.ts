@@ -44,6 +44,10 @@ export class ActionFault implements PreparedFault {
     };
   }
 
+  untilDone(): Promise<unknown> {
+    return this.#work;
+  }
+
   /** Lets the last attempt end, because a script that is cut off may leave a node in a state that no operator would. */
   async heal(): Promise<void> {
     this.#over.abort();
@@ -56,7 +60,7 @@ export class ActionFault implements PreparedFault {
     this.#open.set(node.node, 'it has not answered');
     for (let number = 0; !signal.aborted; number += 1) {
       try {
-        await node.act(this.fault.name, number);
+        await node.act(this.fault.name, number, { other: this.fault.other });
         this.#open.delete(node.node);
         return;
       } catch (error) {

@@ -35,6 +35,7 @@ export class BegunFaults implements FaultInjector {
     return {
       fault,
       repairs: () => prepared.repairs?.() ?? [],
+      ...(prepared.untilDone !== undefined && { untilDone: prepared.untilDone.bind(prepared) }),
       probe: (probing) => prepared.probe(probing),
       heal: (healing) => this.#heal(prepared, () => prepared.heal(healing)),
     };

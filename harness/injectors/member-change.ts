@@ -101,11 +101,15 @@ export class MemberChange {
     const { fault, node, all, members, clock } = this.#parts;
     const asksItself = members.asksItself === true && name === 'remove' && fault.variant === 'alive';
     const round = [...all.filter((other) => other !== node), ...(asksItself ? [node] : [])];
-    const asked = round[this.#attempts % round.length];
+    const first = Math.max(
+      0,
+      round.findIndex((one) => one.node === fault.other),
+    );
+    const asked = round[(first + this.#attempts) % round.length];
     const startNs = clock.nowNs();
     invariant(asked?.act !== undefined, 'a change of members has other nodes that can perform it');
     try {
-      await asked.act(name, this.#attempts, node.node);
+      await asked.act(name, this.#attempts, { member: node.node });
       this.#refusals.clear();
       return asked.node;
     } catch (error) {

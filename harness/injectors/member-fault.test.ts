@@ -23,7 +23,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '' }) 
         if (!isUp) steps.push(`${as} ${node}`);
         isUp ||= exits-- <= 0;
       },
-      act: async (name, _number, member) => {
+      act: async (name, _number, { member }) => {
         if (name === refused || (name === 'remove' && leader !== '' && node !== leader)) throw new Error('no leader');
         steps.push(`${name} ${member}`);
       },

@@ -49,6 +49,11 @@ export class MemberFault implements PreparedFault {
     return { effective: true, healed: false, evidence, ...(isIdle && { isIdle }) };
   }
 
+  /** A member that is only removed stays away until the heal. */
+  untilDone(): Promise<unknown> {
+    return this.fault.kind === 'replace-member' ? this.#work.catch(() => undefined) : new Promise(() => undefined);
+  }
+
   heal(signal: AbortSignal): Promise<void> {
     return this.#complete(this.#parts.patienceMs, signal);
   }

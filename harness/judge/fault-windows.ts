@@ -61,13 +61,13 @@ export function nemesisEvent(op: Op): NemesisEvent | null {
   return op.process === 'nemesis' ? (op.value as NemesisEvent) : null;
 }
 
-type WindowEvent = Exclude<NemesisEvent, { phase: 'heal-all' | 'audit' }>;
+type WindowEvent = Exclude<NemesisEvent, { phase: 'heal-all' | 'audit' | 'stop' }>;
 type Line = Readonly<{ op: Op; event: WindowEvent }>;
 
 function nemesisLines(ops: readonly Op[]): readonly Line[] {
   return ops.flatMap((op) => {
     const event = nemesisEvent(op);
-    if (event === null || event.phase === 'heal-all' || event.phase === 'audit') return [];
+    if (event === null || !('window' in event) || event.phase === 'audit') return [];
     return event.phase === 'failed' && event.step === 'audit' ? [] : [{ op, event }];
   });
 }

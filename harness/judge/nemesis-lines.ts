@@ -24,6 +24,8 @@ export function nemesisLines(event: NemesisEvent, all: readonly string[]): reado
     }
     case 'heal-all':
       return [{ nodes: all, words: event.error === undefined ? 'everything is healed' : `not healed: ${event.error}` }];
+    case 'stop':
+      return [{ nodes: event.quorum, words: `no write for ${Math.round(event.forMs / 1000)} s` }];
     case 'failed':
       return event.step === 'inject' ? [{ nodes: all, words: `no ${event.fault.kind}: ${event.error}` }] : [];
     case 'no-target':

@@ -11,13 +11,28 @@ export const hostLoadUsual = 3;
 
 /** The sentence about a cluster that takes no write after all faults have ended, if it does not. */
 export function noWriteIn(facts: RunFacts): readonly string[] {
-  // Wrong data can be the reason why writes are refused, as in a bank that has lost its money.
-  const hasWrongData = facts.verdicts.some(({ verdict }) => verdict.kind === 'invalid');
-  const outage = isExplained(facts) || hasWrongData ? null : (facts.outages?.withoutWrites ?? null);
+  const outage = isExplained(facts) || hasWrongData(facts) ? null : (facts.outages?.withoutWrites ?? null);
   if (outage === null) return [];
   return [
     `the cluster took no write ${during(outage)}: ${failures(outage, 'write')} through ${outage.nodes.join(', ')}${lastError(outage)}`,
   ];
+}
+
+/** The sentence about a connected quorum that took no write while the faults stayed as they were, if there is one. */
+export function stopIn(facts: RunFacts): readonly string[] {
+  const stop = facts.outages?.stop;
+  if (stop === undefined || isExplained(facts) || hasWrongData(facts)) return [];
+  const under = stop.faults.length === 0 ? 'between two faults' : `during ${stop.faults.join(' and ')}`;
+  return [
+    `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s ${under}, although they were a connected quorum: ${failures(stop, 'write')}${lastError(stop)}`,
+  ];
+}
+
+/** Why that may be no violation; null: it is one. */
+export function stopDoubt(facts: RunFacts): string | null {
+  const doubt = facts.outages?.stop?.doubt;
+  if (doubt === 'members') return 'This is no proof, because a change of members may not have reached all of them';
+  return doubt === 'few-writes' ? 'This is no proof, because the clients tried too few writes' : recoveryDoubt(facts);
 }
 
 /** A sentence for each node that answers nothing after all faults have ended. */
@@ -63,6 +78,11 @@ export function withRecoveryDoubt(sentences: readonly string[], facts: RunFacts)
 /** A node that has stopped is a finding of its own. */
 function isExplained({ alarms, unexpectedExits }: RunFacts): boolean {
   return alarms.length > 0 || unexpectedExits.length > 0;
+}
+
+/** Wrong data can be the reason why writes are refused, as in a bank that has lost its money. */
+function hasWrongData({ verdicts }: RunFacts): boolean {
+  return verdicts.some(({ verdict }) => verdict.kind === 'invalid');
 }
 
 function during({ forMs }: Outage): string {

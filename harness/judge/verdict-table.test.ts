@@ -24,6 +24,10 @@ const clocksThatLied = { greatestSkews: [], leaseReads: null };
 const outage = { forMs: 20_400, attempts: 90, nodes: ['n3'], lastError: 'timeout' };
 const noWrite = { withoutWrites: outage, silentNodes: [], isSimulated: false };
 const silent = { withoutWrites: null, silentNodes: [outage], isSimulated: false };
+const stop = { ...outage, nodes: ['n1', 'n2'], faults: ['kill n3'], doubt: null };
+const stopped = { withoutWrites: null, silentNodes: [], isSimulated: true, stop };
+const stopText =
+  'n1, n2 took no write for 20 s during kill n3, although they were a connected quorum: 90 writes failed (the last error: timeout)';
 const noWriteText =
   'the cluster took no write for 20 s after all faults had ended: 90 writes failed through n3 (the last error: timeout)';
 const silentText =
@@ -115,6 +119,21 @@ const cases: readonly Case[] = [
     'unknown',
     2,
     'the run ended before it tried remove-member; raise --time-limit',
+  ],
+  ['no write during faults', { outages: stopped }, 'invalid', 1, stopText],
+  [
+    'no write during faults, which may be no violation',
+    { outages: { ...stopped, stop: { ...stop, doubt: 'members' } } },
+    'unknown',
+    2,
+    `${stopText}. This is no proof, because a change of members may not have reached all of them`,
+  ],
+  [
+    'no write during faults, which may be no violation',
+    { outages: stopped, system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+    'unknown',
+    2,
+    `${stopText}. With "promisesRecovery: true" in the definition, this is a violation`,
   ],
   ['no write after all faults', { outages: noWrite }, 'invalid', 1, noWriteText],
   [

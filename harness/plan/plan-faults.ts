@@ -7,6 +7,7 @@ import {
   faultName,
   isDeclared,
   needsOf,
+  parseEpisodes,
   parseFaultSpecs,
   parseWhen,
   partsOf,
@@ -19,14 +20,17 @@ import { traitsOf } from './environment-traits.ts';
 import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';
 
-export type FaultRequest = Pick<RunPlan, 'seed' | 'timeLimitMs' | 'nemesisIntervalMs' | 'when' | 'environment'> &
+export type FaultRequest = Pick<
+  RunPlan,
+  'seed' | 'timeLimitMs' | 'nemesisIntervalMs' | 'when' | 'episodes' | 'environment'
+> &
   Readonly<{ zones: NonNullable<FaultNames['zones']>; askedClock: ClockMode | null }>;
 
 /** Draws the schedule of the faults that `--nemesis` names. @throws UsageError */
 export function planFaults(
   text: string,
   system: SystemPlan<unknown>,
-  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, when, environment }: FaultRequest,
+  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, when, episodes, environment }: FaultRequest,
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule' | 'declaredFaults'> {
   const { nodes, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
   const events = when === undefined ? null : askedEvents(when, system, environment);
@@ -58,7 +62,7 @@ export function planFaults(
       isolatesFirst: seeksStaleReads,
       hasLeader: can.has('leader'),
       timeLimitMs,
-      when: events,
+      when: events && { ...events, ...askedEpisodes(episodes, specs.flatMap(partsOf)) },
       specs,
       intervalMs,
       clockMode: clock,
@@ -84,5 +88,14 @@ function askedEvents(text: string, { can, testsClients }: SystemPlan<unknown>, e
     });
   } catch (error) {
     throw error instanceof FaultPlanError ? new UsageError(`--when: ${error.message}`) : error;
+  }
+}
+
+/** @throws UsageError */
+function askedEpisodes(text: string | undefined, specs: Parameters<typeof parseEpisodes>[1]): Pick<When, 'episodes'> {
+  try {
+    return text === undefined ? {} : { episodes: parseEpisodes(text, specs) };
+  } catch (error) {
+    throw error instanceof FaultPlanError ? new UsageError(`--episodes: ${error.message}`) : error;
   }
 }

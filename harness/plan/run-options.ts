@@ -36,6 +36,8 @@ export type OptionFields = Readonly<{
   };
   /** The events that the faults wait for, which makes the schedule dense. Absent: each fault has a window of its own. */
   when: { when?: string };
+  /** The episodes of `--when any`, in their order. Absent: they are drawn. */
+  episodes: { episodes?: string };
   nemesisInterval: { nemesisIntervalMs: number };
   clock: object;
   /** The zones that faults can hit, by their names. Absent: none. */
@@ -180,7 +182,14 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       const timing = { ...read('seed'), ...read('timeLimit'), ...read('nemesisInterval') };
       return {
         nemesis,
-        ...planFaults(nemesis, system, { ...timing, ...read('when'), ...read('environment'), zones, askedClock }),
+        ...planFaults(nemesis, system, {
+          ...timing,
+          ...read('when'),
+          ...read('episodes'),
+          ...read('environment'),
+          zones,
+          askedClock,
+        }),
       };
     },
     print: ({ nemesis }) => nemesis,
@@ -195,6 +204,17 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       return { when };
     },
     print: ({ when }) => when ?? null,
+  },
+  episodes: {
+    group: 'Faults',
+    flag: '--episodes <list>',
+    help: 'with --when any, the pairs of faults or actions to combine, such as "pause>down,partition>members"; a hunt chooses them (default: drawn)',
+    parse: (episodes, { request }) => {
+      if (request.episodes === undefined) return {};
+      if (request.when?.split(',').some((entry) => entry.trim() === 'any') === true) return { episodes };
+      throw new UsageError('--episodes works only in dense runs with episodes; add --when any.');
+    },
+    print: ({ episodes }) => episodes ?? null,
   },
   nemesisInterval: {
     group: 'Faults',

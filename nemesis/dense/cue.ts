@@ -1,5 +1,6 @@
 import { suggestion } from '#foundation';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import type { EpisodeEntry } from './episode-list.ts';
 
 /** The events that a fault can wait for, with their words in reports. */
 export const cueTexts = {
@@ -31,7 +32,12 @@ export type Cue = Readonly<{
 export type CueOutcome = Readonly<{ on: CueKind; node: string | null; waitedMs: number }>;
 
 /** The value of `--when`. `isMixed`: it has `any`, so the faults also come in episodes, and not all of them wait. */
-export type When = Readonly<{ events: readonly Pick<Cue, 'on' | 'text'>[]; isMixed: boolean }>;
+export type When = Readonly<{
+  events: readonly Pick<Cue, 'on' | 'text'>[];
+  isMixed: boolean;
+  /** The value of `--episodes`; absent: they are drawn. */
+  episodes?: readonly EpisodeEntry[];
+}>;
 
 /** `obstacles`: why an event cannot be seen in this run. @throws FaultPlanError */
 export function parseWhen(text: string, obstacles: Readonly<Partial<Record<CueKind, string>>>): When {

@@ -4,9 +4,9 @@ import type { FaultStep } from '../schedule.ts';
 import type { Cue } from './cue.ts';
 import type { Dealer } from './dealer.ts';
 
-/** A step with the time since the fault before it (default: 0). */
+/** A step with the time since the fault before it (default: 0). `isBrief`: a crash at a system call waits only for a moment (default: false). */
 export type Move = Omit<FaultStep, 'atMs' | 'cue' | 'plan'> &
-  Readonly<{ plan: SinglePlan; gapMs?: number; cue?: Cue | null }>;
+  Readonly<{ plan: SinglePlan; gapMs?: number; cue?: Cue | null; isBrief?: boolean }>;
 
 /** A few faults that belong together. Null: the run lacks a fault or an event for it. `top` stands for the anchor. */
 export type Episode = (dealer: Dealer, top: string) => readonly Move[] | null;
@@ -203,7 +203,7 @@ export function cuedFaults(dealer: Dealer, top: string, cuedShare: number): read
 }
 
 /** The end of a fault that removes the leader: its successor has served some clients. */
-function untilServed(dealer: Dealer): Pick<Move, 'healAfterMs' | 'untilWrites'> {
+export function untilServed(dealer: Dealer): Pick<Move, 'healAfterMs' | 'untilWrites'> {
   return { healAfterMs: dealer.ms(5), untilWrites: dealer.rng.int(1, 4) };
 }
 

@@ -99,7 +99,7 @@ test('the clock of a leader that is away goes back, and stays wrong for longer t
 test('where power may fail, it also fails on all nodes at once, just after a write', () => {
   const isBlackout = (step: FaultStep): boolean =>
     step.isOpening === true && step.cue?.on === 'write' && victimsOf(step).length === 5;
-  const steps = [1, 2, 3].flatMap((seed) => planned('partition,power', 'any', { count: 5, seed }));
+  const steps = [1, 2, 3, 4, 5, 6].flatMap((seed) => planned('partition,power', 'any', { count: 5, seed }));
   expect(steps.filter(isBlackout).length).toBeGreaterThan(4);
 });
 

@@ -1,8 +1,8 @@
 import { nodeCard, type TypeOn } from './node-fault.ts';
 import { targetDeck, targetsOf } from './target-deck.ts';
 
-/** The operator actions of a system definition. `--nemesis` knows each by its own name. */
-export const action: TypeOn<Readonly<{ kind: 'action'; name: string }>> = {
+/** The operator actions of a system definition. `--nemesis` knows each by its own name. `other`: its `{other}` (default: each in turn). */
+export const action: TypeOn<Readonly<{ kind: 'action'; name: string; other?: string }>> = {
   word: null,
   variants: [],
   needs: [],
@@ -15,9 +15,9 @@ export const action: TypeOn<Readonly<{ kind: 'action'; name: string }>> = {
     return targetDeck(cards, cluster, rng);
   },
   onLeader: ({ kind, name }, leader) => ({ kind, name, nodes: [leader] }),
-  describe: ({ name, nodes }) => ({
+  describe: ({ name, nodes, other }) => ({
     text: `${name} ${nodes.join(', ')}`,
-    targets: nodes.join(' '),
+    targets: `${nodes.join(' ')}${other === undefined ? '' : `, with ${other} as the other node`}`,
     lanes: [{ nodes, words: name }],
     lines: [{ nodes, words: name }],
   }),

@@ -1,10 +1,12 @@
 import { isWord } from '../target.ts';
-import { type NodeFaultType, nodeFault } from './node-fault.ts';
+import { nodeFault, type TypeOn } from './node-fault.ts';
 
 const kinds = ['remove-member', 'replace-member'] as const;
 
-/** `dead`: the node is killed before it is removed. `alive`: it runs on, and may end by itself. */
-export type MemberFaultType<Kind extends string> = NodeFaultType<Kind, 'dead' | 'alive'>;
+/** `dead`: the node is killed before it is removed. `alive`: it runs on, and may end by itself. `other`: the member that is asked first. */
+export type MemberFaultType<Kind extends string> = TypeOn<
+  Readonly<{ kind: Kind; variant: 'dead' | 'alive'; other?: string }>
+>;
 
 /** A node leaves the cluster, and comes back as a new member without data: at the heal, or with `replace-member` at once. */
 export function memberFault<Kind extends (typeof kinds)[number]>(kind: Kind): MemberFaultType<Kind> {

@@ -1,0 +1,88 @@
+import type { Op, Operation } from '#checker';
+import type { Fault, QuorumFamily } from '#interfaces';
+import { changesMembers, describeFault, neededNodes } from '#nemesis';
+import { keysWritten } from '../run/object-access.ts';
+import { isJudged, type Outage } from '../run/outages.ts';
+import type { RunWorkload } from '../run/workloads.ts';
+import { type FaultWindow, faultWindows, nemesisEvent } from './fault-windows.ts';
+
+/**
+ * A connected quorum, the `nodes`, that took no write while the `faults` stayed as they were. `doubt`: `few-writes`, the clients did not try
+ * each of them often enough; `members`, one of them may not have known of a change of members.
+ */
+export type Stop = Outage & Readonly<{ faults: readonly string[]; doubt: 'few-writes' | 'members' | null }>;
+
+export type StopSources = Readonly<{
+  ops: readonly Op[];
+  operations: readonly Operation[];
+  nodes: readonly string[];
+  quorums: QuorumFamily;
+  workload: Pick<RunWorkload, 'partOf'>;
+  limitErrors: readonly string[];
+}>;
+
+/** The stop that has ended a dense schedule; null: there is none, or the history shows that a write was served. Pure. */
+export function stopFacts(sources: StopSources): Stop | null {
+  const { ops, operations, workload, limitErrors } = sources;
+  const line = ops.find((op) => nemesisEvent(op)?.phase === 'stop');
+  const event = line === undefined ? null : nemesisEvent(line);
+  if (line === undefined || event?.phase !== 'stop') return null;
+  const { quorum, faults, forMs } = event;
+  const startNs = line.timeNs - forMs * 1e6;
+  const writes = operations.filter(({ process, f, key, input, completeNs }) => {
+    const part = workload.partOf(Number(process));
+    const isOver = completeNs !== null && completeNs <= line.timeNs;
+    return isOver && isJudged(part) && keysWritten(part, { f, key, value: input }).length > 0;
+  });
+  const during = writes.filter(({ invokeNs }) => invokeNs >= startNs);
+  if (during.some(({ type, error }) => type === 'ok' || limitErrors.includes(error ?? ''))) return null;
+  const failed = during.filter(
+    ({ process, f, node, type }) =>
+      quorum.includes(node ?? '') &&
+      (type === 'info' || workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value'),
+  );
+  const isTried = (node: string): boolean => isRepeated(failed.filter((write) => write.node === node));
+  const windows = faultWindows(ops).filter(({ injectedNs }) => injectedNs <= startNs);
+  const unaware = unawareNodes(windows, writes, sources).filter((node) => quorum.includes(node));
+  const isUnfinished = windows.some(
+    (one) => changesMembers(one) && (one.healedNs ?? Number.POSITIVE_INFINITY) > startNs,
+  );
+  // Without a fault, nothing keeps a finished change from reaching all nodes.
+  const mayBeUnaware = isUnfinished || (faults.length > 0 && unaware.length > 0);
+  return {
+    forMs,
+    attempts: failed.length,
+    nodes: quorum,
+    lastError: failed.at(-1)?.error ?? '',
+    faults: faults
+      .map((fault) => describeFault(fault))
+      .map(({ text, targets }) => (text.includes(targets) ? text : `${text} (${targets})`)),
+    doubt: mayBeUnaware ? 'members' : quorum.every(isTried) ? null : 'few-writes',
+  };
+}
+
+/** Whether a write began after another had failed. A client may send its first ones to a leader that is gone. */
+function isRepeated(failed: readonly Operation[]): boolean {
+  const firstEndNs = Math.min(...failed.map(({ completeNs }) => completeNs ?? Number.POSITIVE_INFINITY));
+  return failed.some(({ invokeNs }) => invokeNs > firstEndNs);
+}
+
+/** The nodes that may have missed the last change of members. A node has it if a later write could not have succeeded without that node. */
+function unawareNodes(
+  windows: readonly FaultWindow[],
+  writes: readonly Operation[],
+  { nodes, quorums }: StopSources,
+): readonly string[] {
+  const change = windows.findLast(changesMembers);
+  if (change === undefined) return [];
+  const aware = writes
+    .filter(({ type, invokeNs }) => type === 'ok' && invokeNs > (change.healedNs ?? Number.POSITIVE_INFINITY))
+    .flatMap(({ invokeNs, completeNs }) => {
+      const faults = windows.flatMap(({ fault, outcome, startNs, endNs }): readonly Fault[] => {
+        const isInForce = outcome === 'effective' && startNs <= invokeNs && endNs >= (completeNs ?? endNs);
+        return !isInForce || fault === null || fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : [fault];
+      });
+      return neededNodes({ nodes, faults }, quorums);
+    });
+  return nodes.filter((node) => !aware.includes(node));
+}

@@ -1,0 +1,98 @@
+import type { Cluster, Fault, NodeEvents } from '#interfaces';
+import type { QuorumFamily } from '#quorums';
+import type { NemesisEvent } from '../nemesis-event.ts';
+import { connectedQuorum } from './connected-quorum.ts';
+
+/** Lets clients send this many writes through each of these nodes now, and the reads that come between them. */
+export type Burst = (nodes: readonly string[], writes: number) => void;
+
+export type ProgressParts = Readonly<{
+  cluster: Pick<Cluster, 'nodes' | 'clock' | 'listen' | 'unexpectedExits'>;
+  /** The acknowledged writes of the clients. */
+  writes: NodeEvents;
+  burst: Burst;
+  /** Absent: the run does not judge progress. `patienceMs`: how long a quorum may take no write. */
+  progress?: Readonly<{ quorums: QuorumFamily; patienceMs: number }> | undefined;
+  intervalMs: number;
+  signal: AbortSignal;
+}>;
+
+type Stop = Extract<NemesisEvent, { phase: 'stop' }>;
+
+/** A healthy cluster is rarely quiet for longer, so few waits begin. */
+const quietIntervals = 4;
+const burstsPerWait = 12;
+
+/**
+ * Judges progress while faults last. Each injection and each heal passes through `change`. If a connected quorum has long taken no write,
+ * the change waits, so that the faults stay as they are until a write succeeds or the patience ends.
+ */
+export class ProgressWatch implements Disposable {
+  /** Whether a wait has ended without a write. */
+  isStuck = false;
+  /** The faults in force. Only a `change` may touch them. */
+  readonly faults: Set<Fault> = new Set();
+  readonly #parts: ProgressParts;
+  readonly #onStop: (stop: Stop) => void;
+  readonly #listeners: readonly (Disposable | undefined)[];
+  readonly #down = new Set<string>();
+  #writtenNs: number;
+  #changes = 0;
+  #wait: Readonly<{ ended: Promise<void>; over: AbortController }> | null = null;
+
+  constructor(parts: ProgressParts, onStop: (stop: Stop) => void) {
+    const { cluster, writes } = parts;
+    this.#parts = parts;
+    this.#onStop = onStop;
+    this.#writtenNs = cluster.clock.nowNs();
+    this.#listeners = [
+      writes(['write'], () => {
+        this.#writtenNs = cluster.clock.nowNs();
+        this.#wait?.over.abort();
+      }),
+      cluster.listen?.(['start', 'exit'], ({ kind, node }) => {
+        if (kind === 'exit') this.#down.add(node);
+        else this.#down.delete(node);
+        this.#wait?.over.abort();
+      }),
+    ];
+  }
+
+  async change<Result>(act: () => Promise<Result>): Promise<Result> {
+    if (this.#wait === null) this.#beginWait();
+    if (this.#wait !== null) await this.#wait.ended;
+    this.#changes += 1;
+    try {
+      return await act();
+    } finally {
+      this.#changes -= 1;
+    }
+  }
+
+  [Symbol.dispose](): void {
+    for (const listener of this.#listeners) listener?.[Symbol.dispose]();
+  }
+
+  #beginWait(): void {
+    const { cluster, progress, intervalMs } = this.#parts;
+    if (progress === undefined || this.isStuck || this.#changes > 0 || cluster.unexpectedExits().length > 0) return;
+    if (cluster.clock.nowNs() - this.#writtenNs < quietIntervals * intervalMs * 1e6) return;
+    const faults = [...this.faults];
+    const quorum = connectedQuorum({ nodes: cluster.nodes, faults, down: [...this.#down] }, progress.quorums);
+    if (quorum === null) return;
+    const over = new AbortController();
+    const stop = { phase: 'stop', quorum, faults, forMs: progress.patienceMs } as const;
+    this.#wait = { over, ended: this.#waitForWrite(stop, over.signal).finally(() => (this.#wait = null)) };
+  }
+
+  async #waitForWrite(stop: Stop, over: AbortSignal): Promise<void> {
+    const { cluster, burst, signal } = this.#parts;
+    const either = AbortSignal.any([signal, over]);
+    for (let count = 0; count < burstsPerWait && !either.aborted; count += 1) {
+      burst(stop.quorum, 1);
+      await cluster.clock.sleep(stop.forMs / burstsPerWait, either).catch(() => undefined);
+    }
+    this.isStuck = !either.aborted;
+    if (this.isStuck) this.#onStop(stop);
+  }
+}

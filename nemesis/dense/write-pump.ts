@@ -1,0 +1,34 @@
+import type { Clock } from '#interfaces';
+import type { Burst } from './progress-watch.ts';
+
+/** `nodes`: those that can probably take a write now. */
+export type PumpParts = Readonly<{ clock: Clock; burst: Burst; nodes: () => readonly string[]; intervalMs: number }>;
+
+const burstsPerInterval = 5;
+
+/** Waiting costs as much as operations do. So the usual rate is low, and clients write more while the nemesis waits for a write or its effects. */
+export class WritePump {
+  readonly #parts: PumpParts;
+  #turn = 0;
+
+  constructor(parts: PumpParts) {
+    this.#parts = parts;
+  }
+
+  /** Asks for so many writes again and again, until the result is disposed. `isAtOnce`: the first ones need no pause. */
+  start(writes: number, isAtOnce: boolean): Disposable {
+    const over = new AbortController();
+    void this.#pump(writes, isAtOnce, over.signal).catch(() => undefined);
+    return { [Symbol.dispose]: () => over.abort() };
+  }
+
+  async #pump(writes: number, isAtOnce: boolean, over: AbortSignal): Promise<void> {
+    const { clock, burst, nodes, intervalMs } = this.#parts;
+    for (let isDue = isAtOnce; ; isDue = true) {
+      const usable = nodes();
+      const at = this.#turn++ % Math.max(1, usable.length);
+      if (isDue) burst(usable.slice(at, at + 1), writes);
+      await clock.sleep(intervalMs / burstsPerInterval, over);
+    }
+  }
+}
