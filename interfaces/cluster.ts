@@ -61,9 +61,12 @@ export type CollectedNode = Readonly<{
   version?: string | null;
 }>;
 
-/** Something that a node has just done. `write`: it has acknowledged one to a client. Only a simulator sees syncs, renames and lines. */
+/**
+ * Something that a node has just done. `write`: it has acknowledged one to a client. `leader-line`: it has logged the text of `leaderLog`.
+ * Only a simulator sees syncs, renames and lines.
+ */
 export type NodeEvent =
-  | Readonly<{ kind: 'start' | 'exit' | 'write' | 'sync' | 'rename'; node: string }>
+  | Readonly<{ kind: 'start' | 'exit' | 'write' | 'sync' | 'rename' | 'leader-line'; node: string }>
   | Readonly<{ kind: 'log-line'; node: string; line: string }>;
 
 /** Calls `listener` for each event of these kinds, until the result is disposed. */

@@ -27,6 +27,8 @@ export type RunPlace = Readonly<{
   hasOwnDisks?: boolean;
   /** Whether individual messages between nodes can be delayed, lost, duplicated or reordered. */
   hasBadLinks?: boolean;
+  /** The interval of a dense run, which is the pace of its system; absent: the run has windows. */
+  intervalMs?: number | undefined;
   /** Extra delay of each message between nodes (default 0). */
   linkDelayMs?: number;
   /** Extra delay per link, indexed by sender (row) and receiver (column); replaces `linkDelayMs`. */

@@ -29,6 +29,8 @@ export type SimulationRequest = Readonly<{
   memoryBytes?: Readonly<Record<string, number>>;
   /** Where the log of a node is cut (default: nowhere). */
   logBytes?: number | undefined;
+  /** The text in a log that gives the event `leader-line` (default: none). */
+  leaderLog?: string | undefined;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;

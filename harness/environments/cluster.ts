@@ -33,6 +33,8 @@ export type NodeClusterParts = Readonly<{
   readyTimeoutMs: number;
   /** Default: false. */
   isSimulated?: boolean;
+  /** As in `NodeParts`. */
+  intervalMs?: number | undefined;
 }>;
 
 const stopTimeoutMs = 5_000;
@@ -192,6 +194,7 @@ class NodeCluster implements Cluster {
       driver,
       system: this.#parts.system,
       all: this.#resources.drivers,
+      intervalMs: this.#parts.intervalMs,
       occasion: () => this.#order.occasionOf(member),
       onReady: ({ node, adminPort }) => {
         this.#wereReady.add(node);

@@ -30,6 +30,8 @@ export type NodeParts = Readonly<{
   system: System;
   /** The drivers of all nodes of the cluster. */
   all: readonly NodeDriver[];
+  /** The pace of the system, in a run that saves questions: it waits longer between them, and asks no node that is down (default: it does not). */
+  intervalMs?: number | undefined;
   /** The reason for the next start. Resolves when the node may start. */
   occasion(): Promise<StartOccasion>;
   /** Called after each start, when the node is ready. */
@@ -56,6 +58,7 @@ const endTimeoutMs = 2_000;
 const wrapperEndMs = 100;
 const replaceTimeoutMs = 10_000;
 const statusTimeoutMs = 1_000;
+const readyAsksPerInterval = 10;
 
 /** The life cycle of a node, for every driver: starts, readiness, kills, stops and unexpected exits. */
 export class Node implements FaultyNode, StatedNode {
@@ -213,6 +216,7 @@ export class Node implements FaultyNode, StatedNode {
 
   /** Asks the node something; null while it has no address. */
   async ask<Answer>(question: (at: NodeAddress) => Promise<Answer> | undefined): Promise<Answer | null> {
+    if (this.#parts.intervalMs !== undefined && !this.isRunning) return null;
     return (await this.driver.isReachable?.()) === false ? null : ((await question(this.address)) ?? null);
   }
 
@@ -244,7 +248,8 @@ export class Node implements FaultyNode, StatedNode {
     if (timeoutMs === doNotWait) return;
     const isOver = (): boolean => !this.isRunning || this.#isClosed;
     // Each question may start a client program, so a node that never answers is asked less and less often.
-    const patience = { timeoutMs, pauseShare: 1 / 25, signal };
+    const everyMs = Math.max(20, Math.round((this.#parts.intervalMs ?? 0) / readyAsksPerInterval));
+    const patience = { timeoutMs, everyMs, pauseShare: 1 / 25, signal };
     const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), patience);
     if (isReady && !isOver()) {
       if (this.#current !== null) this.#current.recovery = null;

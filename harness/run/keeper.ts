@@ -16,6 +16,7 @@ const retryMs = { min: 50, max: 400 } as const;
 export class Keeper {
   readonly #part: Workload;
   readonly #nodes: readonly string[];
+  readonly #slowness: number;
   readonly #backlog: Backlog | null;
   readonly #visits = new Map<string, Visit>();
   #everyMs: number | null = null;
@@ -23,7 +24,9 @@ export class Keeper {
   /** The keys that were kept at the latest fault and at the first one. */
   #kept: readonly string[] = [];
 
-  constructor(part: Workload, nodes: readonly string[]) {
+  /** `slowness` stretches the pauses after failed reads. */
+  constructor(part: Workload, nodes: readonly string[], slowness: number) {
+    this.#slowness = slowness;
     this.#part = part;
     this.#nodes = nodes;
     this.#backlog = part.kept?.kind === 'queued' ? new Backlog() : null;
@@ -53,8 +56,8 @@ export class Keeper {
       if (visit.process !== process) continue;
       visit.process = null;
       if (type !== 'ok') {
-        visit.dueNs =
-          timeNs + Math.max(this.#everyMs ?? 0, Math.min(retryMs.max, retryMs.min * 2 ** visit.failures)) * 1e6;
+        const pauseMs = this.#slowness * Math.min(retryMs.max, retryMs.min * 2 ** visit.failures);
+        visit.dueNs = timeNs + Math.max(this.#everyMs ?? 0, pauseMs) * 1e6;
         visit.failures += 1;
       } else if (this.#everyMs !== null) {
         Object.assign(visit, { keys: visit.keys.toReversed(), dueNs: timeNs + this.#everyMs * 1e6 });

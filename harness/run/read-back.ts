@@ -13,6 +13,7 @@ import type { NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Keeper, type Round } from './keeper.ts';
+import { slowness } from './slowness.ts';
 import type { RunWorkload } from './workloads.ts';
 
 /** The generator is asked this often, because an action of the nemesis does not wake the clients. */
@@ -60,7 +61,7 @@ export class ReadBack {
     this.#rng = rng;
     const keepsState = plan.schedule.length > 0;
     const parts = workload.parts.filter(({ kept }) => keepsState && kept !== undefined);
-    this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, plan.nodes)]));
+    this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, plan.nodes, slowness(plan))]));
     const isAllowed = (op: PlannedOp): boolean => this.#keepers.get(this.#partOf(op.process))?.allows(op) ?? true;
     this.ops = new DrawnOps(workload.generator({ ...plan, keepsState }), isAllowed);
   }
@@ -106,7 +107,7 @@ export class ReadBack {
         if (next.kind === 'done') return next;
         const generator = this.around(next.generator);
         if (next.kind === 'op') return { ...next, generator };
-        const lookNs = context.nowNs + lookEveryMs * 1e6;
+        const lookNs = context.nowNs + lookEveryMs * slowness(this.#plan) * 1e6;
         return { kind: 'pending', untilNs: Math.min(next.untilNs ?? lookNs, lookNs), generator };
       },
       update: (event, context) => this.around(source.update(event, context)),

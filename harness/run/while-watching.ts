@@ -3,12 +3,12 @@ import type { Clock } from '#interfaces';
 /** Takes one sample of something. */
 export type Watcher = Readonly<{ look(): Promise<void> | void }>;
 
-const everyMs = 1000;
+type Watching = Readonly<{ clock: Pick<Clock, 'sleep'>; signal: AbortSignal; everyMs?: number }>;
 
-/** Runs `work` while each watcher looks once a second, and stops them afterwards, even if `work` fails. */
+/** Runs `work` while each watcher looks every `everyMs` (default: 1000), and stops them afterwards, even if `work` fails. */
 export async function whileWatching<Result>(
   watchers: readonly Watcher[],
-  { clock, signal }: Readonly<{ clock: Pick<Clock, 'sleep'>; signal: AbortSignal }>,
+  { clock, signal, everyMs = 1000 }: Watching,
   work: () => Promise<Result>,
 ): Promise<Result> {
   const over = new AbortController();

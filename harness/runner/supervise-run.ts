@@ -99,6 +99,7 @@ export async function superviseRun(
         signal: AbortSignal.any([stop, abandon]),
       })),
       logBytes: system.logBytes,
+      leaderLog: profile.oracles?.leaderLog,
       directory: files.directory,
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],

@@ -19,6 +19,7 @@ import { type RunLoss, type RunObservations, relativeTo } from '../run/run-obser
 import { RunStage } from '../run/run-stage.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
 import { runWorkload } from '../run/run-workload.ts';
+import { slowness } from '../run/slowness.ts';
 import { UsedKeys } from '../run/used-keys.ts';
 import { waitForAnswers } from '../run/wait-for-answers.ts';
 import { waitForDigests } from '../run/wait-for-digests.ts';
@@ -113,7 +114,7 @@ async function observeCluster(
   const perform = (): Promise<readonly number[]> =>
     whileWatching(
       [watch, guard, load, ...(samples === null ? [] : [samples])],
-      { clock: cluster.clock, signal: abandon },
+      { clock: cluster.clock, signal: abandon, everyMs: 1000 * slowness(plan) },
       () =>
         runWorkload(stage, {
           firstProcess: script?.operations ?? 0,
@@ -188,6 +189,7 @@ export function startCluster(run: StoredRun, execution: RunExecution, signal: Ab
     seed,
     faults: faultsOfPlan(plan),
     clockMode,
+    intervalMs: plan.when === undefined ? undefined : plan.nemesisIntervalMs,
     linkDelayMs,
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),
     steered: profile.script !== undefined,

@@ -17,19 +17,21 @@ type Wanted = Readonly<{ kind: CueKind | 'exit'; isMeant: (event: Seen) => boole
 /** A kind of line is rare for this many times, and then whenever its count has doubled. */
 const rareCount = 4;
 const leaderWithinIntervals = 4;
+/** Without a reason, each abort creates an error with a stack. */
+const isOver = 'over';
 
 /** Waits for events in a cluster, one at a time. The nodes are watched only during a wait, because each event costs time. */
 export class Cues implements Disposable {
   readonly #parts: CuesParts;
   readonly #leaders: LeaderWatch;
-  readonly #exits: Disposable | undefined;
+  readonly #changes: Disposable | undefined;
   readonly #lineCounts = new Map<string, number>();
   #take: ((event: Seen) => void) | null = null;
 
   constructor(parts: CuesParts) {
     this.#parts = parts;
     this.#leaders = new LeaderWatch({ ...parts, onChange: (node) => this.#take?.({ kind: 'leader-change', node }) });
-    this.#exits = parts.cluster.listen?.(['exit'], (event) => this.#leaders.take(event));
+    this.#changes = parts.cluster.listen?.(['exit', 'leader-line'], (event) => this.#leaders.take(event));
   }
 
   /** Waits for the event, and then for `afterMs`. `needsLeader`: `leader` is called next. */
@@ -55,14 +57,15 @@ export class Cues implements Disposable {
 
   /** The leader; null: there was none in time. `isWatched`: the last wait has just looked for it. */
   async leader(isWatched: boolean): Promise<string | null> {
-    const { intervalMs } = this.#parts;
+    const { intervalMs, signal } = this.#parts;
     const wanted = { kind: 'leader-change', isMeant: () => true } as const;
-    if (!isWatched && this.#leaders.leader !== null) await this.#wait({ ...wanted, withinMs: intervalMs / 10 }, true);
+    if (!isWatched) await this.#leaders.refresh();
+    signal.throwIfAborted();
     return this.#leaders.leader ?? this.#wait({ ...wanted, withinMs: intervalMs * leaderWithinIntervals }, true);
   }
 
   [Symbol.dispose](): void {
-    this.#exits?.[Symbol.dispose]();
+    this.#changes?.[Symbol.dispose]();
   }
 
   /** Returns the node of the event; null: it did not come. */
@@ -74,19 +77,19 @@ export class Cues implements Disposable {
     const take = (event: Seen): void => {
       if (node !== null || event.kind !== kind || !isMeant(event)) return;
       node = event.node;
-      over.abort();
+      over.abort(isOver);
     };
-    const kinds = new Set<NodeEvent['kind']>(watchesLeader ? ['sync', 'log-line'] : []);
+    const kinds = new Set<NodeEvent['kind']>(watchesLeader ? this.#leaders.hints : []);
     if (kind !== 'leader-change') kinds.add(kind);
     this.#take = take;
     using _writes = writes(['write'], take);
     using _events = cluster.listen?.([...kinds], (event) => {
-      if (watchesLeader) this.#leaders.take(event);
+      if (watchesLeader) this.#leaders.take(event, kind === 'leader-change');
       take(event);
     });
     if (watchesLeader) void this.#leaders.poll(over.signal);
     await cluster.clock.sleep(withinMs, AbortSignal.any([signal, over.signal])).catch(() => undefined);
-    over.abort();
+    over.abort(isOver);
     this.#take = null;
     signal.throwIfAborted();
     return node;

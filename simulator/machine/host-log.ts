@@ -80,13 +80,14 @@ export class HostLog {
   #append(shown: Buffer): void {
     const { name, isNode, clock, world } = this.#host;
     const { log } = nodePlaces(name);
-    const { logBytes: limitBytes = Number.POSITIVE_INFINITY } = world.request;
+    const { logBytes: limitBytes = Number.POSITIVE_INFINITY, leaderLog } = world.request;
     // On a full disk, the controller may die with a stack trace that helps nobody.
     if (!isNode)
       return shown.length > 0 && storeFull(places.run) === null ? writeFileSync(standardError, shown) : undefined;
     appendFileSync(log, shown);
     this.#isCut = this.#logBytes + shown.length > limitBytes;
     this.#logBytes = this.#isCut ? cutLog(log, limitBytes) : this.#logBytes + shown.length;
+    if (leaderLog !== undefined && shown.includes(leaderLog)) this.#host.announce('leader-line');
     const lines = world.control.wanted.has('log-line') ? shown.toString().split('\n', announced.lines) : [];
     for (const line of lines.filter((text) => text !== '')) {
       world.control.send({ kind: 'log-line', node: name, line: line.slice(0, announced.length) });

@@ -160,7 +160,7 @@ export class Host {
   }
 
   /** Tells the controller of an event, if it listens. */
-  announce(kind: 'sync' | 'rename'): void {
+  announce(kind: 'sync' | 'rename' | 'leader-line'): void {
     if (this.isNode && this.world.control.wanted.has(kind)) this.world.control.send({ kind, node: this.name });
   }
 }

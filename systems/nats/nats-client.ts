@@ -64,6 +64,10 @@ export class NatsClient {
     }
   }
 
+  get isOpen(): boolean {
+    return this.#connection.isOpen;
+  }
+
   close(): void {
     this.#connection.close();
   }

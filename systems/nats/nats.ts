@@ -19,6 +19,9 @@ const addsPerDelete = 4;
 const createAttemptsMax = 40;
 const createAgainAfterMs = 500;
 
+/** The connections of `leader` without an open question, by address. */
+const idleClients = new Map<string, NatsClient>();
+
 /** NATS with JetStream, which keeps messages on every node. https://docs.nats.io/nats-concepts/jetstream */
 export const nats: SystemDefinition = defineSystem({
   packages: ['nats-server'],
@@ -54,7 +57,7 @@ export const nats: SystemDefinition = defineSystem({
         }
       }
     }),
-  leader: (at) => withStream(at, async (stream) => (await stream.leader()) === at.name),
+  leader: leads,
   actions: {
     purge: (at, _settings, { signal }) => withStream(at, (stream) => stream.purge(), signal),
     'transfer-leadership': {
@@ -81,6 +84,23 @@ export const nats: SystemDefinition = defineSystem({
     },
   },
 });
+
+/** A new connection costs more than the question, so one that has answered is kept. */
+async function leads({ name, address, port }: ClusterNode): Promise<boolean> {
+  const place = `${address}:${port}`;
+  const kept = idleClients.get(place);
+  idleClients.delete(place);
+  const client = kept?.isOpen === true ? kept : await NatsClient.connect(address, port);
+  try {
+    const leader = await new JetStream(client).leader();
+    idleClients.get(place)?.close();
+    idleClients.set(place, client);
+    return leader === name;
+  } catch (error) {
+    client.close();
+    throw error;
+  }
+}
 
 async function withStream<T>(
   { address, port }: ClusterNode,

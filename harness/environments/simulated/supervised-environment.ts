@@ -88,7 +88,8 @@ export class SupervisedEnvironment implements Environment {
     };
     // The end of the supervisor removes everything.
     const driver = { create, remove: async (): Promise<void> => undefined };
-    return startCluster({ driver, system, runDirectory: place.directory, readyTimeoutMs, isSimulated: true }, signal);
+    const { directory: runDirectory, intervalMs } = place;
+    return startCluster({ driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs }, signal);
   }
 }
 
