@@ -54,6 +54,8 @@ export type ClusterNode = Readonly<{
   cluster?: readonly ClusterNode[];
   /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
   hasShell?: boolean;
+  /** For clients: whether they may take over each other's idle connections, which saves CPU time (default: false). */
+  sharesConnections?: boolean;
   all: readonly string[];
 }>;
 
@@ -73,6 +75,7 @@ export type NodeAddress = Readonly<{
   published?: Readonly<Record<number, number>>;
   /** Whether a defined node serves clients on the port of `client`, not on the one of its definition (default: false). */
   hasGivenPort?: boolean;
+  sharesConnections?: boolean;
   /** The ports at which clients reach the named ports of a local process. */
   namedPorts?: Readonly<Record<string, number>>;
   /** The addresses of all nodes, including this one. */

@@ -89,6 +89,16 @@ test('a shared socket outlives its client, unless it owes an answer', async () =
   expect(sockets).toHaveLength(2);
 });
 
+test.each([
+  [1, 5],
+  [3, 3],
+])('with %i idle sockets, two rounds of three requests make %i connections', async (idleMax, connections) => {
+  const { send, sockets } = await server((socket) => socket.write(five));
+  const connection = new HttpConnection(null, new Map(), idleMax);
+  for (const _round of [1, 2]) await Promise.all([1, 2, 3].map(() => send(connection)));
+  expect(sockets).toHaveLength(connections);
+});
+
 test.each([{ target: '/a b' }, { headers: { A: '1\r\nB: 2' } }, { headers: { 'A B': '1' } }])(
   'refuses %j',
   async (given) => {

@@ -6,7 +6,7 @@ import { type Delivery, HttpSocket } from './http-socket.ts';
 import type { ClientTls } from './tls-fields.ts';
 
 /** The sockets without an open request, by address. */
-export type IdleSockets = Map<string, HttpSocket>;
+export type IdleSockets = Map<string, HttpSocket[]>;
 
 /**
  * The HTTP connections of one client. It sends each request once: a request that was repeated silently could take effect twice. It does not
@@ -16,11 +16,16 @@ export class HttpConnection {
   readonly #tls: ClientTls | null;
   readonly #idle: IdleSockets;
   readonly #sharesIdle: boolean;
+  readonly #idleMax: number;
   readonly #busy = new Set<HttpSocket>();
   #isClosed = false;
 
-  /** `shared`: the idle sockets of several clients, which stay open when one of them is closed (default: it has its own). */
-  constructor(tls: ClientTls | null, shared?: IdleSockets) {
+  /**
+   * `shared`: the idle sockets of several clients, which stay open when one of them is closed (default: it has its own). `idleMax`: how many
+   * are kept for each address.
+   */
+  constructor(tls: ClientTls | null, shared?: IdleSockets, idleMax = 1) {
+    this.#idleMax = idleMax;
     this.#tls = tls;
     this.#idle = shared ?? new Map();
     this.#sharesIdle = shared !== undefined;
@@ -45,8 +50,9 @@ export class HttpConnection {
           return reject(
             delivery.isSent ? outcome : new NotConnected(`no connection to ${address}: ${outcome.message}`),
           );
-        this.#idle.get(address)?.close();
-        this.#idle.set(address, socket);
+        const idle = this.#idle.get(address) ?? [];
+        if (idle.push(socket) > this.#idleMax) idle.shift()?.close();
+        this.#idle.set(address, idle);
         resolve(outcome);
       };
       this.#busy.add(socket);
@@ -56,15 +62,14 @@ export class HttpConnection {
 
   close(): void {
     this.#isClosed = true;
-    for (const socket of [...this.#busy, ...(this.#sharesIdle ? [] : this.#idle.values())]) socket.close();
+    for (const socket of [...this.#busy, ...(this.#sharesIdle ? [] : this.#idle.values())].flat()) socket.close();
   }
 
   #takeIdle(address: string): HttpSocket | null {
-    const socket = this.#idle.get(address);
-    this.#idle.delete(address);
-    if (socket?.isIdle === true) return socket;
-    socket?.close();
-    return null;
+    const socket = this.#idle.get(address)?.pop();
+    if (socket === undefined || socket.isIdle) return socket ?? null;
+    socket.close();
+    return this.#takeIdle(address);
   }
 }
 

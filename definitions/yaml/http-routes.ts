@@ -7,7 +7,7 @@ import { HttpPatience } from './http-patience.ts';
 export class HttpRoutes {
   readonly nodes: NodeDirectory = new NodeDirectory();
   readonly patience: HttpPatience = new HttpPatience();
-  /** Each question for the leader has a new session. A new connection would cost more than the question, so they share these. */
+  /** Each question for the leader has a new session. A new connection would cost more than the question, so they share these. In a dense simulation, all requests do. */
   readonly askedSockets: IdleSockets = new Map();
   /** By the clients' own node. `isNew`: no operation has gone there yet. */
   readonly #moved = new Map<string, Readonly<{ to: string; isNew: boolean }>>();

@@ -31,6 +31,7 @@ type Place = Pick<HttpRequest, 'host' | 'port' | 'target'>;
 
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
 const redirectsMax = 5;
+const sharedSocketsMax = 16;
 
 /** Takes the requests of one client to a node that answers them. A write that may have had an effect is never sent again. */
 export class HttpSender {
@@ -46,8 +47,9 @@ export class HttpSender {
     this.#rules = rules;
     this.#home = home;
     this.#routes = routes;
-    this.#connection = new HttpConnection(rules.tls);
-    this.#asking = new HttpConnection(rules.tls, routes.askedSockets);
+    const sharesAll = home.sharesConnections === true;
+    this.#asking = new HttpConnection(rules.tls, routes.askedSockets, sharesAll ? sharedSocketsMax : 1);
+    this.#connection = sharesAll ? this.#asking : new HttpConnection(rules.tls);
   }
 
   /** The last answer. @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster */

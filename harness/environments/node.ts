@@ -30,7 +30,7 @@ export type NodeParts = Readonly<{
   system: System;
   /** The drivers of all nodes of the cluster. */
   all: readonly NodeDriver[];
-  /** The pace of the system, in a run that saves questions: it waits longer between them, and asks no node that is down (default: it does not). */
+  /** The pace of the system, in a run that saves CPU time: it asks less often, never asks a node that is down, and shares connections. */
   intervalMs?: number | undefined;
   /** The reason for the next start. Resolves when the node may start. */
   occasion(): Promise<StartOccasion>;
@@ -117,9 +117,10 @@ export class Node implements FaultyNode, StatedNode {
 
   /** A client keeps this address, while other nodes may move. So `cluster` is looked up when it is read. */
   get address(): NodeAddress {
-    const { all } = this.#parts;
+    const { all, intervalMs } = this.#parts;
     return {
       ...this.driver.address,
+      ...(intervalMs !== undefined && { sharesConnections: true }),
       get cluster() {
         return all.map(({ address }) => address);
       },
