@@ -13,7 +13,7 @@ export type PlannedFaults = Readonly<{
 
 /** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. `judgesProgress`: a dense run waits for a quorum that takes no write (default: false). */
 export type FaultSurroundings = Omit<SchedulePerformance, 'schedule'> &
-  Pick<DensePerformance, 'readyTimeoutMs'> &
+  Pick<DensePerformance, 'readyTimeoutMs' | 'isDecided'> &
   Partial<Pick<DensePerformance, 'writes' | 'burst'>> &
   Readonly<{ isVirtual: boolean; judgesProgress?: boolean }>;
 

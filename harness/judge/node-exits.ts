@@ -4,7 +4,10 @@ import type { RunFacts } from './run-facts.ts';
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
 /** SIGKILL and SIGTERM come from outside, for example when memory runs out. */
-export function isCrash({ exit }: UnexpectedExit, { isExitViolation = false }: RunFacts): boolean {
+export function isCrash(
+  { exit }: UnexpectedExit,
+  { isExitViolation = false }: Pick<RunFacts, 'isExitViolation'>,
+): boolean {
   return isExitViolation && exit !== undefined && ('code' in exit || !['SIGKILL', 'SIGTERM'].includes(exit.signal));
 }
 

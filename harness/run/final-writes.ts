@@ -8,6 +8,8 @@ import type { RunStage } from './run-stage.ts';
 const opsPerSecond = 40;
 /** An older write does not show that the cluster still takes them. */
 const recentMs = 300;
+/** After twice the failed writes that prove an outage, a dense run only has to see how long it lasts. */
+const backedOffMs = 250;
 
 /**
  * Unless a write has just succeeded, the workload goes on, with its writes through each node in turn. It ends with the first success, or when the
@@ -23,6 +25,7 @@ export async function tryFinalWrites(
   const startNs = clock.nowNs();
   let writes = 0;
   let hasWritten = false;
+  let dueNs = 0;
   const isOver = (): boolean => {
     hasWritten ||= outages.writtenNs !== null && outages.writtenNs >= startNs - recentMs * 1e6;
     const isStuck =
@@ -32,8 +35,11 @@ export async function tryFinalWrites(
   };
   const ops: Generator = {
     next(context) {
-      const next = isOver() ? ({ kind: 'done' } as const) : readBack.ops.next(context);
+      if (isOver()) return { kind: 'done' };
+      if (context.nowNs < dueNs) return { kind: 'pending', untilNs: dueNs, generator: ops };
+      const next = readBack.ops.next(context);
       if (next.kind !== 'op') return next.kind === 'done' ? next : { ...next, generator: ops };
+      if (plan.when !== undefined && writes >= 2 * writesEach * nodes.length) dueNs = context.nowNs + backedOffMs * 1e6;
       const part = workload.partOf(next.op.process);
       if (!isJudged(part) || keysWritten(part, next.op).length === 0) return { ...next, generator: ops };
       writes += 1;

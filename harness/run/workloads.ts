@@ -33,7 +33,7 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
-  Partial<Pick<RunPlan, 'concurrency' | 'readsBack'> & Pick<SystemProfile, 'workloadAliases'>>;
+  Partial<Pick<RunPlan, 'concurrency' | 'readsBack' | 'when'> & Pick<SystemProfile, 'workloadAliases'>>;
 
 /** Enough reads to use most of the time for final reads. */
 const finalReadsMax = 12_000;
@@ -56,7 +56,7 @@ export function workloadOf(
   const names = plan.workload.split(',');
   const parts = names.map((name) => partNamed(name, plan, custom[name]));
   const { concurrency = parts.length } = plan;
-  const pauseMs = plan.readsBack === true ? retryAfterMs : 0;
+  const retries = { pauseMs: plan.readsBack === true ? retryAfterMs : 0, backsOff: plan.when !== undefined };
   const placeOf = (process: number): number => (process % concurrency) % parts.length;
   const partOf = (process: number): Workload => parts[placeOf(process)] as Workload;
   const only = parts.length === 1 ? parts[0] : undefined;
@@ -76,7 +76,7 @@ export function workloadOf(
       if (operations[f]?.access === 'transaction') return keysOfTransaction(value).map((each) => `${name}/${each}`);
       return key === undefined ? [] : [`${name}/${key}`];
     },
-    finalReads: (keys, nodes) => together((part) => finalReadsOf(part, keysToRead(part, keys, nodes), nodes, pauseMs)),
+    finalReads: (keys, nodes) => together((part) => finalReadsOf(part, keysToRead(part, keys, nodes), nodes, retries)),
     finalReadCount: (keys, nodes) =>
       parts.flatMap((part) => part.finalReads?.(keysToRead(part, keys, nodes)) ?? []).length * nodes.length,
     ...(parts.some(({ ending }) => ending !== undefined) && {

@@ -28,6 +28,7 @@ import { ClusterWatch } from '../run/watch-cluster.ts';
 import { whileWatching } from '../run/while-watching.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
+import { isConvicted } from './is-convicted.ts';
 
 /** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. */
 export type RunExecution = PlannedTest &
@@ -39,6 +40,8 @@ const timeouts = {
   interrupted: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 8000 },
   /** After a played scenario some nodes may have stopped on purpose, and the others may never agree. */
   steered: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 120_000 },
+  /** The verdict is certain. The final reads only add what the clients have lost. */
+  convicted: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 0, judgeMs: 120_000 },
 } as const;
 
 /** Oracles do not need the same index on all nodes at once. After this time, the run waits only while they lack answers. */
@@ -108,6 +111,7 @@ async function observeCluster(
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad();
+  const isDecided = (): boolean => plan.when !== undefined && reports !== null && isConvicted(cluster, reports);
 
   observe({ kind: 'phase', phase: 'workload' });
   const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
@@ -119,6 +123,7 @@ async function observeCluster(
         runWorkload(stage, {
           firstProcess: script?.operations ?? 0,
           readyTimeoutMs: timeoutsOf(execution).readyMs,
+          isDecided,
           signal: stopOrAbandon,
         }),
     );
@@ -128,11 +133,11 @@ async function observeCluster(
   abandon.throwIfAborted();
 
   observe({ kind: 'phase', phase: 'heal' });
-  const { readyMs, finalReadsMs, digestsMs } = timeoutsOf(execution);
+  const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
   const notReady = await waitUntilReady(cluster, readyMs, abandon);
 
   observe({ kind: 'phase', phase: 'final reads' });
-  const idle = await tryFinalWrites(stage, { processes, signal: stopOrAbandon });
+  const idle = isDecided() ? processes : await tryFinalWrites(stage, { processes, signal: stopOrAbandon });
   // An interrupted run waits too, because its final reads could otherwise convict a correct system.
   if (agreeMs !== undefined) await cluster.clock.sleep(agreeMs, abandon);
   // They come first, because other reads may repair a replica.

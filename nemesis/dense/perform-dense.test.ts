@@ -91,13 +91,19 @@ test('no episode begins after the time limit', async () => {
   expect(await perform(schedule)).toEqual(['0 inject kill n1', '500 heal kill n1']);
 });
 
+test('no fault begins after the verdict is certain', async () => {
+  const schedule = [on('kill', 'n1'), on('kill', 'n2', { atMs: 100 })];
+  expect(await perform(schedule, { isDecided: () => true })).toEqual(['0 inject kill n1', '500 heal kill n1']);
+});
+
 type Trial = Readonly<{
+  isDecided?: () => boolean;
   events?: readonly (readonly [atMs: number, event: NodeEvent])[];
   leads?: (node: string, nowMs: number) => boolean;
 }>;
 
 /** The injections and heals, with their times. The nodes name no rounds. */
-async function perform(schedule: readonly FaultStep[], { events = [], leads = () => false }: Trial = {}) {
+async function perform(schedule: readonly FaultStep[], { events = [], leads = () => false, ...more }: Trial = {}) {
   vi.useRealTimers();
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'Date'] });
   onTestFinished(() => void vi.useRealTimers());
@@ -133,7 +139,7 @@ async function perform(schedule: readonly FaultStep[], { events = [], leads = ()
   const limits = { intervalMs: 1000, timeLimitMs: 10_000, probeMs: 1, readyTimeoutMs: 1, givesUpOnRenames: true };
   const { signal } = new AbortController();
   await Promise.all([
-    performDense({ schedule, cluster, recorder, writes: listening(true), burst: () => undefined, ...limits, signal }),
+    performDense({ schedule, cluster, recorder, writes: listening(true), burst: () => undefined, ...limits, ...more, signal }),
     vi.runAllTimersAsync(),
   ]);
   expect([faults.inForce.size, listeners.size]).toEqual([0, 0]);

@@ -82,6 +82,19 @@ test('after an outage stagger continues at its rate, without a burst', () => {
   expect(timesMs.at(-1)).toBeGreaterThan(1300);
 });
 
+test('untilOk backs off at a node that only fails, and goes on at the others', () => {
+  const keys = Array.from({ length: 20 }, (_, key) => String(key));
+  const intents = keys.flatMap((key) => ['n1', 'n2'].map((node) => ({ f: 'read', key, value: null, node })));
+  const untilNs = 30e9;
+  const ops = run(untilOk(1000, intents, undefined, { pauseMs: 50, backsOff: true }), {
+    outcome: ({ node, atNs }) => ({ type: node === 'n1' && atNs < untilNs ? 'fail' : 'ok', value: null }),
+  });
+  const timesAt = (node: string): number[] => ops.filter((op) => op.node === node).map(({ atNs }) => atNs);
+  expect(Math.max(...timesAt('n2'))).toBeLessThan(50e6);
+  expect(timesAt('n1').filter((atNs) => atNs < untilNs).length).toBeLessThan(120);
+  expect(timesAt('n1').filter((atNs) => atNs >= untilNs && atNs < untilNs + 1e9)).toHaveLength(keys.length);
+});
+
 test('untilOk retries failed ops up to the maximum, but not successful ones', () => {
   const failing = new Set(['b']);
   const ops = run(untilOk(3, [...reads('a', 1), ...reads('b', 1), ...reads('c', 1)]), {
