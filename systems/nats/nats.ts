@@ -85,16 +85,16 @@ export const nats: SystemDefinition = defineSystem({
   },
 });
 
-/** A new connection costs more than the question, so one that has answered is kept. */
-async function leads({ name, address, port }: ClusterNode): Promise<boolean> {
+/** A new connection costs more than the question, so a run that shares connections keeps one that has answered. */
+async function leads({ name, address, port, sharesConnections = false }: ClusterNode): Promise<boolean> {
   const place = `${address}:${port}`;
   const kept = idleClients.get(place);
   idleClients.delete(place);
   const client = kept?.isOpen === true ? kept : await NatsClient.connect(address, port);
   try {
     const leader = await new JetStream(client).leader();
-    idleClients.get(place)?.close();
-    idleClients.set(place, client);
+    if (sharesConnections && !idleClients.has(place)) idleClients.set(place, client);
+    else client.close();
     return leader === name;
   } catch (error) {
     client.close();
