@@ -139,7 +139,16 @@ async function perform(schedule: readonly FaultStep[], { events = [], leads = ()
   const limits = { intervalMs: 1000, timeLimitMs: 10_000, probeMs: 1, readyTimeoutMs: 1, givesUpOnRenames: true };
   const { signal } = new AbortController();
   await Promise.all([
-    performDense({ schedule, cluster, recorder, writes: listening(true), burst: () => undefined, ...limits, ...more, signal }),
+    performDense({
+      schedule,
+      cluster,
+      recorder,
+      writes: listening(true),
+      burst: () => undefined,
+      ...limits,
+      ...more,
+      signal,
+    }),
     vi.runAllTimersAsync(),
   ]);
   expect([faults.inForce.size, listeners.size]).toEqual([0, 0]);
