@@ -2,6 +2,7 @@ import type { AssertionGap, ExactCount, SeenAssertion } from '#checker';
 import type { Endpoint } from './client.ts';
 import type { Clock } from './clock.ts';
 import type { FaultInjector } from './fault-injector.ts';
+import type { Traps } from './place.ts';
 import type { Steering } from './steering.ts';
 
 /** What the nodes have reported through the Antithesis SDKs, and why that may not be all. */
@@ -88,6 +89,8 @@ export interface Cluster extends AsyncDisposable {
   readonly lost?: AbortSignal | undefined;
   /** Absent: its nodes cannot be watched. */
   readonly listen?: NodeEvents;
+  /** Absent: nothing can wait at a place in the programs of its nodes. */
+  readonly traps?: Traps | undefined;
   /** Opens a client of `node`. It connects on its first attempt. */
   connect(node: string): Endpoint;
   /** Null when the node does not answer within `timeoutMs`. */

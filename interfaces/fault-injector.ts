@@ -1,5 +1,6 @@
 import type { Fault } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
+import type { Place } from './place.ts';
 
 /** It follows from the list of faults, so that a new kind needs no edit here. */
 export type { Fault };
@@ -109,6 +110,9 @@ export type ProbeResult = Readonly<{
   isUnready?: boolean;
   /** For clock faults: one observation for each node that answered. */
   clocks?: readonly ClockObservation[];
+  /** For a fault at a place that has struck: the node, and the exact place. */
+  struck?: string;
+  place?: Place;
 }>;
 
 /** A fault in force. A second heal does nothing. */
@@ -120,6 +124,11 @@ export interface ActiveFault {
   repairs?(): readonly string[];
   /** Resolves when the fault has nothing left to do, as an action that has succeeded. Absent: it lasts until the heal. */
   untilDone?(): Promise<unknown>;
+  /**
+   * Only for faults at calls and places. Resolves with the first node that is struck, when it has ended if the fault ends it. Null: the fault
+   * was healed first. Never rejects.
+   */
+  struck?(): Promise<string | null>;
   /** Undoes the fault and waits for the effect: links pass messages, processes run and answer `/health`. */
   heal(signal: AbortSignal): Promise<void>;
 }

@@ -53,7 +53,7 @@ function isOn(files: RegExp | null, { path, to, isLog }: SystemCall): boolean {
 }
 
 /** A pattern matches whole names anywhere in a path, so a folder stands for all its files. `*` is any part of one name. */
-function filesPattern(files: string): RegExp {
+export function filesPattern(files: string): RegExp {
   const literal = (text: string): string => text.replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&');
   const names = files.replace(/\/+$/, '').split(/\*+/).map(literal).join('[^/]*');
   return new RegExp(`${files.startsWith('/') ? '^' : '(?:^|/)'}${names}(?:/|$)`);

@@ -4,7 +4,8 @@ import { faultName } from './fault-plan.ts';
 import type { NemesisEvent } from './nemesis-event.ts';
 
 /** The fault of a window, in force. */
-export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs'> & Readonly<{ fault: WindowFault }>;
+export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs' | 'struck'> &
+  Readonly<{ fault: WindowFault }>;
 
 export type FaultActionsParts = Readonly<{
   cluster: Cluster;
@@ -47,10 +48,14 @@ export class FaultActions {
     const { fault } = active;
     const seen = await this.attempt(window, 'probe', fault, () => active.probe(this.#parts.signal));
     if (seen === null || outdated?.aborted === true) return;
-    const { effective, evidence, clocks, isIdle } = seen;
+    const { effective, evidence, clocks, isIdle, struck, place } = seen;
     if (effective && isIdle !== true) this.#proved.add(faultName(fault));
     if (outdated !== undefined && effective) this.audit(window, active);
-    const reported = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
+    const reported = {
+      ...(clocks !== undefined && { clocks }),
+      ...(isIdle === true && { isIdle }),
+      ...(struck !== undefined && place !== undefined && { struck, place }),
+    };
     this.record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...reported });
   }
 

@@ -11,8 +11,11 @@ import type {
   InterferenceEffect,
   LinkTrouble,
   NodeEvent,
+  PlaceRule,
+  ReachedPlace,
   RoutedMessage,
   RuleHits,
+  Strike,
 } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
 import type { UserFolders } from './user-folders.ts';
@@ -42,6 +45,10 @@ export type SimulationRequest = Readonly<{
   earlierFiles?: Readonly<Record<string, string>>;
   /** Whether the end has `seen` (default: false). */
   listsSeen?: boolean;
+  /** With it, the end has `places`. The steady work of a node recurs within this time. */
+  placesPaceMs?: number;
+  /** The functions that the user has named, which the programs must have (default: none). */
+  namedFunctions?: readonly string[];
   /** What the command has prepared for the controller. */
   prepared: unknown;
   /** The file for the trace, in `directory`. */
@@ -106,6 +113,8 @@ export type SimulationEnd = Readonly<{
   files: readonly string[];
   /** Only with `listsSeen`: the paths outside the run whose status they asked for. */
   seen?: readonly string[];
+  /** Only with `placesPaceMs`. */
+  places?: readonly ReachedPlace[];
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];
@@ -138,10 +147,14 @@ export type ControllerEvent =
   | Readonly<{ kind: 'stop' }>
   | Readonly<{ kind: 'output' }>
   | Readonly<{ kind: 'hit'; node: string }>
+  | Readonly<{ kind: 'struck'; trap: number }>
   | NodeEvent;
 
 /** What a program got when it read its clocks, compared with the true time. `reader` null: the clocks are right. */
 export type SeenClocks = Readonly<{ agoNs: number; wallMs: number; monotonicMs: number; reader: string | null }>;
+
+/** A name that no function of the running programs has. `similar` is empty if they have no functions. */
+export type UnknownFunction = Readonly<{ name: string; similar: readonly string[] }>;
 
 /** The limit of open files of a process, and its lowest free descriptor. */
 export type FileTable = Readonly<{ limit: number; nextFree: number }>;
@@ -188,6 +201,8 @@ export interface Control {
   realign(): void;
   /** Now is the time 0 of the history. */
   beginHistory(): void;
+  /** All nodes have become ready for the first time. Returns the first of `namedFunctions` that they lack. */
+  beginServing(): UnknownFunction | null;
   /** Passes a message to the command. */
   tell(message: unknown): void;
   /** From now on the controller gets these events of the nodes, and no others. */
@@ -249,6 +264,10 @@ export interface Control {
   hits(node: string): readonly RuleHits[];
   /** Asks for one event `hit`, when the first rule has a hit or the rules are disarmed. */
   announceHit(node: string): void;
+  /** As in `Traps`. Returns the number of the trap, which its event `struck` has. */
+  setTrap(rule: PlaceRule, nodes: readonly string[]): number;
+  trapEffect(number: number): Readonly<{ strike: Strike | null; hits: number }>;
+  endTrap(number: number): void;
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
   /** Whether a program of the node has changed anything on its disk. */

@@ -2,6 +2,7 @@ import { invariant, type Rng, seededRng } from '#foundation';
 import type { Exit, NodeEvent } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import type { Arguments } from '#simulator/tracer';
+import { Aim } from './aim/aim.ts';
 import { Agenda } from './clock/agenda.ts';
 import { Inspector } from './inspection/inspector.ts';
 import { Host } from './machine/host.ts';
@@ -41,6 +42,7 @@ export class World {
   readonly ids: ProcessIds = new ProcessIds();
   readonly spins: Spins = new Spins();
   readonly gaps: Gaps = new Gaps();
+  readonly aim: Aim = new Aim(this);
   readonly turns: Turns;
   readonly trace: Trace;
   readonly network: Network;

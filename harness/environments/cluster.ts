@@ -62,6 +62,7 @@ class NodeCluster implements Cluster {
   readonly listen: NodeEvents;
   readonly hosts: Cluster['hosts'];
   readonly lost: Cluster['lost'];
+  readonly traps: Cluster['traps'];
   readonly #listeners: NodeListeners;
   readonly #parts: NodeClusterParts;
   readonly #resources: ClusterResources;
@@ -83,6 +84,7 @@ class NodeCluster implements Cluster {
     this.#assertions = assertions;
     this.nodes = system.nodes;
     this.hosts = resources.hosts;
+    this.traps = resources.traps;
     this.lost = resources.lost ?? resources.router?.broken;
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
@@ -97,6 +99,7 @@ class NodeCluster implements Cluster {
       badLinks,
       packets,
       interferences: resources.interferences,
+      traps: resources.traps,
       readyTimeoutMs,
       clock: this.clock,
       quorumNodes: drivers.flatMap((driver) => system.quorumControl?.nodeAt(driver.node, () => driver.address) ?? []),

@@ -92,7 +92,10 @@ export interface NodeDriver
 }
 
 /** The nodes of a cluster before their first start, and the links between them. */
-export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks' | 'packets' | 'interferences'> &
+export type ClusterResources = Pick<
+  NodeFaultInjectorParts,
+  'links' | 'badLinks' | 'packets' | 'interferences' | 'traps'
+> &
   Readonly<{
     drivers: readonly NodeDriver[];
     /** The proxies between nodes; null or absent: there are none. */

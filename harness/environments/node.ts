@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { invariant, OperatingError, waitUntil } from '#foundation';
+import { invariant, OperatingError, SystemClock, waitUntil } from '#foundation';
 import type {
   ActionRequest,
   Exit,
@@ -20,6 +20,7 @@ import { TracedCalls } from '../injectors/calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from '../injectors/clock/index.ts';
 import type { FaultyDisk } from '../injectors/disk/index.ts';
 import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from '../injectors/faulty-node.ts';
+import { Upkeep } from '../injectors/upkeep.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isMissingProgram } from './exit.ts';
 import { logSizeBytes, logTail } from './log-file.ts';
@@ -72,6 +73,11 @@ export class Node implements FaultyNode, StatedNode {
   readonly runBeside?: NonNullable<FaultyNode['runBeside']>;
   readonly hasFirstImage?: NonNullable<FaultyNode['hasFirstImage']>;
   readonly replaceImage?: NonNullable<FaultyNode['replaceImage']>;
+  readonly upkeep: Upkeep = new Upkeep({
+    isRunning: () => this.isRunning,
+    kill: () => this.#killAtOnce(),
+    start: (as) => this.start(doNotWait, new AbortController().signal, as),
+  });
   readonly #parts: NodeParts;
   readonly #traced?: TracedCalls;
   readonly #output = new OutputByLife();
@@ -79,6 +85,8 @@ export class Node implements FaultyNode, StatedNode {
   /** The current or last start; never rejects. Starts of a node run in sequence, and its ends wait for them. */
   #starting: Promise<unknown> = Promise.resolve();
   #startsPending = 0;
+  /** Resolves when the exit of the current start has been seen. */
+  #exited: Promise<unknown> = Promise.resolve();
   /** The current or last reading of the log, which must not overlap with another. */
   #reading: Promise<unknown> = Promise.resolve();
   /** Whether the log is complete, because the node has not been started since it was stopped. */
@@ -235,6 +243,7 @@ export class Node implements FaultyNode, StatedNode {
 
   async start(timeoutMs: number, signal: AbortSignal, as: StartAs = 'restart'): Promise<void> {
     signal.throwIfAborted();
+    this.upkeep.wanted = as;
     this.#startsPending += 1;
     try {
       await this.#inSequence(() => this.#startUnlessRunning(as));
@@ -247,7 +256,7 @@ export class Node implements FaultyNode, StatedNode {
 
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
     if (timeoutMs === doNotWait) return;
-    const isOver = (): boolean => !this.isRunning || this.#isClosed;
+    const isOver = (): boolean => (!this.isRunning && !this.upkeep.isExpectedBack) || this.#isClosed;
     // Each question may start a client program, so a node that never answers is asked less and less often.
     const everyMs = Math.max(20, Math.round((this.#parts.intervalMs ?? 0) / readyAsksPerInterval));
     const patience = { timeoutMs, everyMs, pauseShare: 1 / 25, signal };
@@ -285,6 +294,7 @@ export class Node implements FaultyNode, StatedNode {
 
   async kill(graceMs?: number): Promise<void> {
     await this.#starting;
+    this.upkeep.wanted = null;
     const ports = this.isRunning ? await this.openPorts() : [];
     if (graceMs === undefined) this.#askForEnd('kill');
     else await this.#terminate(graceMs);
@@ -306,6 +316,7 @@ export class Node implements FaultyNode, StatedNode {
   async stop(timeoutMs: number): Promise<void> {
     const { driver } = this;
     await this.#starting;
+    this.upkeep.wanted = null;
     if (driver.isAttached !== true) {
       if (!(await this.#terminate(timeoutMs))) await this.signal('SIGKILL');
       await this.#waitForEnd(endTimeoutMs);
@@ -356,14 +367,16 @@ export class Node implements FaultyNode, StatedNode {
   async #startUnlessRunning(as: StartAs): Promise<void> {
     if (this.#isClosed)
       throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
-    if (this.isRunning && (await this.life()) !== null) return;
+    if (this.upkeep.isHeld || (this.isRunning && (await this.life()) !== null)) return;
     await this.#waitForEnd(endTimeoutMs);
     await this.disk?.requireMounted?.();
     if (this.hasStarted) await this.#saveOutput(as === 'restart' ? as : 'replacement');
     this.#isLogSaved = false;
     const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
+    this.upkeep.noteStart();
     void this.#watch(this.#current, started);
+    this.#exited = started.exited.catch(() => null);
     if (started.deviation !== undefined) this.#parts.onDeviation(started.deviation);
     await this.driver.afterStart?.();
     this.#parts.onEvent('start');
@@ -379,7 +392,8 @@ export class Node implements FaultyNode, StatedNode {
     );
     current.end = end;
     this.#parts.onEvent('exit');
-    if (await this.#isExpected(current, end.exit)) return;
+    if (await this.#isExpected(current, end.exit))
+      return current === this.#current ? this.upkeep.noteExit().catch(() => undefined) : undefined; // the cluster may be closed
     current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;
     const { recovery } = current;
     if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))
@@ -400,7 +414,7 @@ export class Node implements FaultyNode, StatedNode {
   }
 
   async #isExpected({ askedEnd }: Incarnation, exit: Exit | undefined): Promise<boolean> {
-    const excuses = [...this.#excuses].map((fault) =>
+    const excuses = [...this.#excuses, ...this.upkeep.excuses].map((fault) =>
       'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
     );
     if (this.#isClosed || exit === undefined) return this.#isClosed || excuses.length > 0;
@@ -438,6 +452,16 @@ export class Node implements FaultyNode, StatedNode {
     await this.signal('SIGCONT');
     await (driver.stop === undefined ? this.signal('SIGTERM') : driver.stop(timeoutMs));
     return this.#waitForEnd(timeoutMs);
+  }
+
+  /** Only a simulation has faults at places, and there SIGKILL ends all processes at once. */
+  async #killAtOnce(): Promise<void> {
+    await this.#starting;
+    this.#askForEnd('kill');
+    await this.signal('SIGKILL');
+    const over = new AbortController();
+    await Promise.race([this.#exited, new SystemClock().sleep(endTimeoutMs, over.signal).catch(() => undefined)]);
+    over.abort();
   }
 
   #askForEnd(end: 'kill' | 'stop'): void {

@@ -36,6 +36,7 @@ export class BegunFaults implements FaultInjector {
       fault,
       repairs: () => prepared.repairs?.() ?? [],
       ...(prepared.untilDone !== undefined && { untilDone: prepared.untilDone.bind(prepared) }),
+      ...(prepared.struck !== undefined && { struck: prepared.struck.bind(prepared) }),
       probe: (probing) => prepared.probe(probing),
       heal: (healing) => this.#heal(prepared, () => prepared.heal(healing)),
     };

@@ -2,7 +2,7 @@ import { invariant } from '#foundation';
 import type { CallRule, Fault, NodeCalls, ProbeResult, RuleHits, SystemCall } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
-import type { FaultyNode } from './faulty-node.ts';
+import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import { KillFault } from './kill-fault.ts';
 import { afterFault, combineObservations, type NodeFaultParts } from './node-fault.ts';
 import { PowerFault } from './power-fault.ts';
@@ -67,6 +67,12 @@ export class CallFault implements PreparedFault {
     };
   }
 
+  async struck(): Promise<string | null> {
+    if (this.fault.ending === null) await this.#untilHit();
+    else await this.#work.catch(() => undefined);
+    return this.#hitVictims[0]?.node.node ?? null;
+  }
+
   async heal(signal: AbortSignal): Promise<void> {
     const wasHealing = this.#isHealing;
     this.#isHealing = true;
@@ -86,26 +92,35 @@ export class CallFault implements PreparedFault {
   async #restore(node: FaultyNode, signal: AbortSignal): Promise<void> {
     const isEnded = this.#ending !== null || this.#hitVictims.some((victim) => victim.node === node);
     const { fault, readyTimeoutMs: timeoutMs } = this.#parts;
-    if (!isEnded) node.expectEnd?.(fault, false);
-    else if (this.#isError) await node.recover({ fault, from: `a failed ${fault.rules[0]?.call}`, timeoutMs }, signal);
-    else if (fault.ending !== null) await node.start(timeoutMs, signal);
+    // Without a wait, nobody sees the end of the start. A later exit must not pass for a part of it.
+    if (isEnded && this.#isError && timeoutMs !== doNotWait)
+      return node.recover({ fault, from: `a failed ${fault.rules[0]?.call}`, timeoutMs }, signal);
+    if (!isEnded || this.#isError) node.expectEnd?.(fault, false);
+    if (isEnded && (this.#isError || fault.ending !== null)) await node.start(timeoutMs, signal);
   }
 
   async #endAtHit(signal: AbortSignal): Promise<void> {
     const { clock, fault } = this.#parts;
-    const startNs = clock.nowNs();
-    while (!(await this.#isHit())) {
-      if (this.#isHealing || this.#victims.length === 0) return;
-      // Looks are skipped until something happens. The pause after a hit stays, so that the last packets of a node can arrive or not.
-      await Promise.race(this.#victims.map(async ({ calls }) => calls.untilHit?.()));
-      await clock.sleep(lookEveryMs - (Math.round((clock.nowNs() - startNs) / 1e6) % lookEveryMs));
-    }
+    if (!(await this.#untilHit())) return;
     if (this.#isError) await clock.sleep(afterErrorMs);
     const parts = { ...this.#parts, nodes: this.#victims.map(({ node }) => node), mayHaveExited: this.#isError };
     const ending: PreparedFault =
       fault.ending === 'power' ? new PowerFault({ ...parts, keepsNames: fault.keepsNames }) : new KillFault(parts);
     this.#ending = ending;
     await ending.begin(signal);
+  }
+
+  /** False: the heal came first. */
+  async #untilHit(): Promise<boolean> {
+    const { clock } = this.#parts;
+    const startNs = clock.nowNs();
+    while (!(await this.#isHit())) {
+      if (this.#isHealing || this.#victims.length === 0) return false;
+      // Looks are skipped until something happens. The pause after a hit stays, so that the last packets of a node can arrive or not.
+      await Promise.race(this.#victims.map(async ({ calls }) => calls.untilHit?.()));
+      await clock.sleep(lookEveryMs - (Math.round((clock.nowNs() - startNs) / 1e6) % lookEveryMs));
+    }
+    return true;
   }
 
   async #isHit(): Promise<boolean> {

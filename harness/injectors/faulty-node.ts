@@ -1,6 +1,7 @@
 import type { ActionRequest, Fault, NodeCalls, StartAs } from '#interfaces';
 import type { FaultyDisk } from './disk/index.ts';
 import type { FileTables } from './file-table.ts';
+import type { Upkeep } from './upkeep.ts';
 
 /** One incarnation of a node: from a start to the next exit. */
 export type NodeLife = Readonly<{
@@ -39,6 +40,8 @@ export interface FaultyNode {
   writtenVolumes?(): Promise<readonly string[]>;
   /** Absent: faults cannot hit its system calls. */
   readonly calls?: NodeCalls;
+  /** Absent: faults at places cannot strike it. */
+  readonly upkeep?: Upkeep;
   /** The directory with the data of the node on this machine; null or absent: it is not accessible. */
   readonly dataDirectory?: string | null;
   /** The only file in it that holds state; absent: any may. */

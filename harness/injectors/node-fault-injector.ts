@@ -1,7 +1,8 @@
 import { invariant } from '#foundation';
-import type { Clock, ClusterNode, CuttableLinks, Interferences, QuorumNode, System } from '#interfaces';
+import type { Clock, ClusterNode, CuttableLinks, Interferences, QuorumNode, System, Traps } from '#interfaces';
+import { placeRuleOf } from '#nemesis';
 import { ActionFault } from './action-fault.ts';
-import { BegunFaults, type Injectors } from './begun-faults.ts';
+import { BegunFaults, type Injectors, type PreparedFault } from './begun-faults.ts';
 import { CallFault } from './call-fault.ts';
 import { ClockFault, clockedNode, type StatedNode } from './clock/index.ts';
 import { DefinedFault } from './custom-fault.ts';
@@ -17,6 +18,7 @@ import type { MemberChange } from './member-change.ts';
 import { MemberFault } from './member-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
 import { PauseFault } from './pause-fault.ts';
+import { PlaceFault } from './place-fault.ts';
 import { PowerFault } from './power-fault.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
 import { QuorumChanger } from './quorum-changer.ts';
@@ -40,6 +42,7 @@ export type NodeFaultInjectorParts = Readonly<{
   packets?: PacketLinks | null;
   /** Only a simulation has them. */
   interferences?: Interferences | undefined;
+  traps?: Traps | undefined;
   /** Time limit for a node to answer `/health` after a heal. */
   readyTimeoutMs: number;
   /** The controller's clock, with which those of the nodes are compared. */
@@ -53,9 +56,17 @@ const patienceMsMin = 60_000;
 
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
+  readonly #nodes: NodeFaultInjectorParts['nodes'];
+
   constructor(parts: NodeFaultInjectorParts) {
     const shared = { begun: [], patienceMs: Math.max(patienceMsMin, parts.readyTimeoutMs) };
     super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: doNotWait }, shared));
+    this.#nodes = parts.nodes;
+  }
+
+  override async healAll(signal: AbortSignal): Promise<void> {
+    await super.healAll(signal);
+    for (const { upkeep } of this.#nodes) await upkeep?.renew();
   }
 }
 
@@ -77,6 +88,10 @@ function injectors(
     invariant(members !== undefined, 'the plan has checked that the members can change');
     return new MemberFault({ ...on(fault), ...shared, all: nodes, members });
   };
+  const atCalls = (fault: CallFault['fault']): PreparedFault => {
+    const rule = placeRuleOf(fault);
+    return rule === null ? new CallFault(on(fault)) : new PlaceFault({ ...on(fault), rule, traps: parts.traps });
+  };
   return {
     partition: (fault) => new PartitionFault(fault, links),
     kill: (fault) => new KillFault(on(fault)),
@@ -91,9 +106,9 @@ function injectors(
         : new DiskFault({ ...on(fault), trouble });
     },
     starve: (fault) => (fault.variant === 'cpu' ? new StarveFault(on(fault)) : new FullFileTable(on(fault))),
-    delay: (fault) => new CallFault(on(fault)),
-    crash: (fault) => new CallFault(on(fault)),
-    error: (fault) => new CallFault(on(fault)),
+    delay: atCalls,
+    crash: atCalls,
+    error: atCalls,
     stall: (fault) => new InterferenceFault(fault, parts.interferences, clock),
     connection: (fault) => new InterferenceFault(fault, parts.interferences, clock),
     link: (fault) => {

@@ -99,7 +99,10 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
   }
   // The later stages of a fault are planned again when the next leader is known.
   const staged = lines.map(({ event }) => event).findLast((event) => event.phase === 'stage');
-  const { fault } = staged ?? first.event;
+  const { fault: planned } = staged ?? first.event;
+  // A fault at a place waits on several nodes, and strikes one.
+  const [struck] = lines.flatMap(({ event }) => (event.phase === 'probe' ? (event.struck ?? []) : []));
+  const fault = struck !== undefined && 'rules' in planned ? { ...planned, nodes: [struck] } : planned;
   const proof = proofOf(lines);
   return {
     number,
@@ -125,8 +128,10 @@ function leaderText(event: WindowEvent): string {
 }
 
 function cueOf(event: WindowEvent): Pick<FaultWindow, 'cue'> {
-  const { on, node = null } = (event.phase === 'inject' ? event.cue : undefined) ?? {};
-  return on === undefined || node === null ? {} : { cue: `after ${node} ${cueTexts[on]}` };
+  const { on, node = null, name } = (event.phase === 'inject' ? event.cue : undefined) ?? {};
+  return on === undefined || node === null
+    ? {}
+    : { cue: `after ${node} ${cueTexts[on]}${name === undefined ? '' : ` ${name}`}` };
 }
 
 type Proof = Readonly<{
@@ -147,5 +152,9 @@ function proofOf(lines: readonly Line[]): Proof {
   const idle = probes.every(({ isIdle }) => isIdle === true) ? probes.at(-1) : undefined;
   if (idle !== undefined) return { outcome: 'idle', evidence: idle.evidence, sinceNs: first.atNs };
   const proving = probes.find(({ isIdle }) => isIdle !== true) ?? first;
-  return { outcome: 'effective', evidence: proving.evidence, sinceNs: first.atNs };
+  return {
+    outcome: 'effective',
+    evidence: proving.evidence,
+    sinceNs: (proving.struck === undefined ? first : proving).atNs,
+  };
 }

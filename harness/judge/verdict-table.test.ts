@@ -103,6 +103,13 @@ const cases: readonly Case[] = [
     'crash had no effect in 3 tries (no call)',
   ],
   [
+    'a function that never ran',
+    { unreachedFunctions: [{ name: 'compact', needsCall: false }] },
+    'unknown',
+    2,
+    'the function compact never ran while a fault waited for it. Add its cause: an action or a kill to --nemesis, a setting, or a higher --time-limit',
+  ],
+  [
     'an action that never succeeded',
     {
       declaredFaults: ['compact'],

@@ -50,7 +50,12 @@ export function planFaults(
     }
     const clock = clockModeFor(specs.flatMap(partsOf), askedClock);
     if (clock === 'rate') requireCapabilities(system, ['clock-rate'], '--nemesis clock:rate');
+    const { actions = {} } = system;
+    const actionsForPlaces = Object.keys(actions).flatMap((name) =>
+      parseFaultSpecs(name, nodes, { actions }).flatMap(partsOf),
+    );
     const schedule = planSchedule({
+      ...(can.has('supervision') && { actionsForPlaces }),
       nodes,
       // Without known quorums these only say when the system makes progress, and dense faults assume majorities.
       quorums: events === null || can.has('known-quorums') ? quorums : null,
@@ -83,6 +88,7 @@ function askedEvents(text: string, { can, testsClients }: SystemPlan<unknown>, e
   try {
     return parseWhen(text, {
       ...(!traitsOf(environment).isVirtual && { sync: unseen, rename: unseen, 'log-line': unseen }),
+      ...(!can.has('supervision') && { function: 'works only for a definition, with --environment sim' }),
       ...(testsClients === true && { write: 'cannot be seen in test commands' }),
       ...(!can.has('leader') && { 'leader-change': 'needs "leader" in the definition' }),
     });

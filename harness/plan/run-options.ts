@@ -197,7 +197,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   when: {
     group: 'Faults',
     flag: '--when <events>',
-    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}, log-line=TEXT, or any (default: one fault in each window)`,
+    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}=NAME, log-line=TEXT, or any (default: one fault in each window)`,
     parse: (when, { system, request }) => {
       if (request.when === undefined) return {};
       requireCapabilities(system, ['cues'], '--when');

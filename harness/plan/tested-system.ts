@@ -58,6 +58,8 @@ export type SimulationOptions = Readonly<{
   hasNewImages?: boolean;
   /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */
   capture?: string;
+  /** Whether a simulated run of a definition leaves a list of the places that it has reached, for `readPlaces` (default: false). */
+  listsPlaces?: boolean;
 }>;
 
 /** The test with further options for its simulation. */

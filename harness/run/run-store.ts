@@ -18,6 +18,8 @@ export type RunFiles = Readonly<{
   /** Only in a simulated run of a definition: its hash and inputs, and its system calls and packets. */
   simulation: string;
   trace: string;
+  /** Only in such a run, if it was asked to list them: the places that it has reached. */
+  places: string;
   /** Only in such a run, if it has images: their ids, by container. */
   images: string;
   /** Only in such a run, if they are small: copies of its definition and scripts. */
@@ -48,6 +50,7 @@ export function runFiles(directory: string): RunFiles {
     shrink: inside('shrink.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
+    places: inside('places.json'),
     images: inside('images.json'),
     project: inside('project'),
     messages: { capture: inside('capture.gz'), text: inside('messages.txt'), packets: inside('packets.pcapng') },

@@ -42,7 +42,16 @@ type Inputs = Readonly<{
 export const simulationModel = 4;
 
 export async function simulationRecord(
-  { kind: _kind, reason: _reason, inspected: _inspected, seen: _seen, files: paths, gaps, ...figures }: SimulationEnd,
+  {
+    kind: _kind,
+    reason: _reason,
+    inspected: _inspected,
+    seen: _seen,
+    places: _places,
+    files: paths,
+    gaps,
+    ...figures
+  }: SimulationEnd,
   { variables, named, folders, definition }: Inputs,
 ): Promise<SimulationRecord> {
   const files: Record<string, string> = {};

@@ -1,8 +1,9 @@
+import { writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
 import type { System, VersionSource } from '#interfaces';
-import { type NemesisEvent, plannedNeeds } from '#nemesis';
+import { type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
 import {
   type Gap,
   homeFolder,
@@ -105,6 +106,9 @@ export async function superviseRun(
       shown: place === null ? [] : [dirname(resolve(profile.source))],
       ...(earlierFiles !== undefined && { earlierFiles }),
       ...(onPaths !== undefined && { listsSeen: true }),
+      ...(simulation.listsPlaces === true && { placesPaceMs: plan.nemesisIntervalMs / 2 }),
+      // A new build may have lost a function. Then the run is only `unknown`.
+      ...(repeats === undefined && { namedFunctions: namedFunctions(plan.when ?? '') }),
       trace: basename(files.trace),
       controller: {
         file: process.execPath,
@@ -160,6 +164,7 @@ export async function superviseRun(
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
+  if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
   if (place !== null && profile.keepsScripts !== false) keepScripts(files, place, { system, seen: end.files, record });
   if (refusal !== null) throw refusal;
   return end;

@@ -8,6 +8,7 @@ import type { RunEvent } from '../run/run-event.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { fingerprintOf, type SearchPlace } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
+import { struckPlaces } from './retest-places.ts';
 import type { ServedAttempt } from './retest-verdict.ts';
 
 /** `cost`: grows with the CPU time of the run, but is the same on every machine. */
@@ -46,8 +47,8 @@ export class RetestRuns implements Disposable {
       });
       if (abandon.aborted) return null;
       const served: Record<string, number> = {};
-      for (const { type, f } of (await readHistory(files.history)).ops)
-        if (type === 'ok') served[f] = (served[f] ?? 0) + 1;
+      const { ops } = await readHistory(files.history);
+      for (const { type, f } of ops) if (type === 'ok') served[f] = (served[f] ?? 0) + 1;
       return {
         verdict: verdictOfShortRun(judgement.findings),
         proved: judgement.proved,
@@ -56,6 +57,7 @@ export class RetestRuns implements Disposable {
         directory: files.directory,
         tookMs: performance.now() - startMs,
         served,
+        struck: [...struckPlaces(ops).keys()],
         cost: callsOfStart + (readSimulationRecord(files)?.calls ?? 0),
       };
     } catch (error) {

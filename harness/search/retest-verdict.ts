@@ -4,8 +4,9 @@ import { subjectText } from '../judge/proofs.ts';
 import type { Attempt } from './search.ts';
 import { outcomeOf, type Tally, tallyOf } from './tally.ts';
 
-/** `served`: the operations that succeeded, by function. `proved`: the subjects that were seen at work. */
-export type ServedAttempt = Attempt & Readonly<{ served: Readonly<Record<string, number>>; proved: readonly string[] }>;
+/** `served`: the operations that succeeded, by function. `proved`: the subjects that were seen at work. `struck`: the keys of the places that faults have met (default: none). */
+export type ServedAttempt = Attempt &
+  Readonly<{ served: Readonly<Record<string, number>>; proved: readonly string[]; struck?: readonly string[] }>;
 
 /** The runs of one seed on the old and the new program. */
 export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;
@@ -25,8 +26,16 @@ export type RetestVerdict = Readonly<{
 const curedMin = 7;
 const fewSeeds = 20;
 
-/** Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. */
-export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fingerprint: string): RetestVerdict {
+/**
+ * Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. `places`: those
+ * that the failing run has struck, in words by key.
+ */
+export function retestVerdict(
+  first: (Attempt & Pick<ServedAttempt, 'struck'>) | null,
+  pairs: readonly Pair[],
+  fingerprint: string,
+  places: ReadonlyMap<string, string> = new Map(),
+): RetestVerdict {
   const before = tallyOf(
     pairs.map((pair) => pair.before),
     fingerprint,
@@ -56,6 +65,14 @@ export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fin
       'invalid',
       'fails-otherwise',
       `the new program fails in another way${pairs.length === 0 ? '' : `; in the stored way it ${counts}`}`,
+    );
+  const struck = new Set([first, ...pairs.map((pair) => pair.now)].flatMap((attempt) => attempt?.struck ?? []));
+  const [, missed] = [...places].find(([key]) => !struck.has(key)) ?? [];
+  if (missed !== undefined)
+    return ended(
+      'unknown',
+      'proves-less',
+      `${counts}, but the new program never reached ${missed}, where a fault struck before. If the code has moved, aim at it again`,
     );
   const loss = lostService(pairs, before, now);
   if (loss !== null) return ended('unknown', 'serves-less', `${counts}, but ${loss}`);

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { readHistory } from '#checker';
 import {
   counted,
   fileHash,
@@ -23,6 +24,7 @@ import { readSimulationRecord, type SimulationRecord } from '../run/simulation-r
 import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
+import { struckPlaces } from './retest-places.ts';
 import { type NamedPlan, retestPlans } from './retest-plans.ts';
 import { type RetestAttempt, RetestRuns } from './retest-runs.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
@@ -73,6 +75,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
   const record = readSimulationRecord(files);
   if (fingerprint === null || record === null)
     throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
+  const places = struckPlaces((await readHistory(files.history)).ops);
   const earlierFiles = await earlierProgram(files, record, (await run.open(plan)).profile);
   const old = async (one: RunPlan): Promise<PlannedTest> => simulatedWith(await run.open(one), { earlierFiles });
   const current = async (one: RunPlan): Promise<PlannedTest> =>
@@ -100,7 +103,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
 
   const pairs: Pair[] = [];
   const hasAnswer = (): boolean => {
-    const { outcome, before } = retestVerdict(first, pairs, fingerprint);
+    const { outcome, before } = retestVerdict(first, pairs, fingerprint, places);
     const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
     return seeds === null ? outcome === 'still-fails' || (isEnough && outcome !== 'too-rare') : pairs.length >= seeds;
   };
@@ -134,7 +137,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
     if (hasAnswer()) break;
   }
 
-  const verdict = retestVerdict(first, pairs, fingerprint);
+  const verdict = retestVerdict(first, pairs, fingerprint, places);
   const shown =
     examples.get('same') ??
     examples.get('other') ??

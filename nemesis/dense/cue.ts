@@ -10,6 +10,7 @@ export const cueTexts = {
   sync: 'began a sync',
   rename: 'renamed a file',
   'log-line': 'wrote a rare line',
+  function: 'entered the function',
 } as const;
 
 export type CueKind = keyof typeof cueTexts;
@@ -19,7 +20,7 @@ export type Cue = Readonly<{
   on: CueKind;
   /** The node on which it has to happen; absent: any. */
   at?: string;
-  /** A text that the line has to contain; absent: any rare line. */
+  /** A text that the line has to contain; absent: any rare line. Or the name of the function. */
   text?: string;
   /** 1: the first such event. */
   nth: number;
@@ -28,8 +29,8 @@ export type Cue = Readonly<{
   afterMs: number;
 }>;
 
-/** How a wait ended. `node` null: the event did not come. */
-export type CueOutcome = Readonly<{ on: CueKind; node: string | null; waitedMs: number }>;
+/** How a wait ended. `node` null: the event did not come. `name`: that of the function. */
+export type CueOutcome = Readonly<{ on: CueKind; node: string | null; waitedMs: number; name?: string }>;
 
 /** The value of `--when`. `isMixed`: it has `any`, so the faults also come in episodes, and not all of them wait. */
 export type When = Readonly<{
@@ -44,15 +45,22 @@ export function parseWhen(text: string, obstacles: Readonly<Partial<Record<CueKi
   const kinds = Object.keys(cueTexts) as readonly CueKind[];
   const entries = text.split(',').map((entry) => entry.trim());
   const events = entries.flatMap((entry): When['events'] => {
-    if (entry === 'any') return kinds.filter((on) => obstacles[on] === undefined).map((on) => ({ on }));
+    if (entry === 'any')
+      return kinds.filter((on) => on !== 'function' && obstacles[on] === undefined).map((on) => ({ on }));
     const [, word = '', line] = /^([^=]*)(?:=(.*))?$/s.exec(entry) ?? [];
     const on = kinds.find((kind) => kind === word);
     if (on === undefined) throw new FaultPlanError(`unknown event "${word}"; ${suggestion(word, [...kinds, 'any'])}`);
     if (obstacles[on] !== undefined) throw new FaultPlanError(`"${on}" ${obstacles[on]}.`);
+    if (on === 'function' && (line ?? '') === '') throw new FaultPlanError(`"${entry}": write function=NAME.`);
     if (line === undefined) return [{ on }];
-    if (on !== 'log-line' || line === '')
+    if ((on !== 'log-line' && on !== 'function') || line === '')
       throw new FaultPlanError(`"${entry}": only log-line takes =TEXT, with a text.`);
     return [{ on, text: line }];
   });
   return { events, isMixed: entries.includes('any') };
+}
+
+/** The functions that a valid value of `--when` names. */
+export function namedFunctions(when: string): readonly string[] {
+  return [...new Set(when.split(',').flatMap((entry) => /^function=(.+)$/s.exec(entry.trim())?.[1] ?? []))];
 }

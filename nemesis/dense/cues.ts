@@ -4,15 +4,21 @@ import type { Cue, CueKind, CueOutcome } from './cue.ts';
 import { LeaderWatch } from './leader-watch.ts';
 
 export type CuesParts = Readonly<{
-  cluster: Pick<Cluster, 'nodes' | 'status' | 'clock' | 'listen'>;
+  cluster: Pick<Cluster, 'nodes' | 'status' | 'clock' | 'listen' | 'traps'>;
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   intervalMs: number;
   signal: AbortSignal;
 }>;
 
-type Seen = NodeEvent | Readonly<{ kind: 'leader-change'; node: string }>;
-type Wanted = Readonly<{ kind: CueKind | 'exit'; isMeant: (event: Seen) => boolean; withinMs: number }>;
+type Seen = NodeEvent | Readonly<{ kind: 'leader-change' | 'function'; node: string }>;
+type Wanted = Readonly<{
+  kind: CueKind | 'exit';
+  isMeant: (event: Seen) => boolean;
+  withinMs: number;
+  name?: string;
+  at?: string | undefined;
+}>;
 
 /** A kind of line is rare for this many times, and then whenever its count has doubled. */
 const rareCount = 4;
@@ -44,10 +50,14 @@ export class Cues implements Disposable {
       if ('line' in event && !(text === undefined ? this.#isRare(event.line) : event.line.includes(text))) return false;
       return ++count >= nth;
     };
-    const node = await this.#wait({ kind: on, isMeant, withinMs }, needsLeader);
+    const name = on === 'function' ? text : undefined;
+    const node = await this.#wait(
+      { kind: on, isMeant, withinMs, ...(name !== undefined && { name, at }) },
+      needsLeader,
+    );
     const waitedMs = Math.round((cluster.clock.nowNs() - startNs) / 1e6);
     if (node !== null && afterMs > 0) await cluster.clock.sleep(afterMs, signal);
-    return { on, node, waitedMs };
+    return { on, node, waitedMs, ...(name !== undefined && { name }) };
   }
 
   /** Whether one of the nodes ends in time. */
@@ -69,7 +79,7 @@ export class Cues implements Disposable {
   }
 
   /** Returns the node of the event; null: it did not come. */
-  async #wait({ kind, isMeant, withinMs }: Wanted, needsLeader: boolean): Promise<string | null> {
+  async #wait({ kind, isMeant, withinMs, name, at }: Wanted, needsLeader: boolean): Promise<string | null> {
     const { cluster, writes, signal } = this.#parts;
     const watchesLeader = needsLeader || kind === 'leader-change';
     const over = new AbortController();
@@ -80,13 +90,22 @@ export class Cues implements Disposable {
       over.abort(isOver);
     };
     const kinds = new Set<NodeEvent['kind']>(watchesLeader ? this.#leaders.hints : []);
-    if (kind !== 'leader-change') kinds.add(kind);
+    if (kind !== 'leader-change' && kind !== 'function') kinds.add(kind);
     this.#take = take;
     using _writes = writes(['write'], take);
     using _events = cluster.listen?.([...kinds], (event) => {
       if (watchesLeader) this.#leaders.take(event, kind === 'leader-change');
       take(event);
     });
+    // The thread waits at the entry, so that the fault comes before the function goes on.
+    using _entry =
+      name === undefined
+        ? null
+        : cluster.traps?.set(
+            { call: 'write', files: null, nth: 1, delayMs: 1, outcome: 'run', place: { kind: 'entry', name } },
+            at === undefined ? cluster.nodes : [at],
+            (strike) => take({ kind: 'function', node: strike.node }),
+          );
     if (watchesLeader) void this.#leaders.poll(over.signal);
     await cluster.clock.sleep(withinMs, AbortSignal.any([signal, over.signal])).catch(() => undefined);
     over.abort(isOver);

@@ -2,6 +2,7 @@ import type { ActiveFault, Cluster, Fault, NodeEvents } from '#interfaces';
 import type { FaultActions } from '../fault-actions.ts';
 import { faultType } from '../fault-kinds.ts';
 import { changesMembers } from '../faults/member.ts';
+import { placeRuleOf } from '../place-fault.ts';
 import type { FaultStep } from '../schedule.ts';
 import { largestGroup } from './connected-quorum.ts';
 import type { ProgressWatch } from './progress-watch.ts';
@@ -20,8 +21,8 @@ export type RunningParts = Readonly<{
   calm?: (() => AbortSignal) | undefined;
 }>;
 
-/** A fault in force. `end` heals it now. `healed` never rejects. */
-type Running = Readonly<{ fault: Fault; lastWindow: number; end: () => void; healed: Promise<void> }>;
+/** A fault in force. `end` heals it now. `healed` never rejects. A fault at a place has no node until it strikes one. */
+type Running = { fault: Fault } & Readonly<{ lastWindow: number; end: () => void; healed: Promise<void> }>;
 
 /** The faults of a dense schedule that are in force. Each is probed, and healed when its step says so or when it is ended. */
 export class RunningFaults {
@@ -38,14 +39,28 @@ export class RunningFaults {
     return [...this.#running].map(({ fault }) => fault);
   }
 
-  add(window: number, active: ActiveFault, step: FaultStep): void {
+  /** `isHit`: whether it has hit while the schedule waited for that; null: it did not wait. */
+  add(window: number, active: ActiveFault, step: FaultStep, isHit: boolean | null): void {
     const ended = new AbortController();
-    const healed = this.#live(window, active, { step, ended })
+    const healed = this.#live(window, active, { step, ended, isHit })
       .catch((error: unknown) => void (this.failure ??= { error }))
       .finally(() => this.#running.delete(running));
     const lastWindow = window + (step.untilStep ?? Number.POSITIVE_INFINITY);
-    const running: Running = { fault: active.fault, lastWindow, end: () => ended.abort(), healed };
+    const running: Running = { fault: onStruck(active.fault, null), lastWindow, end: () => ended.abort(), healed };
+    if (placeRuleOf(active.fault) !== null)
+      void active.struck?.().then((node) => (running.fault = onStruck(active.fault, node)));
     this.#running.add(running);
+  }
+
+  /** Whether the fault strikes in time, and before `until` aborts. */
+  async waitForStrike(active: ActiveFault, withinMs: number, ...until: readonly AbortSignal[]): Promise<boolean> {
+    const over = new AbortController();
+    const node = await Promise.race([
+      active.struck?.(),
+      this.#rest(withinMs, AbortSignal.any([over.signal, ...until])),
+    ]);
+    over.abort();
+    return typeof node === 'string';
   }
 
   /** Waits until all have ended by themselves. */
@@ -60,7 +75,7 @@ export class RunningFaults {
 
   /** Ends those that cannot be in force beside `fault`. */
   makeRoomFor(fault: Fault): Promise<void> {
-    return this.#endWhere((other) => collide(other.fault, fault));
+    return this.#endWhere((other) => collide(other.fault, onStruck(fault, null)));
   }
 
   endAll(): Promise<void> {
@@ -75,14 +90,25 @@ export class RunningFaults {
 
   /** A probe that is too slow for the heal proves nothing. */
   async #live(window: number, active: ActiveFault, life: Life): Promise<void> {
-    const { actions, progress, probeMs } = this.#parts;
+    const { actions, progress, probeMs, calm } = this.#parts;
     const isHealing = new AbortController();
     const probe = (when: 'injected' | 'before-heal'): Promise<void> =>
       actions.probe(window, active, when, isHealing.signal).catch((error: unknown) => {
         this.failure ??= { error };
       });
+    const { step, ended } = life;
+    let { isHit } = life;
+    // A crash is proved only when its node is gone, which may take longer than the whole fault.
+    if (step.strikeWithinMs !== undefined && isHit === true) await this.waitForStrike(active, step.strikeWithinMs);
+    if (step.strikeWithinMs !== undefined && isHit === null)
+      isHit = await this.waitForStrike(
+        active,
+        step.strikeWithinMs,
+        ended.signal,
+        ...(calm === undefined ? [] : [calm()]),
+      );
     void probe('injected');
-    await this.#untilEnd(active, life);
+    await this.#untilEnd(active, { ended, step: isHit === false ? { ...step, healAfterMs: 0 } : step });
     await progress.change(async () => {
       await Promise.race([probe('before-heal'), this.#rest(probeMs, isHealing.signal)]);
       isHealing.abort();
@@ -91,7 +117,7 @@ export class RunningFaults {
     });
   }
 
-  async #untilEnd(active: ActiveFault, { step, ended }: Life): Promise<void> {
+  async #untilEnd(active: ActiveFault, { step, ended }: Omit<Life, 'isHit'>): Promise<void> {
     const { cluster, writes, pump, calm } = this.#parts;
     const { healAfterMs, untilWrites } = step;
     const remaining = largestGroup({ nodes: cluster.nodes, faults: [active.fault] });
@@ -110,7 +136,12 @@ export class RunningFaults {
   }
 }
 
-type Life = Readonly<{ step: FaultStep; ended: AbortController }>;
+type Life = Readonly<{ step: FaultStep; ended: AbortController; isHit: boolean | null }>;
+
+/** A fault at a place is a fault only of the node that it has struck. Other faults stay as they are. */
+function onStruck(fault: Fault, node: string | null): Fault {
+  return 'rules' in fault && placeRuleOf(fault) !== null ? { ...fault, nodes: node === null ? [] : [node] } : fault;
+}
 
 /** A node has one fault of its clock and one of its process at a time, and a cluster one change of members. The later one ends the earlier. */
 function collide(one: Fault, other: Fault): boolean {

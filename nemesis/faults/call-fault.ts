@@ -1,5 +1,6 @@
 import type { CallAction, CallKind, CallRule, Rng, WindowFault } from '#interfaces';
 import { Deck } from '../deck.ts';
+import { placeText } from '../place.ts';
 import type { TargetWord } from '../target.ts';
 import type { FaultEnding } from './fault-type.ts';
 import { logarithmic } from './link.ts';
@@ -77,7 +78,7 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
     needs: ['calls'],
     hits: 'nodes',
     isAtCalls: true,
-    isDense: kind !== 'error', // a node may stop long after an error, and only a wait for it can excuse that
+    isDense: true,
     risk: () => 'damage', // so `hunt` draws it only on request: not every machine may trace
     deck: (entry, cluster, rng) => {
       const { files = null, ending = options.ending ?? null } = entry;
@@ -112,6 +113,17 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
       nodes: [leader],
     }),
     describe: ({ variant, rules: [rule], ending, nodes }) => {
+      if (rule?.place !== undefined) {
+        const text = `${variant} at ${placeText(rule.place)}`;
+        // Until the strike, nobody knows the node.
+        const lanes = nodes.length === 1 ? [{ nodes, words: variant }] : [];
+        return {
+          text: `${text} on ${nodes.join(', ')}`,
+          targets: nodes.join(' '),
+          lanes,
+          lines: [{ nodes, words: `waiting: ${text}` }],
+        };
+      }
       const name = [kind, variant, ...(ending === null || ending === options.ending ? [] : ['+', ending])].join(' ');
       return {
         text: `${name} ${nodes.join(', ')}`,

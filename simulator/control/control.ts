@@ -100,8 +100,10 @@ function controlOf(world: World): Control {
     },
     beginHistory: () => {
       world.inspector?.beginHistory();
+      world.aim.beginHistory();
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
     },
+    beginServing: () => world.aim.beginServing(),
     realign: () => {
       world.clients.beginLife();
       world.ids.skipClients();
@@ -168,6 +170,12 @@ function controlOf(world: World): Control {
     disarm: (node) => world.named(node).rules.disarm(),
     hits: (node) => world.named(node).rules.hits,
     announceHit: (node) => world.named(node).rules.announceHit(),
+    setTrap: (rule, nodes) => world.aim.setTrap(rule, nodes),
+    trapEffect: (number) => {
+      const { strike = null, hits = 0 } = world.aim.traps[number] ?? {};
+      return { strike, hits };
+    },
+    endTrap: (number) => world.aim.endTrap(number),
     losePower: (node, keepsNames) => {
       note(node, 'loses power, and what it has not synced');
       world.named(node).root.loseMemory();

@@ -111,7 +111,9 @@ export function handleCall(thread: Thread): void {
   const handler = counted[call] ?? quiet[call] ?? (call > lastCall ? missing('ENOSYS') : undefined);
   if (handler === undefined) throw thread.refusal(`uses the system call ${thread.callName}, which is not simulated`);
   thread.host.reads.note(thread);
-  handler(thread, thread.args);
+  const { aim } = thread.world;
+  if (aim.isWatching && thread.host.isNode) aim.atCall(thread, () => handler(thread, thread.args));
+  else handler(thread, thread.args);
 }
 
 function byNumber(...families: readonly Handlers[]): readonly (Handler | undefined)[] {

@@ -10,6 +10,8 @@ export class ControllerEvents {
   readonly readers: Map<string, NodeLines> = new Map();
   /** For each host, who hears of the crashes of other processes than its main one. */
   readonly crashWatchers: Map<string, (exit: Exit) => void> = new Map();
+  /** By the number of a trap, who hears of its strike. */
+  readonly strikeWatchers: Map<number, () => void> = new Map();
   readonly #stop = new AbortController();
   /** For each node, the starts whose end has not been reported. */
   readonly #running = new Map<string, ((exit: Exit) => void)[]>();
@@ -28,6 +30,7 @@ export class ControllerEvents {
       else if (event.kind === 'crashed') this.crashWatchers.get(event.node)?.(event.exit);
       else if (event.kind === 'executed') this.#executions.get(event.number)?.(event.exit);
       else if (event.kind === 'hit') this.#takeHit(event.node);
+      else if (event.kind === 'struck') this.strikeWatchers.get(event.trap)?.();
       else this.listeners.emit(event);
     });
   }

@@ -1,6 +1,6 @@
 import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
-import { ask, nodePlaces } from '#simulator';
+import { ask, nodePlaces, type UnknownFunction } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
 import { linkDelays } from '../../injectors/links/link-delays.ts';
 import { noFaults, supportedFaults } from '../../injectors/supported-faults.ts';
@@ -15,7 +15,7 @@ import { namespaces } from './namespaces.ts';
 import { ProgramDriver, type SupervisedPorts } from './program-driver.ts';
 import type { PreparedServices, Service } from './service.ts';
 import { SupervisedContainer } from './supervised-container.ts';
-import { supervisedBadLinks, supervisedInterferences, supervisedLinks } from './supervised-faults.ts';
+import { supervisedBadLinks, supervisedInterferences, supervisedLinks, supervisedTraps } from './supervised-faults.ts';
 
 /** `clients`: the services that are clients of the nodes. */
 type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone'> & Readonly<{ clients?: readonly string[] }>;
@@ -83,14 +83,30 @@ export class SupervisedEnvironment implements Environment {
         router,
         listeners: events.listeners,
         interferences: supervisedInterferences,
+        traps: supervisedTraps(events),
         ...supervisedBadLinks(),
       };
     };
     // The end of the supervisor removes everything.
     const driver = { create, remove: async (): Promise<void> => undefined };
     const { directory: runDirectory, intervalMs } = place;
-    return startCluster({ driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs }, signal);
+    const cluster = await startCluster(
+      { driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs },
+      signal,
+    );
+    const unknown = ask('beginServing');
+    if (unknown === null) return cluster;
+    await cluster[Symbol.asyncDispose]();
+    throw new UsageError(unknownFunctionText(system.name, unknown));
   }
+}
+
+function unknownFunctionText(system: string, { name, similar }: UnknownFunction): string {
+  const advice =
+    similar.length === 0
+      ? 'Only programs in Go, and those in C, C++ or Rust with symbols, have functions; use --when log-line=TEXT.'
+      : `Did you mean ${similar.join(', ')}? If the compiler has inlined it, name its caller.`;
+  return `--when: ${system} has no function "${name}". ${advice}`;
 }
 
 /** The services of a Compose file start here, as in Docker. @throws UsageError */

@@ -1,6 +1,6 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
-import type { CuttableLinks, Interferences, NodeCalls } from '#interfaces';
+import type { CuttableLinks, Interferences, NodeCalls, Traps } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../../injectors/clock/index.ts';
@@ -101,5 +101,27 @@ export function supervisedCalls(node: string, events: ControllerEvents): NodeCal
     disarm: async () => ask('disarm', node),
     hits: async () => ask('hits', node),
     untilHit: () => events.hitOf(node),
+  };
+}
+
+export function supervisedTraps(events: ControllerEvents): Traps {
+  return {
+    set: (rule, nodes, onStrike) => {
+      const number = ask('setTrap', rule, nodes);
+      // The event may still be on its way when the trap ends.
+      const tell = (): void => {
+        const { strike } = ask('trapEffect', number);
+        if (strike !== null && events.strikeWatchers.delete(number)) onStrike(strike);
+      };
+      events.strikeWatchers.set(number, tell);
+      return {
+        hits: () => ask('trapEffect', number).hits,
+        [Symbol.dispose]: () => {
+          ask('endTrap', number);
+          tell();
+          events.strikeWatchers.delete(number);
+        },
+      };
+    },
   };
 }

@@ -1,0 +1,47 @@
+import { assertNever } from '#foundation';
+import type { NamedPlaces, Place } from '#interfaces';
+
+/** A text that is equal for equal places, also in another run or build. */
+export function placeKey(place: Place): string {
+  if (place.kind === 'call') return `${place.call} ${place.files} ${place.stack.join(' < ')}`.trimEnd();
+  return place.kind === 'function' ? `function ${place.name}` : `line ${place.words}`;
+}
+
+/** A few words for reports, such as `sync of data/snap/db in backend.defragdb`. */
+export function placeText(place: Place | NamedPlaces): string {
+  switch (place.kind) {
+    case 'call':
+      return `${place.call} of ${place.files}${stackText(place.stack)}`;
+    case 'function':
+    case 'entry':
+      return `the entry of ${shortName(place.name)}`;
+    case 'within':
+      return `a call to the disk in ${shortName(place.name)}`;
+    case 'line':
+      return `the line "${place.words}"`;
+    case 'text':
+      return `a line with "${place.text}"`;
+    default:
+      return assertNever(place);
+  }
+}
+
+/** For example ` in wal.sync < wal.Save`. */
+export function stackText(stack: readonly string[]): string {
+  return stack.length === 0 ? '' : ` in ${stack.map(shortName).join(' < ')}`;
+}
+
+/** Whether a user means this function with `name`: its whole name, or its last parts. Go's `(*T).f` may be written `T.f`. */
+export function isNamed(whole: string, name: string): boolean {
+  const [own, end] = [plainName(whole), plainName(name)];
+  return own.endsWith(end) && (own === end || './:'.includes(own.charAt(own.length - end.length - 1)));
+}
+
+/** The name of a function without the folders of its Go package. */
+export function shortName(name: string): string {
+  return plainName(name).replace(/^[^[<]*\//, '');
+}
+
+function plainName(name: string): string {
+  return name.includes('(*') ? name.replace(/\(\*([^)]*)\)/, '$1') : name;
+}

@@ -1,0 +1,52 @@
+import { REGISTER } from '#simulator/tracer/structures';
+import { AsyncCall } from '../processes/async-call.ts';
+import type { AddressSpace } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
+import { type FrameRule, framePointerRule, frameRuleAt } from './frame-rules.ts';
+import { type OwnFunction, OwnFunctions } from './own-functions.ts';
+
+const framesMax = 64;
+/** The stack is read in pieces of this size. */
+const pieceBytes = 2048;
+
+const rulesBySpace = new WeakMap<AddressSpace, Map<number, FrameRule>>();
+
+/** The innermost `count` functions of the program's own on the stack of a thread that stands at a system call. */
+export function ownStack(thread: Thread, count: number): readonly OwnFunction[] {
+  const { process, registers, memory } = thread;
+  const functions = OwnFunctions.of(process);
+  if (functions.isEmpty || thread instanceof AsyncCall) return [];
+  let pieceAt = Number.POSITIVE_INFINITY;
+  let piece: Buffer = Buffer.alloc(0);
+  const wordAt = (at: number): number => {
+    if (at < pieceAt || at + 8 > pieceAt + pieceBytes) [pieceAt, piece] = [at, memory.read(at, pieceBytes)];
+    return piece.readUIntLE(at - pieceAt, 6);
+  };
+  const stack: OwnFunction[] = [];
+  const now = {
+    rip: registers.word(REGISTER.rip),
+    rsp: registers.word(REGISTER.rsp),
+    rbp: registers.word(REGISTER.rbp),
+  };
+  for (let depth = 0; depth < framesMax && now.rip > 0; depth++) {
+    // A return address may be the first byte of the next function.
+    const own = functions.at(now.rip - 1 - process.space.breakpoints.entry);
+    if (own !== null && own.name !== stack.at(-1)?.name && stack.push(own) === count) break;
+    const { register, offset, savedBaseAt } = functions.isGo ? framePointerRule : knownRule(thread, now.rip - 1);
+    const frame = register === null ? 0 : now[register] + offset;
+    if (frame <= now.rsp || frame >= 2 ** 47) break;
+    if (savedBaseAt !== null) now.rbp = wordAt(frame + savedBaseAt);
+    now.rip = wordAt(frame - 8);
+    now.rsp = frame;
+  }
+  return stack;
+}
+
+function knownRule(thread: Thread, address: number): FrameRule {
+  const { space } = thread.process;
+  const rules = rulesBySpace.get(space) ?? new Map<number, FrameRule>();
+  rulesBySpace.set(space, rules);
+  const rule = rules.get(address) ?? frameRuleAt(thread, address) ?? framePointerRule;
+  rules.set(address, rule);
+  return rule;
+}

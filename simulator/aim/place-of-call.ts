@@ -1,0 +1,89 @@
+import { constants, readlinkSync } from 'node:fs';
+import { hiddenSecrets, maskedText } from '#foundation';
+import type { DiskCall, Place } from '#interfaces';
+import { callNumber, callNumbers, numbersOfKind, pathAt, spansOf } from '#simulator/tracer';
+import { AT_FDCWD } from '#simulator/tracer/constants';
+import { statusAt } from '../disk/name-journal.ts';
+import { nodePlaces } from '../places.ts';
+import type { Thread } from '../processes/thread.ts';
+import { filePattern } from './file-pattern.ts';
+import { type OwnFunction, OwnFunctions } from './own-functions.ts';
+import { ownStack } from './own-stack.ts';
+
+/** A place at which a thread stands. `detail`: the path of the file, or what is written to the log. */
+export type Visit = Readonly<{ place: Place; functions: readonly OwnFunction[]; detail: string }>;
+
+const creat = callNumber('creat');
+const stackSize = 4;
+const lineBytesMax = 2048;
+
+const kinds: ReadonlyMap<number, DiskCall> = new Map(
+  (
+    [
+      ['write', numbersOfKind.write],
+      ['sync', numbersOfKind.sync],
+      ['rename', numbersOfKind.rename],
+      ['create', callNumbers('open openat creat')],
+      ['unlink', callNumbers('unlink unlinkat rmdir')],
+      ['truncate', callNumbers('truncate ftruncate')],
+      ['allocate', callNumbers('fallocate')],
+    ] as const
+  ).flatMap(([kind, numbers]) => numbers.map((number) => [number, kind] as const)),
+);
+
+/**
+ * The place of the call at which a thread of a node stands. Null: the call changes neither its disk nor its log. `lines`: in which
+ * programs a line of the log is a place.
+ */
+export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' | 'none'): Visit | null {
+  const call = kinds.get(thread.registers.call);
+  if (call === undefined) return null;
+  const { host, process, args } = thread;
+  const { descriptor } = args;
+  if (descriptor === undefined) return visitOf(thread, call, changedPath(thread, call));
+  if (host.streams.of(process, descriptor) !== undefined) return null;
+  const file = thread.inspect(descriptor);
+  if (file === null) return null;
+  if (file.device === host.disk?.device)
+    return visitOf(thread, call, readlinkSync(`/proc/${thread.tid}/fd/${descriptor}`).replace(/ \(deleted\)$/, ''));
+  if (call !== 'write' || lines === 'none' || !host.log.isOutput(file)) return null;
+  return lines === 'all' || OwnFunctions.of(process).isEmpty ? lineOf(thread) : null;
+}
+
+/** The path that a call names. Null: it is not on the disk, or the call will not change it. */
+function changedPath({ tid, host, args, registers }: Thread, call: DiskCall): string | null {
+  const { folder = AT_FDCWD, nameAt = 0 } = args;
+  const flags = registers.call === creat ? constants.O_CREAT | constants.O_TRUNC : (args.flags ?? 0);
+  if (call === 'create' && (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0) return null;
+  const path = pathAt(tid, folder, nameAt);
+  const outside = host.root.outside(path, call === 'create' || call === 'truncate');
+  if (host.disk?.names.has(outside) !== true) return null;
+  const isThere = statusAt(outside) !== undefined;
+  if (call === 'create') return (flags & (isThere ? constants.O_TRUNC : constants.O_CREAT)) === 0 ? null : path;
+  return isThere || call === 'rename' ? path : null;
+}
+
+function visitOf(thread: Thread, call: DiskCall, path: string | null): Visit | null {
+  if (path === null) return null;
+  const { name } = thread.host;
+  const directory = `${nodePlaces(name).directory}/`;
+  const detail = shown(thread, path.startsWith(directory) ? path.slice(directory.length) : path);
+  const functions = ownStack(thread, stackSize);
+  const stack = functions.map((own) => own.name);
+  return { place: { kind: 'call', call, files: filePattern(detail, name), stack }, functions, detail };
+}
+
+function lineOf(thread: Thread): Visit | null {
+  const { memory, args, world } = thread;
+  const parts = spansOf(memory, args).map(({ address, length }) =>
+    memory.read(address, Math.max(0, Math.min(length, lineBytesMax))),
+  );
+  const detail = hiddenSecrets(Buffer.concat(parts).toString(), world.request.secrets);
+  const words = maskedText(detail.trimStart().split('\n', 1).join(), world.request.nodes);
+  return { place: { kind: 'line', words }, functions: [], detail };
+}
+
+/** The node chose the name, and it ends up in a terminal. */
+function shown({ world }: Thread, path: string): string {
+  return hiddenSecrets(path, world.request.secrets).replaceAll(/\p{Cc}/gu, '?');
+}
