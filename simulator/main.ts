@@ -3,6 +3,7 @@ import { storeFull } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { RUSAGE_CHILDREN, RUSAGE_SELF, SYS } from '#simulator/tracer/constants';
 import { type Field, rusage, timeval } from '#simulator/tracer/structures';
+import { ReachedCode } from './code/reached-code.ts';
 import { CommandInput } from './control/command-input.ts';
 import { Controller, tellCommand } from './control/control.ts';
 import { MS, SECOND } from './linux.ts';
@@ -32,6 +33,11 @@ const watchdog = new Watchdog(() => {
   if (input.look().hasEnded) throw new Abandoned();
 });
 const world = new World(request, watchdog, (own) => new Controller(own));
+if (request.coverage !== undefined)
+  world.reached = new ReachedCode(world, request.coverage, (program) => {
+    tellCommand(program);
+    return input.answer();
+  });
 const memoryBytes: number[] = [];
 
 every(lookEveryNs, lookOutside);
@@ -42,6 +48,7 @@ const inspected = world.inspector?.close();
 for (const host of world.hosts) killProcesses([...host.processes.values()]);
 for (const host of world.hosts) host.log.save();
 for (const { disk } of world.nodes) disk?.save();
+world.reached?.save();
 const offDisk = world.nodes.flatMap(({ uses }) => uses.offDisk);
 tellCommand({
   kind: 'ended',

@@ -20,7 +20,7 @@ import type {
 import type { Link, LinkCounts } from '#nemesis';
 import type { UserFolders } from './user-folders.ts';
 
-/** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
+/** The first line of the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
   seed: number;
   /** The wall time at the start, since 1970. */
@@ -59,6 +59,24 @@ export type SimulationRequest = Readonly<{
   /** Ends all programs at this time since `Control.beginHistory`; null: the controller decides. */
   untilNs: number | null;
   inspection?: Inspection;
+  coverage?: CoverageRequest;
+}>;
+
+/**
+ * For each `NewProgram` of these nodes, the command writes addresses to `file` in `directory`, and then answers with a line that has an id
+ * as a JSON string. The addresses have 32 bits, ascend, and are counted from the entry point. At the end, `file` has a list of `ReachedProgram`.
+ */
+export type CoverageRequest = Readonly<{ nodes: readonly string[]; file: string }>;
+
+/** `path` leads to it in the supervisor's root, until the answer. `file` differs for different files. */
+export type NewProgram = Readonly<{ kind: 'program'; name: string; path: string; file: string }>;
+
+/** The addresses in the order of their first hits, and the times of those in the history. `isServer`: it had a port, or messages on its input. */
+export type ReachedProgram = Readonly<{
+  id: string;
+  isServer: boolean;
+  addresses: readonly number[];
+  timesNs: readonly number[];
 }>;
 
 /** What to find out about a run, which that does not change. */
@@ -95,7 +113,7 @@ export type HostNetworks = Readonly<
 >;
 
 /** A line of the supervisor's standard output. `message` comes from the controller, and `ended` is the last line. */
-export type SupervisorMessage = Readonly<{ kind: 'message'; message: unknown }> | SimulationEnd;
+export type SupervisorMessage = Readonly<{ kind: 'message'; message: unknown }> | NewProgram | SimulationEnd;
 
 export type SimulationEnd = Readonly<{
   kind: 'ended';

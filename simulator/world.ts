@@ -4,6 +4,7 @@ import { clientsSender } from '#nemesis';
 import type { Arguments } from '#simulator/tracer';
 import { Aim } from './aim/aim.ts';
 import { Agenda } from './clock/agenda.ts';
+import type { ReachedCode } from './code/reached-code.ts';
 import { Inspector } from './inspection/inspector.ts';
 import { Host } from './machine/host.ts';
 import { Network } from './network/network.ts';
@@ -58,6 +59,8 @@ export class World {
   readonly files: Set<string> = new Set();
   /** As in `SimulationEnd`. */
   readonly seen: Set<string> = new Set();
+  /** Null: the command wants no coverage. */
+  reached: ReachedCode | null = null;
   /** Null while it goes on. */
   end: EndReason | null = null;
 

@@ -9,6 +9,7 @@ import type {
   SystemProfile,
 } from '#interfaces';
 import type { FaultNames } from '#nemesis';
+import type { NewProgram } from '#simulator';
 import type { Preset } from './presets.ts';
 import type { RunRequest } from './run-options.ts';
 import type { RunPlan } from './run-plan.ts';
@@ -60,7 +61,15 @@ export type SimulationOptions = Readonly<{
   capture?: string;
   /** Whether a simulated run of a definition leaves a list of the places that it has reached, for `readPlaces` (default: false). */
   listsPlaces?: boolean;
+  /** Present: the run notes which code of its nodes it reaches. That does not change it. */
+  coverage?: CoverageOption;
 }>;
+
+/** Gives a program its id, and the addresses that get breakpoints, as in `CoverageRequest`. The run waits meanwhile. */
+export type CoverageOption = (
+  program: NewProgram,
+  abandon: AbortSignal,
+) => Promise<Readonly<{ id: string; addresses: Int32Array }>>;
 
 /** The test with further options for its simulation. */
 export function simulatedWith(test: PlannedTest, more: SimulationOptions): PlannedTest {

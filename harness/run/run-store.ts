@@ -20,6 +20,8 @@ export type RunFiles = Readonly<{
   trace: string;
   /** Only in such a run, if it was asked to list them: the places that it has reached. */
   places: string;
+  /** Only in such a run of a hunt: the code that it reached and the hunt had not. */
+  coverage: string;
   /** Only in such a run, if it has images: their ids, by container. */
   images: string;
   /** Only in such a run, if they are small: copies of its definition and scripts. */
@@ -51,6 +53,7 @@ export function runFiles(directory: string): RunFiles {
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
     places: inside('places.json'),
+    coverage: inside('coverage.json'),
     images: inside('images.json'),
     project: inside('project'),
     messages: { capture: inside('capture.gz'), text: inside('messages.txt'), packets: inside('packets.pcapng') },

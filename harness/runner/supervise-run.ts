@@ -64,7 +64,7 @@ export async function superviseRun(
   early: EarlyEnd | null = null,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
-  const { repeats, earlierFiles, hasNewImages = false, capture, onPaths } = simulation;
+  const { repeats, earlierFiles, hasNewImages = false, capture, coverage, onPaths } = simulation;
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
   const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
   const stored = repeats === undefined ? null : readSimulationRecord(runFiles(repeats));
@@ -109,6 +109,7 @@ export async function superviseRun(
       ...(simulation.listsPlaces === true && { placesPaceMs: plan.nemesisIntervalMs / 2 }),
       // A new build may have lost a function. Then the run is only `unknown`.
       ...(repeats === undefined && { namedFunctions: namedFunctions(plan.when ?? '') }),
+      ...(coverage !== undefined && { coverage: { nodes: system.nodes, file: basename(files.coverage) } }),
       trace: basename(files.trace),
       controller: {
         file: process.execPath,
@@ -121,7 +122,7 @@ export async function superviseRun(
         inspection: { capture, stop: early?.stop, cores: early?.cores },
       }),
     },
-    { onMessage, stop, abandon },
+    { onMessage, onProgram: coverage, stop, abandon },
   );
   abandon.throwIfAborted();
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));

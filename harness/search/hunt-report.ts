@@ -1,6 +1,7 @@
 import type { VerdictKind } from '#checker';
 import { counted, shellQuoted, visibleText } from '#foundation';
 import type { Property } from '#interfaces';
+import { type CoverageReport, coverageLines } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { differenceLines, type RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
@@ -45,6 +46,8 @@ export type HuntedSystem = Readonly<{
   unknown: readonly ReportedRun[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
   repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
+  /** Only in `sim`: the code of the nodes that ran. */
+  coverage?: CoverageReport;
   /** Only on other machines. */
   workers?: WorkerCounts;
 }>;
@@ -140,6 +143,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
       ? [...triedLines(hunted.tried), ...untriedLines(hunted), ...assertionLines(hunted), ...lastFreshLines(hunted)]
       : []),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
+    ...(hunted.coverage === undefined ? [] : coverageLines(hunted.coverage)),
     ...repeatLines(hunted),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [

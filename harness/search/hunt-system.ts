@@ -1,9 +1,11 @@
+import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
+import { Coverage } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
-import { pointLatest } from '../run/run-store.ts';
+import { pointLatest, runFiles } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
@@ -29,6 +31,8 @@ export type HuntPlace = Readonly<{
   continues?: boolean;
   /** The hunt that this one is a part of (default: none). */
   whole?: WholeHunt;
+  /** The code that its simulations have reached so far (default: nothing); null: it does not look at that. */
+  coverage?: Coverage | null;
 }>;
 
 export type WholeHunt = Readonly<{
@@ -47,7 +51,17 @@ const withoutPower =
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, whole } = place;
+  const {
+    runner,
+    store,
+    firstSeed,
+    runsMax,
+    timeLimitMs,
+    workers,
+    continues = false,
+    whole,
+    coverage = new Coverage(),
+  } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const deadline =
@@ -60,7 +74,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
   const circumstances = { fixed, sizes, untriedFaults: () => record.wantedFaults, runsMax, say };
   const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, circumstances) : null;
-  using runs = new HuntRuns(system, { runner, store, deadline });
+  using runs = new HuntRuns(system, { runner, store, deadline, coverage });
   const failing = new FailingSettings(combinations.settings);
   const avoiding = (one: Combination): Combination => {
     const other = { ...one, set: failing.avoided(one) };
@@ -104,6 +118,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         const lack = owed.length === 0 ? '' : `, but another run has to prove ${[...new Set(owed)].join(', ')}`;
         const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(freshCount, 'new situation')}${again})`);
+        if (directory !== null) coverage?.add(runFiles(directory));
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
         const isFinding = record.isNewFailure(ended);
@@ -116,7 +131,9 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     },
   );
   const durationMs = Math.round(performance.now() - startMs);
-  return record.report(hunted, { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted });
+  const report = record.report(hunted, { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted });
+  const code = coverage?.report(resolve(store, `${system.name.replaceAll(/[^\w.-]/g, '-')}.lcov`)) ?? null;
+  return code === null ? report : { ...report, coverage: code };
 }
 
 /** Checks the options, and says what the hunt will draw. @throws UsageError */

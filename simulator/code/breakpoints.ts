@@ -4,6 +4,7 @@ import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { lastAtMost } from './last-at-most.ts';
 import { folderOf } from './program-functions.ts';
+import { restoreTrapAction } from './trap-action.ts';
 
 export type BreakpointOwner = Readonly<{
   /** True: it only looks. The thread goes on within the same step, so the run is the same as without the breakpoint. */
@@ -17,6 +18,13 @@ export type BreakpointOwner = Readonly<{
 /** The breakpoints of one call of `set`. `originals` has the byte that each has replaced, or `int3` if it is gone. */
 type Batch = { readonly owner: BreakpointOwner; readonly addresses: Int32Array; originals: Buffer; left: number };
 
+type Hit = Readonly<{ batch: Batch; place: number; original: number }>;
+type Replace = (byte: number, place: number, address: number) => number;
+
+/** What `set` has done to a program that had just been loaded: its batch, and the bytes that it wrote, by address. */
+type Patched = Readonly<{ batch: Batch; writes: ReadonlyMap<number, Buffer> }>;
+
+const patchedAtExec = new WeakMap<Int32Array, Patched>();
 const int3 = 0xcc;
 const pageBytes = 4096;
 const chunk = Buffer.alloc(64 * pageBytes);
@@ -44,15 +52,38 @@ export class Breakpoints {
 
   /** `addresses` are starts of instructions, in ascending order. The array is kept, so it must not change. */
   set(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
+    this.#add(process, { owner, addresses });
+  }
+
+  /** The same before the first instruction of a program. It is much faster if the same array comes again, which must be for the same file. */
+  setAtExec(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
+    if (this.#batches.length > 0) return this.set(process, owner, addresses);
+    const known = patchedAtExec.get(addresses);
+    if (known === undefined) {
+      const writes = new Map<number, Buffer>();
+      patchedAtExec.set(addresses, { batch: copyOf(this.#add(process, { owner, addresses }, writes)), writes });
+    } else if (known.batch.left > 0) {
+      this.#batches.push({ ...copyOf(known.batch), owner });
+      withMemory(process, (memory) => known.writes.forEach((bytes, address) => this.#write(memory, bytes, address)));
+    }
+  }
+
+  #add(
+    process: Process,
+    { owner, addresses }: Pick<Batch, 'owner' | 'addresses'>,
+    writes?: Map<number, Buffer>,
+  ): Batch {
     const batch = { owner, addresses, originals: Buffer.alloc(addresses.length, int3), left: 0 };
-    this.#patch(process, addresses, (byte, place, address) => {
+    const replace: Replace = (byte, place, address) => {
       const shared = byte === int3 ? this.#at(address) : null;
       if (address === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true) return byte;
       batch.originals[place] = shared?.[0]?.original ?? byte;
       if (batch.originals[place] !== int3) batch.left += 1;
       return int3;
-    });
+    };
+    this.#patch(process, addresses, replace, writes);
     if (batch.left > 0) this.#batches.push(batch);
+    return batch;
   }
 
   count(owner: BreakpointOwner): number {
@@ -64,10 +95,20 @@ export class Breakpoints {
     this.#drop(process, (batch) => batch.owner === owner);
   }
 
+  /** Removes those of the owner's breakpoints that are at `addresses`, in ascending order. */
+  remove(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
+    const left = addresses.filter((address) => this.#at(address).some(({ batch }) => batch.owner === owner));
+    this.#patch(process, left, (byte, _, address) => {
+      const hits = this.#at(address);
+      this.#forget(hits.filter(({ batch }) => batch.owner === owner));
+      return hits.length === 1 ? (hits[0]?.original ?? byte) : byte;
+    });
+  }
+
   /** `child` has a copy of this memory. */
   atFork(child: Process): void {
     const copy = child.space.breakpoints;
-    copy.#batches = this.#batches.map((batch) => ({ ...batch, originals: Buffer.from(batch.originals) }));
+    copy.#batches = this.#batches.map(copyOf);
     copy.#drop(child, ({ owner }) => !owner.isInherited);
   }
 
@@ -82,11 +123,8 @@ export class Breakpoints {
     withMemory(process, (memory) => writeSync(memory, Buffer.of(first.original), 0, 1, this.entry + address));
     registers.setWord(REGISTER.rip, this.entry + address);
     registers.store();
-    for (const { batch, place } of hits) {
-      batch.originals[place] = int3;
-      batch.left -= 1;
-    }
-    this.#batches = this.#batches.filter(({ left }) => left > 0);
+    restoreTrapAction(thread);
+    this.#forget(hits);
     const owners = hits.map(({ batch }) => batch.owner);
     for (const owner of owners) if (owner.isSilent) owner.atBreakpoint(thread, address);
     if (owners.every(({ isSilent }) => isSilent)) return true;
@@ -103,7 +141,15 @@ export class Breakpoints {
     return true;
   }
 
-  #at(address: number): readonly Readonly<{ batch: Batch; place: number; original: number }>[] {
+  #forget(hits: readonly Hit[]): void {
+    for (const { batch, place } of hits) {
+      batch.originals[place] = int3;
+      batch.left -= 1;
+    }
+    this.#batches = this.#batches.filter(({ left }) => left > 0);
+  }
+
+  #at(address: number): readonly Hit[] {
     return this.#batches.flatMap((batch) => {
       let place = lastAtMost(batch.addresses, address);
       while (batch.addresses[place - 1] === address) place -= 1;
@@ -123,11 +169,8 @@ export class Breakpoints {
   }
 
   /** Replaces the byte at each address. Pages that follow each other take one read and one write. */
-  #patch(
-    process: Process,
-    addresses: Int32Array,
-    replace: (byte: number, place: number, address: number) => number,
-  ): void {
+  #patch(process: Process, addresses: Int32Array, replace: Replace, writes?: Map<number, Buffer>): void {
+    if (addresses.length === 0) return;
     const inMemory = (place: number): number => this.entry + (addresses[place] ?? Number.POSITIVE_INFINITY);
     const pageOf = (place: number): number => Math.floor(inMemory(place) / pageBytes);
     withMemory(process, (memory) => {
@@ -140,11 +183,22 @@ export class Breakpoints {
           const at = inMemory(place) - start;
           chunk[at] = replace(chunk[at] ?? int3, place, addresses[place] ?? 0);
         }
-        writeSync(memory, chunk, 0, length, start);
-        for (let page = pageOf(first); page <= pageOf(end - 1); page++) this.#copiedPages.add(page);
+        this.#write(memory, chunk.subarray(0, length), start - this.entry);
+        writes?.set(start - this.entry, Buffer.from(chunk.subarray(0, length)));
       }
     });
   }
+
+  #write(memory: number, bytes: Buffer, address: number): void {
+    const start = this.entry + address;
+    writeSync(memory, bytes, 0, bytes.length, start);
+    for (let page = Math.floor(start / pageBytes); page * pageBytes < start + bytes.length; page++)
+      this.#copiedPages.add(page);
+  }
+}
+
+function copyOf(batch: Batch): Batch {
+  return { ...batch, originals: Buffer.from(batch.originals) };
 }
 
 /** Only procfs can write to code. */

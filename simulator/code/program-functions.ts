@@ -16,7 +16,7 @@ export type ProgramFunctions = Readonly<{
 
 /** `at`: its offset in the file. */
 type Section = Readonly<{ address: number; at: number; size: number; isCode: boolean; bytes: () => Buffer }>;
-type Sections = ReadonlyMap<string, Section>;
+export type Sections = ReadonlyMap<string, Section>;
 
 /** The offsets in Go's `pcHeader`, `functab` and `_func`, and in the header of the table for unwinding. No C header has them. */
 const pcHeader = { magic: 0, nfunc: 8, textStart: 24, funcnameOffset: 32, pclnOffset: 64 } as const;
@@ -28,7 +28,7 @@ const goMagics: readonly number[] = [0xfffffff0, 0xfffffff1];
 /** Version 1, with a count and a table of 32-bit numbers. */
 const usualUnwindHeader = '011b033b';
 /** The runtime cannot switch goroutines in itself, and the rest of the standard library would outnumber the program's own functions. */
-const goLibrary = new RegExp(
+export const goLibrary: RegExp = new RegExp(
   `^(?:go[:/]|(?:${`archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag fmt hash
     html internal io iter log maps math mime net os path reflect regexp runtime slices sort strconv strings syscall testing text time type
     unicode unique vendor weak`.replaceAll(/\s+/g, '|')})[.:/]|[^.]*$)`,
@@ -62,6 +62,10 @@ export function programFunctions(path: string): ProgramFunctions {
   return { functions, isGo, at };
 }
 
+export function isGoProgram(path: string): boolean {
+  return withSections(path, (sections) => sections.has('.go.buildinfo')) ?? false;
+}
+
 /** The functions of the program that a living process runs. Each file is read once. */
 export function programOf(process: Process): ProgramFunctions {
   const path = `${folderOf(process)}/exe`;
@@ -92,7 +96,7 @@ export function functionAt(path: string, offset: number): string | null {
 }
 
 /** Null: the tables are damaged. The kernel runs a program whatever they say. */
-function withSections<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result | null {
+export function withSections<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result | null {
   const file = openSync(path, 'r');
   const read = (at: number, size: number): Buffer => {
     const bytes = Buffer.alloc(size);

@@ -10,14 +10,18 @@ export class CommandInput {
   hasEnded = false;
   readonly #chunk = new NativeBuffer(65_536);
   #bytes: Buffer = Buffer.alloc(0);
+  #hasStop = false;
 
   /** Waits for the first line. */
   request(): SimulationRequest {
-    while (!this.hasEnded && !this.#bytes.includes('\n')) this.#read();
-    const end = this.#bytes.indexOf('\n');
-    const line = this.#bytes.toString('utf8', 0, end);
-    this.#bytes = this.#bytes.subarray(end + 1);
-    return JSON.parse(line);
+    return JSON.parse(this.#line());
+  }
+
+  /** Waits for the answer to a `NewProgram`; null: the input has ended. */
+  answer(): string | null {
+    let line = this.#line();
+    for (; line === 'stop'; line = this.#line()) this.#hasStop = true;
+    return line === '' ? null : JSON.parse(line);
   }
 
   /** Reads what has arrived, without waiting. */
@@ -28,9 +32,18 @@ export class CommandInput {
 
   /** Whether the command has asked to end the workload since the last call. */
   takeStop(): boolean {
-    const isAsked = this.#bytes.length > 0;
-    if (isAsked) this.#bytes = Buffer.alloc(0);
+    const isAsked = this.#hasStop || this.#bytes.length > 0;
+    if (isAsked) [this.#bytes, this.#hasStop] = [Buffer.alloc(0), false];
     return isAsked;
+  }
+
+  /** Empty: the input has ended. */
+  #line(): string {
+    while (!this.hasEnded && !this.#bytes.includes('\n')) this.#read();
+    const end = this.#bytes.indexOf('\n');
+    const line = this.#bytes.toString('utf8', 0, end);
+    this.#bytes = this.#bytes.subarray(end + 1);
+    return line;
   }
 
   #read(): void {

@@ -101,6 +101,7 @@ function controlOf(world: World): Control {
     beginHistory: () => {
       world.inspector?.beginHistory();
       world.aim.beginHistory();
+      world.reached?.beginHistory();
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
     },
     beginServing: () => world.aim.beginServing(),

@@ -3,7 +3,7 @@ import { basename, dirname, posix } from 'node:path';
 import { orElse } from '#foundation';
 import { AT_PHDR, AT_PHNUM, DT_DEBUG, DT_NULL, PT_DYNAMIC, PT_PHDR } from '#simulator/tracer/constants';
 import { Elf64_Dyn, Elf64_Phdr, link_map, r_debug } from '#simulator/tracer/structures';
-import { programFunctions } from '../code/program-functions.ts';
+import { isGoProgram } from '../code/program-functions.ts';
 import { auxiliaryVector } from '../machine/elf.ts';
 import type { Thread } from '../processes/thread.ts';
 
@@ -27,7 +27,7 @@ export function copyLoadedFiles(thread: Thread, root: string): Readonly<{ progra
   copy(exe, program);
   for (const name of libraryNames(thread).filter((path) => path.startsWith('/')))
     orElse(() => copy(thread.host.root.outside(name, true), name), undefined);
-  return { program, isGo: orElse(() => programFunctions(exe).isGo, false) };
+  return { program, isGo: orElse(() => isGoProgram(exe), false) };
 }
 
 /** From the list that the loader keeps for debuggers. */

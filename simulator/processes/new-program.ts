@@ -77,6 +77,7 @@ export function prepareProgram(thread: Thread): void {
   seedProgram(tid, `${host.root.origin}:${program}`, entry);
   host.streams.forgetAll();
   process.space = { clockPage, futexes: new Map(), breakpoints: new Breakpoints(entry) };
+  process.trapAction = null;
   for (const tell of host.onExec) tell(process);
   process.wakeParent();
 }

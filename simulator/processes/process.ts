@@ -2,6 +2,7 @@ import type { Exit } from '#interfaces';
 import { check, syscall } from '#simulator/tracer';
 import { SYS } from '#simulator/tracer/constants';
 import { Breakpoints } from '../code/breakpoints.ts';
+import type { TrapAction } from '../code/trap-action.ts';
 import { filesMax } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { User } from '../machine/users.ts';
@@ -47,6 +48,8 @@ export class Process {
   /** Whether it comes from a command beside the main process, such as a health check. */
   isBeside: boolean;
   space: AddressSpace;
+  /** What it has set for SIGTRAP; null: nothing that a breakpoint could reset. */
+  trapAction: TrapAction | null;
   user: User;
   /** The soft and the hard limit of open files. */
   fileLimits: readonly [number, number];
@@ -75,6 +78,7 @@ export class Process {
       futexes: new Map(),
       breakpoints: new Breakpoints(parent?.space.breakpoints.entry ?? 0),
     };
+    this.trapAction = parent?.trapAction ?? null;
     this.user = parent?.user ?? host.root.user;
     this.fileLimits = parent?.fileLimits ?? [filesMax, filesMax];
     host.processes.set(pid, this);

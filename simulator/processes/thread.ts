@@ -98,10 +98,9 @@ export class Thread {
     return callName(this.registers.call);
   }
 
-  /** At the stop before a call. Only a thread that waits inside a call may hold copies, as the kernel then holds the files. */
+  /** At the stop before a call, whose registers are loaded. Only a thread that waits inside a call may hold copies, as the kernel then holds the files. */
   enterCall(): void {
     invariant(this.#copies.length === 0, 'a thread holds no copied descriptor between its calls', { tid: this.tid });
-    this.registers.load();
     this.hasNewCall = true;
     this.isCallDone = false;
   }

@@ -1,5 +1,5 @@
 import { callNumber, callNumbers, type Filter } from '#simulator/tracer';
-import { MAP_SHARED, PROT_WRITE } from '#simulator/tracer/constants';
+import { MAP_SHARED, PROT_WRITE, SIGNAL } from '#simulator/tracer/constants';
 
 /** The calls that run without a stop. They never wait for another thread, and tell nothing that differs between equal runs. */
 const untraced = callNumbers(`
@@ -27,7 +27,14 @@ const mappings = [
 /** These may read /dev/urandom. Programs that read their data in this way would be slowed by a stop at every offset. */
 const firstBytes = callNumbers('pread64 preadv').map((call) => ({ call, argument: 'offset' }) as const);
 
-export const callFilter: Filter = { untraced, untracedWithZero: [...looks, ...mappings], tracedWithZero: firstBytes };
+/** A breakpoint may reset the action of SIGTRAP. The program cannot notice this stop, which also comes for two other signals. */
+const trapAction = { call: callNumber('rt_sigaction'), argument: 'signal', bits: ~SIGNAL.TRAP >>> 0 } as const;
+
+export const callFilter: Filter = {
+  untraced,
+  untracedWithZero: [...looks, ...mappings],
+  tracedWithZero: [...firstBytes, trapAction],
+};
 
 /** Only files take `pwrite64`, and the clients have no simulated disk. The controller writes the history with it. */
 export const clientFilter: Filter = { ...callFilter, untraced: [...untraced, callNumber('pwrite64')] };

@@ -95,6 +95,7 @@ const signatures = {
   kill: 'int pid, int signal',
   tkill: 'int tid, int signal',
   tgkill: 'int pid, int tid, int signal',
+  rt_sigaction: 'int signal, ptr actionAt',
   rt_sigsuspend: 'ptr maskAt',
   rt_sigtimedwait: 'ptr maskAt, ptr infoAt, ptr timeoutAt, long size',
   rt_sigqueueinfo: 'int pid, int signal',

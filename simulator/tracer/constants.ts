@@ -9,7 +9,7 @@ const ownCalls = `
   socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
   clone execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
   chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu
-  rt_sigtimedwait rt_sigqueueinfo rt_tgsigqueueinfo semtimedop munmap preadv pwritev2 fsync fdatasync readv newfstatat
+  rt_sigaction rt_sigtimedwait rt_sigqueueinfo rt_tgsigqueueinfo semtimedop munmap preadv pwritev2 fsync fdatasync readv newfstatat
 `;
 
 /** The system calls that the tracer and the supervisor make themselves, or inject. `callNumber` knows all others. */
@@ -344,6 +344,7 @@ export const RWF_APPEND = 0x10;
 export const RWF_NOAPPEND = 0x20;
 
 export const SA_RESTORER = 0x4000000;
+export const SA_RESETHAND = 0x80000000;
 export const SA_ONSTACK = 0x8000000;
 
 export const SCM_TIMESTAMP = 29;

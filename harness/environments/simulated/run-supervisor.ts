@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError } from '#foundation';
@@ -10,11 +12,14 @@ import {
   storeFullStatus,
   supervisorProgram,
 } from '#simulator';
+import type { CoverageOption } from '../../plan/tested-system.ts';
 import { namespaces } from './namespaces.ts';
 
 export type SupervisorWatch = Readonly<{
   /** Gets what the controller tells. */
   onMessage: (message: unknown) => void;
+  /** Only with `coverage`: the id of a program, and where it gets breakpoints. */
+  onProgram?: CoverageOption | undefined;
   /** Ends the workload early. */
   stop: AbortSignal;
   /** Ends all programs at once. */
@@ -28,7 +33,7 @@ const smallHeap = ['--max-semi-space-size=2', '--heap-growing-percent=20'];
 
 /** Runs a simulation to its end. Its programs end with the supervisor, which ends with this process. @throws OperatingError */
 export async function runSupervisor(request: SimulationRequest, watch: SupervisorWatch): Promise<SimulationEnd> {
-  const { onMessage, stop, abandon } = watch;
+  const { onMessage, onProgram, stop, abandon } = watch;
   const found = namespaces();
   invariant('options' in found, 'the environment has checked the namespaces');
   const program = [process.execPath, ...smallHeap, fileURLToPath(supervisorProgram)];
@@ -50,7 +55,16 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
     for await (const line of createInterface({ input: child.stdout })) {
       const message = JSON.parse(line) as SupervisorMessage;
       if (message.kind === 'ended') return message;
-      onMessage(message.message);
+      if (message.kind === 'message') onMessage(message.message);
+      else {
+        invariant(onProgram !== undefined && request.coverage !== undefined, 'only coverage asks for programs');
+        const { id, addresses } = await onProgram(
+          { ...message, path: `/proc/${child.pid}/root${message.path}` },
+          abandon,
+        );
+        await writeFile(join(request.directory, request.coverage.file), addresses);
+        child.stdin.write(`${JSON.stringify(id)}\n`);
+      }
     }
     const [code, signal] = await closed;
     if (code === storeFullStatus) throw new OperatingError('ENOSPC', 'the simulation could not write its files.');

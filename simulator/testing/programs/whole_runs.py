@@ -53,6 +53,10 @@ def count_with_stalls(program):
     time.sleep(20)
 
 
+def serve(program):
+    os.execve(program, [program], {'BIND': 'yes'})
+
+
 def list_descriptors():
     say(*(descriptor for descriptor in range(1024) if error_of(os.fstat, descriptor) is None))
 

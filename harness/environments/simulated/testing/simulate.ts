@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
 import { type HostNetworks, homeFolder, type SimulationEnd } from '#simulator';
+import type { CoverageOption } from '../../../plan/tested-system.ts';
 import { nodeVariables } from '../fixed-variables.ts';
 import { runSupervisor } from '../run-supervisor.ts';
 import { missingSupervision } from '../supervised-environment.ts';
@@ -36,6 +37,7 @@ export type Options = Readonly<{
   sources?: Readonly<Record<string, string>>;
   memoryBytes?: Readonly<Record<string, number>>;
   logBytes?: number;
+  coverage?: CoverageOption | undefined;
 }>;
 
 let interpreter: string | undefined;
@@ -48,7 +50,16 @@ export function python(): string {
 
 /** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
 export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
-  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [], networks = {}, sources = {}, ...limits } = options;
+  const {
+    seed = 1,
+    secrets = {},
+    untilNs = 3600e9,
+    args = [],
+    networks = {},
+    sources = {},
+    coverage,
+    ...limits
+  } = options;
   const missing = missingSupervision();
   if (missing !== null) throw new Error(`programs cannot be simulated: ${missing}`);
   const [file = '', ...flags] = program.endsWith('.py') ? [python(), '-S'] : ['/bin/sh'];
@@ -77,12 +88,14 @@ export async function simulate(program: string, options: Options = {}): Promise<
         sources,
         prepared: null,
         trace: 'trace.gz',
+        ...(coverage !== undefined && { coverage: { nodes, file: 'coverage.json' } }),
         controller,
         secrets,
         untilNs,
       },
       {
         onMessage: (event) => void events.push(event),
+        onProgram: coverage,
         stop: new AbortController().signal,
         abandon: AbortSignal.timeout(300_000),
       },
