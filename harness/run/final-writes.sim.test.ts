@@ -13,8 +13,12 @@ import { executeRun } from '../runner/execute-run.ts';
 
 const short = { environment: 'sim', seed: '1', nodes: '3', nemesis: 'none', timeLimit: '1', rate: '10' };
 
-test('if writes are refused at the end, they are tried through each node for 20 s', async () => {
+test.each([
+  ['windows', {}, 1000],
+  ['a dense schedule', { when: 'any', nemesisIntervalMs: 100 }, 500],
+])('if writes are refused after %s, they are tried through each node for 20 s', async (_, plan, opsMax) => {
   const { judgement } = await sabotagedRun('register', short, {
+    plan,
     connect: (connect, node) => {
       const endpoint = connect(node);
       return {
@@ -28,6 +32,7 @@ test('if writes are refused at the end, they are tried through each node for 20 
   expect(judgement.findings.map(({ sentence }) => sentence)).toContainEqual(
     expect.stringMatching(/^the cluster took no write for 20 s .* through n1, n2, n3 \(the last error: read-only\)/),
   );
+  expect(judgement.facts.ops.invoked).toBeLessThan(opsMax);
 });
 
 test('the final reads wait for the time that a definition gives in agreeSeconds, and no longer', async () => {

@@ -8,7 +8,7 @@ import type { RunStage } from './run-stage.ts';
 const opsPerSecond = 40;
 /** An older write does not show that the cluster still takes them. */
 const recentMs = 300;
-/** After twice the failed writes that prove an outage, a dense run only has to see how long it lasts. */
+/** After the failed writes that prove an outage, a dense run only has to see how long it lasts. */
 const backedOffMs = 250;
 
 /**
@@ -25,6 +25,7 @@ export async function tryFinalWrites(
   const startNs = clock.nowNs();
   let writes = 0;
   let hasWritten = false;
+  let tellingWrites = 0;
   let dueNs = 0;
   const isOver = (): boolean => {
     hasWritten ||= outages.writtenNs !== null && outages.writtenNs >= startNs - recentMs * 1e6;
@@ -39,10 +40,13 @@ export async function tryFinalWrites(
       if (context.nowNs < dueNs) return { kind: 'pending', untilNs: dueNs, generator: ops };
       const next = readBack.ops.next(context);
       if (next.kind !== 'op') return next.kind === 'done' ? next : { ...next, generator: ops };
-      if (plan.when !== undefined && writes >= 2 * writesEach * nodes.length) dueNs = context.nowNs + backedOffMs * 1e6;
       const part = workload.partOf(next.op.process);
       if (!isJudged(part) || keysWritten(part, next.op).length === 0) return { ...next, generator: ops };
       writes += 1;
+      // Only these writes count in an outage, and a long gap between them would end it.
+      const isTelling = part.operations[next.op.f]?.refusedBy !== 'value';
+      if (plan.when !== undefined && isTelling && ++tellingWrites >= writesEach * nodes.length)
+        dueNs = context.nowNs + backedOffMs * 1e6;
       return { kind: 'op', op: { node: nodes[writes % nodes.length] ?? '', ...next.op }, generator: ops };
     },
     update(event, context) {

@@ -28,6 +28,8 @@ export type Sabotage = Readonly<{
   digest?: (digest: string) => string;
   /** The plan used to start the nodes, instead of the run's plan. */
   nodes?: (plan: PaxosRunPlan) => PaxosRunPlan;
+  /** Parts of the plan that no option of the built-in node gives. */
+  plan?: Partial<PaxosRunPlan>;
 }>;
 
 const never = new AbortController().signal;
@@ -40,7 +42,7 @@ export async function sabotagedRun(
 ): Promise<Readonly<{ judgement: Judgement; files: RunFiles }>> {
   const store = mkdtempSync(join(tmpdir(), 'sabotaged-run-'));
   onTestFinished(() => rmSync(store, { recursive: true, force: true }));
-  const plan = preparePaxosRun(scenario, { environment: 'sim', ...asked });
+  const plan = { ...preparePaxosRun(scenario, { environment: 'sim', ...asked }), ...sabotage.plan };
   const real = await environmentNamed(plan.environment, plan.faultKinds, paxosSimulation);
   const test = { ...paxosTest(plan), system: paxosSystem(sabotage.nodes?.(plan) ?? plan) };
   return executeRun(test, { store, environment: sabotaged(real, sabotage), stop: never, abandon: never });
