@@ -34,6 +34,8 @@ export type SimulationRequest = Readonly<{
   logBytes?: number | undefined;
   /** The text in a log that gives the event `leader-line` (default: none). */
   leaderLog?: string | undefined;
+  /** Whether Go's monitor thread sleeps on while its process is idle, which saves stops (default: false). */
+  restsIdleMonitors?: boolean;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;

@@ -101,6 +101,7 @@ export async function superviseRun(
       })),
       logBytes: system.logBytes,
       leaderLog: profile.oracles?.leaderLog,
+      restsIdleMonitors: plan.when !== undefined,
       directory: files.directory,
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],

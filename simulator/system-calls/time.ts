@@ -8,6 +8,7 @@ import { MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { callNs } from './count-call.ts';
 import { answering, type Handlers, handlers } from './handlers.ts';
+import { isMonitorNap, monitorNap } from './monitor-nap.ts';
 
 const yieldNs = 20 * US;
 /** Runtimes poll with sleeps of microseconds, and each one costs a stop. A sleep may always take longer than asked. */
@@ -37,9 +38,15 @@ export const timeCalls: Handlers = handlers({
     if (resultAt !== 0) thread.memory.writeWords(resultAt, seconds);
     thread.answer(seconds);
   },
-  nanosleep: (thread, { timeAt, leftAt }) => sleep(thread, relative(thread, timeAt), leftAt),
+  nanosleep: (thread, { timeAt, leftAt }) => {
+    const { host, world } = thread;
+    const durationNs = readDuration(thread, timeAt);
+    if (world.request.restsIdleMonitors === true && host.isNode && isMonitorNap(durationNs, leftAt))
+      thread.waitUntil(monitorNap(thread, () => napNs(thread)));
+    else sleep(thread, relative(thread, durationNs), leftAt);
+  },
   clock_nanosleep: (thread, { clock, flags, timeAt, leftAt }) => {
-    if ((flags & TIMER_ABSTIME) === 0) sleep(thread, relative(thread, timeAt), leftAt);
+    if ((flags & TIMER_ABSTIME) === 0) sleep(thread, relative(thread, readDuration(thread, timeAt)), leftAt);
     else sleep(thread, readDeadline(thread, timeAt, isWallClock(clock)), 0);
   },
   sched_yield: (thread) => {
@@ -72,11 +79,14 @@ function wallWords({ host, process }: Thread, unitNs: number): readonly [number,
   return timeWords(host.clock.wallNs, unitNs, host.clock.epochSeconds);
 }
 
-function relative(thread: Thread, address: number): Deadline {
-  const { clock, isNode, rng } = thread.host;
-  const durationNs = readDuration(thread, address);
+function relative(thread: Thread, durationNs: number): Deadline {
+  const { clock, isNode } = thread.host;
   const isNap = isNode && durationNs > 0 && durationNs < nap.belowNs;
-  return clock.after(isNap ? rng.int(sleepMinNs, nap.lastsNsMax) : Math.max(sleepMinNs, durationNs));
+  return clock.after(isNap ? napNs(thread) : Math.max(sleepMinNs, durationNs));
+}
+
+function napNs({ host }: Thread): number {
+  return host.rng.int(sleepMinNs, nap.lastsNsMax);
 }
 
 function sleep(thread: Thread, deadline: Deadline, leftAt: number): void {

@@ -38,6 +38,7 @@ export type Options = Readonly<{
   memoryBytes?: Readonly<Record<string, number>>;
   logBytes?: number;
   coverage?: CoverageOption | undefined;
+  restsIdleMonitors?: boolean;
 }>;
 
 let interpreter: string | undefined;
