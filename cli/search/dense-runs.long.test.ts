@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { readHistory } from '#checker';
 import { shellQuoted } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
 import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
@@ -30,6 +31,26 @@ test.for([
     expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
   },
 );
+
+test('a dense run ends soon after its replicas have diverged', async ({ skip }) => {
+  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+  const { store, call } = inNewStore();
+  const file = join(store, 'diverging.json');
+  const server = shellQuoted(join(import.meta.dirname, '../testing/hiding-store.py'));
+  const definition = {
+    process: `exec python3 -S ${server} {node} {port} {nodes} {data} replica digest:none`,
+    nodes: 2,
+    register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key}/{value}' },
+    digest: { request: 'GET /dump', applied: 'applied', hash: 'hash' },
+  };
+  writeFileSync(file, JSON.stringify(definition));
+  const options =
+    '--environment sim --nemesis pause --when any --nemesis-interval 0.5 --time-limit 60 --rate 10 --seed 1';
+  const run = await call('run', '--system', file, ...options.split(' '));
+  expect([run.status, run.stdout]).toEqual([1, expect.stringMatching(/replica hashes: at the applied index/)]);
+  const { ops } = await readHistory(runFiles(join(store, 'latest')).history);
+  expect(ops.at(-1)?.timeNs).toBeLessThan(30e9);
+});
 
 test('a hunt without options finds a stale read in a dense run, which repeats', async ({ skip }) => {
   skip(isSupervisorAbsent, 'this machine cannot simulate programs');
