@@ -1,0 +1,41 @@
+import { randomUUID } from 'node:crypto';
+import { open, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { cachePath, madeFolder } from '../environments/user-cache.ts';
+import type { Blocks } from './blocks.ts';
+import { programBlocks } from './program-blocks.ts';
+
+/** Raise it when a program gets other blocks, or they get other numbers. */
+export const blocksVersion = 2;
+
+const cachedMax = 40;
+
+/** `programBlocks`, from the user's cache if that has them. `hash`: of the program. @throws NotCoverable; the reason of `signal` */
+export async function cachedBlocks(path: string, hash: string, signal: AbortSignal): Promise<Blocks> {
+  const folder = cachePath('blocks');
+  const name = `${hash}-${blocksVersion}`;
+  const cached = await readFile(join(folder, name))
+    .then((bytes): Blocks => deserialize(bytes))
+    .catch(() => null);
+  if (cached !== null) return cached;
+  // The path leads nowhere once its process has ended.
+  await using program = await open(path);
+  const blocks = await programBlocks(`/proc/${process.pid}/fd/${program.fd}`, signal);
+  await keep(folder, name, blocks).catch(() => undefined); // the cache may be read-only
+  return blocks;
+}
+
+/** Also removes the oldest lists. */
+async function keep(folder: string, name: string, blocks: Blocks): Promise<void> {
+  const part = join(await madeFolder(folder), `.saving-${randomUUID()}`);
+  try {
+    await writeFile(part, serialize(blocks));
+    await rename(part, join(folder, name));
+  } finally {
+    await rm(part, { force: true });
+  }
+  const paths = (await readdir(folder)).map((one) => join(folder, one));
+  const dated = await Promise.all(paths.map(async (path) => ({ path, ms: (await stat(path)).mtimeMs })));
+  for (const { path } of dated.toSorted((one, other) => other.ms - one.ms).slice(cachedMax)) await rm(path);
+}

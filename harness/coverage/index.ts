@@ -1,0 +1,11 @@
+/**
+ * Which code of the nodes' programs the simulated runs of a hunt have reached. The programs are unmodified; breakpoints that fire once tell.
+ *
+ * Entry point: `Coverage`.
+ *
+ * Invariant: a run is the same with and without coverage, and a program that cannot be covered is reported with its reason, not with a share.
+ */
+
+export { Coverage } from './coverage.ts';
+export { type CoverageReport, coverageLines } from './coverage-report.ts';
+export { mergedCoverage, type SavedCoverage } from './saved-coverage.ts';
