@@ -1,10 +1,25 @@
-import { assertNever } from '#foundation';
-import type { NamedPlaces, Place } from '#interfaces';
+import { assertNever, orElse } from '#foundation';
+import type { DiskCall, NamedPlaces, Place } from '#interfaces';
 
-/** A text that is equal for equal places, also in another run or build. */
-export function placeKey(place: Place): string {
-  if (place.kind === 'call') return `${place.call} ${place.files} ${place.stack.join(' < ')}`.trimEnd();
-  return place.kind === 'function' ? `function ${place.name}` : `line ${place.words}`;
+export const diskCalls: readonly DiskCall[] = ['write', 'sync', 'rename', 'create', 'unlink', 'truncate', 'allocate'];
+
+/** A text that is equal for equal places, also in another run or build. It has none of the signs that separate the parts of an option. */
+export function printPlace(place: Place): string {
+  const fields =
+    place.kind === 'call'
+      ? [place.call, place.files, ...place.stack]
+      : [place.kind, place.kind === 'function' ? place.name : place.words];
+  return fields.map((field) => field.replaceAll(/[%,@|\s\p{Cc}]/gu, encodeURIComponent)).join('|');
+}
+
+/** Null: it is no result of `printPlace`. */
+export function parsePlace(text: string): Place | null {
+  const [kind, first, ...stack] = orElse(() => text.split('|').map(decodeURIComponent), []);
+  const call = diskCalls.find((one) => one === kind);
+  if (first === undefined) return null;
+  if (call !== undefined) return { kind: 'call', call, files: first, stack };
+  if (stack.length > 0) return null;
+  return kind === 'function' ? { kind, name: first } : kind === 'line' ? { kind, words: first } : null;
 }
 
 /** A few words for reports, such as `sync of data/snap/db in backend.defragdb`. */

@@ -7,7 +7,7 @@ import { huntOnWorkers, ownersHunt } from '#harness/remote';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
-import { isWorker, sendResult } from '#harness/subcommand';
+import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
 import { knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
@@ -98,7 +98,8 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const system = await chosenSystem(options);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const fixed = fixedOf(options);
-  const place = { ...limits, runner, store };
+  const memory = { folder: memoryFolder(store), from: memoryStart(store, options.seed !== undefined) };
+  const place = { ...limits, runner, store, memory };
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
   const report = await (cluster === null

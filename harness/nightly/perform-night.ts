@@ -12,7 +12,9 @@ export type NightPerformance = Readonly<{
   /** Milliseconds since the night began, excluding interruptions. */
   nowMs: () => number;
   newSeed: () => number;
-  run: (request: Pick<CommandRequest, 'command' | 'seed' | 'timeLimitMs'>) => Promise<CommandOutcome>;
+  run: (
+    request: Pick<CommandRequest, 'timeLimitMs'> & Pick<NightRecord, 'kind' | 'command' | 'seed'>,
+  ) => Promise<CommandOutcome>;
   /** Called for the first failure of each kind. */
   shrink: (record: NightRecord, leftMs: number) => Promise<void>;
   /** Called after each command. */
@@ -31,8 +33,8 @@ export async function performNight(performance: NightPerformance): Promise<reado
   const perform = async (
     test: Pick<NightRecord, 'kind' | 'command' | 'seed'> & Partial<Pick<NightRecord, 'expects' | 'isRepetition'>>,
   ): Promise<NightRecord> => {
-    const { command, seed } = test;
-    const ended = { ...test, ...(await run({ command, seed, timeLimitMs: leftMs() })) };
+    const { kind, command, seed } = test;
+    const ended = { ...test, ...(await run({ kind, command, seed, timeLimitMs: leftMs() })) };
     records.push(ended);
     record(ended);
     if (isFirstOfItsKind(ended, records) && !signal.aborted) await shrink(ended, leftMs());

@@ -1,4 +1,4 @@
-import { counted, errorLine, visibleText, waitUntil } from '#foundation';
+import { counted, errorLine, jsonOrNull, visibleText, waitUntil } from '#foundation';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
 import type { FixedOptions } from '../search/combinations.ts';
@@ -6,6 +6,7 @@ import { HuntRecord } from '../search/hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from '../search/hunt-report.ts';
 import { HuntRuns } from '../search/hunt-runs.ts';
 import { type HuntPlace, openHunt, type WholeHunt } from '../search/hunt-system.ts';
+import { HuntLearning, type Told } from '../search/memory/hunt-learning.ts';
 import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
 import { askOwner } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
@@ -20,12 +21,13 @@ import { runWorkers } from './worker-pool.ts';
 export type WorkersPlace = HuntPlace &
   Readonly<{ cluster: ClusterPlace; args: readonly string[]; abandon: AbortSignal }>;
 
-type RunMessage = Readonly<{ kind: 'hunted'; run: HuntedPlan; fresh: readonly string[] }>;
+type RunMessage = Readonly<{ kind: 'hunted'; run: HuntedPlan; fresh: readonly string[]; told: Told }>;
 
 /** The whole hunt, as a worker sees it. */
 export const ownersHunt: WholeHunt = {
   mayRun: async (signal) => (await askOwner({ about: 'turn' }, signal)) === true,
-  tell: (run, fresh) => void process.send?.({ kind: 'hunted', run, fresh } satisfies RunMessage),
+  tell: (run, fresh, told) => void process.send?.({ kind: 'hunted', run, fresh, told } satisfies RunMessage),
+  memory: async (signal) => jsonOrNull(String(await askOwner({ about: 'memory' }, signal))),
 };
 
 /** Like `huntSystem`, with a pod for each simulation at a time. Each run is counted here when it ends. @throws UsageError, OperatingError */
@@ -41,6 +43,7 @@ export async function huntOnWorkers(
   const trials = huntTrials(system, fixed);
   const opened = await openHunt(system, fixed, place);
   const record = new HuntRecord(system.name, opened);
+  using learning = new HuntLearning(system.name, place.memory, say);
   const merged = new MergedRuns(firstSeed, runsMax);
   const found = new AbortController();
   const over = AbortSignal.any([found.signal, place.abandon]);
@@ -76,6 +79,7 @@ export async function huntOnWorkers(
       say(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: ${run.sentence}`);
     if (isFinding && continues && run.directory !== null) say(`  ${run.directory}`);
     record.add(run);
+    learning.take(message.told);
     if (isFinding && run.directory !== null) pointLatest(store, run.directory);
     if (run.verdict === 'invalid' && !continues) found.abort();
   };
@@ -94,6 +98,7 @@ export async function huntOnWorkers(
           taking = alone(() => take(worker, part, message as RunMessage));
           taking.catch(() => worker[Symbol.dispose]()); // it is awaited later
         },
+        memory: () => learning.memory.save(),
         mayRun: async () => {
           await taking;
           const isDecided = (): boolean => isGone || hasEnded() || merged.begin(part);
@@ -122,7 +127,11 @@ export async function huntOnWorkers(
   if (refusal !== null && merged.hunted.failure === null) throw refusal;
   if (refusal !== null) say(errorLine(refusal));
   const ending = { store, firstSeed, runsMax, durationMs: Math.round(performance.now() - startMs) };
-  const report = { ...record.report(merged.hunted, { ...ending, isInterrupted: runner.stop.aborted }), workers };
+  const report = {
+    ...record.report(merged.hunted, { ...ending, isInterrupted: runner.stop.aborted }),
+    ...learning.report(),
+    workers,
+  };
   if (report.verdict === 'invalid' || report.isInterrupted) return report;
   if (merged.count === 0 && (workers.started === 0 || workers.lost.length > 0))
     return { ...report, verdict: 'unknown', sentence: 'no worker finished a run.' };

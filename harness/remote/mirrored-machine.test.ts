@@ -8,6 +8,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { Combinations, type FixedOptions } from '../search/combinations.ts';
 import { HuntDraws } from '../search/hunt-draws.ts';
+import { HuntMemory } from '../search/memory/hunt-memory.ts';
 import { MirroredMachine } from './mirrored-machine.ts';
 import { HuntPlans, ownRun } from './own-plans.ts';
 import { WorkerFiles } from './worker-files.ts';
@@ -97,10 +98,10 @@ test.for<FixedOptions>([
   const options = { ...given, ...fixed };
   const drawn = new Combinations(system, options, null, () => {});
   const sizes = given.nodes === undefined ? [3, 5] : [];
-  const draws = new HuntDraws(drawn, { fixed: options, sizes, untriedFaults: () => [], say: () => {} });
+  const draws = new HuntDraws(drawn, { fixed: options, sizes, memory: new HuntMemory(), untriedFaults: () => [], say: () => {} });
   const plans = new HuntPlans(system, options);
   let last = draws.draw(0);
-  draws.dense.learn([700]);
+  draws.dense.learn({ failoversMs: [700], hasFailed: false });
   for (let seed = 1; seed <= 13; seed++) {
     last = seed % 3 === 0 ? draws.vary(last, seed) : draws.draw(seed);
     const expected = drawn.plan(last);

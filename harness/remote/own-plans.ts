@@ -26,7 +26,14 @@ const combination = z.object({
   faults: z.array(z.string()),
   intervalS: z.number(),
   isBusy: z.optional(z.boolean()),
-  dense: z.optional(z.strictObject({ ...drawnNumbers, nodes: number, when: z.optional(z.literal('any')) })),
+  dense: z.optional(
+    z.strictObject({
+      ...drawnNumbers,
+      nodes: number,
+      when: z.optional(z.literal('any')),
+      episodes: z.optional(z.string()),
+    }),
+  ),
   options: z.optional(z.strictObject(drawnNumbers)),
   seed: z.int(),
 });
@@ -85,7 +92,11 @@ export class HuntPlans {
       pair.join('='),
     );
     const options = Object.entries(runOptions)
-      .filter(([name]) => (name === 'when' || name in drawnNumbers) && Reflect.get(this.#fixed, name) === undefined)
+      .filter(
+        ([name]) =>
+          (name === 'when' || name === 'episodes' || name in drawnNumbers) &&
+          Reflect.get(this.#fixed, name) === undefined,
+      )
       .map(([name, { print }]) => [name, print(plan)?.toString()]);
     return {
       workload,

@@ -24,8 +24,8 @@ import { refused } from './refused.ts';
 
 type Entry = Extract extends AsyncIterable<infer Part> ? Part : never;
 
-/** The next night runs the commands that it finds in `nights`. */
-const reserved = /^(?:\.|index\.|latest$|nights$)/i;
+/** The next night runs the commands that it finds in `nights`, and the next hunt goes on from `memory`. */
+const reserved = /^(?:\.|index\.|latest$|nights$|memory$)/i;
 
 /**
  * The part of the store that one pod may write: new folders, and the files in them. So it cannot change an earlier run or night, and no name

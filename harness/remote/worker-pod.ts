@@ -29,6 +29,8 @@ export type WorkerCommand = Readonly<{
   onMessage(message: unknown): void;
   /** Default: always. */
   mayRun?(): Promise<boolean>;
+  /** What the hunt has learned (default: nothing). */
+  memory?(): object;
 }>;
 
 /** The root of a worker's commands. It is a volume, because `unshare` needs a root that is a mount. */
@@ -76,9 +78,10 @@ export class WorkerPod implements Disposable {
   }
 
   /** Resolves if the command has reached a verdict. @throws UsageError if it has refused to work, OperatingError POD_LOST */
-  async run({ args, interrupt, onMessage, mayRun }: WorkerCommand): Promise<void> {
+  async run({ args, interrupt, onMessage, mayRun, memory }: WorkerCommand): Promise<void> {
     let [said, failure]: [string, unknown] = ['', null];
     const answer = async (question: Question): Promise<AnswerMessage['answer']> => {
+      if (question.about === 'memory') return JSON.stringify(memory?.() ?? null);
       if (question.about !== 'outdated') return question.about === 'copies' ? this.#copies : (mayRun?.() ?? true);
       const isOutdated = (await this.#supply.machine?.isOutdated(question)) ?? false;
       if (isOutdated === true) await this.#catchUp();

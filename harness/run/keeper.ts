@@ -74,15 +74,15 @@ export class Keeper {
     return this.#part.kept?.kind === 'retired' ? newest : null;
   }
 
-  /** Begins to read through each node, in place of the earlier reads. Null: only ends those. */
-  begin(round: Round | null): void {
+  /** Begins to read through each of the nodes, in place of the earlier reads. Null: only ends those. */
+  begin(round: Round | null, nodes: readonly string[] = this.#nodes): void {
     this.#visits.clear();
     this.#everyMs = round?.everyMs ?? null;
     const isByKept = this.#backlog === null && this.#kept.length > 0;
     const keys = isByKept ? this.#kept : [this.#newest].filter((key) => key !== undefined);
     // The dequeues of the workload read a single queue all the time.
     if (round === null || keys.length === 0 || (this.#backlog !== null && keys[0] === onlyObject)) return;
-    for (const node of this.#nodes) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });
+    for (const node of nodes) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });
   }
 
   /** A read that is due at a node for which `processAt` has a free process. It counts as issued. */

@@ -121,7 +121,9 @@ export class ReadBack {
         if (retired !== null) this.ops.update(retirement(retired), { nowNs, free: [], rng: this.#rng });
         keeper.begin(null);
       } else if (this.#plan.when !== undefined) {
-        if (event.phase === 'heal') keeper.begin(once);
+        // Faults are many, so only the nodes that were away or may have forgotten something are asked.
+        if (event.phase === 'heal' && (mayRestart(event.fault) || ['partition', 'pause'].includes(event.fault.kind)))
+          keeper.begin(once, 'nodes' in event.fault ? event.fault.nodes : undefined);
       } else if (event.phase === 'probe' && event.when === 'injected' && mayRestart(event.fault)) {
         const lengthMs = this.#plan.schedule[event.window]?.healAfterMs ?? 0;
         // A workload without reads has reads that are expensive, or that destroy what they read.

@@ -63,10 +63,10 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly keepsLoad: boolean;
   /** The names of the system's operator actions. */
   readonly actions: readonly string[];
+  readonly fixed: FixedOptions & Readonly<{ environment: string }>;
   readonly #system: TestedSystem;
   /** Finding the faults of a workload and its settings takes a plan for each variant. */
   readonly #faults = new Map<string, readonly SurvivedFault[]>();
-  readonly #fixed: FixedOptions & Readonly<{ environment: string }>;
   /** The options that the user has given, but for the settings. */
   readonly #given: RunRequest;
   readonly #runMaxS: number;
@@ -87,7 +87,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     this.#check = check;
     this.#runMaxS = (huntMs ?? Number.POSITIVE_INFINITY) / 1000 / runsMin;
     this.#system = system;
-    this.#fixed = fixed;
+    this.fixed = fixed;
     this.#given = Object.fromEntries(
       Object.entries(fixed).filter(([name, value]) => name !== 'set' && value !== undefined),
     );
@@ -125,7 +125,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), ...load, seed };
     const all = this.faults(base);
     const kinds = wishes.map((isWished) => all.filter(isWished)).find(({ length }) => length > 0) ?? all;
-    const isLong = traitsOf(this.#fixed.environment).isVirtual && base.intervalS * faultsPerDraw > runS;
+    const isLong = traitsOf(this.fixed.environment).isVirtual && base.intervalS * faultsPerDraw > runS;
     const chosen = Array.from({ length: Math.min(isLong ? 1 : faultsPerDraw, kinds.length) }, (_kind, place) => {
       const turn = (number % 2 ** 32) * faultsPerDraw + place;
       // Each pass has another order, so that all pairs of kinds meet.
@@ -156,7 +156,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
 
   /** The kinds of faults that can be drawn with this workload and these settings; none if the user has fixed the faults. */
   faults({ workload, set }: Pick<Combination, 'workload' | 'set'>): readonly SurvivedFault[] {
-    if (this.#fixed.nemesis !== undefined) return [];
+    if (this.fixed.nemesis !== undefined) return [];
     const key = JSON.stringify([workload, set]);
     const faults = this.#faults.get(key) ?? this.#possibleFaults({ workload, set });
     this.#faults.set(key, faults);
@@ -195,15 +195,17 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     return plan;
   }
 
-  /** The options of `run` that were drawn. */
+  /** The options of `run` that were drawn, without the long list of episodes. */
   text(one: Combination): string {
     const request = this.#request(one);
     const { workload, nemesis, nemesisInterval, timeLimit, seed, rate } = request;
     const set = one.set.flatMap((setting) => ['--set', setting]);
     const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
-    const load = rate === undefined || rate === this.#fixed.rate ? [] : ['--rate', rate];
+    const load = rate === undefined || rate === this.fixed.rate ? [] : ['--rate', rate];
     const dense = Object.entries({ ...one.options, ...one.dense })
-      .filter(([name]) => !['nemesisInterval', 'timeLimit', 'rate', ...Object.keys(this.#fixed)].includes(name))
+      .filter(
+        ([name]) => !['nemesisInterval', 'timeLimit', 'rate', 'episodes', ...Object.keys(this.fixed)].includes(name),
+      )
       .flatMap(([name, value]) => [`--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`, value]);
     const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...load, ...dense, '--seed', seed];
     return words.map(shellQuoted).join(' ');
@@ -219,20 +221,20 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
 
   #request({ workload, set, faults, intervalS, isBusy = false, dense, options, seed }: Combination) {
     const fittingS = Math.min(intervalS, Math.max(intervalMinS, Math.floor(this.#runMaxS / faultsPerDraw)));
-    const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.#fixed;
+    const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
     // A simulated cluster starts at little cost, and a short failing run shrinks quickly.
-    const wantedMax = traitsOf(this.#fixed.environment).isVirtual ? faultsPerDraw : windowsMax;
+    const wantedMax = traitsOf(this.fixed.environment).isVirtual ? faultsPerDraw : windowsMax;
     const windows = Math.max(
       nemesis.split(',').length,
       Math.min(wantedMax, Math.floor((Math.min(runS, this.#runMaxS) * 1000) / intervalMs)),
     );
-    const { when: _when, ...ofAll } = this.#fixed;
+    const { when: _when, episodes: _episodes, ...ofAll } = this.fixed;
     return {
       ...ofAll,
       ...(this.#busyRate !== null && { rate: String(Math.ceil(this.#busyRate * (isBusy ? 1 : quietShare))) }),
       workload,
-      set: [...set, ...(this.#fixed.set ?? [])],
+      set: [...set, ...(this.fixed.set ?? [])],
       nemesis,
       nemesisInterval,
       timeLimit: String((windows * Math.round(intervalMs)) / 1000),

@@ -3,6 +3,7 @@ import type { SystemDefinition } from '../../definitions/definition.ts';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
+import { HuntMemory } from './memory/hunt-memory.ts';
 
 const definition: SystemDefinition = {
   process: () => 'exec store',
@@ -25,14 +26,17 @@ function plansAfter(
     fixed,
     null,
   );
+  const memory = new HuntMemory();
   const draws = new HuntDraws(combinations, {
     fixed,
+    memory,
     sizes: more.quorums === undefined ? [3, 5] : [],
     untriedFaults: () => untriedFaults,
     say: () => {},
   });
   draws.draw(0);
-  draws.dense.learn(failoversMs);
+  memory.learn({ failoversMs, episodes: [], places: [], aims: [] });
+  draws.dense.learn({ failoversMs, hasFailed: false });
   const plans = Array.from({ length: 12 }, (_, seed) => combinations.plan(draws.draw(seed + 1)));
   return { plans, dense: plans.filter(({ when }) => when !== undefined) };
 }

@@ -8,6 +8,7 @@ import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import { huntedProperties, propertyLines } from './hunted-properties.ts';
+import { type MemoryReport, memoryLines } from './memory/memory-report.ts';
 import type { Attempt } from './search.ts';
 import { type Tried, triedLines } from './tried.ts';
 import type { Owed } from './unproved.ts';
@@ -46,6 +47,8 @@ export type HuntedSystem = Readonly<{
   unknown: readonly ReportedRun[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
   repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
+  /** Only with dense runs: the pairs and the places that were tried. */
+  memory?: MemoryReport;
   /** Only in `sim`: the code of the nodes that ran. */
   coverage?: CoverageReport;
   /** Only on other machines. */
@@ -140,7 +143,13 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
     ...(failures.length === 0
-      ? [...triedLines(hunted.tried), ...untriedLines(hunted), ...assertionLines(hunted), ...lastFreshLines(hunted)]
+      ? [
+          ...triedLines(hunted.tried),
+          ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
+          ...untriedLines(hunted),
+          ...assertionLines(hunted),
+          ...lastFreshLines(hunted),
+        ]
       : []),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
     ...(hunted.coverage === undefined ? [] : coverageLines(hunted.coverage)),

@@ -1,11 +1,9 @@
-import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
-import { Coverage } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
-import { pointLatest, runFiles } from '../run/run-store.ts';
+import { pointLatest } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
@@ -17,6 +15,7 @@ import { HuntDraws } from './hunt-draws.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import { HuntLearning, type MemoryPlace, type Told } from './memory/hunt-learning.ts';
 import type { OfferedFaults } from './unproved.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
@@ -31,37 +30,30 @@ export type HuntPlace = Readonly<{
   continues?: boolean;
   /** The hunt that this one is a part of (default: none). */
   whole?: WholeHunt;
-  /** The code that its simulations have reached so far (default: nothing); null: it does not look at that. */
-  coverage?: Coverage | null;
+  /** Absent: it keeps nothing for later hunts, and looks neither at places nor at the coverage. */
+  memory?: MemoryPlace;
 }>;
 
 export type WholeHunt = Readonly<{
   /** False: it has all its runs. */
   mayRun(signal: AbortSignal): Promise<boolean>;
   /** `fresh`: the situations that are new to this part. The run has no directory unless this part keeps it. */
-  tell(run: HuntedPlan, fresh: readonly string[]): void;
+  tell(run: HuntedPlan, fresh: readonly string[], told: Told): void;
+  /** What all parts have learned so far. */
+  memory(signal: AbortSignal): Promise<unknown>;
 }>;
 
 export type OpenedHunt = OfferedFaults & Readonly<{ combinations: Combinations; isSimulated: boolean }>;
 
-/** Of this many simulations, the first runs twice. */
-const sampleEvery = 10;
+/** The first simulation runs twice, and from the `secondSample` on one of so many. */
+const sampleEvery = 40;
+const secondSample = 11;
 const withoutPower =
   'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"';
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
-  const {
-    runner,
-    store,
-    firstSeed,
-    runsMax,
-    timeLimitMs,
-    workers,
-    continues = false,
-    whole,
-    coverage = new Coverage(),
-  } = place;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, whole } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const deadline =
@@ -72,7 +64,9 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const { combinations, isSimulated } = opened;
   const record = new HuntRecord(system.name, opened);
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
-  const circumstances = { fixed, sizes, untriedFaults: () => record.wantedFaults, runsMax, say };
+  using learning = new HuntLearning(system.name, isSimulated ? place.memory : undefined, say);
+  const { memory, coverage } = learning;
+  const circumstances = { fixed, sizes, memory, untriedFaults: () => record.wantedFaults, runsMax, say };
   const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, circumstances) : null;
   using runs = new HuntRuns(system, { runner, store, deadline, coverage });
   const failing = new FailingSettings(combinations.settings);
@@ -87,11 +81,12 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       vary: (one, seed) => avoiding((draws ?? combinations).vary(one, seed)),
       run: async (drawn, { number, unwanted }) => {
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
+        if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));
         const run = (one: Combination): Promise<PlanAttempt | null> =>
           isSimulated
             ? runs.twice(
                 combinations.plan(one),
-                (ended) => number % sampleEvery === 1 || record.isNewFailure(ended),
+                (ended) => number === 1 || number % sampleEvery === secondSample || record.isNewFailure(ended),
                 unwanted,
               )
             : runs.once(combinations.plan(one), unwanted);
@@ -118,22 +113,21 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         const lack = owed.length === 0 ? '' : `, but another run has to prove ${[...new Set(owed)].join(', ')}`;
         const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(freshCount, 'new situation')}${again})`);
-        if (directory !== null) coverage?.add(runFiles(directory));
+        const lesson = learning.learnFrom(ended);
         failing.learn(ended.one, verdict);
-        if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
+        if (ended.one.dense !== undefined) draws?.dense.learn({ ...lesson, hasFailed: verdict === 'invalid' });
         const isFinding = record.isNewFailure(ended);
         const kept = record.keptDirectories(ended);
         record.add(ended);
         for (const one of [directory, second?.directory ?? null]) runs.settle(one, one !== null && kept.includes(one));
         if (isFinding && directory !== null) pointLatest(store, directory);
-        whole?.tell(kept.length === 0 ? { ...ended, directory: null } : ended, fresh);
+        whole?.tell(kept.length === 0 ? { ...ended, directory: null } : ended, fresh, learning.told(lesson));
       },
     },
   );
   const durationMs = Math.round(performance.now() - startMs);
   const report = record.report(hunted, { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted });
-  const code = coverage?.report(resolve(store, `${system.name.replaceAll(/[^\w.-]/g, '-')}.lcov`)) ?? null;
-  return code === null ? report : { ...report, coverage: code };
+  return { ...report, ...learning.report() };
 }
 
 /** Checks the options, and says what the hunt will draw. @throws UsageError */

@@ -5,15 +5,15 @@ import type { RunPlan } from '../plan/run-plan.ts';
 export const workerVariable = 'BALLOTPROOF_WORKER';
 
 /**
- * `turn`: may another run begin? `copies`: how many copies of the user's files has this worker got? `outdated`: has a run that began after so
+ * `turn`: may another run begin? `memory`: what has the whole hunt learned, as JSON? `copies`: how many copies of the user's files has this worker got? `outdated`: has a run that began after so
  * many copies missed a file? Then the worker has it now. `refused`: it has, but the owner does not know its plan.
  */
 export type Question =
-  | Readonly<{ about: 'turn' | 'copies' }>
+  | Readonly<{ about: 'turn' | 'copies' | 'memory' }>
   | Readonly<{ about: 'outdated'; copies: number; paths: AskedPaths; plan: RunPlan }>;
 
 export type QuestionMessage = Readonly<{ kind: 'question'; id: number; question: Question }>;
-export type AnswerMessage = Readonly<{ id: number; answer: boolean | number | 'refused' }>;
+export type AnswerMessage = Readonly<{ id: number; answer: boolean | number | string }>;
 
 const waiting = new Map<number, (answer: AnswerMessage['answer']) => void>();
 let asked = 0;

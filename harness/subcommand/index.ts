@@ -15,4 +15,5 @@ export {
   verdictOfResult,
 } from './command-result.ts';
 export { commandWords } from './command-words.ts';
+export { memoryFolder, memoryStart } from './memory-start.ts';
 export { resultOfCommand, runCommand } from './run-command.ts';

@@ -10,6 +10,7 @@ import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 import { commandWords } from './command-words.ts';
 import { fingerprintOfRun, fingerprintOfSentence } from './fingerprint.ts';
+import { memoryVariable } from './memory-start.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
@@ -18,6 +19,8 @@ export type CommandRequest = Readonly<{
   seed?: number;
   /** Default: `store` in the working directory. */
   store?: string;
+  /** The folder with the memory that a hunt begins with (default: none). */
+  memory?: string | undefined;
   /** The command is interrupted after this time, and ends a little later. */
   timeLimitMs: number;
   signal: AbortSignal;
@@ -48,6 +51,7 @@ export async function runCommand({
   command,
   seed,
   store,
+  memory,
   timeLimitMs,
   signal,
 }: CommandRequest): Promise<CommandOutcome> {
@@ -57,7 +61,7 @@ export async function runCommand({
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(store === undefined ? [] : ['--store', store]),
   ];
-  const result = await resultOfCommand(args, { timeLimitMs, signal });
+  const result = await resultOfCommand(args, { memory, timeLimitMs, signal });
   const reproduce = `npx ballotproof ${command}${seed === undefined ? '' : ` --seed ${seed}`}`;
   const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...detailsOf(result) };
   return {
@@ -72,10 +76,10 @@ export async function runCommand({
 /** Runs a command in a separate process and returns the result that it sent; of several runs, the one that sets the exit status. */
 export async function resultOfCommand(
   args: readonly string[],
-  { timeLimitMs, signal }: Pick<CommandRequest, 'timeLimitMs' | 'signal'>,
+  { memory, timeLimitMs, signal }: Pick<CommandRequest, 'memory' | 'timeLimitMs' | 'signal'>,
 ): Promise<CommandResult & Readonly<{ systems: readonly SystemVersion[] }>> {
   const child = execa(process.execPath, [program, ...args], {
-    env: { [sendsResultsVariable]: '1' },
+    env: { [sendsResultsVariable]: '1', [memoryVariable]: memory },
     stdio: ['ignore', 'ignore', 'pipe'],
     ipc: true,
     serialization: 'json',

@@ -1,14 +1,23 @@
 import { suggestion } from '#foundation';
+import type { Place } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import type { SingleSpec } from '../fault-spec.ts';
+import { parsePlace, placeText, printPlace } from '../place.ts';
+import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
 import { familyOf } from './families.ts';
 import { scriptedNames } from './scripted.ts';
 
 /** The word for any of the episodes that have a name. */
 export const anyScripted = 'scripted';
 
-/** An entry of `--episodes`. `name`: of a scripted episode, or a pair such as `pause>transfer`. */
-export type EpisodeEntry = Readonly<{ name: string }>;
+/**
+ * An entry of `--episodes`. `name`: of a scripted episode, or a pair such as `pause>transfer`. With an `aim` it comes once for each
+ * outcome, and meanwhile that fault waits at the place. The text is `NAME@OUTCOME+OUTCOME@PLACE`.
+ */
+export type EpisodeEntry = Readonly<{
+  name: string;
+  aim?: Readonly<{ place: Place; outcomes: readonly PlaceOutcome[] }>;
+}>;
 
 export function pairName(first: string, second: string): string {
   return `${first}>${second}`;
@@ -20,7 +29,11 @@ export function familiesOfPair(name: string): readonly string[] | null {
 }
 
 export function printEpisodes(entries: readonly EpisodeEntry[]): string {
-  return entries.map(({ name }) => name).join(',');
+  return entries
+    .map(({ name, aim }) =>
+      aim === undefined ? name : [name, aim.outcomes.join('+'), printPlace(aim.place)].join('@'),
+    )
+    .join(',');
 }
 
 /** `specs`: the faults of the run. @throws FaultPlanError */
@@ -28,7 +41,7 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[]): reado
   const scripted = [anyScripted, ...scriptedNames];
   const families = [...new Set(specs.map((spec) => familyOf(spec.text)))];
   return text.split(',').map((entry) => {
-    const name = entry.trim();
+    const [name = '', outcomes, place = ''] = entry.trim().split('@');
     const pair = familiesOfPair(name);
     if (pair === null && !scripted.includes(name))
       throw new FaultPlanError(
@@ -38,6 +51,32 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[]): reado
     const missing = pair?.find((family) => !families.includes(family));
     if (missing !== undefined)
       throw new FaultPlanError(`"${name}": --nemesis has no "${missing}"; ${suggestion(missing, families)}`);
-    return { name };
+    return outcomes === undefined ? { name } : { name, aim: parseAim(outcomes, place, specs) };
   });
+}
+
+/** Whether these entries of `--nemesis` allow an outcome that `needs` one. A stall at a place is a `delay`, but `stall` allows it too. */
+export function allowsOutcome(entries: readonly string[], needs: string): boolean {
+  return entries.includes(needs) || (needs === 'delay' && entries.includes('stall'));
+}
+
+function parseAim(words: string, text: string, specs: readonly SingleSpec[]): NonNullable<EpisodeEntry['aim']> {
+  const place = parsePlace(text);
+  if (place === null)
+    throw new FaultPlanError(`"${text}" is not a place; copy the whole list from the report of the hunt.`);
+  const entries = specs.map((spec) => spec.text);
+  const outcomes = words.split('+').map((word) => {
+    const all = placeOutcomes(place);
+    const found = all.find(({ outcome }) => outcome === word);
+    if (found === undefined)
+      throw new FaultPlanError(
+        `"${word}" cannot happen at ${placeText(place)}; ${suggestion(
+          word,
+          all.map(({ outcome }) => outcome),
+        )}`,
+      );
+    if (!allowsOutcome(entries, found.needs)) throw new FaultPlanError(`"${word}" needs ${found.needs} in --nemesis.`);
+    return found.outcome;
+  });
+  return { place, outcomes };
 }

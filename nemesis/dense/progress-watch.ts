@@ -30,8 +30,8 @@ const burstsPerWait = 12;
 export class ProgressWatch implements Disposable {
   /** Whether a wait has ended without a write. */
   isStuck = false;
-  /** The faults in force. Only a `change` may touch them. */
-  readonly faults: Set<Fault> = new Set();
+  /** The faults in force, each with its true nodes. Only a `change` may touch them. */
+  readonly faults: Map<Fault, Fault> = new Map();
   readonly #parts: ProgressParts;
   readonly #onStop: (stop: Stop) => void;
   readonly #listeners: readonly (Disposable | undefined)[];
@@ -69,6 +69,12 @@ export class ProgressWatch implements Disposable {
     }
   }
 
+  /** A fault at a place is in force only from its strike. */
+  noteStrike(fault: Fault, struck: Fault): void {
+    this.faults.set(fault, struck);
+    this.#wait?.over.abort();
+  }
+
   [Symbol.dispose](): void {
     for (const listener of this.#listeners) listener?.[Symbol.dispose]();
   }
@@ -77,7 +83,7 @@ export class ProgressWatch implements Disposable {
     const { cluster, progress, intervalMs } = this.#parts;
     if (progress === undefined || this.isStuck || this.#changes > 0 || cluster.unexpectedExits().length > 0) return;
     if (cluster.clock.nowNs() - this.#writtenNs < quietIntervals * intervalMs * 1e6) return;
-    const faults = [...this.faults];
+    const faults = [...this.faults.values()];
     const quorum = connectedQuorum({ nodes: cluster.nodes, faults, down: [...this.#down] }, progress.quorums);
     if (quorum === null) return;
     const over = new AbortController();

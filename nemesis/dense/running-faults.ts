@@ -48,7 +48,10 @@ export class RunningFaults {
     const lastWindow = window + (step.untilStep ?? Number.POSITIVE_INFINITY);
     const running: Running = { fault: onStruck(active.fault, null), lastWindow, end: () => ended.abort(), healed };
     if (placeRuleOf(active.fault) !== null)
-      void active.struck?.().then((node) => (running.fault = onStruck(active.fault, node)));
+      void active.struck?.().then((node) => {
+        running.fault = onStruck(active.fault, node);
+        if (node !== null) this.#parts.progress.noteStrike(active.fault, running.fault);
+      });
     this.#running.add(running);
   }
 
@@ -63,9 +66,11 @@ export class RunningFaults {
     return typeof node === 'string';
   }
 
-  /** Waits until all have ended by themselves. */
-  async outlast(): Promise<void> {
-    await Promise.all([...this.#running].map(({ healed }) => healed));
+  /** Waits until all have ended by themselves. `sparesWaiting`: apart from those that still wait at a place. */
+  async outlast(sparesWaiting: boolean): Promise<void> {
+    const awaited = [...this.#running].filter(({ fault }) => !(sparesWaiting && isWaiting(fault)));
+    await Promise.all(awaited.map(({ healed }) => healed));
+    if (sparesWaiting && this.faults.some((fault) => !isWaiting(fault))) await this.outlast(true);
   }
 
   /** Ends those that last only until this step. */
@@ -76,6 +81,10 @@ export class RunningFaults {
   /** Ends those that cannot be in force beside `fault`. */
   makeRoomFor(fault: Fault): Promise<void> {
     return this.#endWhere((other) => collide(other.fault, onStruck(fault, null)));
+  }
+
+  endWaiting(): Promise<void> {
+    return this.#endWhere(({ fault }) => isWaiting(fault));
   }
 
   endAll(): Promise<void> {
@@ -137,6 +146,11 @@ export class RunningFaults {
 }
 
 type Life = Readonly<{ step: FaultStep; ended: AbortController; isHit: boolean | null }>;
+
+/** Whether it is a fault at a place that has struck nobody so far. */
+function isWaiting(fault: Fault): boolean {
+  return 'rules' in fault && fault.nodes.length === 0;
+}
 
 /** A fault at a place is a fault only of the node that it has struck. Other faults stay as they are. */
 function onStruck(fault: Fault, node: string | null): Fault {

@@ -123,7 +123,7 @@ export class DenseHunts implements AsyncDisposable {
       twoChosen: null,
     });
     try {
-      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1, coverage: null };
+      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1 };
       const report = await huntSystem(target.tested, { ...requestOf(target, candidate), when: 'any' }, place);
       const hunted = { ...report, environment };
       const directory = report.failures[0]?.directory ?? null;

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Occurrence, Place, ReachedPlace } from '#interfaces';
-import { placeKey } from '#nemesis';
+import { printPlace } from '#nemesis';
 import { MS } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { OwnFunction } from './own-functions.ts';
@@ -38,7 +38,7 @@ export class PlaceList {
 
   add(thread: Thread, place: Place, functions: readonly OwnFunction[]): void {
     const places = this.#byKind[place.kind];
-    const key = placeKey(place);
+    const key = printPlace(place);
     if (!places.has(key) && (places.size < placesMax || place.kind === 'function'))
       places.set(key, { place, count: 0, occurrences: [], fingerprint: fingerprintOf(functions) });
     const listed = places.get(key);

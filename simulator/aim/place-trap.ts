@@ -1,5 +1,5 @@
 import type { PlaceRule, Strike } from '#interfaces';
-import { filesPattern, isNamed, placeKey } from '#nemesis';
+import { filesPattern, isNamed, printPlace } from '#nemesis';
 import { syncsEachWrite } from '#simulator/tracer';
 import { ERRNO } from '#simulator/tracer/constants';
 import type { BreakpointOwner } from '../code/breakpoints.ts';
@@ -109,7 +109,7 @@ export class PlaceTrap implements BreakpointOwner {
 
   #isMeant(thread: Thread, { place: seen, detail }: Visit): boolean {
     const { place, files } = this.rule;
-    if (place.kind === 'call' || place.kind === 'line') return placeKey(place) === placeKey(seen);
+    if (place.kind === 'call' || place.kind === 'line') return printPlace(place) === printPlace(seen);
     if (place.kind === 'text') return seen.kind === 'line' && detail.includes(place.text);
     if (place.kind !== 'within' || seen.kind !== 'call') return false;
     const isSync = (): boolean => seen.call === 'write' && syncsEachWrite(thread.tid, thread.args.descriptor ?? -1);

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { decodedText, durationMs, errorLine } from '#foundation';
 import { isWorker } from '../../subcommand/ask-owner.ts';
-import { runCommand } from '../../subcommand/run-command.ts';
+import { type CommandOutcome, runCommand } from '../../subcommand/run-command.ts';
 import { summarizeNight } from '../classify.ts';
+import { MemoryStarts } from '../memory-starts.ts';
 import { type NightRecord, type NightSummary, type Shard } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
 import { performNight } from '../perform-night.ts';
@@ -40,13 +41,19 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
   const startMs = performance.now();
   const nowMs = (): number => spentMs + performance.now() - startMs;
 
+  const regressions = files.earlier[0]?.findings.map(({ first }) => first) ?? [];
+  // The store of a worker ends with it, so its hunts start afresh.
+  const starts = isWorker() ? null : new MemoryStarts(store, [...regressions, ...done]);
   const records = await performNight({
     suite,
     done,
-    regressions: files.earlier[0]?.findings.map(({ first }) => first) ?? [],
+    regressions,
     nowMs,
     newSeed: () => randomInt(2 ** 31),
-    run: (request) => runCommand({ ...request, store, signal }),
+    run: (request) => {
+      const run = (memory?: string): Promise<CommandOutcome> => runCommand({ ...request, store, memory, signal });
+      return starts?.around(request, run) ?? run();
+    },
     shrink: async (record, leftMs) => {
       say(`shrinking ${record.fingerprint}`);
       await shrinkFinding(record, { store, leftMs, signal, shrinksPlan });

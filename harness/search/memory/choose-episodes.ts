@@ -1,0 +1,56 @@
+import type { Rng } from '#interfaces';
+import { allowsOutcome, anyScripted, type EpisodeEntry, familiesOfPair, familyOf, pairName } from '#nemesis';
+import type { HuntMemory } from './hunt-memory.ts';
+import { anyFamily } from './lesson-of-run.ts';
+import type { PlaceCell } from './place-table.ts';
+
+/** `faults`: the entries of the run's `--nemesis`. `count`: about the episodes that fit into the run. */
+export type EpisodeWish = Readonly<{ faults: readonly string[]; count: number; isAlone: boolean; rng: Rng }>;
+
+/** Of the episodes that are not for a place. Scripted ones are longer, so they get about half of the time. */
+const scriptedShare = { ofCluster: 2 / 5, alone: 2 / 3 } as const;
+/** Of the entries. Each gives two episodes. */
+const aimedShare = 1 / 7;
+
+const failoversWanted = 5;
+const chasesMax = 2;
+/** A system may have no leader. */
+const runsForPace = 4;
+
+/** The episodes of the next run: scripted ones, the pairs that are owed most, and faults at the places that were struck least. Pure. */
+export function chooseEpisodes(
+  memory: HuntMemory,
+  { faults, count, isAlone, rng }: EpisodeWish,
+): readonly EpisodeEntry[] {
+  const families = [...new Set(faults.map(familyOf))];
+  const isPossible = (cause: string): boolean =>
+    familiesOfPair(cause)?.every((family) => family === anyFamily || families.includes(family)) ?? true;
+  const isCommon = ({ count: times }: Pick<PlaceCell, 'count'>): boolean => times >= 3 * memory.episodes;
+  const aims = memory.places.choose(Math.round(count * aimedShare), {
+    isAllowed: (needs) => allowsOutcome(faults, needs),
+    isUsable: (cell) => isCommon(cell) || Object.keys(cell.causes).some(isPossible),
+    rng,
+  });
+  const share = scriptedShare[isAlone ? 'alone' : 'ofCluster'];
+  const slots = Array.from({ length: count - 2 * aims.length }, () => rng.fraction() < share);
+  const pairs = [...memory.pairs.choose(families, slots.filter((isScripted) => !isScripted).length, rng)];
+  const entries: EpisodeEntry[] = slots.map((isScripted) => ({
+    name: (isScripted ? null : pairs.shift()) ?? anyScripted,
+  }));
+  for (const { place, outcomes, causes } of aims) {
+    const likely = Object.entries(causes).filter(([cause]) => isPossible(cause));
+    const cause = weightedPick(likely, rng);
+    const [first, second = ''] = familiesOfPair(cause) ?? [];
+    const name = first === anyFamily ? pairName(rng.pick(families), second) : cause;
+    entries.splice(rng.int(0, entries.length), 0, { name, aim: { place, outcomes } });
+  }
+  // Each `chase` shows once how long a change of leader takes.
+  const chases = isAlone ? 0 : Math.min(chasesMax, failoversWanted - memory.failoversMs.length);
+  return [...Array.from({ length: memory.runs < runsForPace ? chases : 0 }, () => ({ name: 'chase' })), ...entries];
+}
+
+/** A cause that came twice as often is four times as likely, because many are only chance. */
+function weightedPick(counts: readonly (readonly [string, number])[], rng: Rng): string {
+  let left = rng.fraction() * counts.reduce((sum, [, count]) => sum + count ** 2, 0);
+  return counts.find(([, count]) => (left -= count ** 2) <= 0)?.[0] ?? anyScripted;
+}

@@ -1,0 +1,74 @@
+import { counted } from '#foundation';
+import type { Coverage, CoverageReport } from '../../coverage/index.ts';
+import { readPlaces } from '../../run/reached-places.ts';
+import { runFiles } from '../../run/run-store.ts';
+import type { PlanAttempt } from '../hunt-runs.ts';
+import { HuntMemory } from './hunt-memory.ts';
+import { type Lesson, lessonSchema } from './lesson.ts';
+import { lessonOf } from './lesson-of-run.ts';
+import { MemoryFile } from './memory-file.ts';
+import { type MemoryReport, memoryReport } from './memory-report.ts';
+
+/** `folder`: where the hunt adds what it learns. `from`: the folder with the memory that it begins with; null: it starts afresh. */
+export type MemoryPlace = Readonly<{ folder: string; from: string | null }>;
+
+/** What a part of a hunt tells the whole after each run. `coverage`: saved. `code`: its report. */
+export type Told = Readonly<{ lesson: Lesson; coverage: unknown; code: CoverageReport | null }>;
+
+/** Feeds the memory of one hunt, from its own runs or from those of workers, and keeps it in the store. */
+export class HuntLearning implements Disposable {
+  readonly memory: HuntMemory = new HuntMemory();
+  readonly #file: MemoryFile | null;
+  readonly #earlierRuns: number;
+  #toldCode: CoverageReport | null = null;
+
+  /** `place` undefined: it learns only the pace and the pairs, and keeps nothing. */
+  constructor(system: string, place: MemoryPlace | undefined, say: (line: string) => void) {
+    this.#file = place === undefined ? null : new MemoryFile(place.folder, system, this.memory);
+    const start = place === undefined || place.from === null ? null : new MemoryFile(place.from, system, this.memory);
+    const outcome = start?.load();
+    this.#earlierRuns = this.memory.runs;
+    if (outcome === 'loaded') say(`going on from ${counted(this.#earlierRuns, 'earlier run')}, in ${start?.path}`);
+    if (outcome === 'unreadable')
+      say(`${start?.path} is damaged or from a later release, so this hunt starts afresh and replaces it`);
+  }
+
+  /** Null: the runs go without it. */
+  get coverage(): Coverage | null {
+    return this.#file === null ? null : this.memory.coverage;
+  }
+
+  /** Call it in the order of the runs, while their files are there. */
+  learnFrom({ directory, course }: Pick<PlanAttempt, 'directory' | 'course'>): Lesson {
+    const files = directory === null ? null : runFiles(directory);
+    const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
+    const places = files === null || course === undefined ? [] : readPlaces(files);
+    const lesson = lessonOf(course, { places, freshNs }, this.memory);
+    (this.#file ?? this.memory).learn(lesson);
+    return lesson;
+  }
+
+  told(lesson: Lesson): Told {
+    return { lesson, coverage: this.memory.coverage.save(), code: this.report().coverage ?? null };
+  }
+
+  /** Takes what a worker has told. A lesson that is not valid is left out. */
+  take({ lesson, coverage, code }: Told): void {
+    const checked = lessonSchema.safeParse(lesson).data;
+    if (checked !== undefined) (this.#file ?? this.memory).learn(checked);
+    this.memory.coverage.merge(coverage);
+    this.#toldCode = code === null ? this.#toldCode : { ...code, lcov: null };
+  }
+
+  report(): Readonly<{ memory?: MemoryReport; coverage?: CoverageReport }> {
+    const coverage = (this.#file === null ? null : this.memory.coverage.report(this.#file.lcov)) ?? this.#toldCode;
+    return {
+      ...(this.memory.episodes > 0 && { memory: memoryReport(this.memory, this.#earlierRuns) }),
+      ...(coverage !== null && { coverage }),
+    };
+  }
+
+  [Symbol.dispose](): void {
+    this.#file?.[Symbol.dispose]();
+  }
+}

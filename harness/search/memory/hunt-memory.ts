@@ -1,0 +1,65 @@
+import * as z from 'zod/mini';
+import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
+import type { Lesson } from './lesson.ts';
+import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
+import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
+
+/** The content of a file in `store/hunts`. */
+export type SavedMemory = Readonly<{
+  version: 1;
+  runs: number;
+  episodes: number;
+  failoversMs: readonly number[];
+  pairs: SavedPairs;
+  places: readonly PlaceCell[];
+  coverage: SavedCoverage;
+}>;
+
+const schema = z.object({
+  version: z.literal(1),
+  runs: z.number(),
+  episodes: z.number(),
+  failoversMs: z.array(z.number()),
+  pairs: pairsSchema,
+  places: placesSchema,
+  coverage: z.unknown(),
+});
+
+/** Few enough that a new build with other timeouts soon has its own pace. */
+const failoversMax = 25;
+
+/** What the runs of a system have tried and reached, in this hunt and in those that it goes on from. */
+export class HuntMemory {
+  readonly coverage: Coverage = new Coverage();
+  pairs: PairTable = new PairTable();
+  places: PlaceTable = new PlaceTable();
+  runs = 0;
+  episodes = 0;
+  /** The times that the latest changes of leader took. */
+  failoversMs: readonly number[] = [];
+
+  /** Takes the result of `save` in place of its own tables. False: it is damaged or from a later release, and nothing has changed. */
+  adopt(saved: unknown): boolean {
+    const known = schema.safeParse(saved).data;
+    if (known === undefined) return false;
+    this.coverage.merge(known.coverage);
+    this.pairs = new PairTable(known.pairs);
+    this.places = new PlaceTable(known.places);
+    ({ runs: this.runs, episodes: this.episodes, failoversMs: this.failoversMs } = known);
+    return true;
+  }
+
+  learn(lesson: Lesson): void {
+    this.runs += 1;
+    this.episodes += lesson.episodes.length;
+    this.failoversMs = [...this.failoversMs, ...lesson.failoversMs.filter((ms) => ms !== null)].slice(-failoversMax);
+    this.pairs.learn(lesson);
+    this.places.learn(lesson);
+  }
+
+  save(): SavedMemory {
+    const { runs, episodes, failoversMs } = this;
+    const tables = { pairs: this.pairs.save(), places: this.places.save(), coverage: this.coverage.save() };
+    return { version: 1, runs, episodes, failoversMs, ...tables };
+  }
+}

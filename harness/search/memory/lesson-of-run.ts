@@ -1,0 +1,117 @@
+import type { Op } from '#checker';
+import type { Place, ReachedPlace } from '#interfaces';
+import { familyOf, faultName, pairName, placeRuleOf } from '#nemesis';
+import { type FaultWindow, nemesisEvent } from '../../judge/fault-windows.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import type { HuntMemory } from './hunt-memory.ts';
+import type { Lesson } from './lesson.ts';
+
+/** In the cause of a place, a step that does not matter. */
+export const anyFamily = '*';
+
+/** The faults of a dense run, as far as a hunt learns from them. Times are those of the history. */
+export type Course = Pick<Lesson, 'failoversMs' | 'aims'> &
+  Readonly<{
+    episodes: readonly Readonly<{ name: string; startNs: number; endNs: number; isEffective: boolean }>[];
+    /** Each injection and heal. */
+    changes: readonly Readonly<{ family: string; atNs: number }>[];
+  }>;
+
+/** What the nodes have done in the run. `freshNs`: when they reached code that is new to the hunt. */
+export type Reach = Readonly<{ places: readonly ReachedPlace[]; freshNs: readonly number[] }>;
+
+const noCourse: Course = { episodes: [], changes: [], failoversMs: [], aims: [] };
+/** Everything is new to the first episodes. */
+const episodesBeforeNews = 30;
+/** A place is rare if the nodes come there less than once in so many episodes. */
+const episodesPerRarePlace = 30;
+
+/** Pure. */
+export function courseOf(
+  ops: readonly Op[],
+  windows: readonly FaultWindow[],
+  { schedule }: Pick<RunPlan, 'schedule'>,
+): Course {
+  const stepOf = ({ number }: FaultWindow) => schedule[number - 1];
+  const isAim = ({ fault }: FaultWindow): boolean => fault !== null && placeRuleOf(fault) !== null;
+  const planned = windows.filter((window) => stepOf(window)?.isLastTry !== true);
+  const steps = planned.filter((window) => !isAim(window));
+  const openings = planned.filter((window) => stepOf(window)?.episode !== undefined);
+  const lastNs = Math.max(0, ...planned.map(({ healedNs, endNs }) => healedNs ?? endNs));
+  return {
+    failoversMs: failoversMs(ops, schedule),
+    episodes: openings.map((opening, at) => {
+      const next = openings[at + 1];
+      const own = steps.filter(
+        ({ number }) => number >= opening.number && number < (next?.number ?? Number.POSITIVE_INFINITY),
+      );
+      return {
+        name: stepOf(opening)?.episode ?? '',
+        startNs: opening.injectedNs,
+        endNs: next?.injectedNs ?? lastNs,
+        isEffective: own.length >= 2 && own.slice(0, 2).every(({ outcome }) => outcome === 'effective'),
+      };
+    }),
+    changes: steps
+      .flatMap(({ fault, injectedNs, endNs }) => {
+        if (fault === null) return [];
+        // An action does nothing when it ends.
+        return [injectedNs, ...(fault.kind === 'action' ? [] : [endNs])].map((atNs) => ({
+          family: familyOf(faultName(fault)),
+          atNs,
+        }));
+      })
+      .toSorted((one, other) => one.atNs - other.atNs),
+    aims: planned.flatMap(({ fault, outcome }) => {
+      const place = fault === null ? undefined : placeRuleOf(fault)?.place;
+      if (fault === null || !('variant' in fault) || place === undefined || !isExact(place)) return [];
+      return [{ place, outcome: fault.variant, isStruck: outcome === 'effective' }];
+    }),
+  };
+}
+
+/** `memory` has not learned it yet. Pure. */
+export function lessonOf(course: Course | undefined, { places, freshNs }: Reach, memory: HuntMemory): Lesson {
+  const { episodes, changes, failoversMs: failovers, aims } = course ?? noCourse;
+  const isRare = ({ place, count }: ReachedPlace): boolean =>
+    (memory.places.countAt(place) + count) * episodesPerRarePlace < memory.episodes;
+  const newsNs = [
+    ...freshNs,
+    ...places.filter(isRare).flatMap(({ occurrences }) => occurrences.map(({ atNs }) => atNs)),
+  ];
+  const causesAt = (atNs: number): readonly string[] => {
+    const episode = episodes.find(({ startNs, endNs }) => atNs >= startNs && atNs < endNs);
+    const change = changes.findLast((one) => one.atNs <= atNs);
+    return episode === undefined || change === undefined ? [] : [episode.name, pairName(anyFamily, change.family)];
+  };
+  return {
+    failoversMs: failovers,
+    episodes: episodes.map(({ name, startNs, endNs, isEffective }) => ({
+      name,
+      isEffective,
+      isNews: memory.episodes >= episodesBeforeNews && newsNs.some((atNs) => atNs >= startNs && atNs < endNs),
+    })),
+    places: places.map(({ place, fingerprint, count, occurrences }) => ({
+      place,
+      fingerprint,
+      count,
+      causes: [...new Set(occurrences.flatMap(({ atNs }) => causesAt(atNs)))],
+    })),
+    aims,
+  };
+}
+
+function isExact(place: Readonly<{ kind: string }>): place is Place {
+  return ['call', 'function', 'line'].includes(place.kind);
+}
+
+function failoversMs(ops: readonly Op[], schedule: RunPlan['schedule']): Lesson['failoversMs'] {
+  return ops.flatMap((op) => {
+    const event = nemesisEvent(op);
+    if (event?.phase !== 'inject' || event.cue?.on !== 'leader-change') return [];
+    // Only at the start of an episode is the rest of the cluster healthy.
+    const before = schedule[event.window - 1];
+    if (before?.isOpening !== true || before.untilStep !== 1 || schedule[event.window]?.aim !== 'leader') return [];
+    return [event.cue.node === null ? null : event.cue.waitedMs];
+  });
+}

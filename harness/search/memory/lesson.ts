@@ -1,0 +1,37 @@
+/** What one run teaches a hunt. Lessons are plain data that add up, so hunts on several machines can share them. */
+import * as z from 'zod/mini';
+import type { Place } from '#interfaces';
+import { diskCalls } from '#nemesis';
+
+const name = z.string().check(z.maxLength(2000));
+const count = z.number().check(z.nonnegative());
+
+export const placeSchema: z.ZodMiniType<Place> = z.union([
+  z.object({
+    kind: z.literal('call'),
+    call: z.enum(diskCalls),
+    files: name,
+    stack: z.array(name),
+  }),
+  z.object({ kind: z.literal('function'), name }),
+  z.object({ kind: z.literal('line'), words: name }),
+]);
+
+export type Lesson = Readonly<{
+  /** For each leader that the run has removed to wait for the next one, the time that this took; null: none came. */
+  failoversMs: readonly (number | null)[];
+  /** `isEffective`: both steps of a pair took effect. `isNews`: the nodes reached new code or a rare place. */
+  episodes: readonly Readonly<{ name: string; isEffective: boolean; isNews: boolean }>[];
+  /** `causes`: the episodes in which the nodes were seen there, and `*>FAMILY` for the steps just before. */
+  places: readonly Readonly<{ place: Place; fingerprint: string; count: number; causes: readonly string[] }>[];
+  /** The faults that have waited at a place. */
+  aims: readonly Readonly<{ place: Place; outcome: string; isStruck: boolean }>[];
+}>;
+
+/** For a lesson from another machine. */
+export const lessonSchema: z.ZodMiniType<Lesson> = z.object({
+  failoversMs: z.array(z.nullable(count)),
+  episodes: z.array(z.object({ name, isEffective: z.boolean(), isNews: z.boolean() })),
+  places: z.array(z.object({ place: placeSchema, fingerprint: name, count, causes: z.array(name) })),
+  aims: z.array(z.object({ place: placeSchema, outcome: name, isStruck: z.boolean() })),
+});

@@ -1,0 +1,47 @@
+import { counted } from '#foundation';
+import type { Place } from '#interfaces';
+import { familiesOfPair, placeText } from '#nemesis';
+import type { HuntMemory } from './hunt-memory.ts';
+import type { SavedPairs } from './pair-table.ts';
+
+/** What a hunt has combined and struck, together with the `earlierRuns` that it went on from. Of functions and lines it lists only the struck ones. */
+export type MemoryReport = Readonly<{
+  earlierRuns: number;
+  pairs: SavedPairs;
+  places: readonly Readonly<{
+    kind: Place['kind'];
+    text: string;
+    count: number;
+    strikes: Readonly<Record<string, number>>;
+  }>[];
+}>;
+
+export function memoryReport({ pairs, places }: HuntMemory, earlierRuns: number): MemoryReport {
+  return {
+    earlierRuns,
+    pairs: pairs.save(),
+    places: places
+      .save()
+      .filter(({ place, strikes }) => place.kind === 'call' || Object.keys(strikes).length > 0)
+      .map(({ place, count, strikes }) => ({ kind: place.kind, text: placeText(place), count, strikes })),
+  };
+}
+
+export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): readonly string[] {
+  const families = new Set(Object.keys(pairs).flatMap((name) => familiesOfPair(name) ?? []));
+  const effective = Object.values(pairs).filter((cell) => cell.effective > 0).length;
+  const calls = places.filter(({ kind }) => kind === 'call');
+  const struck = calls.filter(({ strikes }) => Object.keys(strikes).length > 0).length;
+  const others = places.length - calls.length;
+  const since = earlierRuns === 0 ? '' : `, with ${counted(earlierRuns, 'earlier run')}`;
+  return [
+    ...(families.size === 0
+      ? []
+      : [`Pairs of faults that took effect${since}: ${effective} of ${families.size ** 2}.`]),
+    ...(places.length === 0
+      ? []
+      : [
+          `Places struck${since}: ${struck} of ${counted(calls.length, 'call')} to the disk, and ${others} in rare functions or at rare lines.`,
+        ]),
+  ];
+}

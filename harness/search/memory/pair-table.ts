@@ -1,0 +1,64 @@
+import * as z from 'zod/mini';
+import type { Rng } from '#interfaces';
+import { familiesOfPair, pairName, weightOfFamily } from '#nemesis';
+import type { Lesson } from './lesson.ts';
+
+/** The episodes of one pair: all, those in which both steps took effect, and those that reached new code or a rare place. */
+export type PairCell = Readonly<{ tries: number; effective: number; news: number }>;
+
+export type SavedPairs = Readonly<Record<string, PairCell>>;
+
+export const pairsSchema: z.ZodMiniType<SavedPairs> = z.record(
+  z.string(),
+  z.object({ tries: z.number(), effective: z.number(), news: z.number() }),
+);
+
+const untried: PairCell = { tries: 0, effective: 0, news: 0 };
+/** A try without an effect counts this much, so that a pair that cannot work is given up. */
+const missShare = 1 / 3;
+/** A pair whose every episode brings news gets so many times its share. */
+const newsFactor = 4;
+
+/** Counts the episodes of each pair of families, and chooses those that are owed most. Pure. */
+export class PairTable {
+  readonly #cells: Map<string, PairCell>;
+
+  constructor(saved: SavedPairs = {}) {
+    this.#cells = new Map(Object.entries(saved));
+  }
+
+  save(): SavedPairs {
+    return Object.fromEntries(this.#cells);
+  }
+
+  learn({ episodes }: Pick<Lesson, 'episodes'>): void {
+    for (const { name, isEffective, isNews } of episodes) {
+      if (familiesOfPair(name) === null) continue;
+      const { tries, effective, news } = this.#cells.get(name) ?? untried;
+      this.#cells.set(name, {
+        tries: tries + 1,
+        effective: effective + Number(isEffective),
+        news: news + Number(isNews),
+      });
+    }
+  }
+
+  /** Untried pairs come first. After that each gets tries by the weights of its families, and more for its news. */
+  choose(families: readonly string[], count: number, rng: Rng): readonly string[] {
+    const cells = rng
+      .shuffled(families.flatMap((first) => families.map((second) => [first, second] as const)))
+      .map(([first, second]) => {
+        const name = pairName(first, second);
+        const { tries, effective, news } = this.#cells.get(name) ?? untried;
+        const weight = weightOfFamily(first) * weightOfFamily(second) * (1 + ((newsFactor - 1) * news) / (tries + 2));
+        return { name, weight, spent: effective + missShare * (tries - effective) };
+      });
+    // Light pairs wait a little even for their first try.
+    const debt = ({ spent, weight }: (typeof cells)[number]): number => (spent + 1 / 4) / weight;
+    return Array.from({ length: cells.length === 0 ? 0 : count }, () => {
+      const next = cells.reduce((best, cell) => (debt(cell) < debt(best) ? cell : best));
+      next.spent += 1;
+      return next.name;
+    });
+  }
+}
