@@ -50,7 +50,10 @@ describe.skipIf(isSupervisorAbsent)('coverage of a C program', { timeout: 120_00
     execFileSync(join(folder, 'counted'));
     const gcov = execFileSync('gcov', ['--stdout', 'counted-covered.gcda'], { cwd: folder, encoding: 'utf8' });
     // A label has no instruction.
-    const theirs = Array.from(gcov.matchAll(/^ *(#####|\d+)\*?: *(\d+):(?! *(?:case|default)\b)/gm), ([, count, line]) => `DA:${line},${Number(count !== '#####')}`);
+    const theirs = Array.from(
+      gcov.matchAll(/^ *(#####|\d+)\*?: *(\d+):(?! *(?:case|default)\b)/gm),
+      ([, count, line]) => `DA:${line},${Number(count !== '#####')}`,
+    );
     const ours = readFileSync(lcov, 'utf8').split('\n');
     expect(theirs.length).toBeGreaterThan(50);
     expect(theirs.filter((line) => !ours.includes(line)).length).toBeLessThan(0.05 * theirs.length);
@@ -70,6 +73,21 @@ describe.skipIf(isSupervisorAbsent)('coverage of a C program', { timeout: 120_00
     build('blocks', 'covered.c', '-O2');
     expect(await added('blocks', second)).not.toEqual([]);
     expect(second.report(lcov)?.programs).toMatchObject([{ name: 'blocks', unit: 'block' }, { name: 'lines' }]);
+  });
+
+  test('finds the server of a container, and not the tools that its script runs', async () => {
+    const coverage = new Coverage();
+    const sources = { image: '/', programs: folder };
+    using covered = await simulate('mounts.py', {
+      args: ['--call', 'serve_in_container'],
+      sources,
+      coverage: coverage.option,
+    });
+    coverage.add(runFiles(covered.directory));
+    expect([covered.logs[1], coverage.report(lcov)?.programs]).toMatchObject([
+      output,
+      [{ name: 'lines', unit: 'line' }],
+    ]);
   });
 
   test('says why a program has none', async () => {

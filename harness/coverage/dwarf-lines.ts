@@ -11,6 +11,9 @@ const leftOut = new RegExp(
   ].join('|'),
 );
 
+/** Stands before a name whose folder another row has to tell. */
+const unknownFolder = '?/';
+
 /** A line table, with its rows in threes: the address, the number of the path, and the line. */
 type Unit = Readonly<{ paths: string[]; rows: number[] }>;
 
@@ -23,7 +26,7 @@ export type CodeFile = Readonly<{
 
 /** The statements of a program that has debug information, outside the standard libraries. @throws NotCoverable */
 export async function dwarfLines(file: CodeFile): Promise<LineRows> {
-  const units = await lineTables(file);
+  const units = withFolders(await lineTables(file));
   const isRelative = units.some(({ paths }) => paths.some((path) => !path.startsWith('/') && !leftOut.test(path)));
   const folders = isRelative ? await unitFolders(file) : [];
   const rows = new LineRows();
@@ -42,13 +45,27 @@ export async function dwarfLines(file: CodeFile): Promise<LineRows> {
   return rows;
 }
 
+/** Replaces `unknownFolder` by that of a file with the same name, if possible in the same table. Otherwise the file is left out. */
+function withFolders(units: readonly Unit[]): readonly Unit[] {
+  const isKnown = (path: string): boolean => !path.startsWith(unknownFolder);
+  const all = [...new Set(units.flatMap(({ paths }) => paths.filter(isKnown)))];
+  return units.map(({ paths, rows }) => {
+    const whole = (path: string): string => {
+      const isSame = (one: string): boolean => isKnown(one) && one.endsWith(path.slice(unknownFolder.length - 1));
+      return paths.find(isSame) ?? all.find(isSame) ?? '<unknown>';
+    };
+    return { rows, paths: paths.map((path) => (isKnown(path) ? path : whole(path))) };
+  });
+}
+
 async function lineTables({ path, isCode, signal }: CodeFile): Promise<readonly Unit[]> {
   const units: Unit[] = [];
   let unit: Unit = { paths: [], rows: [] };
   let current = 0;
   /** Null: a sequence begins. The linker leaves the rows of code that it has dropped, from the address 0 on. */
   let isKept: boolean | null = null;
-  const numberOf = (name: string): number => (unit.paths.includes(name) ? unit.paths.indexOf(name) : unit.paths.push(name) - 1);
+  const numberOf = (name: string): number =>
+    unit.paths.includes(name) ? unit.paths.indexOf(name) : unit.paths.push(name) - 1;
   const onLine = (line: string): void => {
     const [, name, number, address, rest] = /^(\S.*?) +(\d+|-) +(0x[\da-f]+|0)\b(.*)/.exec(line) ?? [];
     if (name === undefined) {
@@ -64,10 +81,7 @@ async function lineTables({ path, isCode, signal }: CodeFile): Promise<readonly 
       isKept ??= isCode(Number(address));
       if (!isKept || rest?.trimEnd().endsWith('x') !== true || !isCode(Number(address))) return;
       // A sequence begins in the table's file 1, for which readelf prints no heading.
-      if (unit.paths[current]?.endsWith(name) !== true) {
-        const found = unit.paths.findIndex((one) => one.endsWith(`/${name}`));
-        current = found < 0 ? numberOf(name) : found;
-      }
+      if (unit.paths[current]?.endsWith(name) !== true) current = numberOf(`${unknownFolder}${name}`);
       unit.rows.push(Number(address), current, Number(number));
     }
   };
@@ -87,6 +101,7 @@ async function unitFolders({ path, signal }: CodeFile): Promise<readonly string[
   };
   await binutils('readelf', { args: ['--wide', '--debug-dump=info', '--dwarf-depth=1', path], signal, onLine });
   const folders = new Map<number, string>();
-  for (const { table, folder } of units) if (table !== undefined) folders.set(table, folder ?? folders.get(table) ?? '');
+  for (const { table, folder } of units)
+    if (table !== undefined) folders.set(table, folder ?? folders.get(table) ?? '');
   return [...folders].toSorted(([one], [other]) => one - other).map(([, folder]) => folder);
 }

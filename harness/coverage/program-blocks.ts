@@ -6,10 +6,19 @@ import { type CodeFile, dwarfLines } from './dwarf-lines.ts';
 import { goLines } from './go-lines.ts';
 
 /** Texts in a program that tell that its own code is not the node's. V8 also copies its code, and would copy the breakpoints. */
-const ofRuntimes = ['JLI_Launch', 'JNI_CreateJavaVM', 'Py_BytesMain', '_MEIPASS', 'hostfxr_main', 'v8::Isolate', '_ZN2v87Isolate'];
+const ofRuntimes = [
+  'JLI_Launch',
+  'JNI_CreateJavaVM',
+  'Py_BytesMain',
+  '_MEIPASS',
+  'hostfxr_main',
+  'v8::Isolate',
+  '_ZN2v87Isolate',
+];
 const ofSelfChecks = ['FIPS integrity test failed', 'BORINGSSL_bcm_text_hash'];
 /** The standard libraries of C++ and Rust, and what compilers add. */
-const libraries = `std core alloc __gnu_cxx __cxxabiv1 __rustc gimli addr2line object miniz_oxide adler2? memchr rustc_demangle hashbrown
+const libraries =
+  `std core alloc __gnu_cxx __cxxabiv1 __rustc gimli addr2line object miniz_oxide adler2? memchr rustc_demangle hashbrown
   panic_unwind compiler_builtins`.replaceAll(/\s+/g, '|');
 const primitives = String.raw`\[|(?:[A-Z]|[iuf]\d+|[iu]size|str|char|bool|\(\))[ >]`;
 const libraryName = new RegExp(
@@ -48,11 +57,21 @@ async function nativeBlocks(path: string, signal: AbortSignal): Promise<Blocks> 
   const functions = await ownFunctions(file);
   const lineBytes = (sections.get('.debug_line') ?? sections.get('.zdebug_line'))?.size ?? 0;
   const rows = lineBytes > 0 && lineBytes <= lineBytesMax ? await dwarfLines(file) : null;
-  if (rows?.isEmpty === false) return rows.blocks(language, functions.filter(({ name }) => !splitName.test(name)));
+  if (rows?.isEmpty === false)
+    return rows.blocks(
+      language,
+      functions.filter(({ name }) => !splitName.test(name)),
+    );
   if (!sections.has('.symtab') && (language === 'rust' || !sections.has('.interp')))
     throw new NotCoverable('is stripped, so its code cannot be told from the standard library in it');
   const blocks = await basicBlocks(file, language, functions);
-  return { ...blocks, functions: await demangled(blocks.functions, signal) };
+  return {
+    ...blocks,
+    functions: await demangled(
+      blocks.functions.filter(({ name }) => !splitName.test(name)),
+      signal,
+    ),
+  };
 }
 
 /** In ascending order, with one name for each. */
@@ -75,8 +94,15 @@ async function demangled<Named extends Readonly<{ name: string }>>(
   if (mangled.length === 0) return functions;
   const lines: string[] = [];
   const args = ['--no-params', '--no-verbose'];
-  await binutils('c++filt', { args, input: `${mangled.join('\n')}\n`, signal, onLine: (line) => void lines.push(line) });
-  const names = new Map(mangled.map((name, place) => [name, `${lines[place] ?? name}${splitName.exec(name)?.[0] ?? ''}`]));
+  await binutils('c++filt', {
+    args,
+    input: `${mangled.join('\n')}\n`,
+    signal,
+    onLine: (line) => void lines.push(line),
+  });
+  const names = new Map(
+    mangled.map((name, place) => [name, `${lines[place] ?? name}${splitName.exec(name)?.[0] ?? ''}`]),
+  );
   return functions.map((one) => ({ ...one, name: names.get(one.name) ?? one.name }));
 }
 

@@ -27,7 +27,8 @@ type Patched = Readonly<{ batch: Batch; writes: ReadonlyMap<number, Buffer> }>;
 const patchedAtExec = new WeakMap<Int32Array, Patched>();
 const int3 = 0xcc;
 const pageBytes = 4096;
-const chunk = Buffer.alloc(64 * pageBytes);
+const chunkPages = 64;
+const chunk = Buffer.alloc(chunkPages * pageBytes);
 
 /**
  * The breakpoints in one address space. Each fires once. Several owners may have one at the same address, and none can notice another.
@@ -171,20 +172,21 @@ export class Breakpoints {
   /** Replaces the byte at each address. Pages that follow each other take one read and one write. */
   #patch(process: Process, addresses: Int32Array, replace: Replace, writes?: Map<number, Buffer>): void {
     if (addresses.length === 0) return;
-    const inMemory = (place: number): number => this.entry + (addresses[place] ?? Number.POSITIVE_INFINITY);
-    const pageOf = (place: number): number => Math.floor(inMemory(place) / pageBytes);
+    const { entry } = this;
+    const pageAt = (place: number): number => Math.floor((entry + (addresses[place] ?? Number.NaN)) / pageBytes);
     withMemory(process, (memory) => {
-      for (let first = 0, end = 1; first < addresses.length; first = end++) {
-        const start = inMemory(first);
-        while (inMemory(end) - start < chunk.length && pageOf(end) <= pageOf(end - 1) + 1) end += 1;
-        const length = inMemory(end - 1) - start + 1;
-        readSync(memory, chunk, 0, length, start);
+      for (let first = 0, end = 0; first < addresses.length; first = end) {
+        for (let page = pageAt(first); pageAt(end) === page && page < pageAt(first) + chunkPages; page++)
+          end = lastAtMost(addresses, (page + 1) * pageBytes - 1 - entry) + 1;
+        const start = addresses[first] ?? 0;
+        const length = (addresses[end - 1] ?? 0) - start + 1;
+        readSync(memory, chunk, 0, length, entry + start);
         for (let place = first; place < end; place++) {
-          const at = inMemory(place) - start;
-          chunk[at] = replace(chunk[at] ?? int3, place, addresses[place] ?? 0);
+          const address = addresses[place] ?? 0;
+          chunk[address - start] = replace(chunk[address - start] ?? int3, place, address);
         }
-        this.#write(memory, chunk.subarray(0, length), start - this.entry);
-        writes?.set(start - this.entry, Buffer.from(chunk.subarray(0, length)));
+        this.#write(memory, chunk.subarray(0, length), start);
+        writes?.set(start, Buffer.from(chunk.subarray(0, length)));
       }
     });
   }

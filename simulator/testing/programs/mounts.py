@@ -11,6 +11,11 @@ def shell(node, script):
     time.sleep(1)
 
 
+def serve_in_container():
+    install('n2', {'kind': 'volume', 'target': '/mnt', 'name': 'programs', 'source': 'programs'})
+    shell('n2', 'mkdir /mnt/made && BIND=yes exec /mnt/lines')
+
+
 def through_links(real, *sources):
     """n2 mounts the sources on its disk, and n3 as volumes. n1 is a process, and makes its own links."""
     for node, kind in [('n2', 'disk'), ('n3', 'volume')]:
