@@ -61,7 +61,7 @@ tellCommand({
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   files: [...world.files].toSorted(),
   ...(request.listsSeen === true && { seen: [...world.seen] }),
-  ...(request.placesPaceMs !== undefined && { places: world.aim.reached }),
+  ...(request.listsPlaces !== undefined && { places: world.aim.reached }),
   ...(inspected !== undefined && { inspected }),
   ...(offDisk.length > 0 && { offDisk }),
   machine: { processor: seenProcessor, lowLimits },

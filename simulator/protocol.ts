@@ -47,8 +47,8 @@ export type SimulationRequest = Readonly<{
   earlierFiles?: Readonly<Record<string, string>>;
   /** Whether the end has `seen` (default: false). */
   listsSeen?: boolean;
-  /** With it, the end has `places`. The steady work of a node recurs within this time. */
-  placesPaceMs?: number;
+  /** With it, the end has `places`. The steady work of a node recurs within `paceMs`. */
+  listsPlaces?: Readonly<{ paceMs: number; hasFunctions: boolean }>;
   /** The functions that the user has named, which the programs must have (default: none). */
   namedFunctions?: readonly string[];
   /** What the command has prepared for the controller. */
@@ -133,7 +133,7 @@ export type SimulationEnd = Readonly<{
   files: readonly string[];
   /** Only with `listsSeen`: the paths outside the run whose status they asked for. */
   seen?: readonly string[];
-  /** Only with `placesPaceMs`. */
+  /** Only with `listsPlaces`. */
   places?: readonly ReachedPlace[];
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;

@@ -59,8 +59,11 @@ export type SimulationOptions = Readonly<{
   hasNewImages?: boolean;
   /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */
   capture?: string;
-  /** Whether a simulated run of a definition leaves a list of the places that it has reached, for `readPlaces` (default: false). */
-  listsPlaces?: boolean;
+  /**
+   * Whether a simulated run of a definition leaves a list of the places that it has reached, for `readPlaces` (default: false). `calls` leaves
+   * out the entries of functions, which cost the most time.
+   */
+  listsPlaces?: boolean | 'calls';
   /** Present: the run notes which code of its nodes it reaches. That does not change it. */
   coverage?: CoverageOption;
 }>;

@@ -64,7 +64,7 @@ export async function superviseRun(
   early: EarlyEnd | null = null,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
-  const { repeats, earlierFiles, hasNewImages = false, capture, coverage, onPaths } = simulation;
+  const { repeats, earlierFiles, hasNewImages = false, capture, coverage, onPaths, listsPlaces = false } = simulation;
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
   const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
   const stored = repeats === undefined ? null : readSimulationRecord(runFiles(repeats));
@@ -107,7 +107,9 @@ export async function superviseRun(
       shown: place === null ? [] : [dirname(resolve(profile.source))],
       ...(earlierFiles !== undefined && { earlierFiles }),
       ...(onPaths !== undefined && { listsSeen: true }),
-      ...(simulation.listsPlaces === true && { placesPaceMs: plan.nemesisIntervalMs / 2 }),
+      ...(listsPlaces !== false && {
+        listsPlaces: { paceMs: plan.nemesisIntervalMs / 2, hasFunctions: listsPlaces === true },
+      }),
       // A new build may have lost a function. Then the run is only `unknown`.
       ...(repeats === undefined && { namedFunctions: namedFunctions(plan.when ?? '') }),
       ...(coverage !== undefined && { coverage: { nodes: system.nodes, file: basename(files.coverage) } }),

@@ -23,7 +23,8 @@ export class Aim {
   readonly #world: World;
   #armed: readonly PlaceTrap[] = [];
   #historyNs = 0;
-  #listing: Readonly<{ list: PlaceList; functions: RareFunctions; sinceNs: number; paceNs: number }> | null = null;
+  #listing: Readonly<{ list: PlaceList; functions: RareFunctions | null; sinceNs: number; paceNs: number }> | null =
+    null;
 
   constructor(world: World) {
     this.#world = world;
@@ -33,7 +34,7 @@ export class Aim {
   get reached(): readonly ReachedPlace[] {
     if (this.#listing === null) return [];
     const { list, functions, sinceNs, paceNs } = this.#listing;
-    const { steady, doubtful } = functions;
+    const { steady, doubtful } = functions ?? { steady: new Set(), doubtful: new Set() };
     const linesMax = (this.#world.agenda.nowNs - sinceNs) / paceNs / 2;
     return list.all.filter(({ place, count }) => {
       if (place.kind === 'function') return !steady.has(place.name) && !doubtful.has(place.name);
@@ -48,10 +49,11 @@ export class Aim {
   /** The first start of the nodes is over. No fault can strike before, so the list begins here. */
   beginServing(): UnknownFunction | null {
     const { request, agenda } = this.#world;
-    if (request.placesPaceMs !== undefined) {
+    if (request.listsPlaces !== undefined) {
       const list = new PlaceList(this.#historyNs);
-      const paceNs = request.placesPaceMs * MS;
-      this.#listing = { list, functions: new RareFunctions(this.#world, list, paceNs), sinceNs: agenda.nowNs, paceNs };
+      const paceNs = request.listsPlaces.paceMs * MS;
+      const functions = request.listsPlaces.hasFunctions ? new RareFunctions(this.#world, list, paceNs) : null;
+      this.#listing = { list, functions, sinceNs: agenda.nowNs, paceNs };
     }
     return request.namedFunctions?.map((name) => this.#unknown(name)).find((one) => one !== null) ?? null;
   }
@@ -83,7 +85,7 @@ export class Aim {
     for (const trap of watching) trap.atAnyCall(thread);
     const traps = watching.filter(({ isAtFunction }) => !isAtFunction);
     const listing = thread.host.isEnding ? null : this.#listing;
-    listing?.functions.atCall(thread, opensOnDisk);
+    listing?.functions?.atCall(thread, opensOnDisk);
     if (listing === null && traps.length === 0) return proceed();
     const lines = traps.some(({ isAtLine }) => isAtLine) ? 'all' : listing === null ? 'none' : 'without-functions';
     const visit = placeOfCall(thread, lines);

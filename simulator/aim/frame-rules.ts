@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { RemoteMemory } from '#simulator/tracer';
 import { PT_GNU_EH_FRAME, PT_LOAD } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
+import { withSections } from '../code/program-functions.ts';
 import type { Thread } from '../processes/thread.ts';
 
 /**
@@ -13,18 +14,30 @@ export type FrameRule = Readonly<{ register: 'rsp' | 'rbp' | null; offset: numbe
 /** The rule of a function that keeps a frame pointer. */
 export const framePointerRule: FrameRule = { register: 'rbp', offset: 16, savedBaseAt: -16 };
 
-/** DWARF's numbers of registers, and the layout of `.eh_frame_hdr` with 32-bit numbers. No C header has them. */
+/** DWARF's numbers of registers, and the layouts of `.eh_frame_hdr` and of an entry of `.eh_frame` with 32-bit numbers. No C header has them. */
 const dwarf = { rbp: 6, rsp: 7, returnAddress: 16 } as const;
 const index = { header: '011b033b', count: 8, rows: 12, rowBytes: 8 } as const;
+const entry = { common: 4, start: 8, size: 12 } as const;
 const entryBytesMax = 2 ** 16;
 
 /**
  * The rule at an instruction of a program or library. It comes from the table for exceptions, which C, C++ and Rust have in memory even
  * without frame pointers and debug information. Null: no table has the address.
  */
-export function frameRuleAt({ tid, memory }: Thread, address: number): FrameRule | null {
+export function frameRuleAt(thread: Thread, address: number): FrameRule | null {
+  const { tid, memory } = thread;
   const table = tableOf(readFileSync(`/proc/${tid}/maps`, 'latin1'), memory, address);
-  if (table === null || memory.read(table, 4).toString('hex') !== index.header) return null;
+  const entryAt = table === null ? searchedEntry(thread, address) : indexedEntry(memory, table, address);
+  if (entryAt === null) return null;
+  const distance = address - (entryAt + entry.start + memory.readInt(entryAt + entry.start));
+  if (distance < 0 || distance >= memory.readInt(entryAt + entry.size)) return null;
+  const recordAt = (at: number): Buffer => memory.read(at + 4, Math.min(entryBytesMax, memory.readInt(at) >>> 0));
+  return ruleIn(recordAt(entryAt + entry.common - memory.readInt(entryAt + entry.common)), recordAt(entryAt), distance);
+}
+
+/** The last entry that begins at or before the address. */
+function indexedEntry(memory: RemoteMemory, table: number, address: number): number | null {
+  if (memory.read(table, 4).toString('hex') !== index.header) return null;
   const field = (row: number, at: number): number =>
     table + memory.readInt(table + index.rows + index.rowBytes * row + at);
   let [low, high] = [0, memory.readInt(table + index.count)];
@@ -33,10 +46,24 @@ export function frameRuleAt({ tid, memory }: Thread, address: number): FrameRule
     if (field(middle, 0) <= address) low = middle;
     else high = middle;
   }
-  const [distance, entryAt] = [address - field(low, 0), field(low, 4)];
-  if (distance < 0 || distance >= memory.readInt(entryAt + 12)) return null;
-  const recordAt = (at: number): Buffer => memory.read(at + 4, Math.min(entryBytesMax, memory.readInt(at) >>> 0));
-  return ruleIn(recordAt(entryAt + 4 - memory.readInt(entryAt + 4)), recordAt(entryAt), distance);
+  return field(low, 4);
+}
+
+/** A static program may have no index. It then lies at fixed addresses. */
+function searchedEntry({ tid }: Thread, address: number): number | null {
+  const table = withSections(`/proc/${tid}/exe`, (sections) => {
+    const section = sections.get('.eh_frame');
+    return section === undefined ? null : { address: section.address, bytes: section.bytes() };
+  });
+  if (table === null) return null;
+  const { bytes } = table;
+  for (let at = 0; at + entry.size + 4 <= bytes.length; at += 4 + bytes.readUInt32LE(at)) {
+    const distance = address - (table.address + at + entry.start + bytes.readInt32LE(at + entry.start));
+    const isOwn =
+      bytes.readInt32LE(at + entry.common) !== 0 && distance >= 0 && distance < bytes.readInt32LE(at + entry.size);
+    if (isOwn) return table.address + at;
+  }
+  return null;
 }
 
 /** Where the file that is mapped at `address` has the index of its table. */

@@ -68,6 +68,7 @@ function unescaped(part: string): string {
   return part
     .replace(/^_\$LT\$(?:\$RF\$|mut\$u20\$|impl\$u20\$)*(.*?)\$.*/, '$1')
     .replace(/^_\$u7b\$\$u7b\$(\w+).*/, '{$1}')
+    .replace(/\$LT\$.*/, '')
     .replaceAll('..', '::');
 }
 

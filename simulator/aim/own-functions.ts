@@ -14,8 +14,11 @@ const cLibrary =
 /** Go's locks, its extended library, and the usual packages for transport, metrics and logs. */
 const goLibraries =
   /^sync[./]|(?:^|\/)(?:golang\.org\/x|google\.golang\.org|go\.uber\.org|go\.opentelemetry\.io|github\.com\/(?:prometheus|grpc-ecosystem|(?:gogo|golang)\/protobuf))\//;
-/** Code that a tool has written: protocol buffers, initialisers and wrappers. */
-const generated = /(?:pb|proto)(?:\/gw)?\.[^/]*$|\.init(?:\.|$)|\.glob\.|-fm$|wrap·?\d+$|\.XXX_|::drop_in_place/;
+/** Code that a tool has written: protocol buffers and initialisers. */
+const generated = /(?:pb|proto)(?:\/gw)?\.[^/]*$|\.init(?:\.|$)|\.glob\.|\.XXX_|::drop_in_place/;
+
+/** Go makes these for `go`, `defer`, and a method that is used as a value. */
+const wrappers = /-fm$|(?:\.(?:go|defer)wrap|·dwrap·)\d+$/;
 
 /** A function of the program itself, and not of its runtime or standard library. */
 export type OwnFunction = Readonly<{ name: string; address: number; size: number }>;
@@ -76,7 +79,11 @@ export class OwnFunctions {
 }
 
 export function isGenerated({ name }: OwnFunction): boolean {
-  return generated.test(name);
+  return generated.test(name) || wrappers.test(name);
+}
+
+export function isWrapper({ name }: OwnFunction): boolean {
+  return wrappers.test(name);
 }
 
 const none: ProgramFunctions = { functions: [], isGo: false, at: () => null };

@@ -1,9 +1,10 @@
+import { shortName } from '#nemesis';
 import { REGISTER } from '#simulator/tracer/structures';
 import { AsyncCall } from '../processes/async-call.ts';
 import type { AddressSpace } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type FrameRule, framePointerRule, frameRuleAt } from './frame-rules.ts';
-import { type OwnFunction, OwnFunctions } from './own-functions.ts';
+import { isWrapper, type OwnFunction, OwnFunctions } from './own-functions.ts';
 
 const framesMax = 64;
 /** The stack is read in pieces of this size. */
@@ -31,7 +32,9 @@ export function ownStack(thread: Thread, count: number): readonly OwnFunction[] 
   for (let depth = 0; depth < framesMax && now.rip > 0; depth++) {
     // A return address may be the first byte of the next function.
     const own = functions.at(now.rip - 1 - process.space.breakpoints.entry);
-    if (own !== null && own.name !== stack.at(-1)?.name && stack.push(own) === count) break;
+    // Go calls a method of a value through one of its pointer.
+    const isNew = own !== null && !isWrapper(own) && shortName(own.name) !== shortName(stack.at(-1)?.name ?? '');
+    if (isNew && stack.push(own) === count) break;
     const { register, offset, savedBaseAt } = functions.isGo ? framePointerRule : knownRule(thread, now.rip - 1);
     const frame = register === null ? 0 : now[register] + offset;
     if (frame <= now.rsp || frame >= 2 ** 47) break;

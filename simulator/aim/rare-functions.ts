@@ -10,11 +10,11 @@ import { isStarting, type PlaceList } from './place-list.ts';
 type Seen = { hits: number; round: number; promptOn: Host | null; hasRunInStart: boolean };
 
 /** A function gets no more breakpoints after this many hits. */
-const hitsMax = 8;
+const hitsMax = 5;
 
 /**
  * Finds the functions that run rarely, with breakpoints that do not change the run. Each round sets those again that were hit, and the rounds
- * get longer. A function is steady if it is hit promptly in two rounds in a row.
+ * get longer. A function is steady if it is hit promptly in two rounds in a row. Most hits are of those, so the first round has only one node.
  */
 export class RareFunctions implements BreakpointOwner {
   readonly isSilent = true;
@@ -36,7 +36,8 @@ export class RareFunctions implements BreakpointOwner {
     this.#list = list;
     this.#paceNs = paceNs;
     this.#roundNs = world.agenda.nowNs;
-    for (const process of this.#processes) this.#watch(process, false);
+    for (const process of this.#processes) this.#lacking.set(process.space, watched(process));
+    for (const process of this.#processes) if (process.host.index === 0) this.#setAgain(process, () => true);
   }
 
   /** Call it at each call of a node. What a new program runs before it first turns to its disk is left out: a fault there is only a kill. */
@@ -72,8 +73,7 @@ export class RareFunctions implements BreakpointOwner {
   }
 
   #watch(process: Process, isInStart: boolean): void {
-    const all = OwnFunctions.of(process).entries.filter((own) => !isGenerated(own));
-    this.#lacking.set(process.space, new Set(all));
+    this.#lacking.set(process.space, watched(process));
     this.#setAgain(process, (seen) => !(isInStart && seen.hasRunInStart));
   }
 
@@ -100,4 +100,8 @@ export class RareFunctions implements BreakpointOwner {
     const all = this.#world.nodes.flatMap(({ processes }) => [...processes.values()]);
     return all.filter(({ threads, isBeside }) => threads.size > 0 && !isBeside);
   }
+}
+
+function watched(process: Process): Set<OwnFunction> {
+  return new Set(OwnFunctions.of(process).entries.filter((own) => !isGenerated(own)));
 }
