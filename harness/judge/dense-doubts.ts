@@ -1,7 +1,7 @@
 import { counted } from '#foundation';
 import { isRefusedAction } from './action-windows.ts';
 import { faultSubject, type Shortfall } from './proofs.ts';
-import type { RunFacts } from './run-facts.ts';
+import type { RunFacts, WindowFacts } from './run-facts.ts';
 import { isEffective } from './window-outcomes.ts';
 
 /** Fewer faults may be one episode, in which no operation has to succeed. */
@@ -19,8 +19,10 @@ export function denseDoubts(facts: RunFacts): readonly Shortfall[] {
   const { dense, windows, hasReads, declaredFaults } = facts;
   if (dense === undefined) return [];
   const effective = windows.filter(isEffective).length;
-  // A system may refuse an action while other faults disturb it.
-  const expected = effective === 0 ? windows : windows.filter((window) => !isRefusedAction(window));
+  // A system may refuse an action while other faults disturb it. And a rare place is worth a wait, although most waits are in vain.
+  const mayMiss = (window: WindowFacts): boolean =>
+    isRefusedAction(window) || (window.isAtPlace === true && window.outcome === 'idle');
+  const expected = effective === 0 ? windows : windows.filter((window) => !mayMiss(window));
   const isLong = windows.length >= faultsOfEpisodes;
   // Earlier releases asked neither for reads nor for each kind of fault.
   const lacksReads =

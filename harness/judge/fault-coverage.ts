@@ -1,5 +1,5 @@
 import type { FaultKind } from '#interfaces';
-import { type FaultPlan, faultSource, namedFaults, parseFaultSpecs, partsOf, targetWords } from '#nemesis';
+import { type FaultPlan, faultSource, namedFaults, parseFaultSpecs, partsOf, plannedKind, targetWords } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { WindowFacts } from './run-facts.ts';
 
@@ -33,9 +33,9 @@ export function faultCoverage(
     return placesOf(plan).map((place) => ({ ...place, outcome }));
   });
   // A custom fault hides a bundled one of its name.
-  const asked = askedFaults(nemesis, nodes).filter(
-    ({ name }) => !planned.some(({ kind, fault }) => kind === 'own' && fault === name),
-  );
+  const asked = askedFaults(nemesis, nodes)
+    .filter(({ name }) => !planned.some(({ kind, fault }) => kind === 'own' && fault === name))
+    .filter(({ kind }) => !isOnlyAtPlaces(kind, schedule));
   const places = new Map([...possible(nodes), ...planned].map((place) => [nameOf(place), place]));
   return [...places].map(([name, { kind, fault, target }]) => {
     const outcomes = planned.filter((step) => nameOf(step) === name).map(({ outcome }) => outcome);
@@ -52,6 +52,14 @@ export function faultCoverage(
   });
 }
 
+/** Such faults have other variants than `--nemesis`. */
+function isOnlyAtPlaces(kind: FaultKind, schedule: RunPlan['schedule']): boolean {
+  const own = schedule.flatMap(({ plan }) =>
+    plannedKind(plan) === kind ? [plan.on === 'nodes' ? plan.fault : plan] : [],
+  );
+  return own.length > 0 && own.every((fault) => 'rules' in fault && fault.rules[0]?.place !== undefined);
+}
+
 /** Overlapping faults are counted separately. */
 function placesOf(plan: FaultPlan): readonly Place[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(placesOf);
@@ -59,6 +67,8 @@ function placesOf(plan: FaultPlan): readonly Place[] {
   const fault = plan.on === 'leader' ? plan : plan.fault;
   const target = plan.on === 'leader' ? 'leader' : plan.target;
   if (fault.kind === 'own' || fault.kind === 'action') return [{ kind: fault.kind, fault: fault.name, target }];
+  if ('rules' in fault && fault.rules[0]?.place !== undefined)
+    return [{ kind: fault.kind, fault: `${fault.variant} at a place`, target }];
   return [{ kind: fault.kind, fault: 'variant' in fault ? `${fault.kind} ${fault.variant}` : fault.kind, target }];
 }
 

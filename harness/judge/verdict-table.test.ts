@@ -614,3 +614,9 @@ describe('does not count against a run', () => {
     expect(rowsOf({ lists: { appends: 900, shown: 900, joined: 1 } })).toEqual([]);
   });
 });
+
+test('faults at places that a dense run never reached do not count against it', () => {
+  const idle = [2, 3, 4, 5].map((number) => goodWindow({ number, outcome: 'idle', hitsCalls: true, isAtPlace: true }));
+  const facts = factsOfAGoodRun({ dense: { reads: 9, writes: 9 }, windows: [goodWindow(), ...idle] });
+  expect(combinedVerdict(findings(facts))).toBe('valid');
+});
