@@ -39,6 +39,7 @@ export const etcd: SystemDefinition = defineSystem({
   choices: { 'snapshot-count': 'number', deletes: ['yes', 'no'], progress: ['yes', 'no'] },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
   hunt: {
+    faults: ['power', 'error'],
     without: ['lock'],
     settings: { 'snapshot-count': ['10', '100'], deletes: ['yes'], progress: ['no', 'yes'] },
     nodes: [3, 3, 3, 1],

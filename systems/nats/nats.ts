@@ -31,6 +31,7 @@ export const nats: SystemDefinition = defineSystem({
   // `deletes=yes`: clients also store other messages and delete them.
   settings: { sync: 'default', deletes: 'no' },
   choices: { sync: ['default', 'always'], deletes: ['yes', 'no'] },
+  // Neither `power` nor `error`: it acknowledges a message before it has synced it, and 2.9 loses its stream after failed writes.
   hunt: { settings: { deletes: ['yes', 'no'] } },
   files: ({ name, all }, settings) => ({
     '/etc/nats.conf': [

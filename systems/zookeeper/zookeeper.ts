@@ -19,6 +19,7 @@ export const zookeeper: SystemDefinition = defineSystem({
   settings: { sync: 'no', jars: '', 'snapshot-count': '', deletes: 'no' },
   choices: { sync: ['yes', 'no', 'write'], 'snapshot-count': 'number', deletes: ['yes', 'no'] },
   // ZooKeeper promises a fresh read only after a write.
+  // `power` would end each hunt with `zookeeper-power`. Under `error` a server repeats its election without a pause, and the simulation stalls.
   hunt: { settings: { sync: ['write'], 'snapshot-count': ['10', '100'], deletes: ['yes', 'no'] } },
   files: ({ all }, settings) => ({
     '/etc/zookeeper.cfg': [
