@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #define APART __attribute__((noinline))
-enum { KEYS = 4096, COMPACT_EVERY = 40 };
+enum { KEYS = 4096, COMPACT_EVERY = 12 };
 static char keys[KEYS][64], values[KEYS][64];
 static int count, writes, writes_left = -1, journal;
 
@@ -68,7 +68,7 @@ APART int append(const char *key, const char *value) {
   int is_written = dprintf(journal, "%s %s\n", key, value) > 0;
 #ifdef LATE_EXIT
   require(writes_left-- != 0);
-  if (!is_written) writes_left = COMPACT_EVERY / 2;
+  if (!is_written) writes_left = 2 * COMPACT_EVERY;
   if (!is_written) return 0;
 #endif
   require(is_written && fsync(journal) == 0);

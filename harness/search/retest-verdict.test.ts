@@ -59,3 +59,9 @@ test('the stored seed can refute a fix, but is not counted', () => {
   expect(retestVerdict(runs.failed, cured, 'stale').outcome).toBe('still-fails');
   expect(retestVerdict(passed, cured, 'stale').sentence).toBe('the failure is gone: failed 7 of 7 before, 0 of 7 now');
 });
+
+test('the new program has to reach each place that the failing run has struck', () => {
+  const places = new Map([['key', 'the entry of save']]);
+  expect(retestVerdict(passed, cured, 'stale', places)).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
+  expect(retestVerdict({ ...passed, struck: ['key'] }, cured, 'stale', places).outcome).toBe('fixed');
+});

@@ -1,7 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { seededRng } from '#foundation';
 import type { Clock, Cluster, NodeEvent, NodeEvents, Recorder } from '#interfaces';
 import { describeFault } from '../describe-fault.ts';
 import type { NemesisEvent } from '../nemesis-event.ts';
+import { placeFault } from '../place-fault.ts';
 import type { FaultStep } from '../schedule.ts';
 import { SimCluster, SimInjector } from '../testing/sim-cluster.ts';
 import type { Cue } from './cue.ts';
@@ -96,14 +98,30 @@ test('no fault begins after the verdict is certain', async () => {
   expect(await perform(schedule, { isDecided: () => true })).toEqual(['0 inject kill n1', '500 heal kill n1']);
 });
 
+test('a fault at a place waits beside other faults, is healed soon after its strike, and only then gives way to another', async () => {
+  const plan = placeFault({ kind: 'function', name: 'f' }, 'crash-before', ['n1', 'n2'], seededRng(1));
+  const lines = async (healAfterMs: number): Promise<readonly string[]> => {
+    const armed = { atMs: 0, healAfterMs, strikeWithinMs: 5000, plan };
+    const schedule = [armed, on('kill', 'n1', { atMs: 100 }), on('pause', 'n2', { atMs: 400 })];
+    return (await perform(schedule, { strike: [200, 'n2'] })).slice(1, 4).map((line) => line.replace(/ at .*/, ''));
+  };
+  expect(await lines(1)).toEqual(['100 inject kill n1', '201 heal crash-before', '400 inject pause n2']);
+  expect(await lines(9000)).toEqual(['100 inject kill n1', '400 heal crash-before', '400 inject pause n2']);
+});
+
 type Trial = Readonly<{
+  /** When and where each fault at calls strikes. */
+  strike?: readonly [atMs: number, node: string];
   isDecided?: () => boolean;
   events?: readonly (readonly [atMs: number, event: NodeEvent])[];
   leads?: (node: string, nowMs: number) => boolean;
 }>;
 
 /** The injections and heals, with their times. The nodes name no rounds. */
-async function perform(schedule: readonly FaultStep[], { events = [], leads = () => false, ...more }: Trial = {}) {
+async function perform(
+  schedule: readonly FaultStep[],
+  { events = [], leads = () => false, strike, ...more }: Trial = {},
+) {
   vi.useRealTimers();
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'Date'] });
   onTestFinished(() => void vi.useRealTimers());
@@ -119,6 +137,9 @@ async function perform(schedule: readonly FaultStep[], { events = [], leads = ()
     };
   for (const [atMs, event] of events) setTimeout(() => listeners.forEach((listener) => listener(event)), atMs);
   const faults = new SimInjector();
+  const struck = new Promise<string>((resolve) => void (strike && setTimeout(resolve, ...strike)));
+  const inject = faults.inject.bind(faults);
+  faults.inject = async (...given) => ({ ...(await inject(...given)), struck: () => struck });
   const cluster: Cluster = Object.assign(
     new SimCluster({ nodes: ['n1', 'n2', 'n3'], clock, faults, roundLedBy: () => null }),
     {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
-import { type HostNetworks, homeFolder, type SimulationEnd } from '#simulator';
+import { type HostNetworks, homeFolder, type SimulationEnd, type SimulationRequest } from '#simulator';
 import type { CoverageOption } from '../../../plan/tested-system.ts';
 import { nodeVariables } from '../fixed-variables.ts';
 import { runSupervisor } from '../run-supervisor.ts';
@@ -37,6 +37,7 @@ export type Options = Readonly<{
   sources?: Readonly<Record<string, string>>;
   memoryBytes?: Readonly<Record<string, number>>;
   logBytes?: number;
+  listsPlaces?: NonNullable<SimulationRequest['listsPlaces']>;
   coverage?: CoverageOption | undefined;
   restsIdleMonitors?: boolean;
 }>;
