@@ -123,7 +123,7 @@ test('a YAML definition has the same key, and an error names its line', () => {
   expect(load('{ settings: { batch: [1, 64] }, faults: [kill] }').hunt).toEqual({
     settings: { batch: ['1', '64'] },
     faults: ['kill'],
-    nodes: [3, 5],
+    nodes: [3, 3, 5, 3],
   });
   expect(() => load('{ settings: { bach: [1] } }')).toThrow(/store\.yaml:3.*unknown setting "bach"/);
 });

@@ -74,7 +74,7 @@ test('a hunt keeps three nodes if five do not start', async ({ skip }) => {
   ];
   writeFileSync(file, lines.join('\n'));
   const options =
-    '--environment sim --when any --nemesis partition --nemesis-interval 0.1 --rate 10 --seed 1 --seeds 2 --workers 1 --json';
+    '--environment sim --when any --nemesis partition --nemesis-interval 0.1 --rate 10 --seed 1 --seeds 3 --workers 1 --json';
   const { stdout, stderr } = await call('hunt', '--system', file, ...options.split(' '));
   expect(stderr).toContain('5 nodes do not start, so the hunt keeps 3: three: n4 exited with status 1');
   const { unknown } = JSON.parse(stdout) as HuntedSystem;

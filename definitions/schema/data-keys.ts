@@ -84,7 +84,7 @@ export const dataKeys: is.Shape = {
       without: optional(list(text), 'Workloads and faults that are not drawn.'),
       nodes: optional(
         list(wholeNumber(1, 31), 1),
-        'The numbers of nodes of dense runs (default without `nodes`: 3 and 5).',
+        'The numbers of nodes of dense runs (default without `nodes`: 3, 3, 5, 3).',
       ),
     }),
     'What `hunt` may draw.',

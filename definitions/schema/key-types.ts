@@ -56,7 +56,7 @@ export type DefinitionData = Readonly<{
     faults?: readonly string[];
     /** Workloads and faults that are not drawn. */
     without?: readonly string[];
-    /** The numbers of nodes of dense runs (default without `nodes`: 3 and 5). */
+    /** The numbers of nodes of dense runs (default without `nodes`: 3, 3, 5, 3). */
     nodes?: readonly number[];
   }>;
   /** Environment variables that nodes and clients get, and that are never stored. Their values are also among the settings. */

@@ -7,7 +7,7 @@ import { isExternal, nodesDefault } from './key-rules.ts';
 import type { DefinitionData } from './key-types.ts';
 
 /** Some bugs need two nodes in a minority. */
-const huntedSizes = [nodesDefault, 5];
+const huntedSizes = [nodesDefault, nodesDefault, 5, nodesDefault];
 
 /**
  * The data keys of a definition, with absolute paths and the number of nodes. Paths begin at `folder`.

@@ -98,7 +98,13 @@ test.for<FixedOptions>([
   const options = { ...given, ...fixed };
   const drawn = new Combinations(system, options, null, () => {});
   const sizes = given.nodes === undefined ? [3, 5] : [];
-  const draws = new HuntDraws(drawn, { fixed: options, sizes, memory: new HuntMemory(), untriedFaults: () => [], say: () => {} });
+  const draws = new HuntDraws(drawn, {
+    fixed: options,
+    sizes,
+    memory: new HuntMemory(),
+    untriedFaults: () => [],
+    say: () => {},
+  });
   const plans = new HuntPlans(system, options);
   let last = draws.draw(0);
   draws.dense.learn({ failoversMs: [700], hasFailed: false });

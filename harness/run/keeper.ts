@@ -7,7 +7,7 @@ import { isTaking, keysWritten, onlyObject } from './object-access.ts';
 export type Round = Readonly<{ everyMs: number | null }>;
 
 /** The reads that a node still owes. `process`: the one that is reading. */
-type Visit = { keys: readonly string[]; dueNs: number; failures: number; process: number | null };
+type Visit = { keys: readonly string[]; dueNs: number; failures: number; process: number | null; isOnce?: true };
 
 /** The pause after a failed read doubles between these limits. */
 const retryMs = { min: 50, max: 400 } as const;
@@ -55,7 +55,8 @@ export class Keeper {
     for (const [node, visit] of this.#visits) {
       if (visit.process !== process) continue;
       visit.process = null;
-      if (type !== 'ok') {
+      if (visit.isOnce === true) this.#visits.delete(node);
+      else if (type !== 'ok') {
         const pauseMs = this.#slowness * Math.min(retryMs.max, retryMs.min * 2 ** visit.failures);
         visit.dueNs = timeNs + Math.max(this.#everyMs ?? 0, pauseMs) * 1e6;
         visit.failures += 1;
@@ -83,6 +84,14 @@ export class Keeper {
     // The dequeues of the workload read a single queue all the time.
     if (round === null || keys.length === 0 || (this.#backlog !== null && keys[0] === onlyObject)) return;
     for (const node of nodes) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });
+  }
+
+  /** Reads the key that was just written through these nodes, with one attempt each. */
+  askForNewest(nodes: readonly string[]): void {
+    const key = this.#backlog === null ? this.#lastWritten : undefined;
+    for (const node of nodes)
+      if (key !== undefined && (this.#visits.get(node)?.process ?? null) === null)
+        this.#visits.set(node, { keys: [key], dueNs: 0, failures: 0, process: null, isOnce: true });
   }
 
   /** A read that is due at a node for which `processAt` has a free process. It counts as issued. */

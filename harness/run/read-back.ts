@@ -9,10 +9,11 @@ import type {
   SystemProfile,
   WindowFault,
 } from '#interfaces';
-import type { NemesisEvent } from '#nemesis';
+import { largestGroup, type NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Keeper, type Round } from './keeper.ts';
+import { keysWritten } from './object-access.ts';
 import { slowness } from './slowness.ts';
 import type { RunWorkload } from './workloads.ts';
 
@@ -33,6 +34,7 @@ const undisturbedKinds: readonly string[] = [
   'quorum',
   'quorums',
 ];
+const asksApart = 2;
 const once: Round = { everyMs: null };
 
 /**
@@ -48,6 +50,8 @@ export class ReadBack {
   readonly #rng: Rng;
   readonly #keepers: ReadonlyMap<Workload, Keeper>;
   readonly #busy = new Set<number>();
+  /** In a dense run, the nodes that each fault keeps from the others, and how many more writes are read through them. */
+  readonly #apart = new Map<number, { readonly nodes: readonly string[]; asks: number }>();
   #isInFault = false;
 
   constructor(
@@ -76,7 +80,13 @@ export class ReadBack {
     }
     if (type === 'invoke') this.#busy.add(process);
     else this.#busy.delete(process);
-    this.#keepers.get(this.#partOf(process))?.take(op);
+    const part = this.#partOf(process);
+    const keeper = this.#keepers.get(part);
+    keeper?.take(op);
+    if (type !== 'ok' || !part.hasReads || this.#apart.size === 0 || keysWritten(part, op).length === 0) return;
+    // A node that is cut off or paused may not know that its data has just become stale.
+    for (const apart of this.#apart.values())
+      if (!apart.nodes.includes(op.answeredBy ?? op.node ?? '') && apart.asks-- > 0) keeper?.askForNewest(apart.nodes);
   }
 
   /** Waits, at most 10 s, until there is state for the first fault. If a later loss shows only by comparison, each node is asked for it. */
@@ -130,6 +140,15 @@ export class ReadBack {
         keeper.begin(hasReads ? { everyMs: Math.max(duringFault.everyMsMin, lengthMs / duringFault.reads) } : once);
       } else if (event.phase === 'heal' || (event.phase === 'healing' && mayRestart(event.fault))) keeper.begin(once);
     }
+    if (event.phase === 'inject' && this.#plan.when !== undefined) {
+      const { fault, window } = event;
+      const { nodes } = this.#plan;
+      const others =
+        fault.kind === 'partition' || fault.kind === 'pause' ? largestGroup({ nodes, faults: [fault] }) : nodes;
+      if (others.length < nodes.length)
+        this.#apart.set(window, { nodes: nodes.filter((node) => !others.includes(node)), asks: asksApart });
+    }
+    if (event.phase === 'healing') this.#apart.delete(event.window);
     if (event.phase === 'inject') this.#isInFault = true;
     if (event.phase === 'heal' || event.phase === 'heal-all') this.#isInFault = false;
   }

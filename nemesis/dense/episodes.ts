@@ -1,8 +1,9 @@
-import type { SinglePlan } from '../fault-plan.ts';
+import { namesIn, type SinglePlan } from '../fault-plan.ts';
 import { without } from '../grudge.ts';
 import type { FaultStep } from '../schedule.ts';
 import type { Cue } from './cue.ts';
 import type { Dealer } from './dealer.ts';
+import { familyOf, isRemoving } from './families.ts';
 
 /** A step with the time since the fault before it (default: 0). `isBrief`: a crash at a system call waits only for a moment (default: false). */
 export type Move = Omit<FaultStep, 'atMs' | 'cue' | 'plan'> &
@@ -198,7 +199,10 @@ export function cuedFaults(dealer: Dealer, top: string, cuedShare: number): read
     if (plan === null) return [];
     const isAimed = cue !== null && plan.on === 'nodes' && plan.target === null;
     const gapMs = cue === null ? dealer.ms(1 / 20, 2) : 0;
-    return [{ plan, cue, ...(isAimed && { aim: 'cue' }), gapMs, healAfterMs: dealer.ms(1 / 4, 5) }];
+    // Some last until the others take a write, so that a cluster that never does is noticed.
+    const isServed = isRemoving(familyOf(namesIn(plan)[0] ?? '')) && dealer.chance(1 / 4);
+    const end = isServed ? untilServed(dealer) : { healAfterMs: dealer.ms(1 / 4, 5) };
+    return [{ plan, cue, ...(isAimed && { aim: 'cue' }), gapMs, ...end }];
   });
 }
 

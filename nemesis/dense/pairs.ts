@@ -89,10 +89,10 @@ function timed(dealer: Dealer, top: string, steps: readonly Aimed[]): readonly M
 
 function startOf(dealer: Dealer, { isAtSuccessor }: Aimed, isAfterHeal: boolean): Pick<Move, 'gapMs' | 'cue'> {
   if (isAtSuccessor) return { cue: dealer.cue(['leader-change']) };
-  if (isAfterHeal) return { gapMs: dealer.ms(3 / 4, 3) };
+  if (isAfterHeal) return { gapMs: dealer.ms(1 / 2, 2.5) };
   const cue = dealer.chance(1 / 4) ? dealer.cue(['write', 'write', 'sync']) : null;
   if (cue !== null) return { cue: { ...cue, withinMs: dealer.ms(1 / 2) } };
-  return { gapMs: dealer.chance(1 / 2) ? dealer.ms(0, 1 / 8) : dealer.ms(1 / 8, 2) };
+  return { gapMs: dealer.chance(2 / 3) ? dealer.ms(0, 1 / 8) : dealer.ms(1 / 8, 2) };
 }
 
 type Ending = Readonly<{
@@ -103,13 +103,17 @@ type Ending = Readonly<{
   next: Readonly<{ step: Aimed; gapMs: number; isAfterHeal: boolean }> | null;
 }>;
 
-function endOf(dealer: Dealer, ending: Ending): Pick<Move, 'healAfterMs' | 'untilStep' | 'untilWrites'> {
+function endOf(dealer: Dealer, ending: Ending): Pick<Move, 'healAfterMs' | 'untilStep' | 'untilWrites' | 'outlastsNext'> {
   const { step, top, restMs, next } = ending;
   if (next?.isAfterHeal === true) return { healAfterMs: Math.max(1, next.gapMs - dealer.ms(0, 1 / 4)) };
+  // What a step has held back arrives after the next one is over, and after later writes.
+  const holdsBack = isRemoving(step.family) || step.family === 'connection';
+  if (holdsBack && next !== null && !isRemoving(next.step.family) && dealer.chance(1 / 2))
+    return { healAfterMs: next.gapMs + dealer.ms(4), untilWrites: dealer.rng.int(1, 2), outlastsNext: true };
   if (!isRemoving(step.family)) return { healAfterMs: restMs + dealer.ms(1 / 8, 1) };
   // Two removals may leave no quorum, which tests little.
   const isRelieved = next !== null && isRemoving(next.step.family) && dealer.chance(2 / 3);
   if (isRelieved) return { healAfterMs: dealer.ms(6), untilStep: 1 };
-  if (removesLeader(step, top) && dealer.chance(2 / 3)) return untilServed(dealer);
+  if (dealer.chance(removesLeader(step, top) ? 2 / 3 : next === null ? 1 / 3 : 0)) return untilServed(dealer);
   return { healAfterMs: restMs + (dealer.chance(1 / 3) ? dealer.ms(0, 1 / 8) : dealer.ms(1 / 8, 2)) };
 }

@@ -1,13 +1,14 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Clock, Cluster, NodeEvent, NodeEvents, Recorder } from '#interfaces';
+import { cardinalityFamily } from '#quorums';
 import { describeFault } from '../describe-fault.ts';
 import type { NemesisEvent } from '../nemesis-event.ts';
 import { placeFault } from '../place-fault.ts';
 import type { FaultStep } from '../schedule.ts';
 import { SimCluster, SimInjector } from '../testing/sim-cluster.ts';
 import type { Cue } from './cue.ts';
-import { performDense } from './perform-dense.ts';
+import { type DensePerformance, performDense } from './perform-dense.ts';
 
 const on = (kind: 'kill' | 'pause', node: string, more: Partial<FaultStep> = {}): FaultStep => ({
   atMs: 0,
@@ -109,7 +110,45 @@ test('a fault at a place waits beside other faults, is healed soon after its str
   expect(await lines(9000)).toEqual(['100 inject kill n1', '400 heal crash-before', '400 inject pause n2']);
 });
 
-type Trial = Readonly<{
+const progress = { quorums: cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: null }), patienceMs: 24_000 };
+const longPause = [on('pause', 'n1', { healAfterMs: 5000 }), on('pause', 'n2', { atMs: 100, isOpening: true })];
+
+test('a heal waits until the connected quorum takes a write, and clients try each of its nodes meanwhile', async () => {
+  const burst = vi.fn<DensePerformance["burst"]>();
+  const lines = await perform(longPause, { progress, burst, events: [[8000, { kind: 'write', node: 'n2' }]] });
+  expect(lines.slice(0, 3)).toEqual(['0 inject pause n1', '8000 heal pause n1', '8100 inject pause n2']);
+  expect(burst.mock.calls).toEqual([5000, 7000].map(() => [['n2', 'n3'], 1]));
+});
+
+test('a quorum that stays stuck is recorded, and ends the schedule', async () => {
+  expect(await perform(longPause, { progress })).toEqual([
+    '0 inject pause n1',
+    '29000 stop n2,n3',
+    '29000 heal pause n1',
+  ]);
+});
+
+test('nothing waits while the faults leave no quorum, or after a node of it has exited', async () => {
+  const both = [on('pause', 'n1', { healAfterMs: 5000 }), on('pause', 'n2', { healAfterMs: 5000 })];
+  expect((await perform(both, { progress })).slice(2)).toEqual(['5000 heal pause n1', '5000 heal pause n2']);
+  expect(await perform(longPause, { progress, events: [[6000, { kind: 'exit', node: 'n2' }]] })).toContain(
+    '6000 heal pause n1',
+  );
+});
+
+test('clients write before or after a step, through its anchor', async () => {
+  const bursts: string[] = [];
+  const burst = (nodes: readonly string[], writes: number): void =>
+    void bursts.push(`${Date.now()} ${writes} ${nodes.join()}`);
+  const schedule = [
+    on('pause', 'n3', { aim: 'leader', burst: { writes: 2 } }),
+    on('kill', 'n1', { aim: 'same', atMs: 100, burst: { writes: 1, leadMs: 5 } }),
+  ];
+  expect(await perform(schedule, { burst, leads: (node) => node === 'n2' })).toContain('105 inject kill n2');
+  expect(bursts).toEqual(['0 2 n2', '100 1 n2']);
+});
+
+type Trial = Partial<Pick<DensePerformance, 'progress' | 'burst'>> & Readonly<{
   /** When and where each fault at calls strikes. */
   strike?: readonly [atMs: number, node: string];
   isDecided?: () => boolean;
@@ -154,6 +193,7 @@ async function perform(
       const note = event.phase === 'inject' && event.cue?.node === null ? ', without its event' : '';
       if (event.phase === 'inject' || event.phase === 'heal')
         lines.push(`${Date.now()} ${event.phase} ${describeFault(event.fault).text}${note}`);
+      if (event.phase === 'stop') lines.push(`${Date.now()} stop ${event.quorum.join()}`);
       return { ...op, index: 0, timeNs: 0 };
     },
   };

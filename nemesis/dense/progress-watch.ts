@@ -19,8 +19,11 @@ export type ProgressParts = Readonly<{
 
 type Stop = Extract<NemesisEvent, { phase: 'stop' }>;
 
-/** A healthy cluster is rarely quiet for longer, so few waits begin. */
-const quietIntervals = 4;
+/**
+ * A wait begins after so many intervals without a write, if the faults have not just changed. An episode may keep writes from succeeding on
+ * purpose, and a wait would spoil it.
+ */
+const quietIntervals = { usual: 4, sinceChange: 2, most: 12 } as const;
 const burstsPerWait = 12;
 
 /**
@@ -37,6 +40,7 @@ export class ProgressWatch implements Disposable {
   readonly #listeners: readonly (Disposable | undefined)[];
   readonly #down = new Set<string>();
   #writtenNs: number;
+  #changedNs = 0;
   #changes = 0;
   #wait: Readonly<{ ended: Promise<void>; over: AbortController }> | null = null;
 
@@ -66,6 +70,7 @@ export class ProgressWatch implements Disposable {
       return await act();
     } finally {
       this.#changes -= 1;
+      this.#changedNs = this.#parts.cluster.clock.nowNs();
     }
   }
 
@@ -82,7 +87,9 @@ export class ProgressWatch implements Disposable {
   #beginWait(): void {
     const { cluster, progress, intervalMs } = this.#parts;
     if (progress === undefined || this.isStuck || this.#changes > 0 || cluster.unexpectedExits().length > 0) return;
-    if (cluster.clock.nowNs() - this.#writtenNs < quietIntervals * intervalMs * 1e6) return;
+    const intervalsSince = (timeNs: number): number => (cluster.clock.nowNs() - timeNs) / 1e6 / intervalMs;
+    const isSteady = intervalsSince(this.#changedNs) >= quietIntervals.sinceChange;
+    if (intervalsSince(this.#writtenNs) < quietIntervals[isSteady ? 'usual' : 'most']) return;
     const faults = [...this.faults.values()];
     const quorum = connectedQuorum({ nodes: cluster.nodes, faults, down: [...this.#down] }, progress.quorums);
     if (quorum === null) return;

@@ -1,4 +1,4 @@
-import type { ActiveFault, Cluster, Fault, NodeEvents } from '#interfaces';
+import type { ActiveFault, Cluster, Fault, NodeEvent, NodeEvents } from '#interfaces';
 import type { FaultActions } from '../fault-actions.ts';
 import { faultType } from '../fault-kinds.ts';
 import { changesMembers } from '../faults/member.ts';
@@ -30,6 +30,8 @@ export class RunningFaults {
   failure: Readonly<{ error: unknown }> | null = null;
   readonly #parts: RunningParts;
   readonly #running = new Set<Running>();
+  /** What waits for the heal of a window. */
+  readonly #onHeal = new Map<number, () => void>();
 
   constructor(parts: RunningParts) {
     this.#parts = parts;
@@ -44,7 +46,10 @@ export class RunningFaults {
     const ended = new AbortController();
     const healed = this.#live(window, active, { step, ended, isHit })
       .catch((error: unknown) => void (this.failure ??= { error }))
-      .finally(() => this.#running.delete(running));
+      .finally(() => {
+        this.#running.delete(running);
+        this.#onHeal.get(window)?.();
+      });
     const lastWindow = window + (step.untilStep ?? Number.POSITIVE_INFINITY);
     const running: Running = { fault: onStruck(active.fault, null), lastWindow, end: () => ended.abort(), healed };
     if (placeRuleOf(active.fault) !== null)
@@ -117,7 +122,7 @@ export class RunningFaults {
         ...(calm === undefined ? [] : [calm()]),
       );
     void probe('injected');
-    await this.#untilEnd(active, { ended, step: isHit === false ? { ...step, healAfterMs: 0 } : step });
+    await this.#untilEnd(window, active, { ended, step: isHit === false ? { ...step, healAfterMs: 0 } : step });
     await progress.change(async () => {
       await Promise.race([probe('before-heal'), this.#rest(probeMs, isHealing.signal)]);
       isHealing.abort();
@@ -126,15 +131,20 @@ export class RunningFaults {
     });
   }
 
-  async #untilEnd(active: ActiveFault, { step, ended }: Omit<Life, 'isHit'>): Promise<void> {
+  async #untilEnd(window: number, active: ActiveFault, { step, ended }: Omit<Life, 'isHit'>): Promise<void> {
     const { cluster, writes, pump, calm } = this.#parts;
     const { healAfterMs, untilWrites } = step;
     const remaining = largestGroup({ nodes: cluster.nodes, faults: [active.fault] });
     let count = 0;
-    using _writes = writes(['write'], ({ node }) => {
-      if (remaining.includes(node) && ++count === untilWrites) ended.abort();
-    });
-    using _pump = untilWrites === undefined ? null : pump?.start(1, false);
+    using waiting = new DisposableStack();
+    const waitForWrites = (afterIntervals: number): void => {
+      if (untilWrites === undefined || waiting.disposed) return;
+      const onWrite = ({ node }: NodeEvent): void => void (remaining.includes(node) && ++count === untilWrites && ended.abort());
+      waiting.use(writes(['write'], onWrite));
+      waiting.use(pump?.start(1, afterIntervals));
+    };
+    if (step.outlastsNext === true) this.#onHeal.set(window + 1, () => waitForWrites(0));
+    else waitForWrites(2 / 3); // a new leader comes no sooner
     if (pump !== null) void active.untilDone?.().then(() => ended.abort());
     await this.#rest(healAfterMs, calm === undefined ? ended.signal : AbortSignal.any([ended.signal, calm()]));
   }

@@ -4,7 +4,7 @@ import type { Burst } from './progress-watch.ts';
 /** `nodes`: those that can probably take a write now. */
 export type PumpParts = Readonly<{ clock: Clock; burst: Burst; nodes: () => readonly string[]; intervalMs: number }>;
 
-const burstsPerInterval = 5;
+const burstsPerInterval = 4;
 
 /** Waiting costs as much as operations do. So the usual rate is low, and clients write more while the nemesis waits for a write or its effects. */
 export class WritePump {
@@ -15,19 +15,20 @@ export class WritePump {
     this.#parts = parts;
   }
 
-  /** Asks for so many writes again and again, until the result is disposed. `isAtOnce`: the first ones need no pause. */
-  start(writes: number, isAtOnce: boolean): Disposable {
+  /** Asks for so many writes again and again, until the result is disposed. It begins after `afterIntervals`. */
+  start(writes: number, afterIntervals: number): Disposable {
     const over = new AbortController();
-    void this.#pump(writes, isAtOnce, over.signal).catch(() => undefined);
+    void this.#pump(writes, afterIntervals, over.signal).catch(() => undefined);
     return { [Symbol.dispose]: () => over.abort() };
   }
 
-  async #pump(writes: number, isAtOnce: boolean, over: AbortSignal): Promise<void> {
+  async #pump(writes: number, afterIntervals: number, over: AbortSignal): Promise<void> {
     const { clock, burst, nodes, intervalMs } = this.#parts;
-    for (let isDue = isAtOnce; ; isDue = true) {
+    if (afterIntervals > 0) await clock.sleep(afterIntervals * intervalMs, over);
+    for (;;) {
       const usable = nodes();
       const at = this.#turn++ % Math.max(1, usable.length);
-      if (isDue) burst(usable.slice(at, at + 1), writes);
+      burst(usable.slice(at, at + 1), writes);
       await clock.sleep(intervalMs / burstsPerInterval, over);
     }
   }

@@ -1,0 +1,51 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { shellQuoted } from '#foundation';
+import type { HuntedSystem } from '#harness/search';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+const server = shellQuoted(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'));
+
+/** A store in which n1 has the data, and no other node ever takes over. */
+function withDefinition(keys: object) {
+  const store = mkdtempSync(join(tmpdir(), 'stops-and-memory-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const file = join(store, 'kv.json');
+  const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' };
+  writeFileSync(
+    file,
+    JSON.stringify({ process: `exec python3 ${server} {node} {port} {nodes} {data}`, nodes: 3, register, ...keys }),
+  );
+  const call = (words: string) =>
+    startBallotproof(...words.split(' '), '--system', file, '--environment', 'sim', '--store', store).ended;
+  return { store, call };
+}
+
+describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
+  const stop = 'n2, n3 took no write for \\d+ s during partition isolate .*, although they were a connected quorum';
+
+  test.each([
+    [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: ${stop}`],
+    [{ needs: 'majority' }, 2, `^UNKNOWN: .*${stop}.*promisesRecovery`],
+    [{ promisesRecovery: true }, 0, '^VALID: '],
+  ])('a store that stops while n1 is cut off, with %j, ends with %i', async (keys, status, text) => {
+    const faults = '--nemesis partition:isolate@n1 --when any --nemesis-interval 0.2 --time-limit 4';
+    const run = await withDefinition(keys).call(`run ${faults} --op-timeout 2 --rate 5 --seed 1`);
+    expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
+  });
+
+  test('a hunt goes on from the hunts before it, unless it has a seed', async () => {
+    const { store, call } = withDefinition({ nodes: 1 });
+    const hunt = async (more: string): Promise<HuntedSystem> => {
+      const options = '--when any --nemesis pause --nemesis-interval 0.2 --rate 10 --workers 1 --json';
+      return JSON.parse((await call(`hunt ${options} ${more}`)).stdout);
+    };
+    const first = await hunt('--seeds 1 --seed 1');
+    expect([first.memory?.earlierRuns, existsSync(join(store, 'memory/kv.json'))]).toEqual([0, true]);
+    expect((await hunt('--seeds 1')).memory?.earlierRuns).toBe(1);
+    expect((await hunt('--seeds 1 --seed 1')).memory).toEqual(first.memory);
+  });
+});
