@@ -103,7 +103,10 @@ type Ending = Readonly<{
   next: Readonly<{ step: Aimed; gapMs: number; isAfterHeal: boolean }> | null;
 }>;
 
-function endOf(dealer: Dealer, ending: Ending): Pick<Move, 'healAfterMs' | 'untilStep' | 'untilWrites' | 'outlastsNext'> {
+function endOf(
+  dealer: Dealer,
+  ending: Ending,
+): Pick<Move, 'healAfterMs' | 'untilStep' | 'untilWrites' | 'outlastsNext'> {
   const { step, top, restMs, next } = ending;
   if (next?.isAfterHeal === true) return { healAfterMs: Math.max(1, next.gapMs - dealer.ms(0, 1 / 4)) };
   // What a step has held back arrives after the next one is over, and after later writes.

@@ -114,7 +114,7 @@ const progress = { quorums: cardinalityFamily({ nodes: 3, phase1: 2, classic: 2,
 const longPause = [on('pause', 'n1', { healAfterMs: 5000 }), on('pause', 'n2', { atMs: 100, isOpening: true })];
 
 test('a heal waits until the connected quorum takes a write, and clients try each of its nodes meanwhile', async () => {
-  const burst = vi.fn<DensePerformance["burst"]>();
+  const burst = vi.fn<DensePerformance['burst']>();
   const lines = await perform(longPause, { progress, burst, events: [[8000, { kind: 'write', node: 'n2' }]] });
   expect(lines.slice(0, 3)).toEqual(['0 inject pause n1', '8000 heal pause n1', '8100 inject pause n2']);
   expect(burst.mock.calls).toEqual([5000, 7000].map(() => [['n2', 'n3'], 1]));
@@ -148,13 +148,14 @@ test('clients write before or after a step, through its anchor', async () => {
   expect(bursts).toEqual(['0 2 n2', '100 1 n2']);
 });
 
-type Trial = Partial<Pick<DensePerformance, 'progress' | 'burst'>> & Readonly<{
-  /** When and where each fault at calls strikes. */
-  strike?: readonly [atMs: number, node: string];
-  isDecided?: () => boolean;
-  events?: readonly (readonly [atMs: number, event: NodeEvent])[];
-  leads?: (node: string, nowMs: number) => boolean;
-}>;
+type Trial = Partial<Pick<DensePerformance, 'progress' | 'burst'>> &
+  Readonly<{
+    /** When and where each fault at calls strikes. */
+    strike?: readonly [atMs: number, node: string];
+    isDecided?: () => boolean;
+    events?: readonly (readonly [atMs: number, event: NodeEvent])[];
+    leads?: (node: string, nowMs: number) => boolean;
+  }>;
 
 /** The injections and heals, with their times. The nodes name no rounds. */
 async function perform(
