@@ -10,8 +10,11 @@ const families: Readonly<Record<string, string>> = {
   'replace-member': 'members',
 };
 
-/** These change little at the moment of another step. */
-const slowing: readonly string[] = ['link', 'stall', 'clock', 'delay', 'error'];
+/**
+ * `removing`: it takes nodes out of the quorums at once. `slowing`: it changes little at the moment of another step. `changing`: all others,
+ * which make the nodes run code that they rarely need.
+ */
+type Sort = 'removing' | 'slowing' | 'changing';
 
 /** The family of an entry of `--nemesis`. */
 export function familyOf(entry: string): string {
@@ -19,12 +22,22 @@ export function familyOf(entry: string): string {
   return kindOfWord(word) === null ? word : (families[word] ?? word);
 }
 
-/** Whether a family takes nodes out of the quorums at once. */
-export function isRemoving(family: string): boolean {
-  return ['partition', 'down', 'pause'].includes(family);
+export function sortOfFamily(family: string): Sort {
+  if (['partition', 'down', 'pause'].includes(family)) return 'removing';
+  return ['link', 'stall', 'clock', 'delay', 'error'].includes(family) ? 'slowing' : 'changing';
 }
 
-/** How often a family is drawn, compared with the others. */
+export function isRemoving(family: string): boolean {
+  return sortOfFamily(family) === 'removing';
+}
+
+/** How often a family is drawn, compared with the others. Partitions cost least. */
 export function weightOfFamily(family: string): number {
-  return slowing.includes(family) ? 1 : ['partition', 'down'].includes(family) ? 6 : 4;
+  return sortOfFamily(family) === 'slowing' ? 1 : family === 'partition' ? 9 : 6;
+}
+
+/** The same for a pair. Rare code goes wrong when a node is missing, and the scripted episodes already combine removals. */
+export function weightOfPair(first: string, second: string): number {
+  const sorts = [first, second].map(sortOfFamily);
+  return weightOfFamily(first) * weightOfFamily(second) * (sorts.includes('removing') && sorts.includes('changing') ? 3 : 1);
 }

@@ -70,7 +70,7 @@ test('gaps go from a millisecond to a few intervals, and most steps bring writes
   );
   expect([Math.min(...gaps) < 3, Math.max(...gaps) > 1500, Math.max(...gaps) <= 3000]).toEqual([true, true, true]);
   const share = episodes.flat().filter(({ burst }) => burst !== undefined).length / episodes.flat().length;
-  expect(share).toBeGreaterThan(0.5);
+  expect(share).toBeGreaterThan(0.4);
   expect(share).toBeLessThan(0.9);
 });
 

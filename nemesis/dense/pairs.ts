@@ -3,59 +3,94 @@
  * may have a third. Who is hit, the gaps and the ends are drawn each time. Nothing here knows a protocol.
  */
 import type { SinglePlan } from '../fault-plan.ts';
+import { aimedGrudge } from '../faults/partition.ts';
 import { without } from '../grudge.ts';
 import { isWord } from '../target.ts';
 import type { Dealer } from './dealer.ts';
 import { type Move, untilServed } from './episodes.ts';
-import { isRemoving } from './families.ts';
+import { isRemoving, sortOfFamily } from './families.ts';
 
-/** A step before its times are known. `node`: its target; at an action of the leader, the other node. */
+/** `same`: the node of the step before. `follower`: another one. `successor`: the leader that has replaced the one of the step before. */
+type Role = 'leader' | 'follower' | 'same' | 'successor';
+
+/** The role of a step, after one on the leader and after one on a follower. Steps that meet at a node matter most. */
+const nextRoles: Readonly<Record<'leader' | 'follower', readonly Role[]>> = {
+  leader: ['leader', 'leader', 'follower', 'follower', 'follower', 'follower', 'successor'],
+  follower: ['leader', 'leader', 'same', 'same', 'same', 'follower'],
+};
+
+/** A step before its times are known. `node`: its target; of an action at the leader, the other node. */
 type Aimed = Readonly<{ plan: SinglePlan; family: string; node: string; isAtSuccessor: boolean }>;
+
+/** How a step meets the one before: while that lasts, just before that ends, or just after. */
+type Meeting = Readonly<{ step: Aimed; how: 'during' | 'relieves' | 'follows' }> & Pick<Move, 'gapMs' | 'cue'>;
 
 /** An episode of the pair. `top` stands for the leader. */
 export function pairEpisode(dealer: Dealer, top: string, pair: readonly string[]): readonly Move[] {
   const steps: Aimed[] = [];
-  for (const family of [...pair, ...thirdFamily(dealer)]) {
-    const step = aimed(dealer, { top, family, before: steps.at(-1) });
+  for (const [place, family] of [...pair, ...thirdFamily(dealer, pair)].entries()) {
+    const step = aimed(dealer, { top, family, before: steps.at(-1), isLast: place === 2 });
     if (step !== null) steps.push(step);
   }
-  return timed(dealer, top, steps);
+  const meetings = steps.map((step, place) => meetingOf(dealer, steps[place - 1], step));
+  return meetings.map(({ step, how, ...start }, place): Move => {
+    const aim = place === 0 || step.isAtSuccessor ? 'leader' : 'same';
+    const end = endOf(dealer, { step, top, later: meetings.slice(place + 1) });
+    return { plan: step.plan, aim, ...start, ...end, isBrief: true };
+  });
 }
 
-/** Damage mostly stays hidden until another node has to lead, so the third step tends to remove one. */
-function thirdFamily(dealer: Dealer): readonly string[] {
-  if (dealer.chance(1 / 2)) return [];
-  const removals = dealer.families.filter(isRemoving);
-  return [dealer.family(removals.length > 0 && dealer.chance(2 / 3) ? removals : dealer.families)];
+/** Damage mostly stays hidden until another node has to lead. And while a node is away, one more action costs no time. */
+function thirdFamily(dealer: Dealer, pair: readonly string[]): readonly string[] {
+  const wanted = pair.some(isRemoving) && dealer.chance(2 / 3) ? 'changing' : 'removing';
+  const families = dealer.families.filter((family) => sortOfFamily(family) === wanted && !pair.includes(family));
+  return families.length > 0 && dealer.chance(pair.some(isRemoving) ? 1 / 2 : 3 / 4) ? [dealer.family(families)] : [];
 }
 
-type Situation = Readonly<{ top: string; family: string; before: Aimed | undefined }>;
+type Situation = Readonly<{ top: string; family: string; before: Aimed | undefined; isLast: boolean }>;
 
-/** The roles: the leader or its successor, the node of the step before, and another follower. */
-function aimed(dealer: Dealer, { top, family, before }: Situation): Aimed | null {
+function aimed(dealer: Dealer, situation: Situation): Aimed | null {
   const { rng, nodes } = dealer;
+  const { top, family, before } = situation;
   const spec = dealer.specOf(family);
-  const isAtSuccessor =
-    before !== undefined && removesLeader(before, top) && dealer.sees('leader-change') && dealer.chance(1 / 4);
-  const same = before === undefined || before.node === top ? [] : [before.node];
-  const others = rng.shuffled(without(nodes, [top, ...same]));
-  const followers = [...same, ...same, ...others.slice(0, 1)];
-  const follower = followers.length === 0 ? top : rng.pick(followers);
+  const role = roleOf(dealer, situation);
+  const isAtSuccessor = role === 'successor';
+  const others = rng.shuffled(without(nodes, [top, before?.node ?? top]));
+  const isAfterFollower = before !== undefined && before.node !== top;
+  const follower = (isAfterFollower && role !== 'follower' ? before.node : others[0]) ?? nodes.at(-1) ?? top;
   if (spec.kind === 'action' && isWord(spec.target, 'leader')) {
     const plan = dealer.faultOf({ ...spec, target: null }, [top]);
     return plan === null ? null : { plan: withOther(plan, follower), family, node: follower, isAtSuccessor };
   }
-  // A node that is cut off cannot be cut off again.
-  const isRepeated = before?.family === 'partition' && family === 'partition' && !isAtSuccessor;
-  const node = isRepeated
-    ? rng.pick([...others, ...(before.node === top && others.length > 0 ? [] : [top])])
-    : isAtSuccessor || dealer.chance(same.length === 0 ? 1 / 2 : 2 / 5)
-      ? top
-      : follower;
+  const node = role === 'leader' || isAtSuccessor ? top : follower;
   // In a large cluster, one node less changes little.
-  const extra = isRemoving(family) && dealer.chance(1 / 2) ? Math.ceil(nodes.length / 2) - 2 : 0;
-  const plan = dealer.stepOf(spec, [node, ...without(others, [node]).slice(0, Math.max(0, extra))]);
-  return plan === null ? null : { plan: withOther(plan, node === top ? follower : top), family, node, isAtSuccessor };
+  const extra = isRemoving(family) && dealer.chance(1 / 2) ? Math.max(0, Math.ceil(nodes.length / 2) - 2) : 0;
+  const drawn = dealer.stepOf(spec, [node, ...without(others, [node]).slice(0, extra)]);
+  if (drawn === null) return null;
+  const plan = spec.target === null && dealer.chance(1 / 2) ? awayFromLeader(drawn, { nodes, top, node }) : drawn;
+  return { plan: withOther(plan, node === top ? follower : top), family, node, isAtSuccessor };
+}
+
+function roleOf(dealer: Dealer, { top, family, before, isLast }: Situation): Role {
+  if (before === undefined) return dealer.chance(family === 'connection' ? 2 / 3 : 1 / 2) ? 'leader' : 'follower';
+  const isAfterLeader = before.node === top;
+  const hasRemoved = isRemoving(before.family);
+  // Nothing has removed a node so far.
+  if (isRemoving(family) && !hasRemoved && dealer.chance(isLast ? 2 / 3 : 1 / 3)) return 'leader';
+  const isCutOff = (role: Role): boolean =>
+    family === 'partition' && before.family === family && role === (isAfterLeader ? 'leader' : 'same');
+  const isPossible = (role: Role): boolean =>
+    role === 'successor' ? hasRemoved && dealer.sees('leader-change') : !isCutOff(role);
+  return dealer.rng.pick(nextRoles[isAfterLeader ? 'leader' : 'follower'].filter(isPossible));
+}
+
+/** A fault of connections on the data that the leader sends, to all or to `node`. Other faults stay as they are. */
+function awayFromLeader(
+  plan: SinglePlan,
+  { nodes, top, node }: Readonly<{ nodes: readonly string[]; top: string; node: string }>,
+): SinglePlan {
+  if (plan.on !== 'nodes' || plan.fault.kind !== 'connection') return plan;
+  return { ...plan, fault: { ...plan.fault, links: aimedGrudge('mute', node === top ? nodes : [top, node], [top]) } };
 }
 
 /** `other`: the `{other}` of an action, and the member that is asked first for a change of members. */
@@ -66,57 +101,40 @@ function withOther(plan: SinglePlan, other: string): SinglePlan {
   return takesOther && !fault.nodes.includes(other) ? { ...plan, fault: { ...fault, other } } : plan;
 }
 
-function removesLeader({ family, node }: Aimed, top: string): boolean {
-  return node === top && isRemoving(family);
+/** Whether messages pile up during a step, or its node falls behind. */
+function holdsBack({ family }: Aimed): boolean {
+  return isRemoving(family) || family === 'connection';
 }
 
-/** A step mostly lasts while the later ones begin. Sometimes the next one comes just after its heal, or just before. */
-function timed(dealer: Dealer, top: string, steps: readonly Aimed[]): readonly Move[] {
-  const moves: Move[] = [];
-  let restMs = 0;
-  let next: Readonly<{ step: Aimed; gapMs: number; isAfterHeal: boolean }> | null = null;
-  for (const [place, step] of [...steps.entries()].toReversed()) {
-    const end = endOf(dealer, { step, top, restMs, next });
-    const isAfterHeal = place > 0 && !step.isAtSuccessor && dealer.chance(1 / 5);
-    const start = place === 0 ? {} : startOf(dealer, step, isAfterHeal);
-    const aim = place === 0 || step.isAtSuccessor ? 'leader' : 'same';
-    moves.unshift({ plan: step.plan, aim, ...start, ...end, isBrief: true });
-    next = { step, gapMs: start.gapMs ?? 0, isAfterHeal };
-    restMs += step.isAtSuccessor ? dealer.ms(1) : next.gapMs;
-  }
-  return moves;
+function meetingOf(dealer: Dealer, before: Aimed | undefined, step: Aimed): Meeting {
+  if (before === undefined) return { step, how: 'during' };
+  // Two removals at once may leave no quorum, which tests little.
+  const how = holdsBack(before) && isRemoving(step.family) && dealer.chance(2 / 3) ? 'relieves' : 'during';
+  if (step.isAtSuccessor) return { step, how, cue: dealer.cue(['leader-change']) };
+  const waitsForWrite = dealer.chance(how === 'relieves' ? 2 / 3 : 1 / 8);
+  const cue = waitsForWrite ? dealer.cue(['write']) : null;
+  if (cue !== null) return { step, how, cue: { ...cue, nth: dealer.rng.int(1, 2), withinMs: dealer.ms(2) } };
+  if (how === 'during' && dealer.chance(1 / 8)) return { step, how: 'follows', gapMs: dealer.ms(1 / 2, 2.5) };
+  return { step, how, gapMs: dealer.chance(3 / 4) ? dealer.ms(0, 1 / 8) : dealer.ms(1 / 8, 2) };
 }
 
-function startOf(dealer: Dealer, { isAtSuccessor }: Aimed, isAfterHeal: boolean): Pick<Move, 'gapMs' | 'cue'> {
-  if (isAtSuccessor) return { cue: dealer.cue(['leader-change']) };
-  if (isAfterHeal) return { gapMs: dealer.ms(1 / 2, 2.5) };
-  const cue = dealer.chance(1 / 4) ? dealer.cue(['write', 'write', 'sync']) : null;
-  if (cue !== null) return { cue: { ...cue, withinMs: dealer.ms(1 / 2) } };
-  return { gapMs: dealer.chance(2 / 3) ? dealer.ms(0, 1 / 8) : dealer.ms(1 / 8, 2) };
-}
-
-type Ending = Readonly<{
-  step: Aimed;
-  top: string;
-  /** The time until the last step begins. */
-  restMs: number;
-  next: Readonly<{ step: Aimed; gapMs: number; isAfterHeal: boolean }> | null;
-}>;
+type Ending = Readonly<{ step: Aimed; top: string; later: readonly Meeting[] }>;
 
 function endOf(
   dealer: Dealer,
-  ending: Ending,
+  { step, top, later }: Ending,
 ): Pick<Move, 'healAfterMs' | 'untilStep' | 'untilWrites' | 'outlastsNext'> {
-  const { step, top, restMs, next } = ending;
-  if (next?.isAfterHeal === true) return { healAfterMs: Math.max(1, next.gapMs - dealer.ms(0, 1 / 4)) };
-  // What a step has held back arrives after the next one is over, and after later writes.
-  const holdsBack = isRemoving(step.family) || step.family === 'connection';
-  if (holdsBack && next !== null && !isRemoving(next.step.family) && dealer.chance(1 / 2))
-    return { healAfterMs: next.gapMs + dealer.ms(4), untilWrites: dealer.rng.int(1, 2), outlastsNext: true };
-  if (!isRemoving(step.family)) return { healAfterMs: restMs + dealer.ms(1 / 8, 1) };
-  // Two removals may leave no quorum, which tests little.
-  const isRelieved = next !== null && isRemoving(next.step.family) && dealer.chance(2 / 3);
-  if (isRelieved) return { healAfterMs: dealer.ms(6), untilStep: 1 };
-  if (dealer.chance(removesLeader(step, top) ? 2 / 3 : next === null ? 1 / 3 : 0)) return untilServed(dealer);
-  return { healAfterMs: restMs + (dealer.chance(1 / 3) ? dealer.ms(0, 1 / 8) : dealer.ms(1 / 8, 2)) };
+  const [next] = later;
+  const restMs = later.reduce((sum, { gapMs, cue }) => sum + (gapMs ?? (cue?.withinMs ?? 0) / 4), 0);
+  const lasting = (min: number, max: number) => ({ healAfterMs: Math.round(restMs) + dealer.ms(min, max) });
+  if (next?.how === 'follows') return { healAfterMs: Math.max(1, (next.gapMs ?? 0) - dealer.ms(0, 1 / 4)) };
+  if (next?.how === 'relieves') return { healAfterMs: dealer.ms(6), untilStep: 1 };
+  if (!holdsBack(step)) return lasting(1 / 8, 1);
+  const removesLeader = step.node === top && isRemoving(step.family);
+  if (removesLeader && dealer.chance(3 / 4)) return untilServed(dealer);
+  if (removesLeader || dealer.chance(1 / 4)) return lasting(0, 2);
+  // What it has held back arrives after the next step is over, and after later writes.
+  const outlastsNext = next !== undefined && !isRemoving(next.step.family);
+  const untilWrites = dealer.rng.int(1, 2);
+  return { ...lasting(3, 3), untilWrites, ...(outlastsNext && { outlastsNext }) };
 }

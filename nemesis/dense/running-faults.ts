@@ -145,7 +145,7 @@ export class RunningFaults {
       waiting.use(pump?.start(1, afterIntervals));
     };
     if (step.outlastsNext === true) this.#onHeal.set(window + 1, () => waitForWrites(0));
-    else waitForWrites(2 / 3); // a new leader comes no sooner
+    else waitForWrites(remaining.length < cluster.nodes.length ? 1 / 2 : 1 / 8); // a new leader takes its time
     if (pump !== null) void active.untilDone?.().then(() => ended.abort());
     await this.#rest(healAfterMs, calm === undefined ? ended.signal : AbortSignal.any([ended.signal, calm()]));
   }

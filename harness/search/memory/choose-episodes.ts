@@ -7,8 +7,9 @@ import type { PlaceCell } from './place-table.ts';
 /** `faults`: the entries of the run's `--nemesis`. `count`: about the episodes that fit into the run. */
 export type EpisodeWish = Readonly<{ faults: readonly string[]; count: number; isAlone: boolean; rng: Rng }>;
 
-/** Of the episodes that are not for a place. Scripted ones are longer, so they get about half of the time. */
-const scriptedShare = { ofCluster: 2 / 5, alone: 2 / 3 } as const;
+/** Of the episodes that are not for a place. Scripted ones are few and take twice as long, so their share falls after the first episodes. */
+const scriptedShare = { first: 2 / 5, later: 1 / 6, alone: 1 / 2 } as const;
+const firstEpisodes = 60;
 /** Of the entries. Each gives two episodes. */
 const aimedShare = 1 / 7;
 
@@ -31,7 +32,7 @@ export function chooseEpisodes(
     isUsable: (cell) => isCommon(cell) || Object.keys(cell.causes).some(isPossible),
     rng,
   });
-  const share = scriptedShare[isAlone ? 'alone' : 'ofCluster'];
+  const share = scriptedShare[isAlone ? 'alone' : memory.episodes < firstEpisodes ? 'first' : 'later'];
   const slots = Array.from({ length: count - 2 * aims.length }, () => rng.fraction() < share);
   const pairs = [...memory.pairs.choose(families, slots.filter((isScripted) => !isScripted).length, rng)];
   const entries: EpisodeEntry[] = slots.map((isScripted) => ({

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { Rng } from '#interfaces';
-import { familiesOfPair, pairName, weightOfFamily } from '#nemesis';
+import { familiesOfPair, pairName, weightOfPair } from '#nemesis';
 import type { Lesson } from './lesson.ts';
 
 /** The episodes of one pair: all, those in which both steps took effect, and those that reached new code or a rare place. */
@@ -43,14 +43,14 @@ export class PairTable {
     }
   }
 
-  /** Untried pairs come first. After that each gets tries by the weights of its families, and more for its news. */
+  /** Untried pairs come first. After that each gets tries by its weight, and more for its news. */
   choose(families: readonly string[], count: number, rng: Rng): readonly string[] {
     const cells = rng
       .shuffled(families.flatMap((first) => families.map((second) => [first, second] as const)))
       .map(([first, second]) => {
         const name = pairName(first, second);
         const { tries, effective, news } = this.#cells.get(name) ?? untried;
-        const weight = weightOfFamily(first) * weightOfFamily(second) * (1 + ((newsFactor - 1) * news) / (tries + 2));
+        const weight = weightOfPair(first, second) * (1 + ((newsFactor - 1) * news) / (tries + 2));
         return { name, weight, spent: effective + missShare * (tries - effective) };
       });
     // Light pairs wait a little even for their first try.
