@@ -21,7 +21,9 @@ jobs:
       # Earlier nights tell what is new. Only their summary.json is kept, so a summary.md is always tonight's.
       - uses: actions/cache/restore@v6
         with:
-          path: store/nights/*/summary.json
+          path: |
+            store/nights/*/summary.json
+            store/memory
           key: nights-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: nights-${{ matrix.part }}-
       # With "--no", npx never downloads a package of this name.
@@ -33,7 +35,9 @@ jobs:
       - if: always()
         uses: actions/cache/save@v6
         with:
-          path: store/nights/*/summary.json
+          path: |
+            store/nights/*/summary.json
+            store/memory
           key: nights-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
       - if: always()
         uses: actions/upload-artifact@v7

@@ -9,6 +9,7 @@ nightly:
     when: always
     paths:
       - store/nights/*/summary.json
+      - store/memory
   script:
     - npm ci
     - npx --no ballotproof nightly nightly.yaml --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
