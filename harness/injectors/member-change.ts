@@ -1,6 +1,6 @@
 import { errorMessage, invariant } from '#foundation';
 import type { Clock, Fault, System } from '#interfaces';
-import type { FaultyNode } from './faulty-node.ts';
+import { doNotWait, type FaultyNode } from './faulty-node.ts';
 
 export type MemberChangeParts = Readonly<{
   fault: Extract<Fault, { kind: 'remove-member' | 'replace-member' }>;
@@ -9,6 +9,7 @@ export type MemberChangeParts = Readonly<{
   all: readonly FaultyNode[];
   members: NonNullable<System['members']>;
   clock: Clock;
+  readyTimeoutMs: number;
 }>;
 
 const againAfterMs = 500;
@@ -16,6 +17,7 @@ const lookEveryMs = 200;
 /** A removal that has failed only after this time may still be under way, for up to `lateMs`. */
 const slowMs = 1000;
 const lateMs = 10_000;
+const lateFactor = 1.5;
 
 /**
  * The way of one node out of the cluster and back in, in short steps that can be repeated. Its data is erased only after the cluster has
@@ -117,7 +119,10 @@ export class MemberChange {
       // With its own refusal alone, the member would hide those of the others.
       this.obstacle = `"${name}" failed ${asksItself ? [...this.#refusals.values()].join('; ') : this.#refusals.get(asked.node)}`;
     }
-    if (name === 'remove' && clock.nowNs() - startNs >= slowMs * 1e6) this.#doubtUntilNs = clock.nowNs() + lateMs * 1e6;
+    const tookMs = (clock.nowNs() - startNs) / 1e6;
+    // The faults of a dense run are short, and so are the delays that they cause.
+    const doubtMs = this.#parts.readyTimeoutMs === doNotWait ? Math.min(lateMs, lateFactor * tookMs) : lateMs;
+    if (name === 'remove' && tookMs >= slowMs) this.#doubtUntilNs = Math.max(this.#doubtUntilNs, clock.nowNs() + doubtMs * 1e6);
     if (++this.#attempts % round.length === 0) await clock.sleep(againAfterMs);
     return null;
   }

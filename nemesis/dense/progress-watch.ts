@@ -1,7 +1,8 @@
 import type { Cluster, Fault, NodeEvents } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
+import { majoritySize } from '../grudge.ts';
 import type { NemesisEvent } from '../nemesis-event.ts';
-import { connectedQuorum } from './connected-quorum.ts';
+import { connectedQuorum, largestGroup } from './connected-quorum.ts';
 
 /** Lets clients send this many writes through each of these nodes now, and the reads that come between them. */
 export type Burst = (nodes: readonly string[], writes: number) => void;
@@ -72,6 +73,12 @@ export class ProgressWatch implements Disposable {
       this.#changes -= 1;
       this.#changedNs = this.#parts.cluster.clock.nowNs();
     }
+  }
+
+  /** Whether the faults leave so few nodes together that no write is likely. */
+  get isHopeless(): boolean {
+    const { nodes } = this.#parts.cluster;
+    return largestGroup({ nodes, faults: [...this.faults.values()], down: [...this.#down] }).length < majoritySize(nodes.length);
   }
 
   /** A fault at a place is in force only from its strike. */

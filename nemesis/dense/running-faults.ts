@@ -15,6 +15,7 @@ export type RunningParts = Readonly<{
   /** Null: the clients keep their rate. */
   pump: WritePump | null;
   writes: NodeEvents;
+  intervalMs: number;
   /** How long a heal waits for the last probe. */
   probeMs: number;
   signal: AbortSignal;
@@ -23,6 +24,9 @@ export type RunningParts = Readonly<{
 
 /** A fault in force. `end` heals it now. `healed` never rejects. A fault at a place has no node until it strikes one. */
 type Running = { fault: Fault } & Readonly<{ lastWindow: number; end: () => void; healed: Promise<void> }>;
+
+/** After this time, a fault waits no longer for writes that too few nodes are left to take. */
+const hopeIntervals = 1.5;
 
 /** The faults of a dense schedule that are in force. Each is probed, and healed when its step says so or when it is ended. */
 export class RunningFaults {
@@ -146,6 +150,8 @@ export class RunningFaults {
     };
     if (step.outlastsNext === true) this.#onHeal.set(window + 1, () => waitForWrites(0));
     else waitForWrites(remaining.length < cluster.nodes.length ? 1 / 2 : 1 / 8); // a new leader takes its time
+    if (pump !== null && untilWrites !== undefined)
+      void this.#rest(hopeIntervals * this.#parts.intervalMs, ended.signal).then(() => this.#parts.progress.isHopeless && ended.abort());
     if (pump !== null) void active.untilDone?.().then(() => ended.abort());
     await this.#rest(healAfterMs, calm === undefined ? ended.signal : AbortSignal.any([ended.signal, calm()]));
   }

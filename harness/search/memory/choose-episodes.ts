@@ -39,7 +39,10 @@ export function chooseEpisodes(
     name: (isScripted ? null : pairs.shift()) ?? anyScripted,
   }));
   for (const { place, outcomes, causes } of aims) {
-    const likely = Object.entries(causes).filter(([cause]) => isPossible(cause));
+    // A scripted episode is long, so it is often a cause only by chance.
+    const likely = Object.entries(causes)
+      .filter(([cause]) => isPossible(cause))
+      .map(([cause, times]) => [cause, familiesOfPair(cause) === null ? times / 3 : times] as const);
     const cause = weightedPick(likely, rng);
     const [first, second = ''] = familiesOfPair(cause) ?? [];
     const name = first === anyFamily ? pairName(rng.pick(families), second) : cause;

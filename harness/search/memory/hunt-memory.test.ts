@@ -51,7 +51,7 @@ test('a pair that reaches new code gets more tries, and one without an effect is
   }));
   const usual = tries['compact>pause'] ?? 0;
   for (const name of ['pause>compact', 'members>members']) {
-    expect(tries[name], name).toBeGreaterThan(2 * usual);
+    expect(tries[name], name).toBeGreaterThan(1.3 * usual);
     expect(tries[name], name).toBeLessThan(5 * usual);
   }
 });

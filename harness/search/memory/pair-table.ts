@@ -15,7 +15,7 @@ export const pairsSchema: z.ZodMiniType<SavedPairs> = z.record(
 
 const untried: PairCell = { tries: 0, effective: 0, news: 0 };
 /** A try without an effect counts this much, so that a pair that cannot work is given up. */
-const missShare = 1 / 3;
+const missShare = 2 / 3;
 /** A pair whose every episode brings news gets so many times its share. */
 const newsFactor = 4;
 
