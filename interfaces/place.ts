@@ -1,7 +1,7 @@
 import type { CallKind, CallRule } from './call-faults.ts';
 
-/** The calls that change a disk. `create`: an open that makes or empties a file. */
-export type DiskCall = CallKind | 'create' | 'unlink' | 'truncate' | 'allocate';
+/** The calls to a disk. `create` makes a file or a folder, or empties a file. `open` and `read` change nothing, so they can only fail or stall. */
+export type DiskCall = CallKind | 'create' | 'unlink' | 'truncate' | 'allocate' | 'open' | 'read';
 
 /**
  * A place in the program of a node. It has no addresses, so it holds for the next build too.

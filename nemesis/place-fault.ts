@@ -65,6 +65,7 @@ export function placeOutcomes(
     if (does === 'run') return true;
     if (place.kind === 'function' || place.kind === 'entry') return does === 'halt-before';
     if (place.kind === 'line' || place.kind === 'text') return does === 'halt-after';
+    if (place.kind === 'call' && (place.call === 'open' || place.call === 'read')) return does === 'EIO';
     return does !== 'ENOSPC' || place.kind !== 'call' || !['unlink', 'truncate'].includes(place.call);
   };
   return Object.keys(outcomes)

@@ -1,7 +1,17 @@
 import { assertNever, orElse } from '#foundation';
 import type { DiskCall, NamedPlaces, Place } from '#interfaces';
 
-export const diskCalls: readonly DiskCall[] = ['write', 'sync', 'rename', 'create', 'unlink', 'truncate', 'allocate'];
+export const diskCalls: readonly DiskCall[] = [
+  'write',
+  'sync',
+  'rename',
+  'create',
+  'unlink',
+  'truncate',
+  'allocate',
+  'open',
+  'read',
+];
 
 /** A text that is equal for equal places, also in another run or build. It has none of the signs that separate the parts of an option. */
 export function printPlace(place: Place): string {

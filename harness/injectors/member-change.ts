@@ -122,7 +122,8 @@ export class MemberChange {
     const tookMs = (clock.nowNs() - startNs) / 1e6;
     // The faults of a dense run are short, and so are the delays that they cause.
     const doubtMs = this.#parts.readyTimeoutMs === doNotWait ? Math.min(lateMs, lateFactor * tookMs) : lateMs;
-    if (name === 'remove' && tookMs >= slowMs) this.#doubtUntilNs = Math.max(this.#doubtUntilNs, clock.nowNs() + doubtMs * 1e6);
+    if (name === 'remove' && tookMs >= slowMs)
+      this.#doubtUntilNs = Math.max(this.#doubtUntilNs, clock.nowNs() + doubtMs * 1e6);
     if (++this.#attempts % round.length === 0) await clock.sleep(againAfterMs);
     return null;
   }

@@ -39,5 +39,7 @@ export function weightOfFamily(family: string): number {
 /** The same for a pair. Rare code goes wrong when a node is missing, and the scripted episodes already combine removals. */
 export function weightOfPair(first: string, second: string): number {
   const sorts = [first, second].map(sortOfFamily);
-  return weightOfFamily(first) * weightOfFamily(second) * (sorts.includes('removing') && sorts.includes('changing') ? 3 : 1);
+  return (
+    weightOfFamily(first) * weightOfFamily(second) * (sorts.includes('removing') && sorts.includes('changing') ? 3 : 1)
+  );
 }

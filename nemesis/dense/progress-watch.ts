@@ -78,7 +78,10 @@ export class ProgressWatch implements Disposable {
   /** Whether the faults leave so few nodes together that no write is likely. */
   get isHopeless(): boolean {
     const { nodes } = this.#parts.cluster;
-    return largestGroup({ nodes, faults: [...this.faults.values()], down: [...this.#down] }).length < majoritySize(nodes.length);
+    return (
+      largestGroup({ nodes, faults: [...this.faults.values()], down: [...this.#down] }).length <
+      majoritySize(nodes.length)
+    );
   }
 
   /** A fault at a place is in force only from its strike. */

@@ -23,7 +23,9 @@ const kinds: ReadonlyMap<number, DiskCall> = new Map(
       ['write', numbersOfKind.write],
       ['sync', numbersOfKind.sync],
       ['rename', numbersOfKind.rename],
-      ['create', callNumbers('open openat creat')],
+      ['create', callNumbers('creat mkdir mkdirat')],
+      ['open', callNumbers('open openat')],
+      ['read', callNumbers('read readv getdents64')],
       ['unlink', callNumbers('unlink unlinkat rmdir')],
       ['truncate', callNumbers('truncate ftruncate')],
       ['allocate', callNumbers('fallocate')],
@@ -32,7 +34,7 @@ const kinds: ReadonlyMap<number, DiskCall> = new Map(
 );
 
 /**
- * The place of the call at which a thread of a node stands. Null: the call changes neither its disk nor its log. `lines`: in which
+ * The place of the call at which a thread of a node stands. Null: the call concerns neither its disk nor its log. `lines`: in which
  * programs a line of the log is a place.
  */
 export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' | 'none'): Visit | null {
@@ -40,7 +42,7 @@ export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' |
   if (call === undefined) return null;
   const { host, process, args } = thread;
   const { descriptor } = args;
-  if (descriptor === undefined) return visitOf(thread, call, changedPath(thread, call));
+  if (descriptor === undefined) return visitOfPath(thread, call);
   if (host.streams.of(process, descriptor) !== undefined) return null;
   const file = thread.inspect(descriptor);
   if (file === null) return null;
@@ -50,21 +52,21 @@ export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' |
   return lines === 'all' || OwnFunctions.of(process).isEmpty ? lineOf(thread) : null;
 }
 
-/** The path that a call names. Null: it is not on the disk, or the call will not change it. */
-function changedPath({ tid, host, args, registers }: Thread, call: DiskCall): string | null {
-  const { folder = AT_FDCWD, nameAt = 0 } = args;
-  const flags = registers.call === creat ? constants.O_CREAT | constants.O_TRUNC : (args.flags ?? 0);
-  if (call === 'create' && (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0) return null;
+/** For a call that names a path. Null: that is not on the disk, or the call will do nothing. */
+function visitOfPath(thread: Thread, call: DiskCall): Visit | null {
+  const { tid, host, args, registers } = thread;
+  const { folder = AT_FDCWD, nameAt = 0, flags = 0 } = args;
   const path = pathAt(tid, folder, nameAt);
-  const outside = host.root.outside(path, call === 'create' || call === 'truncate');
+  const outside = host.root.outside(path, call !== 'unlink' && call !== 'rename');
   if (host.disk?.names.has(outside) !== true) return null;
   const isThere = statusAt(outside) !== undefined;
-  if (call === 'create') return (flags & (isThere ? constants.O_TRUNC : constants.O_CREAT)) === 0 ? null : path;
-  return isThere || call === 'rename' ? path : null;
+  if (call === 'open' && (flags & (isThere ? constants.O_TRUNC : constants.O_CREAT)) !== 0)
+    return visitOf(thread, 'create', path);
+  const works = call === 'create' ? !isThere || registers.call === creat : isThere || call === 'rename';
+  return works ? visitOf(thread, call, path) : null;
 }
 
-function visitOf(thread: Thread, call: DiskCall, path: string | null): Visit | null {
-  if (path === null) return null;
+function visitOf(thread: Thread, call: DiskCall, path: string): Visit {
   const { name } = thread.host;
   const directory = `${nodePlaces(name).directory}/`;
   const detail = shown(thread, path.startsWith(directory) ? path.slice(directory.length) : path);

@@ -112,6 +112,7 @@ export class PlaceTrap implements BreakpointOwner {
     if (place.kind === 'call' || place.kind === 'line') return printPlace(place) === printPlace(seen);
     if (place.kind === 'text') return seen.kind === 'line' && detail.includes(place.text);
     if (place.kind !== 'within' || seen.kind !== 'call') return false;
+    if (seen.call === 'open' || seen.call === 'read') return false;
     const isSync = (): boolean => seen.call === 'write' && syncsEachWrite(thread.tid, thread.args.descriptor ?? -1);
     const isOfKind = seen.call === (place.call ?? seen.call) || (place.call === 'sync' && isSync());
     if (!isOfKind || (files !== null && !filesPattern(files).test(detail))) return false;

@@ -2,7 +2,7 @@ import type { Rng } from '#interfaces';
 import { allowsOutcome, anyScripted, type EpisodeEntry, familiesOfPair, familyOf, pairName } from '#nemesis';
 import type { HuntMemory } from './hunt-memory.ts';
 import { anyFamily } from './lesson-of-run.ts';
-import type { PlaceCell } from './place-table.ts';
+import type { Choice, PlaceCell } from './place-table.ts';
 
 /** `faults`: the entries of the run's `--nemesis`. `count`: about the episodes that fit into the run. */
 export type EpisodeWish = Readonly<{ faults: readonly string[]; count: number; isAlone: boolean; rng: Rng }>;
@@ -11,7 +11,9 @@ export type EpisodeWish = Readonly<{ faults: readonly string[]; count: number; i
 const scriptedShare = { first: 2 / 5, later: 1 / 6, alone: 1 / 2 } as const;
 const firstEpisodes = 60;
 /** Of the entries. Each gives two episodes. */
-const aimedShare = 1 / 7;
+const aimedShare = 1 / 8;
+/** As long as some calls have never failed. */
+const errorShare = 1 / 2;
 
 const failoversWanted = 5;
 const chasesMax = 2;
@@ -25,15 +27,20 @@ export function chooseEpisodes(
 ): readonly EpisodeEntry[] {
   const families = [...new Set(faults.map(familyOf))];
   const isPossible = (cause: string): boolean =>
-    familiesOfPair(cause)?.every((family) => family === anyFamily || families.includes(family)) ?? true;
+    familiesOfPair(cause)?.every((family) => family === anyFamily || families.includes(family)) ?? !isAlone;
   const isCommon = ({ count: times }: Pick<PlaceCell, 'count'>): boolean => times >= 3 * memory.episodes;
-  const aims = memory.places.choose(Math.round(count * aimedShare), {
+  const choice: Choice = {
     isAllowed: (needs) => allowsOutcome(faults, needs),
     isUsable: (cell) => isCommon(cell) || Object.keys(cell.causes).some(isPossible),
     rng,
-  });
+  };
+  const errors = memory.places.chooseForErrors(Math.round(count * errorShare), choice);
+  const aims = [...errors, ...memory.places.choose(Math.round((count - errors.length) * aimedShare), choice)];
   const share = scriptedShare[isAlone ? 'alone' : memory.episodes < firstEpisodes ? 'first' : 'later'];
-  const slots = Array.from({ length: count - 2 * aims.length }, () => rng.fraction() < share);
+  const slots = Array.from(
+    { length: count - aims.flatMap(({ outcomes }) => outcomes).length },
+    () => rng.fraction() < share,
+  );
   const pairs = [...memory.pairs.choose(families, slots.filter((isScripted) => !isScripted).length, rng)];
   const entries: EpisodeEntry[] = slots.map((isScripted) => ({
     name: (isScripted ? null : pairs.shift()) ?? anyScripted,

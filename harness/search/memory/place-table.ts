@@ -36,6 +36,7 @@ export type Aim = Readonly<{ place: Place; outcomes: readonly PlaceOutcome[]; ca
 const placesMax = 10_000;
 const causesMax = 8;
 const outcomesPerAim = 2;
+const missesMax = 4;
 /** There are far more functions and lines than calls to the disk, and a crash there leaves the same disk as at some call. */
 const callShare = 3 / 4;
 
@@ -82,6 +83,21 @@ export class PlaceTable {
     }
   }
 
+  /** The calls that have never failed, although they could. Each has its own code for that, which nothing else reaches. */
+  chooseForErrors(count: number, { isAllowed, isUsable, rng }: Choice): readonly Aim[] {
+    const errorsAt = ({ place }: PlaceCell) =>
+      placeOutcomes(place).filter(({ needs }) => needs === 'error' && isAllowed(needs));
+    const isOwed = (cell: PlaceCell): boolean =>
+      cell.misses < missesMax &&
+      errorsAt(cell).length > 0 &&
+      errorsAt(cell).every(({ outcome }) => cell.strikes[outcome] === undefined);
+    return rng
+      .shuffled(this.save().filter((cell) => cell.place.kind === 'call' && isUsable(cell) && isOwed(cell)))
+      .toSorted((one, other) => Number(other.isChanged) - Number(one.isChanged) || one.misses - other.misses)
+      .slice(0, count)
+      .map((cell) => ({ place: cell.place, causes: cell.causes, outcomes: [rng.pick(errorsAt(cell)).outcome] }));
+  }
+
   /** `isAllowed` gets the entry of `--nemesis` that an outcome needs. `isUsable`: whether the run can bring the nodes to the place. */
   choose(count: number, { isAllowed, isUsable, rng }: Choice): readonly Aim[] {
     const outcomesOf = ({ place }: PlaceCell) => placeOutcomes(place).filter(({ needs }) => isAllowed(needs));
@@ -101,7 +117,11 @@ export class PlaceTable {
   }
 }
 
-type Choice = Readonly<{ isAllowed: (entry: string) => boolean; isUsable: (cell: PlaceCell) => boolean; rng: Rng }>;
+export type Choice = Readonly<{
+  isAllowed: (entry: string) => boolean;
+  isUsable: (cell: PlaceCell) => boolean;
+  rng: Rng;
+}>;
 
 /** What a new build has changed comes before all else. */
 function spentOn({ strikes, misses, isChanged }: PlaceCell): number {
