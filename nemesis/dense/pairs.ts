@@ -33,7 +33,7 @@ export function pairEpisode(dealer: Dealer, top: string, pair: readonly string[]
     if (step !== null) steps.push(step);
   }
   const meetings = steps.map((step, place) => meetingOf(dealer, steps[place - 1], step));
-  return meetings.map(({ step, how, ...start }, place): Move => {
+  return meetings.map(({ step, how: _how, ...start }, place): Move => {
     const aim = place === 0 || step.isAtSuccessor ? 'leader' : 'same';
     const end = endOf(dealer, { step, top, later: meetings.slice(place + 1) });
     return { plan: step.plan, aim, ...start, ...end, isBrief: true };
@@ -76,7 +76,7 @@ function roleOf(dealer: Dealer, { top, family, before, isLast }: Situation): Rol
   const isAfterLeader = before.node === top;
   const hasRemoved = isRemoving(before.family);
   // Nothing has removed a node so far.
-  if (isRemoving(family) && !hasRemoved && dealer.chance(isLast ? 2 / 3 : 1 / 3)) return 'leader';
+  if (isRemoving(family) && !hasRemoved && dealer.chance(isLast || before.family === 'connection' ? 2 / 3 : 1 / 3)) return 'leader';
   const isCutOff = (role: Role): boolean =>
     family === 'partition' && before.family === family && role === (isAfterLeader ? 'leader' : 'same');
   const isPossible = (role: Role): boolean =>
@@ -108,10 +108,11 @@ function holdsBack({ family }: Aimed): boolean {
 
 function meetingOf(dealer: Dealer, before: Aimed | undefined, step: Aimed): Meeting {
   if (before === undefined) return { step, how: 'during' };
-  // Two removals at once may leave no quorum, which tests little.
-  const how = holdsBack(before) && isRemoving(step.family) && dealer.chance(2 / 3) ? 'relieves' : 'during';
+  // Two removals at once may leave no quorum, which tests little. And held data matters most if it arrives late, when nobody can repair its effect.
+  const isHold = before.family === 'connection';
+  const how = holdsBack(before) && isRemoving(step.family) && dealer.chance(isHold ? 5 / 6 : 2 / 3) ? 'relieves' : 'during';
   if (step.isAtSuccessor) return { step, how, cue: dealer.cue(['leader-change']) };
-  const waitsForWrite = dealer.chance(how === 'relieves' ? 2 / 3 : 1 / 8);
+  const waitsForWrite = dealer.chance(how === 'relieves' ? (isHold ? 5 / 6 : 2 / 3) : 1 / 8);
   const cue = waitsForWrite ? dealer.cue(['write']) : null;
   if (cue !== null) return { step, how, cue: { ...cue, nth: dealer.rng.int(1, 2), withinMs: dealer.ms(2) } };
   if (how === 'during' && dealer.chance(1 / 8)) return { step, how: 'follows', gapMs: dealer.ms(1 / 2, 2.5) };

@@ -143,8 +143,11 @@ export class RunningFaults {
     using waiting = new DisposableStack();
     const waitForWrites = (afterIntervals: number): void => {
       if (untilWrites === undefined || waiting.disposed) return;
-      const onWrite = ({ node }: NodeEvent): void =>
-        void (remaining.includes(node) && ++count === untilWrites && ended.abort());
+      const onWrite = ({ node }: NodeEvent): void => {
+        if (!remaining.includes(node)) return;
+        if (++count === untilWrites) ended.abort();
+        else pump?.hurry(node);
+      };
       waiting.use(writes(['write'], onWrite));
       waiting.use(pump?.start(1, afterIntervals));
     };

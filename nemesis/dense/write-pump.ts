@@ -4,7 +4,7 @@ import type { Burst } from './progress-watch.ts';
 /** `nodes`: those that can probably take a write now. */
 export type PumpParts = Readonly<{ clock: Clock; burst: Burst; nodes: () => readonly string[]; intervalMs: number }>;
 
-const burstsPerInterval = 4;
+const burstsPerInterval = 5;
 
 /** Waiting costs as much as operations do. So the usual rate is low, and clients write more while the nemesis waits for a write or its effects. */
 export class WritePump {
@@ -20,6 +20,11 @@ export class WritePump {
     const over = new AbortController();
     void this.#pump(writes, afterIntervals, over.signal).catch(() => undefined);
     return { [Symbol.dispose]: () => over.abort() };
+  }
+
+  /** The node takes writes again, so the next one need not wait. */
+  hurry(node: string): void {
+    this.#parts.burst([node], 1);
   }
 
   async #pump(writes: number, afterIntervals: number, over: AbortSignal): Promise<void> {
