@@ -1,5 +1,5 @@
 import type { Rng } from '#interfaces';
-import { allowsOutcome, anyScripted, type EpisodeEntry, familiesOfPair, familyOf, pairName } from '#nemesis';
+import { allowsOutcome, anyScripted, type EpisodeEntry, familiesOfPair, familyOf, pairName, weightOfPair } from '#nemesis';
 import type { HuntMemory } from './hunt-memory.ts';
 import { anyFamily } from './lesson-of-run.ts';
 import type { Choice, PlaceCell } from './place-table.ts';
@@ -7,9 +7,10 @@ import type { Choice, PlaceCell } from './place-table.ts';
 /** `faults`: the entries of the run's `--nemesis`. `count`: about the episodes that fit into the run. */
 export type EpisodeWish = Readonly<{ faults: readonly string[]; count: number; isAlone: boolean; rng: Rng }>;
 
-/** Of the episodes that are not for a place. Scripted ones are few and take twice as long, so their share falls after the first episodes. */
-const scriptedShare = { first: 2 / 5, later: 1 / 6, alone: 1 / 2 } as const;
-const firstEpisodes = 60;
+/** The scripted episodes together weigh as much as the pairs of the removals with one action and with each other. So the more a system can do, the more pairs it gets. */
+const scriptedWeight = 1200;
+/** They have the best chance in an unknown system, so they have at least this share of its first episodes. */
+const first = { episodes: 60, scriptedShare: 2 / 5 } as const;
 /** Of the entries. Each gives two episodes. */
 const aimedShare = 1 / 8;
 /** As long as some calls have never failed. */
@@ -36,7 +37,8 @@ export function chooseEpisodes(
   };
   const errors = memory.places.chooseForErrors(Math.round(count * errorShare), choice);
   const aims = [...errors, ...memory.places.choose(Math.round((count - errors.length) * aimedShare), choice)];
-  const share = scriptedShare[isAlone ? 'alone' : memory.episodes < firstEpisodes ? 'first' : 'later'];
+  const pairsWeight = families.flatMap((one) => families.map((other) => weightOfPair(one, other))).reduce((sum, weight) => sum + weight, 0);
+  const share = Math.max(scriptedWeight / (scriptedWeight + pairsWeight), isAlone || memory.episodes < first.episodes ? first.scriptedShare : 0);
   const slots = Array.from(
     { length: count - aims.flatMap(({ outcomes }) => outcomes).length },
     () => rng.fraction() < share,
@@ -51,8 +53,8 @@ export function chooseEpisodes(
       .filter(([cause]) => isPossible(cause))
       .map(([cause, times]) => [cause, familiesOfPair(cause) === null ? times / 3 : times] as const);
     const cause = weightedPick(likely, rng);
-    const [first, second = ''] = familiesOfPair(cause) ?? [];
-    const name = first === anyFamily ? pairName(rng.pick(families), second) : cause;
+    const [before, second = ''] = familiesOfPair(cause) ?? [];
+    const name = before === anyFamily ? pairName(rng.pick(families), second) : cause;
     entries.splice(rng.int(0, entries.length), 0, { name, aim: { place, outcomes } });
   }
   // Each `chase` shows once how long a change of leader takes.
