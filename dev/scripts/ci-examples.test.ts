@@ -144,7 +144,7 @@ describe('the summary of a night on GitHub', () => {
   /** Copies the files of an earlier night that the cache keeps. */
   function restoreYesterday(): void {
     writeNight(directory, '20260101T020000Z', 'yesterday');
-    for (const path of globSync(cached('save'), { cwd: directory })) {
+    for (const path of globSync(cached('save').trim().split('\n'), { cwd: directory })) {
       mkdirSync(dirname(join(repository, path)), { recursive: true });
       cpSync(join(directory, path), join(repository, path), { recursive: true });
     }

@@ -76,7 +76,8 @@ function roleOf(dealer: Dealer, { top, family, before, isLast }: Situation): Rol
   const isAfterLeader = before.node === top;
   const hasRemoved = isRemoving(before.family);
   // Nothing has removed a node so far.
-  if (isRemoving(family) && !hasRemoved && dealer.chance(isLast || before.family === 'connection' ? 2 / 3 : 1 / 3)) return 'leader';
+  if (isRemoving(family) && !hasRemoved && dealer.chance(isLast || before.family === 'connection' ? 2 / 3 : 1 / 3))
+    return 'leader';
   const isCutOff = (role: Role): boolean =>
     family === 'partition' && before.family === family && role === (isAfterLeader ? 'leader' : 'same');
   const isPossible = (role: Role): boolean =>
@@ -110,7 +111,8 @@ function meetingOf(dealer: Dealer, before: Aimed | undefined, step: Aimed): Meet
   if (before === undefined) return { step, how: 'during' };
   // Two removals at once may leave no quorum, which tests little. And held data matters most if it arrives late, when nobody can repair its effect.
   const isHold = before.family === 'connection';
-  const how = holdsBack(before) && isRemoving(step.family) && dealer.chance(isHold ? 5 / 6 : 2 / 3) ? 'relieves' : 'during';
+  const how =
+    holdsBack(before) && isRemoving(step.family) && dealer.chance(isHold ? 5 / 6 : 2 / 3) ? 'relieves' : 'during';
   if (step.isAtSuccessor) return { step, how, cue: dealer.cue(['leader-change']) };
   const waitsForWrite = dealer.chance(how === 'relieves' ? (isHold ? 5 / 6 : 2 / 3) : 1 / 8);
   const cue = waitsForWrite ? dealer.cue(['write']) : null;

@@ -136,6 +136,14 @@ test('nothing waits while the faults leave no quorum, or after a node of it has 
   );
 });
 
+test('a node that has met an error of its disk need not take writes until it restarts', async () => {
+  const plan = placeFault({ kind: 'call', call: 'sync', files: 'wal', stack: [] }, 'eio-once', ['n2'], seededRng(1));
+  const schedule = [{ atMs: 0, healAfterMs: 1, strikeWithinMs: 100, plan }, ...longPause];
+  const hasStop = async (events: NonNullable<Trial['events']>): Promise<boolean> =>
+    (await perform(schedule, { progress, strike: [10, 'n2'], events })).some((line) => line.includes('stop'));
+  expect([await hasStop([]), await hasStop([[20, { kind: 'start', node: 'n2' }]])]).toEqual([false, true]);
+});
+
 test('clients write before or after a step, through its anchor', async () => {
   const bursts: string[] = [];
   const burst = (nodes: readonly string[], writes: number): void =>

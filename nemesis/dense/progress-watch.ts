@@ -40,6 +40,8 @@ export class ProgressWatch implements Disposable {
   readonly #onStop: (stop: Stop) => void;
   readonly #listeners: readonly (Disposable | undefined)[];
   readonly #down = new Set<string>();
+  /** The nodes that have met an error of their disk. They may refuse writes until they restart. */
+  readonly #unwell = new Set<string>();
   #writtenNs: number;
   #changedNs = 0;
   #changes = 0;
@@ -57,7 +59,7 @@ export class ProgressWatch implements Disposable {
       }),
       cluster.listen?.(['start', 'exit'], ({ kind, node }) => {
         if (kind === 'exit') this.#down.add(node);
-        else this.#down.delete(node);
+        else for (const nodes of [this.#down, this.#unwell]) nodes.delete(node);
         this.#wait?.over.abort();
       }),
     ];
@@ -87,6 +89,7 @@ export class ProgressWatch implements Disposable {
   /** A fault at a place is in force only from its strike. */
   noteStrike(fault: Fault, struck: Fault): void {
     this.faults.set(fault, struck);
+    if (struck.kind === 'error') for (const node of struck.nodes) this.#unwell.add(node);
     this.#wait?.over.abort();
   }
 
@@ -102,7 +105,7 @@ export class ProgressWatch implements Disposable {
     if (intervalsSince(this.#writtenNs) < quietIntervals[isSteady ? 'usual' : 'most']) return;
     const faults = [...this.faults.values()];
     const quorum = connectedQuorum({ nodes: cluster.nodes, faults, down: [...this.#down] }, progress.quorums);
-    if (quorum === null) return;
+    if (quorum === null || quorum.some((node) => this.#unwell.has(node))) return;
     const over = new AbortController();
     const stop = { phase: 'stop', quorum, faults, forMs: progress.patienceMs } as const;
     this.#wait = { over, ended: this.#waitForWrite(stop, over.signal).finally(() => (this.#wait = null)) };

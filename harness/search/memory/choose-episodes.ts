@@ -1,5 +1,13 @@
 import type { Rng } from '#interfaces';
-import { allowsOutcome, anyScripted, type EpisodeEntry, familiesOfPair, familyOf, pairName, weightOfPair } from '#nemesis';
+import {
+  allowsOutcome,
+  anyScripted,
+  type EpisodeEntry,
+  familiesOfPair,
+  familyOf,
+  pairName,
+  weightOfPair,
+} from '#nemesis';
 import type { HuntMemory } from './hunt-memory.ts';
 import { anyFamily } from './lesson-of-run.ts';
 import type { Choice, PlaceCell } from './place-table.ts';
@@ -37,8 +45,13 @@ export function chooseEpisodes(
   };
   const errors = memory.places.chooseForErrors(Math.round(count * errorShare), choice);
   const aims = [...errors, ...memory.places.choose(Math.round((count - errors.length) * aimedShare), choice)];
-  const pairsWeight = families.flatMap((one) => families.map((other) => weightOfPair(one, other))).reduce((sum, weight) => sum + weight, 0);
-  const share = Math.max(scriptedWeight / (scriptedWeight + pairsWeight), isAlone || memory.episodes < first.episodes ? first.scriptedShare : 0);
+  const pairsWeight = families
+    .flatMap((one) => families.map((other) => weightOfPair(one, other)))
+    .reduce((sum, weight) => sum + weight, 0);
+  const share = Math.max(
+    scriptedWeight / (scriptedWeight + pairsWeight),
+    isAlone || memory.episodes < first.episodes ? first.scriptedShare : 0,
+  );
   const slots = Array.from(
     { length: count - aims.flatMap(({ outcomes }) => outcomes).length },
     () => rng.fraction() < share,

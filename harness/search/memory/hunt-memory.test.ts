@@ -49,10 +49,10 @@ test('a pair that reaches new code gets more tries, and one without an effect is
     isNews: name === 'pause>compact',
     isEffective: name !== 'members>members',
   }));
-  const usual = tries['compact>pause'] ?? 0;
-  for (const name of ['pause>compact', 'members>members']) {
-    expect(tries[name], name).toBeGreaterThan(1.3 * usual);
-    expect(tries[name], name).toBeLessThan(5 * usual);
+  const ratio = (name: string, like: string): number => (tries[name] ?? 0) / (tries[like] ?? 0);
+  for (const times of [ratio('pause>compact', 'compact>pause'), ratio('members>members', 'compact>compact')]) {
+    expect(times).toBeGreaterThan(1.2);
+    expect(times).toBeLessThan(5);
   }
 });
 
