@@ -33,13 +33,15 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
   };
 }
 
-/** The plan without one window. All others keep their times, and in a dense schedule their anchors and their ends. */
+/** The plan without one window. All others keep their times, and in a dense schedule their episodes, anchors and ends. */
 export function withoutWindow(plan: RunPlan, place: number): RunPlan {
-  const aim = plan.schedule[place]?.aim;
+  const { aim, episode } = plan.schedule[place] ?? {};
   const steps = plan.schedule.map((step, at): FaultStep => {
     const { untilStep = 0 } = step;
     if (at < place && at + untilStep > place) return { ...step, untilStep: untilStep - 1 };
-    return at === place + 1 && step.aim === 'same' && aim !== undefined ? { ...step, aim } : step;
+    if (at !== place + 1) return step;
+    const opens = episode !== undefined && step.isOpening !== true;
+    return { ...step, ...(step.aim === 'same' && aim !== undefined && { aim }), ...(opens && { isOpening: true, episode }) };
   });
   return withWindows(plan, steps.toSpliced(place, 1));
 }

@@ -44,7 +44,7 @@ export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plan
   if (clues.isListable) yield* listsOfViolation(plan, clues);
   if (!isDense) yield* smallerPlans(plan, clues.resize);
   for (const ratePerSecond of rate === 'max' ? [100] : [rate / 8, rate / 2].map(Math.ceil)) {
-    if (ratePerSecond === rate) continue;
+    if (rate !== 'max' && ratePerSecond >= rate) continue;
     yield { change: `${counted(ratePerSecond, 'operation')} a second`, one: { ...plan, ratePerSecond } };
   }
 }
