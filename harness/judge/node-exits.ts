@@ -10,7 +10,12 @@ export function isCrash(
   { exit, hasFailedRead = false }: UnexpectedExit,
   { isExitViolation = false }: Pick<RunFacts, 'isExitViolation'>,
 ): boolean {
-  return isExitViolation && !hasFailedRead && exit !== undefined && ('code' in exit || !['SIGKILL', 'SIGTERM'].includes(exit.signal));
+  return (
+    isExitViolation &&
+    !hasFailedRead &&
+    exit !== undefined &&
+    ('code' in exit || !['SIGKILL', 'SIGTERM'].includes(exit.signal))
+  );
 }
 
 /** A node that cannot read a file may rightly set it aside as damaged, and then refuse to run. Such an exit with a status proves nothing. */
@@ -20,7 +25,9 @@ export function withFailedReads(exits: readonly UnexpectedExit[], ops: readonly 
     return ['open', 'read'].includes(event.place.call) ? [event.struck] : [];
   });
   return exits.map((one) =>
-    nodes.includes(one.node) && one.exit !== undefined && 'code' in one.exit && one.exit.code < 128 ? { ...one, hasFailedRead: true } : one,
+    nodes.includes(one.node) && one.exit !== undefined && 'code' in one.exit && one.exit.code < 128
+      ? { ...one, hasFailedRead: true }
+      : one,
   );
 }
 

@@ -41,7 +41,11 @@ export function withoutWindow(plan: RunPlan, place: number): RunPlan {
     if (at < place && at + untilStep > place) return { ...step, untilStep: untilStep - 1 };
     if (at !== place + 1) return step;
     const opens = episode !== undefined && step.isOpening !== true;
-    return { ...step, ...(step.aim === 'same' && aim !== undefined && { aim }), ...(opens && { isOpening: true, episode }) };
+    return {
+      ...step,
+      ...(step.aim === 'same' && aim !== undefined && { aim }),
+      ...(opens && { isOpening: true, episode }),
+    };
   });
   return withWindows(plan, steps.toSpliced(place, 1));
 }

@@ -8,7 +8,10 @@ import { smallerDense } from './smaller-dense.ts';
 const kill = { on: 'nodes', target: null, fault: { kind: 'kill', nodes: ['n1'] } } as const;
 /** Five episodes of three faults. */
 const schedule = Array.from({ length: 15 }, (_, at): FaultStep => {
-  const own = at % 3 === 0 ? ({ isOpening: true, episode: 'chase', aim: 'leader', untilStep: 2 } as const) : ({ aim: 'same' } as const);
+  const own =
+    at % 3 === 0
+      ? ({ isOpening: true, episode: 'chase', aim: 'leader', untilStep: 2 } as const)
+      : ({ aim: 'same' } as const);
   return { atMs: at * 100, healAfterMs: 500, plan: kill, ...own };
 });
 const plan: RunPlan = { ...preparePaxosRun('register', { seed: '1' }), when: 'any', schedule };
@@ -26,6 +29,11 @@ test('the last episode runs alone, at the start, with many seeds', () => {
 });
 
 test('without one fault, the others keep their anchors and their ends', () => {
-  expect(withoutWindow(plan, 0).schedule[0]).toMatchObject({ atMs: 100, aim: 'leader', isOpening: true, episode: 'chase' });
+  expect(withoutWindow(plan, 0).schedule[0]).toMatchObject({
+    atMs: 100,
+    aim: 'leader',
+    isOpening: true,
+    episode: 'chase',
+  });
   expect(withoutWindow(plan, 1).schedule[0]).toMatchObject({ untilStep: 1 });
 });
