@@ -25,14 +25,14 @@ function withDefinition(keys: object) {
 }
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
-  const stop = 'n2, n3 took no write for \\d+ s during partition isolate .*, although they were a connected quorum';
+  const stop = 'n2, n3 took no write for \\d+ s during pause.*, although they were a connected quorum';
 
   test.each([
     [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: ${stop}`],
     [{ needs: 'majority' }, 2, `^UNKNOWN: .*${stop}.*promisesRecovery`],
     [{ promisesRecovery: true }, 0, '^VALID: '],
-  ])('a store that stops while n1 is cut off, with %j, ends with %i', async (keys, status, text) => {
-    const faults = '--nemesis partition:isolate@n1 --when any --nemesis-interval 0.2 --time-limit 4';
+  ])('a store that stops while n1 is paused, with %j, ends with %i', async (keys, status, text) => {
+    const faults = '--nemesis pause@n1 --when any --nemesis-interval 0.2 --time-limit 8';
     const run = await withDefinition(keys).call(`run ${faults} --op-timeout 2 --rate 5 --seed 1`);
     expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
   });
