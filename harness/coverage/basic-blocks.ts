@@ -84,7 +84,11 @@ async function blockStarts(
     const target = operation.startsWith('j') ? Number.parseInt(operand, 16) - entry : Number.NaN;
     if (target >= reading.address && target < reading.address + reading.size) reading.starts.add(target);
   };
-  await binutils('objdump', { args: ['--disassemble', '--disassemble-zeroes', '--no-show-raw-insn', path], signal, onLine });
+  await binutils('objdump', {
+    args: ['--disassemble', '--disassemble-zeroes', '--no-show-raw-insn', path],
+    signal,
+    onLine,
+  });
   if (reading !== null) finish(reading);
   return found;
 }

@@ -56,7 +56,9 @@ export class LineRows {
     const places = distinct(Float64Array.from(this.#places));
     if (places.length >= lowPart) throw new NotCoverable('has more than four million lines');
     const rows = distinct(
-      Float64Array.from(this.#places).map((place, row) => (this.#addresses[row] ?? 0) * lowPart + lastAtMost(places, place)),
+      Float64Array.from(this.#places).map(
+        (place, row) => (this.#addresses[row] ?? 0) * lowPart + lastAtMost(places, place),
+      ),
     );
     const addresses = new Int32Array(rows.map((row) => Math.floor(row / lowPart)));
     const blockAt = new Int32Array(rows.map((row, place) => row - (addresses[place] ?? 0) * lowPart));

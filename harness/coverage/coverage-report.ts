@@ -25,7 +25,8 @@ const inData = { own: 30, dependencies: 10, functions: 40, functionsOfPart: 5 } 
 const inText = { parts: 8, dependencies: 2, functions: 5, nameLength: 60 } as const;
 
 export function coveredProgram(name: string, blocks: Blocks, reached: Uint8Array): CoveredProgram {
-  const countIn = (first: number, end: number): number => reached.subarray(first, end).reduce((sum, one) => sum + one, 0);
+  const countIn = (first: number, end: number): number =>
+    reached.subarray(first, end).reduce((sum, one) => sum + one, 0);
   const all = programParts(blocks)
     .map((part) => ({
       ...part,

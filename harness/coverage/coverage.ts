@@ -38,7 +38,8 @@ export class Coverage {
     const id = await this.#idOf(program);
     // A run that is abandoned ends its listing, also for those that wait for it.
     while (!this.#listed.has(id) && !abandon.aborted) {
-      const listing = this.#listings.get(id) ?? this.#list(id, program, abandon).finally(() => this.#listings.delete(id));
+      const listing =
+        this.#listings.get(id) ?? this.#list(id, program, abandon).finally(() => this.#listings.delete(id));
       this.#listings.set(id, listing);
       await listing;
     }
@@ -102,7 +103,9 @@ export class Coverage {
         return { name: listed.name, blocks: isHarmed ? harmed : listed.blocks, reached };
       });
     if (programs.length === 0) return null;
-    const text = programs.map(({ blocks, reached }) => (typeof blocks === 'string' ? '' : lcovText(blocks, reached))).join('');
+    const text = programs
+      .map(({ blocks, reached }) => (typeof blocks === 'string' ? '' : lcovText(blocks, reached)))
+      .join('');
     const write = (): string => {
       mkdirSync(dirname(lcov), { recursive: true });
       writeFileSync(lcov, text);
@@ -125,8 +128,8 @@ export class Coverage {
 
   async #list(id: string, { name, path }: NewProgram, signal: AbortSignal): Promise<void> {
     const obstacle = interpreters.test(name) ? 'is an interpreter or a virtual machine' : 'cannot be read';
-    const blocks = await (id === name ? Promise.resolve(obstacle) : cachedBlocks(path, id, signal)).catch((error: unknown) =>
-      error instanceof NotCoverable ? error.message : `${obstacle} (${errorMessage(error)})`,
+    const blocks = await (id === name ? Promise.resolve(obstacle) : cachedBlocks(path, id, signal)).catch(
+      (error: unknown) => (error instanceof NotCoverable ? error.message : `${obstacle} (${errorMessage(error)})`),
     );
     if (!signal.aborted) this.#listed.set(id, { name, blocks });
   }

@@ -27,9 +27,8 @@ export function goLines(
   if (table === undefined) throw new NotCoverable('is written in Go, but has no section .gopclntab');
   if (!magics.includes(table.readUInt32LE(0)))
     throw new NotCoverable('has the line table of a Go that is older than 1.18, or too new');
-  const [count = 0, textStart = 0, namesAt = 0, unitsAt = 0, filesAt = 0, valuesAt = 0, functionsAt = 0] = Object.values(
-    pcHeader,
-  ).map((at) => Number(table.readBigUInt64LE(at)));
+  const [count = 0, textStart = 0, namesAt = 0, unitsAt = 0, filesAt = 0, valuesAt = 0, functionsAt = 0] =
+    Object.values(pcHeader).map((at) => Number(table.readBigUInt64LE(at)));
   const text = (at: number): string => table.toString('utf8', at, table.indexOf(0, at));
   const all = Array.from({ length: count }, (_, place) => {
     const row = functionsAt + functab.sizeof * place;
@@ -40,7 +39,8 @@ export function goLines(
   });
   const named = (name: string) => all.find((one) => one.name === name);
   const codeStart = textStart || Number(sections.get('.go.module')?.bytes().readBigUInt64LE(moduledata.text) ?? 0);
-  if (main === undefined && codeStart === 0) throw new NotCoverable('is stripped, and does not say where its Go code begins');
+  if (main === undefined && codeStart === 0)
+    throw new NotCoverable('is stripped, and does not say where its Go code begins');
   const codeAt = main === undefined ? codeStart - entry : main - (named('main.main')?.offset ?? 0);
 
   const valuesOf = (offset: number): readonly Span[] => (offset === 0 ? [] : spans(table, valuesAt + offset));

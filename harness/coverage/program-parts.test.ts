@@ -21,5 +21,9 @@ test('a Go program has packages, and those of other modules are dependencies', (
 test('a single crate and a C program have files', () => {
   const crate = '/cargo/registry/src/index-1/bytes-1.0.0/src/buf/take.rs';
   expect(partsOf('rust', ['/kv/src/main.rs', '/kv/src/log.rs', crate])).toEqual(['main.rs', 'log.rs', '(bytes-1.0.0)']);
-  expect(partsOf('c', ['/kv/main.c', '/kv/log/log.c', '/kv/deps/lua.c'])).toEqual(['main.c', 'log/log.c', '(/kv/deps/lua.c)']);
+  expect(partsOf('c', ['/kv/main.c', '/kv/log/log.c', '/kv/deps/lua.c'])).toEqual([
+    'main.c',
+    'log/log.c',
+    '(/kv/deps/lua.c)',
+  ]);
 });

@@ -25,7 +25,8 @@ export function programParts({ language, files, functions }: Blocks): readonly P
   const root = commonFolder(isByFile ? own : own.map(packageOf));
   const nameOf = ({ path }: SourceFile): string => {
     const whole = language === 'c' || (isByFile && !isDependency(path)) ? path : packageOf(path);
-    const short = !isDependency(path) && whole.startsWith(root) ? whole.slice(root.length) : whole.replace(keptPackages, '');
+    const short =
+      !isDependency(path) && whole.startsWith(root) ? whole.slice(root.length) : whole.replace(keptPackages, '');
     return short.replace(/@v[^/]*/, '');
   };
   return Array.from(Map.groupBy(files, nameOf), ([name, inside]) => ({
@@ -40,7 +41,9 @@ function projectOf(path: string, language: Blocks['language']): string {
   const inside = path.replace(keptPackages, '');
   if (language !== 'go') return inside === path ? (copiedProjects.exec(path)?.[0] ?? '') : (inside.split('/')[0] ?? '');
   // A module's path begins with a host. That of a service for code has an owner next.
-  return /^(?:(?:github\.com|gitlab\.com|bitbucket\.org|golang\.org)\/[^/]+|[\w-]+\.[\w.-]+)\/[^/@]+/.exec(inside)?.[0] ?? '';
+  return (
+    /^(?:(?:github\.com|gitlab\.com|bitbucket\.org|golang\.org)\/[^/]+|[\w-]+\.[\w.-]+)\/[^/@]+/.exec(inside)?.[0] ?? ''
+  );
 }
 
 /** It ends with a slash, or is empty. */

@@ -3,7 +3,7 @@ import { type Op, pairOps } from '#checker';
 import type { Fault } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
 import { cardinalityFamily } from '#quorums';
-import { registers } from '../../workloads/register.ts';
+import { workloadOf } from '../run/workloads.ts';
 import { type Stop, stopFacts } from './stop-facts.ts';
 
 type Line = Omit<Op, 'index'>;
@@ -62,7 +62,7 @@ function stopOf(lines: readonly Line[], faults: readonly Fault[] = [kill]): Stop
     operations: pairOps(ops),
     nodes,
     quorums,
-    workload: { partOf: () => registers },
+    workload: workloadOf({ workload: 'register' }),
     limitErrors: ['full'],
   });
 }
