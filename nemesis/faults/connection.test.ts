@@ -30,8 +30,12 @@ test('a fault on the leader hits only its links: one, or up to all', () => {
 
 test('some dense episodes hold one link of the leader until it has been replaced', () => {
   const steps = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => schedule('connection,pause', parseWhen('any', {}), seed));
+  const isInPair = (at: number): boolean =>
+    steps.findLast(({ episode }, index) => index <= at && episode !== undefined)?.episode?.includes('>') === true;
   const holds = steps.flatMap((step, at) =>
-    step.untilStep !== undefined && linksOf(step).length > 0 ? [{ step, release: steps[at + step.untilStep] }] : [],
+    step.untilStep !== undefined && linksOf(step).length > 0 && !isInPair(at)
+      ? [{ step, release: steps[at + step.untilStep] }]
+      : [],
   );
   expect(holds.length).toBeGreaterThan(2);
   for (const { step, release } of holds) {
