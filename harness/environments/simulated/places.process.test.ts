@@ -20,9 +20,11 @@ describe.skipIf(isSupervisorAbsent)('places in a program without frame pointers'
     const places = new Map(run.end.places?.map((one) => [printPlace(one.place), one]));
     expect([...places.keys()].toSorted()).toEqual([
       'create|data/part-*.log|store::Journal::append|main',
+      'create|data/version-*',
       'create|data/version-*/log.*',
       'function|store::Journal::rotate',
       'line|a%20rare%20line%20for%20at',
+      'open|data/part-*.log|store::Journal::append|main',
       'rename|data/old.log|store::Journal::rotate|main',
       'write|data/part-*.log|store::Journal::append|main',
     ]);
