@@ -7,7 +7,7 @@ import { isSupervisorAbsent } from '../harness/environments/simulated/testing/si
 import { documentedDefinitions, makeExampleProject, manual } from './testing/documented-definitions.ts';
 
 const root = join(import.meta.dirname, '..');
-const commandMs = 300_000;
+const commandMs = 540_000;
 
 /** They run before and around this test, and would replace its packages. The acceptance case `fresh-machine` runs both in a clone. */
 const runByCi = ['npm ci', 'npm test'];
@@ -50,9 +50,15 @@ test.skipIf(isSupervisorAbsent)('the tutorial finds, shrinks and fixes its bug',
   expect(readFileSync(join(cwd, 'cached-kv/server.py'), 'utf8')).not.toContain(shown);
 });
 
-/** Saves CPU time: one worker starts no runs in advance, and one seed is enough after the fix. */
+/**
+ * Saves CPU time: one worker starts no runs in advance, and one seed is enough after the fix. With one worker and other tests beside it,
+ * `shrink` needs more time than in the tutorial.
+ */
 function cheaper(command: string): string {
-  return command.replace(/^npx ballotproof (?:hunt|shrink) .*/, '$& --workers 1').replace(/--seeds \d+/, '--seeds 1');
+  return command
+    .replace(/^(npx ballotproof shrink .*--time-limit) \S+/, '$1 8m')
+    .replace(/^npx ballotproof (?:hunt|shrink) .*/, '$& --workers 1')
+    .replace(/--seeds \d+/, '--seeds 1');
 }
 
 /** `output`: the sample output below the command; empty: there is none. */
