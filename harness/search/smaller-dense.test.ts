@@ -22,6 +22,11 @@ test('a dense run first ends after the episode of the violation, with the same s
   expect(first?.one.seed).toBe(1);
 });
 
+test('a violation that shows only at the end is looked for in the first episodes, before any other seed', () => {
+  const [first, second] = smallerDense(plan, [14]);
+  expect([first?.one.schedule, second?.one.schedule]).toEqual([schedule.slice(0, 9), schedule.slice(0, 12)]);
+});
+
 test('the last episode runs alone, at the start, with many seeds', () => {
   const alone = [...smallerDense(plan, [14])].filter(({ one }) => one.schedule.length === 3);
   expect(alone[0]?.one.schedule).toEqual(schedule.slice(0, 3));

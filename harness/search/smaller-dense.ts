@@ -20,7 +20,7 @@ export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
   const starts = [...schedule.keys()].filter((place) => place === 0 || schedule[place]?.isOpening === true);
   // The effect of an episode may show only in the next one.
   const ends = blamed.flatMap((place) => starts.filter((start) => start > place).slice(0, 2));
-  for (const end of [...new Set(ends)].toSorted((one, other) => one - other)) {
+  for (const end of new Set([...ends.toSorted((one, other) => one - other), ...halvingEnds(starts)])) {
     yield { change: `only the first ${end} of ${count} faults`, one: withWindows(plan, schedule.slice(0, end)) };
   }
   const tails = [
@@ -36,6 +36,13 @@ export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
     const change = `without fault ${place + 1} of ${count}, ${faultText(step.plan)}`;
     yield* withSeeds(change, withoutWindow(plan, place), count === 1 ? 1 : seeds.ofStep);
   }
+}
+
+/** The ends of the first half of the episodes, of three quarters, and so on. An alarm or a final read does not tell when the harm was done. */
+function halvingEnds(starts: readonly number[]): readonly number[] {
+  const ends: number[] = [];
+  for (let dropped = starts.length >> 1; dropped > 0; dropped >>= 1) ends.push(starts.at(-dropped) ?? 0);
+  return ends;
 }
 
 function alone(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
