@@ -1,10 +1,8 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { invariant, OperatingError, SystemClock, waitUntil } from '#foundation';
 import type {
   ActionRequest,
-  Exit,
   FailedStart,
   Fault,
   NodeAddress,
@@ -22,9 +20,10 @@ import type { FaultyDisk } from '../injectors/disk/index.ts';
 import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from '../injectors/faulty-node.ts';
 import { Upkeep } from '../injectors/upkeep.ts';
 import type { NodeDriver, Started } from './drivers.ts';
-import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isMissingProgram } from './exit.ts';
-import { logSizeBytes, logTail } from './log-file.ts';
-import { OutputByLife } from './output-by-life.ts';
+import { exitText, isMissingProgram } from './exit.ts';
+import { logSizeBytes } from './log-file.ts';
+import { type End, type Incarnation, NodeEnds } from './node-ends.ts';
+import { NodeLog } from './node-log.ts';
 
 export type NodeParts = Readonly<{
   driver: NodeDriver;
@@ -43,20 +42,7 @@ export type NodeParts = Readonly<{
   onDeviation(sentence: string): void;
 }>;
 
-/** One start of a node. `end` is null while it runs. `recovery`, until it is ready: what it recovers from, and where its log begins. */
-type Incarnation = {
-  askedEnd: AskedEnd;
-  recovery: Readonly<{ from: string; logBytes: number }> | null;
-  end: Pick<UnexpectedExit, 'exit' | 'status'> | null;
-  /** The report of the first crash of another process than the main one. */
-  crash?: Promise<void>;
-  /** Whether the main process has ended with an error that is reported. */
-  hasFailed?: boolean;
-};
-
 const endTimeoutMs = 2_000;
-/** A shell ends just after its last command, and then its own exit is reported. */
-const wrapperEndMs = 100;
 const replaceTimeoutMs = 10_000;
 const statusTimeoutMs = 1_000;
 const readyAsksPerInterval = 10;
@@ -80,17 +66,14 @@ export class Node implements FaultyNode, StatedNode {
   });
   readonly #parts: NodeParts;
   readonly #traced?: TracedCalls;
-  readonly #output = new OutputByLife();
+  readonly #log: NodeLog;
+  readonly #ends: NodeEnds;
   #current: Incarnation | null = null;
   /** The current or last start; never rejects. Starts of a node run in sequence, and its ends wait for them. */
   #starting: Promise<unknown> = Promise.resolve();
   #startsPending = 0;
   /** Resolves when the exit of the current start has been seen. */
   #exited: Promise<unknown> = Promise.resolve();
-  /** The current or last reading of the log, which must not overlap with another. */
-  #reading: Promise<unknown> = Promise.resolve();
-  /** Whether the log is complete, because the node has not been started since it was stopped. */
-  #isLogSaved = false;
   #isClosed = false;
   /** The faults under which the node may stop with an error. */
   readonly #excuses = new Set<Fault>();
@@ -103,6 +86,15 @@ export class Node implements FaultyNode, StatedNode {
     this.driver = driver;
     this.node = driver.node;
     this.clocks = driver.clocks;
+    this.#log = new NodeLog(driver, parts.system);
+    this.#ends = new NodeEnds({
+      node: this.node,
+      log: this.#log,
+      stopCodes: parts.system.stopCodes,
+      excuses: () => [...this.#excuses, ...this.upkeep.excuses],
+      isClosed: () => this.#isClosed,
+      onUnexpectedExit: (end) => parts.onUnexpectedExit(end),
+    });
     const journal = parts.system.records?.journal;
     if (journal !== undefined) this.journal = join(driver.files.directory, journal);
     if (driver.pid !== undefined) this.pid = driver.pid.bind(driver);
@@ -118,7 +110,7 @@ export class Node implements FaultyNode, StatedNode {
     if (calls !== undefined) this.calls = calls;
     if (driver.runBeside !== undefined) this.runBeside = driver.runBeside.bind(driver);
     if (driver.hasFirstImage !== undefined) this.hasFirstImage = driver.hasFirstImage.bind(driver);
-    driver.watchCrashes?.((exit) => void this.#noteCrash(exit));
+    driver.watchCrashes?.((exit) => void this.#ends.noteCrash(this.#current, exit));
     const prepareImage = driver.prepareImage?.bind(driver);
     if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
   }
@@ -214,7 +206,7 @@ export class Node implements FaultyNode, StatedNode {
     } finally {
       this.expectEnd(fault, false);
     }
-    await this.#logTail();
+    await this.#log.tail();
     this.#recovery = { from, logBytes: await logSizeBytes(this.driver.files.log).catch(() => 0) };
     try {
       await this.start(timeoutMs, signal);
@@ -268,7 +260,7 @@ export class Node implements FaultyNode, StatedNode {
     const refusal = this.isRunning ? (this.#parts.system.refusal?.(this.node) ?? null) : null;
     const what =
       this.#current?.end?.status ?? `was not ready within ${timeoutMs} ms${refusal === null ? '' : ` (${refusal})`}`;
-    if (!this.#isClosed) await this.#logTail();
+    if (!this.#isClosed) await this.#log.tail();
     const { directory, log } = this.driver.files;
     const advice = existsSync(log)
       ? `Read ${log}.`
@@ -281,7 +273,7 @@ export class Node implements FaultyNode, StatedNode {
     const { node, driver } = this;
     const exit = this.#current?.end?.status ?? null;
     const listening = await driver.listening?.(node).catch(() => undefined);
-    const log = { path: driver.files.log, tail: await this.#logTail() };
+    const log = { path: driver.files.log, tail: await this.#log.tail() };
     return { node, driver: driver.kind, exit, readyTimeoutMs, ports: listening?.ports ?? null, log };
   }
 
@@ -322,9 +314,9 @@ export class Node implements FaultyNode, StatedNode {
       await this.#waitForEnd(endTimeoutMs);
     }
     await this.#current?.crash;
-    await this.#reading; // so that a crash during the stop has been reported
+    await this.#log.reading; // so that a crash during the stop has been reported
     await driver.saveLog();
-    this.#isLogSaved = true;
+    this.#log.isSaved = true;
   }
 
   /** Prevents further starts, expects the node's exit, and saves the log of a node that was not stopped. */
@@ -333,24 +325,14 @@ export class Node implements FaultyNode, StatedNode {
     await this.#starting;
     await this.driver.close?.();
     await this.#traced?.[Symbol.asyncDispose]();
-    if (!this.#isLogSaved) await this.#logTail();
-    this.#isLogSaved = true;
+    if (!this.#log.isSaved) await this.#log.tail();
+    this.#log.isSaved = true;
   }
 
   /** The output with the claims of the stopped node. Call it once. */
   async output(): Promise<NodeOutput> {
-    await this.#saveOutput();
-    return { node: this.node, lives: this.#output.lives };
-  }
-
-  /** Output that cannot be read has no claims, which the audit reports. */
-  async #saveOutput(next?: 'restart' | 'replacement'): Promise<void> {
-    const { driver, system } = this.#parts;
-    if (system.claims === undefined) return;
-    const { file } = system.claims;
-    if (file === null && !this.#isLogSaved) await this.#logTail();
-    const reading = file === null ? readFile(driver.files.log) : driver.readFile(file);
-    this.#output.add(await reading.catch(() => Buffer.alloc(0)), next);
+    await this.#log.saveOutput();
+    return { node: this.node, lives: this.#log.lives };
   }
 
   #inSequence(act: () => Promise<void>): Promise<void> {
@@ -370,8 +352,8 @@ export class Node implements FaultyNode, StatedNode {
     if (this.upkeep.isHeld || (this.isRunning && (await this.life()) !== null)) return;
     await this.#waitForEnd(endTimeoutMs);
     await this.disk?.requireMounted?.();
-    if (this.hasStarted) await this.#saveOutput(as === 'restart' ? as : 'replacement');
-    this.#isLogSaved = false;
+    if (this.hasStarted) await this.#log.saveOutput(as === 'restart' ? as : 'replacement');
+    this.#log.isSaved = false;
     const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     this.upkeep.noteStart();
@@ -384,7 +366,7 @@ export class Node implements FaultyNode, StatedNode {
 
   /** Waits for the node to exit, and reports an unexpected exit. */
   async #watch(current: Incarnation, { exited }: Started): Promise<void> {
-    const end: NonNullable<Incarnation['end']> = await exited.then(
+    const end: End = await exited.then(
       (exit) => ({ exit, status: exitText(exit) }),
       (error: unknown) => ({
         status: `is no longer watched: ${error instanceof Error ? error.message : String(error)}`,
@@ -392,44 +374,15 @@ export class Node implements FaultyNode, StatedNode {
     );
     current.end = end;
     this.#parts.onEvent('exit');
-    if (await this.#isExpected(current, end.exit))
+    if (await this.#ends.isExpected(current, end.exit))
       return current === this.#current ? this.upkeep.noteExit().catch(() => undefined) : undefined; // the cluster may be closed
     current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;
     const { recovery } = current;
     if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))
       this.#parts.onDeviation(`the shell of ${this.node} could not run its program after ${recovery.from}`);
-    await this.#report(end, recovery);
+    await this.#ends.report(end, recovery);
     const { restartTimeoutMs } = this.driver;
     if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
-  }
-
-  /** A wrapper may restart a server, or outlive it. */
-  async #noteCrash(exit: Exit): Promise<void> {
-    const current = this.#current;
-    if (current === null || (await this.#isExpected(current, exit))) return;
-    const { recovery } = current;
-    current.crash ??= waitUntil(() => current.end !== null, { timeoutMs: wrapperEndMs }).then(() =>
-      current.hasFailed === true ? undefined : this.#report({ exit, status: exitText(exit) }, recovery),
-    );
-  }
-
-  async #isExpected({ askedEnd }: Incarnation, exit: Exit | undefined): Promise<boolean> {
-    const excuses = [...this.#excuses, ...this.upkeep.excuses].map((fault) =>
-      'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
-    );
-    if (this.#isClosed || exit === undefined) return this.#isClosed || excuses.length > 0;
-    if (isExcusedEnd(excuses, exit) && !(await isCrashOfMember(excuses, exit, () => this.#logTail()))) return true;
-    return isAskedEnd(askedEnd, exit, this.#parts.system.stopCodes);
-  }
-
-  async #report(end: NonNullable<Incarnation['end']>, recovery: Incarnation['recovery']): Promise<void> {
-    const tail = await this.#logTail(recovery?.logBytes);
-    this.#parts.onUnexpectedExit({
-      node: this.node,
-      ...end,
-      ...(recovery !== null && { startsAfter: recovery.from }),
-      logTail: tail,
-    });
   }
 
   /** Takes over the node if somebody else restarts it. */
@@ -437,12 +390,6 @@ export class Node implements FaultyNode, StatedNode {
     const isBack = async (): Promise<boolean> => this.#isClosed || (await this.life()) !== null;
     if (await waitUntil(isBack, { timeoutMs, everyMs: 100 }))
       await this.start(timeoutMs, AbortSignal.timeout(timeoutMs));
-  }
-
-  #logTail(fromBytes = 0): Promise<string> {
-    const tail = this.#reading.then(() => savedLogTail(this.driver, fromBytes));
-    this.#reading = tail;
-    return tail;
   }
 
   /** Asks the node to end. False: it has not within `timeoutMs`. */
@@ -471,10 +418,4 @@ export class Node implements FaultyNode, StatedNode {
   #waitForEnd(timeoutMs: number): Promise<boolean> {
     return waitUntil(() => !this.isRunning, { timeoutMs });
   }
-}
-
-/** Saves the log of a node, and returns its last lines; empty when it cannot be read. */
-export async function savedLogTail(driver: Pick<NodeDriver, 'saveLog' | 'files'>, fromBytes = 0): Promise<string> {
-  await driver.saveLog().catch(() => null);
-  return logTail(driver.files.log, 5, fromBytes).catch(() => '');
 }

@@ -3,7 +3,7 @@ import type { System } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { exitText } from '../exit.ts';
 import { healthCheck } from '../images/image-settings.ts';
-import { savedLogTail } from '../node.ts';
+import { savedLogTail } from '../node-log.ts';
 import type { ImageDriver } from './image-driver.ts';
 import type { StartCondition } from './service.ts';
 import type { SupervisedContainer } from './supervised-container.ts';

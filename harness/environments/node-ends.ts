@@ -1,0 +1,65 @@
+import { waitUntil } from '#foundation';
+import type { Exit, Fault, UnexpectedExit } from '#interfaces';
+import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd } from './exit.ts';
+import type { NodeLog } from './node-log.ts';
+
+export type End = Pick<UnexpectedExit, 'exit' | 'status'>;
+
+/** One start of a node. `end` is null while it runs. `recovery`, until it is ready: what it recovers from, and where its log begins. */
+export type Incarnation = {
+  askedEnd: AskedEnd;
+  recovery: Readonly<{ from: string; logBytes: number }> | null;
+  end: End | null;
+  /** The report of the first crash of another process than the main one. */
+  crash?: Promise<void>;
+  /** Whether the main process has ended with an error that is reported. */
+  hasFailed?: boolean;
+};
+
+export type EndsParts = Readonly<{
+  node: string;
+  log: NodeLog;
+  stopCodes: readonly number[] | undefined;
+  /** The faults under which the node may stop with an error. */
+  excuses(): readonly Fault[];
+  isClosed(): boolean;
+  onUnexpectedExit(end: Omit<UnexpectedExit, 'atNs'>): void;
+}>;
+
+/** A shell ends just after its last command, and then its own exit is reported. */
+const wrapperEndMs = 100;
+
+/** Decides whether the end of a node or of one of its processes was expected, and reports the others. */
+export class NodeEnds {
+  readonly #parts: EndsParts;
+
+  constructor(parts: EndsParts) {
+    this.#parts = parts;
+  }
+
+  async isExpected({ askedEnd }: Incarnation, exit: Exit | undefined): Promise<boolean> {
+    const { log, stopCodes } = this.#parts;
+    const excuses = this.#parts
+      .excuses()
+      .map((fault) => ('variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind));
+    const isClosed = this.#parts.isClosed();
+    if (isClosed || exit === undefined) return isClosed || excuses.length > 0;
+    if (isExcusedEnd(excuses, exit) && !(await isCrashOfMember(excuses, exit, () => log.tail()))) return true;
+    return isAskedEnd(askedEnd, exit, stopCodes);
+  }
+
+  /** A wrapper may restart a server, or outlive it. */
+  async noteCrash(current: Incarnation | null, exit: Exit): Promise<void> {
+    if (current === null || (await this.isExpected(current, exit))) return;
+    const { recovery } = current;
+    current.crash ??= waitUntil(() => current.end !== null, { timeoutMs: wrapperEndMs }).then(() =>
+      current.hasFailed === true ? undefined : this.report({ exit, status: exitText(exit) }, recovery),
+    );
+  }
+
+  async report(end: End, recovery: Incarnation['recovery']): Promise<void> {
+    const { node, log } = this.#parts;
+    const logTail = await log.tail(recovery?.logBytes);
+    this.#parts.onUnexpectedExit({ node, ...end, ...(recovery !== null && { startsAfter: recovery.from }), logTail });
+  }
+}
