@@ -20,3 +20,28 @@ test.each<[DiskCall, string, Exit, boolean]>([
   const exits = withFailedReads([{ node, exit, status: '', logTail: '' }], [line]);
   expect(exits.map((one) => isCrash(one, { isExitViolation: true }))).toEqual([isViolation]);
 });
+
+test('a failed read excuses neither an earlier exit, nor one of a start that has served a client', () => {
+  const place = { kind: 'call', call: 'read', files: 'snapshot', stack: [] } as const;
+  const plan = placeFault(place, 'eio', ['n1'], seededRng(1));
+  const nemesis = (timeNs: number, value: unknown): Op => ({
+    index: 0,
+    process: 'nemesis',
+    type: 'info',
+    f: 'error',
+    value,
+    timeNs,
+  });
+  const ops = [
+    nemesis(10, { phase: 'probe', fault: 'fault' in plan && plan.fault, struck: 'n1', place }),
+    { index: 0, process: 0, type: 'ok', f: 'read', value: null, node: 'n1', timeNs: 20 },
+    nemesis(30, { phase: 'healing', fault: { kind: 'kill', nodes: ['n1'] } }),
+  ] as const;
+  const exits = [5, 15, 25, 35].map((atNs) => ({ node: 'n1', atNs, exit: { code: 2 }, status: '', logTail: '' }));
+  expect(withFailedReads(exits, ops).map((one) => isCrash(one, { isExitViolation: true }))).toEqual([
+    true,
+    false,
+    true,
+    false,
+  ]);
+});

@@ -18,17 +18,32 @@ export function isCrash(
   );
 }
 
-/** A node that cannot read a file may rightly set it aside as damaged, and then refuse to run. Such an exit with a status proves nothing. */
+/**
+ * A node that cannot read a file may rightly set it aside as damaged, and then refuse to start. So such a refusal proves nothing: an exit
+ * with a status, after the failed read, of a start that has served no client.
+ */
 export function withFailedReads(exits: readonly UnexpectedExit[], ops: readonly Op[]): readonly UnexpectedExit[] {
-  const nodes = ops.map(nemesisEvent).flatMap((event) => {
-    if (event?.phase !== 'probe' || event.fault.kind !== 'error' || event.place?.kind !== 'call') return [];
-    return ['open', 'read'].includes(event.place.call) ? [event.struck] : [];
+  return exits.map((one) => {
+    const { node, exit, atNs = Number.POSITIVE_INFINITY } = one;
+    if (exit === undefined || !('code' in exit) || exit.code >= 128) return one;
+    const earlier = ops.filter(({ timeNs }) => timeNs <= atNs);
+    if (!earlier.some((op) => isFailedRead(op, node))) return one;
+    const sinceStart = earlier.slice(earlier.findLastIndex((op) => isFailedRead(op, node) || isStart(op, node)));
+    const hasServed = sinceStart.some((op) => op.type === 'ok' && (op.answeredBy ?? op.node) === node);
+    return hasServed ? one : { ...one, hasFailedRead: true };
   });
-  return exits.map((one) =>
-    nodes.includes(one.node) && one.exit !== undefined && 'code' in one.exit && one.exit.code < 128
-      ? { ...one, hasFailedRead: true }
-      : one,
-  );
+}
+
+function isFailedRead(op: Op, node: string): boolean {
+  const event = nemesisEvent(op);
+  if (event?.phase !== 'probe' || event.fault.kind !== 'error' || event.place?.kind !== 'call') return false;
+  return event.struck === node && ['open', 'read'].includes(event.place.call);
+}
+
+/** Whether a heal begins that may start the node. */
+function isStart(op: Op, node: string): boolean {
+  const event = nemesisEvent(op);
+  return event?.phase === 'healing' && 'nodes' in event.fault && event.fault.nodes.includes(node);
 }
 
 export function exitSentence({ node, status, logTail, startsAfter, hasFailedRead }: UnexpectedExit): string {
