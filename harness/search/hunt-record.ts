@@ -20,6 +20,8 @@ type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
 const unknownKeptMax = 3;
 /** A hunt that continues keeps the first run of so many kinds of failure. */
 const failuresKeptMax = 20;
+/** Failures that look alike may have different causes. So the commands of this many later ones are kept, without their files. */
+const laterMax = 5;
 
 /** What a hunt remembers of its runs, wherever they ran. Pure. */
 export class HuntRecord {
@@ -27,7 +29,7 @@ export class HuntRecord {
   readonly #offer: Offer;
   readonly #finished: FinishedRun[] = [];
   readonly #unknown: HuntedPlan[] = [];
-  readonly #failures = new Map<string, { first: HuntedPlan; count: number }>();
+  readonly #failures = new Map<string, { first: HuntedPlan; count: number; later: HuntedPlan[] }>();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   readonly #unproved: Unproved;
   #tried = nothingTried;
@@ -76,9 +78,10 @@ export class HuntRecord {
       this.#repeats.different += 1;
       this.#repeats.first ??= ended;
     }
-    if (this.isNewFailure(ended)) this.#failures.set(keyOf(ended), { first: ended, count: 0 });
+    if (this.isNewFailure(ended)) this.#failures.set(keyOf(ended), { first: ended, count: 0, later: [] });
     const known = verdict === 'invalid' ? this.#failures.get(keyOf(ended)) : undefined;
-    if (known !== undefined) known.count += 1;
+    if (known === undefined) return;
+    if (++known.count > 1 && known.later.length < laterMax) known.later.push(ended);
   }
 
   report(hunted: HuntedCases<Combination, PlanAttempt>, { runsMax, ...ending }: Ending): HuntedSystem {

@@ -18,6 +18,16 @@ export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
 
 type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'> & Readonly<{ run: number; seed: number }>;
 
+/** `count`: the runs that failed in this way. `later`: the next of them, whose files are gone. */
+export type ReportedFailure = ReportedRun &
+  Readonly<{
+    count: number;
+    reproduce?: string;
+    replay: string;
+    shrink: string;
+    later: readonly Readonly<{ run: number; sentence: string; reproduce?: string }>[];
+  }>;
+
 /** The output of `hunt --system X --json`. */
 export type HuntedSystem = Readonly<{
   version: 1;
@@ -41,8 +51,8 @@ export type HuntedSystem = Readonly<{
   idleFaults: readonly string[];
   /** The checks and faults that no run has seen at work, although the hunt owes them. */
   unproved: readonly Owed[];
-  /** The first run of each kind of failure, with the commands for it. `count`: the runs that failed in this way. */
-  failures: readonly (ReportedRun & Readonly<{ count: number; reproduce?: string; replay: string; shrink: string }>)[];
+  /** The first run of each kind of failure, with the commands for it. */
+  failures: readonly ReportedFailure[];
   /** The first runs that ended `unknown`. */
   unknown: readonly ReportedRun[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
@@ -74,7 +84,7 @@ type Circumstances = Pick<
     hasAllRuns: boolean;
     /** The untried faults without which the hunt is not `valid`. */
     missedFaults: readonly string[];
-    failures: readonly Readonly<{ first: HuntedPlan; count: number }>[];
+    failures: readonly Readonly<{ first: HuntedPlan; count: number; later: readonly HuntedPlan[] }>[];
     unknown: readonly HuntedPlan[];
     /** Null: the nodes were real. `name`: of the system. */
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
@@ -110,8 +120,10 @@ export function huntedSystem(
     isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
   ].find((sentence) => sentence !== false);
   const open = doubt ?? openSentence(hunted, rest.isInterrupted);
+  const seeded = ({ reproduce, second }: HuntedPlan) =>
+    reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
   const commands = (run: HuntedPlan) => ({
-    ...(run.reproduce !== undefined && repeats !== null && !run.second?.difference && { reproduce: run.reproduce }),
+    ...seeded(run),
     replay: command('replay', run),
     shrink: command('shrink', run),
   });
@@ -124,7 +136,12 @@ export function huntedSystem(
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
     ...(properties.length > 0 && { properties }),
-    failures: failures.map(({ first, count }) => ({ ...reported(first), count, ...commands(first) })),
+    failures: failures.map(({ first, count, later }) => ({
+      ...reported(first),
+      count,
+      ...commands(first),
+      later: later.map((run) => ({ run: run.number, sentence: run.sentence, ...seeded(run) })),
+    })),
     unknown: unknown.map(reported),
     ...(repeats !== null && {
       repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
