@@ -89,7 +89,7 @@ test('an unprobed window is not effective, and an unhealed window ends with the 
   const [window] = faultWindows([inject, { ...heal, process: 3, value: null, timeNs: 9e9 }]);
   expect(window).toMatchObject({
     outcome: 'not-effective',
-    evidence: 'it was never probed',
+    evidence: 'it ended before a probe saw an effect',
     endNs: 9e9,
     healedNs: null,
   });

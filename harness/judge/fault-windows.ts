@@ -146,7 +146,8 @@ function proofOf(lines: readonly Line[]): Proof {
   if (failure?.phase === 'failed') return { outcome: 'failed', evidence: failure.error, sinceNs: null };
   const probes = lines.flatMap(({ op, event }) => (event.phase === 'probe' ? [{ ...event, atNs: op.timeNs }] : []));
   const [first] = probes;
-  if (first === undefined) return { outcome: 'not-effective', evidence: 'it was never probed', sinceNs: null };
+  if (first === undefined)
+    return { outcome: 'not-effective', evidence: 'it ended before a probe saw an effect', sinceNs: null };
   const refuting = probes.find(({ effective }) => !effective);
   if (refuting !== undefined) return { outcome: 'not-effective', evidence: refuting.evidence, sinceNs: first.atNs };
   const idle = probes.every(({ isIdle }) => isIdle === true) ? probes.at(-1) : undefined;

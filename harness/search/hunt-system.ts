@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
+import { familyOf } from '#nemesis';
 import { subjectText } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
@@ -148,7 +149,9 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, place:
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
   if (combinations.lacksPower(first)) say(withoutPower);
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
-  return { combinations, kinds, named: fixed.nemesis?.split(',') ?? system.hunt?.faults ?? [], isSimulated };
+  // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
+  const offered = (system.hunt?.faults ?? []).filter((entry) => !(isSimulated && familyOf(entry) === 'clock'));
+  return { combinations, kinds, named: fixed.nemesis?.split(',') ?? offered, isSimulated };
 }
 
 /** Only with faults that the environment has on this machine. @throws UsageError if it is unavailable, or a given fault is missing */
