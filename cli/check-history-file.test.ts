@@ -228,12 +228,12 @@ describe('a usage error prints one line to stderr and exits with 254', () => {
 });
 
 test('help lists every model and format, and ends with an example that can be pasted', async () => {
-  const { status, stdout } = await check('--help');
+  const { status, stdout } = await check('--help-all');
   expect(status).toBe(0);
   for (const word of ['list-append', 'set-full', 'priority-queue', 'jepsen-log', 'read-atomic']) {
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain(word);
   }
   const last = stdout.trimEnd().split('\n').at(-1) ?? '';
-  const [, args = ''] = /^Example: ballotproof check (.+)$/.exec(last) ?? [];
+  const [, args = ''] = /^ +npx ballotproof check (.+)$/.exec(last) ?? [];
   expect((await check(...args.split(' '))).status).toBe(1);
 });

@@ -5,6 +5,7 @@ import { fieldMeanings, formats, historyInStore, historyModels } from '#checker'
 import { UsageError } from '#foundation';
 import { checkHistoryFile, type HistoryCommandOptions, historyDefaults } from './check-history-file.ts';
 import { isStandardInput } from './check-standard-input.ts';
+import { type HelpPage, withHelp } from './help-page.ts';
 import { collected, exitStatuses, inLines, jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { say } from './print.ts';
@@ -14,7 +15,7 @@ export type CheckCommandOptions = HistoryCommandOptions &
 
 /** Adds options and the action to the `check` command. */
 export function addCheck(check: Command, end: (status: number) => void): void {
-  check
+  withHelp(check, checkHelp)
     .argument('[path]', 'directory of a run, history file (- for standard input), or directory of a Jepsen run')
     .option('--json', jsonHelp)
     .optionsGroup('History files:')
@@ -81,18 +82,30 @@ export function addCheck(check: Command, end: (status: number) => void): void {
       '--quorums <N/L/R/F or file>',
       'the quorums that the claims are checked against (default: those of the run)',
     )
-    .addHelpText('after', checkHelp)
     .action(async (path: string | undefined, options: CheckCommandOptions) => end(await checkCommand(path, options)));
 }
 
-const checkHelp = `
-Models:  ${inLines(historyModels, 9).trimStart()}
-         (priority-queue: the smallest value comes out first)
-Formats: ${inLines(['auto', ...formats], 9).trimStart()}
-         (all may be compressed with gzip)
-
-${exitStatuses}
-Example: ballotproof check examples/histories/stale-read.jsonl`;
+const checkHelp: HelpPage = {
+  usual: {
+    path: 'a run, a history file (- for standard input), or the directory of a Jepsen run',
+    '--json': true,
+    '--model': 'data model (default: inferred)',
+    '--format': 'file format (default: detected)',
+    '--fields': 'unusual field names, as in outcome=reply.code',
+    '--initial': 'initial values, such as {"x": 0}',
+    '--time-limit': `time limit, such as 2m (default: ${historyDefaults.timeLimit})`,
+    '--html': 'write the violation as a page',
+    '--minimal': 'write the fewest operations that show it',
+    '--consistency': 'required model, such as snapshot-isolation (default: strict-serializable)',
+  },
+  notes: [
+    `Models:  ${inLines(historyModels, 9).trimStart()}
+Formats: ${inLines(['auto', ...formats], 9).trimStart()}`,
+  ],
+  details: ['In a priority-queue, the smallest value comes out first. All formats may be compressed with gzip.'],
+  statuses: exitStatuses,
+  example: ['check examples/histories/stale-read.jsonl'],
+};
 
 /** Checks a stored run, a history file or claims. */
 export async function checkCommand(path: string | undefined, options: CheckCommandOptions): Promise<number> {

@@ -144,9 +144,3 @@ describe('a usage error prints one line to stderr and exits with 254', () => {
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
   });
 });
-
-test('help ends with an example that can be pasted', async () => {
-  const { status, stdout } = await callBallotproof('run', '--help');
-  expect(status).toBe(0);
-  expect(stdout.trimEnd().split('\n').at(-1)).toMatch(/^Example: ballotproof run register /);
-});

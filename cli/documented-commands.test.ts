@@ -17,7 +17,8 @@ import type { CheckOptions } from './quorum/check.ts';
 import type { CompareOptions } from './quorum/compare.ts';
 import type { MeasureOptions } from './quorum/measure.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
-import { type DocumentedCommand, documentedCommands } from './testing/documented-commands.ts';
+import { allHelps } from './testing/all-helps.ts';
+import { documentedCommands } from './testing/documented-commands.ts';
 
 const root = join(import.meta.dirname, '..');
 
@@ -60,7 +61,7 @@ function exampleOf(system: string): string {
 /** Null when `ballotproof` accepts the command line and can plan it, else its error. */
 async function refusal(argv: readonly string[]): Promise<string | null> {
   try {
-    await parse(argv, { prepare: replaceAction });
+    await parse(argv, replaceAction);
     return null;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return null; // --help
@@ -77,21 +78,16 @@ function isNameOnly(argv: readonly string[]): boolean {
 }
 
 /** Parses a command line. `prepare` receives each command that the line may name, after its options are added. */
-async function parse(
-  argv: readonly string[],
-  { prepare = () => undefined, writeOut = () => undefined }: Partial<Prepared>,
-): Promise<void> {
+async function parse(argv: readonly string[], prepare: (command: Command) => void): Promise<void> {
+  const silent = { writeOut: () => undefined };
   const prepareAll = (command: Command): void => {
-    command.configureOutput({ writeOut });
-    prepare(command);
+    prepare(command.configureOutput(silent));
     command.commands.forEach(prepareAll);
   };
-  const program = commandLine(() => undefined).configureOutput({ writeOut });
+  const program = commandLine(() => undefined).configureOutput(silent);
   program.hook('preSubcommand', (_program, named) => prepareAll(named));
   await program.parseAsync([...argv], { from: 'user' });
 }
-
-type Prepared = Readonly<{ prepare: (command: Command) => void; writeOut: (text: string) => void }>;
 
 function replaceAction(command: Command): void {
   const isOnlyGroup = command.commands.length > 0 && command.registeredArguments.length === 0;
@@ -106,26 +102,12 @@ function nameOf(command: Command): string {
   return command.parent === null ? '' : `${nameOf(command.parent)} ${command.name()}`.trimStart();
 }
 
-/** The command lines in the help of a command and of its subcommands. */
-async function helpCommands(path: readonly string[]): Promise<readonly DocumentedCommand[]> {
-  let text = '';
-  await parse([...path, '--help'], { writeOut: (part) => void (text += part) }).catch((error: unknown) => {
-    if (!(error instanceof CommanderError && error.exitCode === 0)) throw error;
-  });
-  const [, listed = ''] = /^(?:Commands|Test your system):\n([^]*)$/m.exec(text) ?? [];
-  const children = Array.from(listed.matchAll(/^  ([a-z]+) /gm), ([, name = '']) => name).filter(
-    (name) => name !== 'help',
-  );
-  const below = await Promise.all(children.map((child) => helpCommands([...path, child])));
-  return [...documentedCommands(['ballotproof', ...path, '--help'].join(' '), text), ...below.flat()];
-}
-
 const documents = globSync(['*.md', 'docs/**/*.md', 'examples/**/*.md', 'systems/**/*.md', 'testdata/**/*.md'], {
   cwd: root,
 });
 const commands = [
   ...documents.toSorted().flatMap((file) => documentedCommands(file, readFileSync(join(root, file), 'utf8'))),
-  ...(await helpCommands([])),
+  ...(await allHelps()).flatMap(({ name, full }) => documentedCommands(`ballotproof ${name} --help-all`, full)),
 ];
 
 describe('a documented command line is accepted, or rejected if its comment says so', () => {

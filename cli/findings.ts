@@ -23,6 +23,7 @@ import {
   type PublishedBug,
   tryFinding,
 } from '#systems';
+import { type HelpPage, withHelp } from './help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
@@ -38,7 +39,7 @@ export type FindingsOptions = Readonly<{
 
 /** Adds options and the action to the `findings` command. */
 export function addFindings(command: Command, end: (status: number) => void): void {
-  command
+  withHelp(command, help)
     .argument('[name]', 'a finding, or a system for all of its findings (default: list them)')
     .option('--tries <n>', 'number of tries of each finding and its control', '1')
     .option(
@@ -52,19 +53,19 @@ export function addFindings(command: Command, end: (status: number) => void): vo
     )
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', `${jsonHelp}, one line for each finding`)
-    .addHelpText('after', help)
     .action(async (name: string | undefined, options: FindingsOptions) => end(await findingsCommand(name, options)));
 }
 
-const help = `
-Each finding was published about a database. A try repeats its run with new seeds until the violation is detected or the time ends.
-The control must then stay valid for as many runs. For a real bug, the control is the release that fixed it; otherwise it is the
-correct configuration. A run that ends as unknown is inconclusive and is repeated once.
-
-Exit status: 0 every finding was detected and every control valid, 1 a control was invalid, 2 a finding did not appear, or a run
-was inconclusive, 254 wrong usage or a finding cannot run here, 255 Ballotproof itself failed.
-Example: ballotproof findings etcd-stale-reads --environment sim
-Example: ballotproof findings postgres-serializable`;
+const help: HelpPage = {
+  notes: [
+    'A try repeats its run with new seeds until it finds the violation or the time ends. The control must then stay valid for as many runs. The control is the release that fixed the bug, or the correct configuration. A run that ends as unknown is repeated once.',
+  ],
+  statuses:
+    '0 every finding appeared and every control was valid, 1 a control was invalid, 2 a finding did not appear or a run was unknown, 254 wrong usage or a finding cannot run here, 255 internal error',
+  condition: 'with etcd installed',
+  moreExamples: ['findings postgres-serializable'],
+  example: ['findings etcd-stale-reads --environment sim'],
+};
 
 /** Lists the findings, or reproduces those that `name` selects. Returns the exit status. */
 export async function findingsCommand(name: string | undefined, options: FindingsOptions): Promise<number> {

@@ -1,8 +1,7 @@
 import { environmentNames } from '#harness/plan';
 
 /** The exit statuses of the commands that give a verdict. */
-export const exitStatuses =
-  'Exit status: 0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 Ballotproof itself failed.';
+export const exitStatuses = '0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 internal error';
 
 /** The units that options accept. */
 export const unitsHelp = 'Times take units (500ms, 90s, 2m, 1h30m), and so do counts (10k, 2M).';
@@ -11,7 +10,7 @@ export const storeDefault = 'store';
 export const storeHelp = 'directory for the files of runs';
 export const jsonHelp = 'print the result as JSON';
 
-/** The heading of the commands and options that a user's own system does not need. It is the last one in every help. */
+/** The heading of the commands and options that a user's own system does not need. It is the last one of `--help-all`. */
 export const builtInHeading = 'Built-in node:';
 
 export const clusterHeading = 'Kubernetes:';
@@ -20,11 +19,15 @@ export const clusterHeading = 'Kubernetes:';
 export const clusterOptionHelps: readonly (readonly [flag: string, help: string])[] = [
   ['--namespace <name>', 'namespace for the pods'],
   ['--context <name>', 'context of your kubeconfig (default: the current one)'],
-  ['--registry <name>', 'registry that gets the images (default: the hosts have to have them)'],
-  ['--base-image <name>', 'Debian image with the programs that clients and "process" need'],
+  ['--registry <name>', 'registry to push the images to (default: the hosts already have them)'],
+  ['--base-image <name>', 'Debian image with the programs that the clients and "process" need'],
 ];
 
-export const clusterHelp = 'Kubernetes needs --namespace; "ballotproof --help" has its other options.';
+export const clusterHelp = 'Kubernetes needs --namespace; "ballotproof --help-all" has its other options.';
+
+/** Examples that several helps begin with. The hunt finds a violation. */
+export const exampleSystem = 'examples/systems/my-kv-process.yaml --environment sim';
+export const exampleHunt = 'hunt --system examples/systems/cached-kv.yaml --environment sim --seed 1';
 
 /** The parser of an option that can be given several times. */
 export function collected(given: string, before: readonly string[] = []): readonly string[] {
@@ -32,7 +35,7 @@ export function collected(given: string, before: readonly string[] = []): readon
 }
 
 /** Help for `--environment` in commands that start real nodes by default. */
-export const environmentHelp: string = `${environmentNames.join(', ')} (sim: the nodes run in virtual time) (default: docker if a Docker engine answers, else process)`;
+export const environmentHelp: string = `${environmentNames.join(', ')} (default: docker if it is running, else process)`;
 
 /** Joins words with commas and wraps them into indented lines of at most 80 characters. */
 export function inLines(words: readonly string[], indent = 2): string {

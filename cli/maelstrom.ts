@@ -7,6 +7,7 @@ import { missingSupervision } from '#harness/environments';
 import type { RunFiles } from '#harness/run';
 import { prepareTests } from '#harness/runner';
 import { loadSystem } from '#systems';
+import { type HelpPage, withHelp } from './help-page.ts';
 import { exitStatuses, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { say } from './print.ts';
 import { runTests } from './run.ts';
@@ -49,22 +50,45 @@ const testFlags = {
   '--log-net-recv': 'print each message that was received, after the run',
 };
 
+const condition = 'with your program in node.py';
+const rare = [
+  '--nodes',
+  '--latency-dist',
+  '--topology',
+  '--availability',
+  '--consistency-models',
+  '--key-count',
+  '--max-txn-length',
+  '--max-writes-per-key',
+  '--nemesis-interval',
+  '--log-net-send',
+  '--log-net-recv',
+  '--test-count',
+];
+const testHelp: HelpPage = {
+  rare,
+  statuses: exitStatuses,
+  condition,
+  example: ['maelstrom test -w lin-kv --bin ./node.py --time-limit 20 --nemesis partition'],
+};
+const huntHelp: HelpPage = {
+  rare,
+  condition,
+  example: ['maelstrom hunt -w broadcast --bin ./node.py --time-limit 2m'],
+};
+
 /** Adds the subcommands of `maelstrom`. */
 export function addMaelstrom(maelstrom: Command, end: (status: number) => void): void {
-  const example =
-    'ballotproof maelstrom test -w lin-kv --bin ./node.py --node-count 3 --time-limit 20 --rate 100 --nemesis partition';
-  maelstrom.addHelpText('after', `\nExample: ${example}`);
-  withFlags(maelstrom.command('test'), { ...nodeFlags, ...testFlags })
+  withHelp(maelstrom, { condition, example: testHelp.example });
+  withFlags(withHelp(maelstrom.command('test'), testHelp), { ...nodeFlags, ...testFlags })
     .description('run one test, as "maelstrom test" does')
     .option('--log-stderr', 'print the logs of the nodes, after the run')
     .option('--test-count <n>', 'number of runs, with seeds SEED, SEED+1, … (default: 1)')
-    .addHelpText('after', `\n${exitStatuses}\nExample: ${example}`)
     .action(async (args: readonly string[], _options: unknown, command: Command) => end(await test(args, command)));
-  withFlags(maelstrom.command('hunt'), nodeFlags)
+  withFlags(withHelp(maelstrom.command('hunt'), huntHelp), nodeFlags)
     .description('try random partitions and pauses until a run fails')
     .option('--time-limit <time>', `duration of the hunt (default: ${systemHuntLimit})`)
     .option('--workers <n>', 'number of simulations at the same time')
-    .addHelpText('after', '\nExample: ballotproof maelstrom hunt -w broadcast --bin ./node.py --time-limit 2m')
     .action(async (args: readonly string[], _options: unknown, command: Command) => end(await hunt(args, command)));
 }
 

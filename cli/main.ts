@@ -1,14 +1,17 @@
 import { readFileSync } from 'node:fs';
-import { Command, CommanderError, Help, type ParseOptionsResult } from 'commander';
+import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import { errorLine, lacksRoom, NoRoute, packageRoot, storeFull, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { sendResult } from '#harness/subcommand';
 import { addWhenNamed } from './add-when-named.ts';
+import { announceBuiltIn, withdrawNotice } from './built-in-notice.ts';
+import { withHelp } from './help-page.ts';
 import {
   builtInHeading,
   clusterHeading,
   clusterOptionHelps,
+  exampleSystem,
   exitStatuses,
   jsonHelp,
   storeDefault,
@@ -33,10 +36,12 @@ export async function main(argv: readonly string[]): Promise<number> {
     store = named.opts<{ store?: string }>().store ?? store;
     command = named;
     refuseUnusedCluster(program, named);
+    announceBuiltIn(named);
   });
   using _full = endOnFullStore(() => store);
   try {
-    await program.parseAsync(withHelpLast(argv), { from: 'user' }).catch(async (error: unknown) => {
+    const parsed = program.parseAsync(withHelpLast(argv), { from: 'user' }).finally(withdrawNotice);
+    await parsed.catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
       const { engineOrThrow, OutsideOfCluster } = await import('#harness/environments');
       if (error instanceof OutsideOfCluster) {
@@ -98,82 +103,76 @@ export function commandLine(end: (status: number) => void): Command {
   const program = new Program('ballotproof')
     .description('Fault-injection tests for distributed systems: real nodes, real faults, a verdict with evidence.')
     .version(packageVersion(), '--version', 'print the version')
-    .addHelpText('after', `\n${exitStatuses}`)
-    .addHelpText('after', 'Example: ballotproof systems new my-kv')
-    .configureHelp({
-      groupItems: (...items) => withBuiltInLast(new Help().groupItems(...items)),
-      optionDescription: ({ description, defaultValue }) =>
-        typeof defaultValue === 'string' ? `${description} (default: ${defaultValue})` : description,
-    })
+    .option('--help-all', 'like --help, but with all commands and options')
     .configureOutput({
       writeOut: (text) => process.stdout.write(withShippedFiles(text)),
       writeErr: () => undefined, // errors are printed once, by `main`
     })
     .exitOverride();
+  withHelp(program, {
+    rare: ['--help-all', ...clusterOptionHelps.map(([flag]) => flag.replace(/ .*/, ''))],
+    notes: ['Every command has --help. Start with "systems new", and then "hunt".'],
+    statuses: exitStatuses,
+    example: ['systems new my-kv'],
+  });
   program.optionsGroup(clusterHeading);
   for (const [flag, help] of clusterOptionHelps) program.option(flag, help);
   addWhenNamed(program, end);
   program.commandsGroup('Test your system:');
-  program.command('systems').description('write and try the definition of your system, or list the bundled ones');
-  program.command('run').description('start a cluster, inject faults while clients work, and check the result');
+  program.command('systems').description('create or check the definition of your system, or list bundled ones');
+  program.command('run').description('start a cluster, inject faults, and check what its clients saw');
   program.command('hunt').description('try random workloads and faults until a run fails');
   program.command('replay').description('repeat a run, and say whether it fails again');
   program.command('shrink').description('reduce a failing run to a small one that still fails');
-  program.command('retest').description('say whether a change of your program has fixed a simulated failure');
+  program.command('retest').description('check that a change of your program fixes a simulated failure');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
-  program.command('maelstrom').description('test a node that was written for Maelstrom, with its flags');
+  program.command('maelstrom').description('test a node that was written for Maelstrom, with the same flags');
   program.commandsGroup('Results and examples:');
   program.command('check').description('check a stored run or a history file');
-  program
-    .command('compare <run> <other>')
+  withHelp(program.command('compare'), {
+    example: [
+      ...['before', 'after'].map((store) => `run --system ${exampleSystem} --store ${store}`),
+      'compare before/latest after/latest',
+    ],
+  })
     .description('show two stored runs or nights side by side')
+    .argument('<run>', 'directory of a run or a night')
+    .argument('<other>', 'directory of another one')
     .option('--json', jsonHelp)
-    .addHelpText('after', '\nExample: ballotproof compare store/register/20261122T014915-1 store/latest')
     .action(async (one: string, other: string, options: Readonly<{ json?: boolean }>) =>
       end(await (await import('./compare.ts')).compareCommand(one, other, options)),
     );
-  program
-    .command('list')
-    .description('list the presets of "run"')
-    .addHelpText('after', '\nExample: ballotproof list')
+  withHelp(program.command('list'), { example: ['list'] })
+    .description('list the presets and workloads of "run"')
     .action(async () => end((await import('./list.ts')).listCommand()));
-  program.command('findings').description('reproduce published findings on databases, each with a control');
+  program.command('findings').description('reproduce published bugs of databases');
   program.commandsGroup('Choose quorums:');
-  program.command('quorum').description('check, list, compare, break, measure and change quorum settings');
+  program.command('quorum').description('check, compare and test quorum sizes');
   program.commandsGroup('This machine:');
-  program
-    .command('doctor')
-    .description('show which environments work on this machine and how to enable the others')
-    .addHelpText(
-      'after',
-      '\nWith --namespace it checks that namespace of Kubernetes instead.\nExample: ballotproof doctor',
-    )
+  withHelp(program.command('doctor'), {
+    notes: ['It changes nothing. With --namespace NAME it checks that namespace of Kubernetes instead.'],
+    example: ['doctor'],
+  })
+    .description('show which environments work here, and how to enable the others')
     .action(async () => end(await (await import('./doctor.ts')).doctorCommand(program.opts())));
-  program
-    .command('clean')
-    .description('clean up after killed runs: remove their processes, containers and networks')
+  withHelp(program.command('clean'), { example: ['clean'] })
+    .description('remove the processes, containers and networks of killed runs')
     .option('--store <dir>', storeHelp, storeDefault)
-    .addHelpText('after', '\nExample: ballotproof clean')
     .action(async (options: Readonly<{ store: string }>) =>
       end(await (await import('./clean.ts')).cleanCommand(options)),
     );
-  program.helpCommand('help [command]', 'show the help of a command');
+  program.commandsGroup('Help:').helpCommand('help [command]', 'show the help of a command');
   program.commandsGroup(builtInHeading);
   program.command('explore').description('try every order of events in a small cluster');
   program.command('mutants').description('verify that broken protocols are caught and the correct one passes');
   return program;
 }
 
-/** Commander would put the group of `--help` last. */
-function withBuiltInLast<Items>(groups: ReadonlyMap<string, Items>): Map<string, Items> {
-  return new Map(
-    [...groups].toSorted(([one], [other]) => Number(one === builtInHeading) - Number(other === builtInHeading)),
-  );
-}
-
 class Program extends Command {
   override parseOptions(args: string[]): ParseOptionsResult {
-    return super.parseOptions(withJoinedSettings(args));
+    const parsed = super.parseOptions(withJoinedSettings(args));
+    // The named command finds `--help` among the options that the program does not know.
+    return this.getOptionValue('helpAll') === true ? { ...parsed, unknown: ['--help', ...parsed.unknown] } : parsed;
   }
 }
 

@@ -14,6 +14,7 @@ import {
 import { type ClusterPlace, nightOnWorkers, type Trial } from '#harness/remote';
 import { runFiles } from '#harness/run';
 import { repeatableRun } from '#systems';
+import { type HelpPage, withHelp } from './help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { printResult, say } from './print.ts';
 import { refuseWrongCommands } from './refuse-wrong-commands.ts';
@@ -24,7 +25,7 @@ type Options = NightlyOptions & Readonly<{ json?: boolean; workers?: string }>;
 
 /** Adds options and the action to the `nightly` command. */
 export function addNightly(nightly: Command, end: (status: number) => void): void {
-  nightly
+  withHelp(nightly, nightlyHelp)
     .argument('<file>', 'the suite, a YAML file; docs/nightly.md describes it')
     .option('--time-limit <time>', 'total time limit, such as 15m or 1h30m; overrides the one in the file')
     .option('--shard <k/n>', 'run only the k-th of n parts of the tests, such as 3/16')
@@ -32,27 +33,38 @@ export function addNightly(nightly: Command, end: (status: number) => void): voi
     .option('--workers <n>', 'with --on kubernetes, the number of shards')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .addHelpText(
-      'after',
-      `
-Exit status: 0 nothing needs attention, 1 something new, 2 nothing was proved, or interrupted (the same command
-continues), 254 wrong usage.
-Example: ballotproof nightly nightly.yaml --time-limit 15m`,
-    )
     .action(async (file: string, options: Options) => {
       const summary = await night(file, options, workersCluster(nightly));
       end(summary === null ? exitStatus.unknown : printNight(summary, options));
     });
-  nightly
-    .command('merge <stores...>')
+  withHelp(nightly.command('merge'), mergeHelp)
+    .argument('<stores...>', 'the stores of the shards')
     .description('merge the latest nights of all shards')
-    .configureHelp({ showGlobalOptions: true })
-    .addHelpText('after', '\nExample: ballotproof nightly merge part-1/store part-2/store')
     .action(async (stores: readonly string[]) => {
       const options = nightly.opts<Options>();
       end(printNight(await mergeNights(stores, { store: options.store, say }), options));
     });
 }
+
+const exampleNight = 'nightly examples/ci/nightly.yaml --time-limit 15m';
+
+const nightlyHelp: HelpPage = {
+  rare: ['--on', '--workers'],
+  notes: [
+    'A test without --system tests the built-in node. After an interruption, the same command continues the night.',
+  ],
+  statuses:
+    '0 nothing needs attention, 1 something is new, 2 nothing was proved or the night was interrupted, 254 wrong usage',
+  example: [exampleNight],
+};
+
+const mergeHelp: HelpPage = {
+  usual: { stores: true, '--store': 'directory for the merged night', '--json': true },
+  example: [
+    ...[1, 2].map((part) => `${exampleNight} --shard ${part}/2 --store part-${part}`),
+    'nightly merge part-1 part-2',
+  ],
+};
 
 /** Null: it was interrupted. `cluster` null: it runs on this machine. */
 async function night(file: string, options: Options, cluster: ClusterPlace | null): Promise<NightSummary | null> {

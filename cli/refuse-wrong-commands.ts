@@ -8,6 +8,7 @@ import { huntTrials, type Trial } from '#harness/remote';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
 import { commandWords } from '#harness/subcommand';
 import { loadSystem, systemNamed } from '#systems';
+import { choosesBuiltIn, sayFirst } from './built-in-notice.ts';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
@@ -15,7 +16,7 @@ import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from '.
 
 /**
  * Parses and plans every command of a suite, as `planRuns` does. `ownTests`: the tests of this shard. `trials`: if workers run
- * the night, it gets those of each command.
+ * the night, it gets those of each command. It announces tests of the built-in node.
  * @throws UsageError with the line of the first wrong command
  */
 export async function refuseWrongCommands(
@@ -24,13 +25,20 @@ export async function refuseWrongCommands(
   trials?: Map<string, readonly Trial[]>,
 ): Promise<void> {
   const own = new Set([...controls, ...ownTests].map((test) => test.command));
+  const builtIn = new Set<string>();
   for (const command of new Set([...controls, ...tests].map((test) => test.command))) {
     const objection = await objectionTo(command, async (parsed) => {
       await plan(parsed, own.has(command));
       trials?.set(command, await trialsOf(parsed));
+      if (choosesBuiltIn(parsed)) builtIn.add(command);
     });
     if (objection !== null) throw new UsageError(`${places.get(command)}: "${command}": ${objection}`);
   }
+  const count = ownTests.filter(({ command }) => builtIn.has(command)).length;
+  if (count > 0)
+    sayFirst(
+      `Testing the built-in node in ${count} of ${ownTests.length} tests. To test your own system, add --system FILE to them.`,
+    );
 }
 
 async function objectionTo(command: string, check: (parsed: Command) => Promise<void>): Promise<string | null> {

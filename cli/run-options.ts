@@ -3,9 +3,11 @@ import { type OptionHelp, runOptions } from '#harness/plan';
 import { namedFaults, targetWords } from '#nemesis';
 import { knownSystems, systemOptions } from '#systems';
 import { addSetUpOptions } from './chosen-system.ts';
+import { type HelpPage, withHelp } from './help-page.ts';
 import {
   clusterHelp,
   collected,
+  exampleSystem,
   exitStatuses,
   inLines,
   jsonHelp,
@@ -18,7 +20,7 @@ import { type RunCommandOptions, runCommand } from './run.ts';
 const systemOption: OptionHelp = {
   group: 'System',
   flag: '--system <name or file>',
-  help: `system to test: the file of your definition, or ${Object.keys(knownSystems).join(', ')}`,
+  help: `the file of your definition, or a bundled system: ${Object.keys(knownSystems).join(', ')}`,
   default: 'paxos, the built-in node',
 };
 
@@ -26,9 +28,10 @@ const groups = ['System', 'Cluster', 'Clients', 'Faults', 'Repetition and output
 
 /** Adds options and the action to the `run` command. Their defaults are only shown, because a preset overrides them. */
 export function addRun(run: Command, end: (status: number) => void): void {
-  run
-    .argument('[preset]', 'preset name; "ballotproof list" shows all (default: register, or the preset of --workload)')
-    .addHelpText('after', runHelp);
+  withHelp(run, runHelp).argument(
+    '[preset]',
+    'a workload with its usual faults, from "ballotproof list" (default: register, or the preset of --workload)',
+  );
   const options = [systemOption, ...Object.values(runOptions), ...Object.values(systemOptions)];
   for (const option of options.toSorted((one, other) => groups.indexOf(one.group) - groups.indexOf(other.group))) {
     const help = option.default === undefined ? option.help : `${option.help} (default: ${option.default})`;
@@ -49,14 +52,31 @@ export function addRun(run: Command, end: (status: number) => void): void {
     .action(async (preset: string | undefined, given: RunCommandOptions) => end(await runCommand(preset, given)));
 }
 
-const runHelp = `
-Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap:
-${namedFaults.map(({ word, variants }) => `  ${word.padEnd(10)} ${inLines(variants, 13).trimStart()}`.trimEnd()).join('\n')}
-Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
-delay, crash and error hit system calls, also only of some files, and can end in a kill or power failure: delay:write=wal+kill.
-
-${clusterHelp}
-${unitsHelp}
-${exitStatuses}
-Example: ballotproof run register --system examples/systems/my-kv-process.yaml --environment sim
-Example: ballotproof run register --environment sim --nemesis kill@leader,partition:ring --seed 7`;
+const runHelp: HelpPage = {
+  usual: {
+    preset: 'workload from "ballotproof list" (default: register)',
+    '--system': 'your definition, or one of "ballotproof systems" (default: the built-in node)',
+    '--set': 'a setting of the definition; can be repeated',
+    '--environment':
+      'sim (virtual time), process, docker or kubernetes (default: docker if it is running, else process)',
+    '--nodes': 'number of nodes (default: as in the definition)',
+    '--rate': 'operations per second of all clients (default: 200)',
+    '--concurrency': 'number of clients (default: two for each node)',
+    '--time-limit': 'duration, such as 90s or 2m (default: 60s)',
+    '--nemesis':
+      'faults, with commas: partition, kill, pause, restart, power, disk, link, clock, ..., or none (default: partition,kill,pause)',
+    '--seed': 'repeat the run with this seed (default: random)',
+    '--store': true,
+    '--json': jsonHelp,
+  },
+  details: [
+    `Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap.
+${namedFaults.map(({ word, variants }) => `  ${word.padEnd(14)} ${inLines(variants, 17).trimStart()}`.trimEnd()).join('\n')}`,
+    `Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.`,
+    'delay, crash and error hit system calls. They can be limited to some files, and can end in a kill or a power failure: delay:write=wal+kill.',
+    `${clusterHelp}\n${unitsHelp}`,
+  ],
+  statuses: exitStatuses,
+  moreExamples: ['run register --environment sim --nemesis kill@leader,partition:ring --seed 7'],
+  example: [`run --system ${exampleSystem} --time-limit 30`],
+};

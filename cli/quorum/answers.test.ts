@@ -199,8 +199,3 @@ describe('a usage error exits with 254 and prints only one line:', () => {
     expect({ status, stdout, lines: stderr.split('\n').length - 1 }).toEqual({ status: 254, stdout: '', lines: 1 });
   });
 });
-
-test.each(['check', 'list', 'compare'])('the help for quorum %s ends with an example', async (command) => {
-  const { status, stdout } = await quorum(command, '--help');
-  expect([status, stdout]).toEqual([0, expect.stringContaining(`Example: ballotproof quorum ${command} `)]);
-});

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { type HelpPage, withHelp } from '../help-page.ts';
 import { builtInHeading, collected, environmentHelp, jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
 import { askedFile } from './asked-system.ts';
 import type { BreakOptions } from './break.ts';
@@ -19,12 +20,12 @@ const systemOptions = [
     "number of crashes that fast rounds survive; with --nodes and --eC an alternative to the sizes, as in Lamport's Fast Paxos",
   ],
   ['--eC <n>', 'number of crashes that classic rounds and leader changes survive'],
-  ['--quorums <N/L/R/F or file>', 'same as the argument [file], for consistency with "ballotproof run"'],
+  ['--quorums <N/L/R/F or file>', 'same as the argument [file]'],
 ] as const;
 
 const zoneOptions = [
   ['--zones <zones>', 'groups of nodes that may fail together: their sizes, such as 3,2,2, or "a=n1,n2;b=n3"'],
-  ['--today <quorums>', 'with zones: the quorums that you have now, to compare with (default: majorities)'],
+  ['--today <quorums>', 'the quorums that you have now, to compare with (default: majorities)'],
 ] as const;
 
 const priceOptions = [
@@ -42,19 +43,19 @@ const fileHelp =
 
 /** Adds the subcommands to `quorum`. Each loads its module when it runs. */
 export function addQuorum(quorum: Command, end: (status: number) => void): void {
-  quorum.addHelpText('after', '\nExample: ballotproof quorum check 10/8/3/7');
+  withHelp(quorum, { notes: [sizesNote], example: ['quorum check 10/8/3/7'] });
   addCheck(quorum, end);
   addList(quorum, end);
   addCompare(quorum, end);
   addCertify(quorum, end);
   addMeasure(quorum, end);
-  quorum.helpCommand(true).commandsGroup(builtInHeading);
+  quorum.helpCommand('help [command]', 'show the help of a command').commandsGroup(builtInHeading);
   addBreak(quorum, end);
   addChange(quorum, end);
 }
 
 function addCheck(quorum: Command, end: (status: number) => void): void {
-  withPrices(withSystem(quorum.command('check').argument('[file]', fileHelp)))
+  withPrices(withSystem(withHelp(quorum.command('check'), checkHelp).argument('[file]', fileHelp)))
     .description('check whether quorums are safe, and show how many crashes they survive and what they cost')
     .option(
       '--steps <n>',
@@ -62,15 +63,14 @@ function addCheck(quorum: Command, end: (status: number) => void): void {
     )
     .option('--svg <file>', 'draw the quorums with the smallest intersection to this file')
     .option('--json', jsonHelp)
-    .addHelpText('after', checkHelp)
     .action(async (file: string | undefined, options: CheckOptions) =>
       end((await import('./check.ts')).checkCommand(askedFile(file, options), options)),
     );
 }
 
 function addList(quorum: Command, end: (status: number) => void): void {
-  withPrices(quorum.command('list').argument('<n>', 'number of nodes'))
-    .description('list the safe settings on the Pareto front, best first')
+  withPrices(withHelp(quorum.command('list'), listHelp).argument('<n>', 'number of nodes'))
+    .description('list the best safe quorum sizes for a number of nodes')
     .option('--classic-only', 'list only settings without fast rounds')
     .option(
       '--prefer <what>',
@@ -79,24 +79,26 @@ function addList(quorum: Command, end: (status: number) => void): void {
     )
     .option('--all', 'list every safe setting')
     .option('--json', jsonHelp)
-    .addHelpText('after', listHelp)
     .action(async (nodes: string, options: ListOptions) =>
       end((await import('./list.ts')).listCommand(nodes, options)),
     );
 }
 
 function addCompare(quorum: Command, end: (status: number) => void): void {
-  withPrices(quorum.command('compare').argument('<a>', fileHelp).argument('<b>', 'the second system, in the same form'))
+  withPrices(
+    withHelp(quorum.command('compare'), compareHelp)
+      .argument('<a>', fileHelp)
+      .argument('<b>', 'the second system, in the same form'),
+  )
     .description('compare two quorum systems')
     .option('--json', jsonHelp)
-    .addHelpText('after', compareHelp)
     .action(async (a: string, b: string, options: CompareOptions) =>
       end((await import('./compare.ts')).compareCommand(a, b, options)),
     );
 }
 
 function addBreak(quorum: Command, end: (status: number) => void): void {
-  withSystem(quorum.command('break').argument('[file]', fileHelp))
+  withSystem(withHelp(quorum.command('break'), breakHelp).argument('[file]', fileHelp))
     .description('show how unsafe quorums choose two values, and reproduce it on built-in nodes')
     .option(
       '--on-broken-pick <how>',
@@ -111,19 +113,16 @@ function addBreak(quorum: Command, end: (status: number) => void): void {
     .option('--up-to <n>', 'break every unsafe setting with up to n nodes; needs --run --environment sim')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .addHelpText('after', breakHelp)
     .action(async (file: string | undefined, options: BreakOptions) =>
       end(await (await import('./break.ts')).breakCommand(askedFile(file, options), options)),
     );
 }
 
 function addMeasure(quorum: Command, end: (status: number) => void): void {
-  withSystem(quorum.command('measure').argument('[file]', fileHelp))
-    .description(
-      'for each path, kill as many nodes as it survives, then one more, and compare the progress with the prediction',
-    )
-    .option('--system <name or file>', 'measure your own nodes; the default quorums are those of the definition')
-    .option('--set <key=value>', 'a setting of that system; can be given several times', collected)
+  withSystem(withHelp(quorum.command('measure'), measureHelp).argument('[file]', fileHelp))
+    .description('kill nodes, and check that the cluster survives as many crashes as predicted')
+    .option('--system <name or file>', 'your definition; its quorums are the default (default: the built-in node)')
+    .option('--set <key=value>', 'a setting of that system; can be repeated', collected)
     .option('--image <name>', 'image of its nodes, instead of the one in the definition')
     .option('--environment <name>', environmentHelp)
     .option(...zoneOptions[0])
@@ -131,29 +130,26 @@ function addMeasure(quorum: Command, end: (status: number) => void): void {
     .option('--seed <n>', 'seed of the measurement (default: random)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .addHelpText('after', measureHelp)
     .action(async (file: string | undefined, options: MeasureOptions) =>
       end(await (await import('./measure.ts')).measureCommand(askedFile(file, options), options)),
     );
 }
 
 function addChange(quorum: Command, end: (status: number) => void): void {
-  quorum
-    .command('change')
+  withHelp(quorum.command('change'), changeHelp)
     .argument('<new>', fileHelp)
     .description('change the quorums of a running cluster of built-in nodes, and wait until the change is complete')
     .option('--node <host:port>', 'administration port of any node of the cluster (default: the newest active run)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .addHelpText('after', changeHelp)
     .action(async (asked: string, options: ChangeOptions) =>
       end(await (await import('./change.ts')).changeCommand(asked, options)),
     );
 }
 
 function addCertify(quorum: Command, end: (status: number) => void): void {
-  withPrices(quorum.command('certify').argument('<new>', fileHelp))
-    .description('examine a change of the quorums, and write a page for the change request')
+  withPrices(withHelp(quorum.command('certify'), certifyHelp).argument('<new>', fileHelp))
+    .description('test a change of the quorums, and write a page for its reviewers')
     .option(
       '--time-limit <time>',
       'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 13m)',
@@ -161,9 +157,9 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .option('--environment <name>', environmentHelp)
     .option(
       '--system <name or file>',
-      'test your own nodes; the definition needs "quorums" and "leader" (default: the built-in node)',
+      'your definition, which needs "quorums" and "leader" (default: the built-in node)',
     )
-    .option('--set <key=value>', 'a setting of that system; can be given several times', collected)
+    .option('--set <key=value>', 'a setting of that system; can be repeated', collected)
     .option('--image <name>', 'image of its nodes, instead of the one in the definition')
     .option(
       '--require-contested-pick',
@@ -172,7 +168,6 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .option('--seed <number>', 'seed of its first run; the later runs count up from it (default: random)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .addHelpText('after', certifyHelp)
     .action(async (asked: string, options: CertifyCommandOptions) =>
       end(await (await import('./certify.ts')).certifyCommand(asked, options)),
     );
@@ -190,41 +185,65 @@ function withPrices(command: Command): Command {
   return command.optionsGroup('Options:');
 }
 
-const checkHelp = `
-Exit status: 0 safe, 1 unsafe, 2 undecided, 254 wrong usage.
-Example: ballotproof quorum check --nodes 10 --phase1 8 --classic 3 --fast 7
-         ballotproof quorum check N=5 L=3 R=3 F=4
-         ballotproof quorum check --nodes 10 --eF 2 --eC 4
-         ballotproof quorum check examples/three-zones.json --zone-failure 0.001 --svg zones.svg`;
+const sizesNote =
+  'In N/L/R/F, N is the number of nodes. A leader change needs L of them, a classic round R, and a fast round F. F is optional.';
+const rareSizes = ['--eF', '--eC', '--quorums'];
+const allSizes = [...rareSizes, '--nodes', '--phase1', '--classic', '--fast'];
 
-const listHelp = `
-Example: ballotproof quorum list 10
-         ballotproof quorum list 10 --prefer fast-latency`;
+const checkHelp: HelpPage = {
+  rare: [...rareSizes, '--steps', '--zone-failure', '--today'],
+  statuses: '0 safe, 1 unsafe, 2 undecided, 254 wrong usage',
+  moreExamples: [
+    'quorum check N=5 L=3 R=3 F=4',
+    'quorum check --nodes 10 --eF 2 --eC 4',
+    'quorum check examples/three-zones.json --zone-failure 0.001 --svg zones.svg',
+  ],
+  example: ['quorum check --nodes 10 --phase1 8 --classic 3 --fast 7'],
+};
 
-const compareHelp = `
-Exit status: 0 both are safe, 1 one is unsafe, 2 one is undecided, 254 wrong usage.
-Example: ballotproof quorum compare 10/8/3/7 10/7/4/7
-         ballotproof quorum compare 6/4/3/5 examples/grid-2x3.json --failure 0.001`;
+const listHelp: HelpPage = { moreExamples: ['quorum list 10 --prefer fast-latency'], example: ['quorum list 10'] };
 
-const breakHelp = `
-Exit status: 0 the quorums are safe, 1 they are unsafe (with --run: the violation happened and was detected),
-2 the violation could not be reproduced, 254 wrong usage.
-Example: ballotproof quorum break --nodes 5 --phase1 4 --classic 4 --fast 3 --run --environment process`;
+const compareHelp: HelpPage = {
+  notes: [sizesNote],
+  statuses: '0 both are safe, 1 one is unsafe, 2 one is undecided, 254 wrong usage',
+  moreExamples: ['quorum compare 6/4/3/5 examples/grid-2x3.json --failure 0.001'],
+  example: ['quorum compare 10/8/3/7 10/7/4/7'],
+};
 
-const changeHelp = `
-Exit status: 0 the quorums were changed, 1 the change was refused, for example as unsafe, 2 the outcome is unknown,
-254 wrong usage.
-Example: ballotproof quorum change 5/4/2/4
-         ballotproof quorum change examples/grid-2x3.json --node 127.0.0.1:7003`;
+const breakHelp: HelpPage = {
+  isBuiltIn: true,
+  rare: [...allSizes, '--on-broken-pick', '--schedule', '--up-to'],
+  notes: [sizesNote],
+  statuses:
+    '0 the quorums are safe, 1 they are unsafe (with --run: the violation happened and was detected), 2 the violation could not be reproduced, 254 wrong usage',
+  example: ['quorum break 5/4/4/3 --run --environment process'],
+};
 
-const certifyHelp = `
-Exit status: 0 no objection was found, 1 do not change, 2 there is not enough evidence, 254 wrong usage.
-Example: ballotproof quorum certify 7/4/4/6 --today 7/4/4 --zones 3,2,2 --time-limit 10m
-         ballotproof quorum certify 5/4/2 --today 5/4/3 --system examples/systems/flexible-paxos.yaml
-         ballotproof quorum certify 5/3/3/4 --today 5/3/3 --system examples/systems/fast-paxos.yaml --environment sim`;
+const changeHelp: HelpPage = {
+  isBuiltIn: true,
+  statuses:
+    '0 the quorums were changed, 1 the change was refused, for example as unsafe, 2 the outcome is unknown, 254 wrong usage',
+  moreExamples: ['quorum change examples/grid-2x3.json --node 127.0.0.1:7003'],
+  condition: 'while "run --environment process" is running',
+  example: ['quorum change 5/4/2/4'],
+};
 
-const measureHelp = `
-Exit status: 0 every path behaved as predicted, 1 one did not, 2 one could not be measured,
-254 wrong usage or unsafe quorums.
-Example: ballotproof quorum measure --nodes 5 --phase1 3 --classic 3 --fast 4 --environment process
-         ballotproof quorum measure 5/4/2 --system examples/systems/flexible-paxos.yaml`;
+const certifyHelp: HelpPage = {
+  rare: ['--failure', '--zone-failure', '--latency', '--image', '--require-contested-pick', '--seed'],
+  notes: [sizesNote],
+  statuses: '0 no objection, 1 do not change, 2 not enough evidence, 254 wrong usage',
+  moreExamples: [
+    'quorum certify 7/4/4/6 --today 7/4/4 --zones 3,2,2 --time-limit 10m',
+    'quorum certify 5/3/3/4 --today 5/3/3 --system examples/systems/fast-paxos.yaml',
+  ],
+  example: ['quorum certify 5/4/2 --today 5/4/3 --system examples/systems/flexible-paxos.yaml'],
+};
+
+const measureHelp: HelpPage = {
+  rare: [...allSizes, '--image', '--today'],
+  notes: [sizesNote],
+  details: ['For each path, it kills as many nodes as the path survives, and then one more.'],
+  statuses: '0 as predicted, 1 not as predicted, 2 a path could not be measured, 254 wrong usage or unsafe quorums',
+  moreExamples: ['quorum measure --nodes 5 --phase1 3 --classic 3 --fast 4 --environment process'],
+  example: ['quorum measure 5/4/2 --system examples/systems/flexible-paxos.yaml'],
+};

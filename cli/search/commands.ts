@@ -2,7 +2,9 @@ import type { Command } from 'commander';
 import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { builtInHeading, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
+import { sayFirst } from '../built-in-notice.ts';
+import { type HelpPage, withHelp } from '../help-page.ts';
+import { builtInHeading, exampleHunt, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { onOption, workersCluster } from '../workers-cluster.ts';
@@ -10,6 +12,7 @@ import { huntCommand } from './hunt.ts';
 import {
   huntSystemCommand,
   isSystemHunt,
+  regroupShared,
   type SystemHuntOptions,
   systemHuntLimit,
   withSystemOptions,
@@ -19,8 +22,8 @@ import { type InspectOptions, type PlanOptions, planDefaults, replayPlanCommand,
 
 /** Adds options and the action to the `hunt` command. */
 export function addHunt(command: Command, end: (status: number) => void): void {
-  withSystemOptions(command)
-    .argument('[scenario]', 'built-in node: scenario file to run with each seed (default: each seed draws its own)')
+  withSystemOptions(withHelp(command, huntHelp))
+    .argument('[scenario]', 'built-in node: scenario file to run with each seed (default: a random one for each seed)')
     .option('--seed <n>', 'first seed (default: random)')
     .option('--seeds <n>', 'number of seeds (default: as many as the time limit allows)')
     .option(
@@ -29,14 +32,13 @@ export function addHunt(command: Command, end: (status: number) => void): void {
     )
     .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
     .option(...onOption)
-    .option('--continue', 'hunt on after a failure');
+    .option('--continue', 'keep hunting after a failure');
   withSharedOptions(command)
     .option(
       '--seed-limit <time>',
       'time limit of one seed, in seconds or such as 2m; a slower seed is skipped and reported',
       huntDefaults.seedLimit,
     )
-    .addHelpText('after', huntHelp)
     .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1] & SystemHuntOptions) => {
       if (isSystemHunt(command, file)) return end(await huntSystemCommand(options, command));
       if (workersCluster(command) !== null)
@@ -45,11 +47,12 @@ export function addHunt(command: Command, end: (status: number) => void): void {
         );
       end(await huntCommand(file, options));
     });
+  regroupShared(command);
 }
 
 /** Adds options and the action to the `replay` command. */
 export function addReplay(command: Command, end: (status: number) => void): void {
-  command
+  withHelp(command, replayHelp)
     .argument('<run>', runHelp)
     .option('--tries <n>', `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1)`)
     .option(
@@ -70,7 +73,6 @@ export function addReplay(command: Command, end: (status: number) => void): void
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
     .option('--svg <file>', 'write the diagram as SVG')
-    .addHelpText('after', replayHelp)
     .action(async (run: string, options: ReplayOptions & PlanOptions) => end(await replayCommand(run, options)));
 }
 
@@ -86,6 +88,7 @@ async function replayCommand(what: string, options: ReplayOptions & PlanOptions 
       '--tries works only for runs of a defined system; the built-in node is replayed exactly, once.',
     );
   }
+  sayFirst();
   const { verdict, result, text } = await replay(what, options, terminalRunner);
   printResult(options, result, () => text);
   return exitStatus[verdict];
@@ -93,7 +96,7 @@ async function replayCommand(what: string, options: ReplayOptions & PlanOptions 
 
 /** Adds options and the action to the `shrink` command. */
 export function addShrink(command: Command, end: (status: number) => void): void {
-  command
+  withHelp(command, shrinkHelp)
     .argument('<run>', runHelp)
     .option(
       '--time-limit <time>',
@@ -116,11 +119,10 @@ export function addShrink(command: Command, end: (status: number) => void): void
     )
     .option('--environment <name>', 'play the small scenario on real nodes too, message by message: process or docker')
     .option('--svg <file>', 'write a diagram of the small scenario as SVG')
-    .addHelpText('after', shrinkHelp)
     .action(async (run: string, options: ShrinkOptions) => end(await shrinkCommand(run, options)));
 }
 
-const systemHelp = 'the definition of the run, if it is not found by itself';
+const systemHelp = 'the definition of the run, if it has moved';
 const runHelp =
   'directory of a run, such as store/latest; built-in node: also a scenario file, or a seed with the options given to "hunt"';
 
@@ -131,46 +133,83 @@ function withSharedOptions(command: Command): Command {
   return command;
 }
 
-const huntHelp = `
-With --system it runs real nodes, one run after the other, and stores a failing run in STORE/tries. It draws only faults
-that the system has to survive, and only settings that its definition offers in "hunt". Other options of "run", such as
---nodes, --quorums or --rate, apply to every run; --seeds is the number of runs.
-With --environment sim it simulates the system on all cores, and runs some seeds twice to see that they repeat.
-Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.
-Pass the directory of a failing run to "replay" or "shrink".
+const huntHelp: HelpPage = {
+  usual: {
+    '--system': 'your definition, or one of "ballotproof systems" (default: the built-in node)',
+    '--environment':
+      'sim (virtual time), process, docker or kubernetes (default: docker if it is running, else process)',
+    '--set': 'a setting of every run; can be repeated',
+    '--workload': 'workload of every run (default: random)',
+    '--nemesis': 'faults of every run, as for "run" (default: random)',
+    '--time-limit': `duration of the hunt, such as 1h (default: ${systemHuntLimit})`,
+    '--seeds': 'stop after this number of runs',
+    '--seed': 'seed of the first run (default: random)',
+    '--workers': 'simulations at once (default: one for each core)',
+    '--continue': true,
+    '--store': true,
+    '--json': true,
+  },
+  notes: ['Pass the directory of a failing run to "replay" or "shrink".'],
+  details: [
+    'A hunt injects only faults that the system has to survive. Real nodes run one cluster at a time. With --environment sim it uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
+    'Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.',
+    'A hunt is inconclusive if no run finished, most runs ended unknown, a seed did not repeat, or a seed exceeded its time limit.',
+    unitsHelp,
+  ],
+  statuses: '0 no run failed, 1 a violation, 2 inconclusive, 254 wrong usage, 255 internal error',
+  moreExamples: [
+    'hunt --system etcd --workload register --set reads=serializable --time-limit 15m',
+    'hunt --mutant no-k2a --seed 1 --seeds 500',
+  ],
+  example: [exampleHunt],
+};
 
-${unitsHelp}
-Exit status: 0 no seed failed, 1 a violation, 2 a seed exceeded its time limit or no run finished
-(with --system: or most runs ended unknown, or a seed did not repeat), 254 wrong usage, 255 Ballotproof itself failed.
-Example: ballotproof hunt --system etcd --workload register --set reads=serializable --time-limit 15m
-Example: ballotproof hunt --system etcd --environment sim --time-limit 10m
-Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;
+const usualRunHelp = 'directory of a run, such as store/latest';
 
-const replayHelp = `
-A run of a defined system is run again --tries times, with its plan and the targets that were really hit.
-So is a shrunk plan of the built-in node on real nodes.
-A simulated run of a defined system is run once and compared with the stored run; the first difference is shown.
-Exit status: 1 it failed again, 0 it never did, 2 unknown.
-With --until or --core it stops early, and leaves the files, logs and cores of the nodes in STORE/moments.
-Exit status: 0 it was the same run up to then, 2 it was not.
+const replayHelp: HelpPage = {
+  usual: {
+    run: usualRunHelp,
+    '--messages': 'add a diagram of the messages to the page, and write a capture for Wireshark',
+    '--around': 'the time that the diagram shows, such as 12.4s',
+    '--until': 'stop at a time such as 12.4s, at op=NUMBER, log=TEXT or NODE:LINE, and keep the files of the nodes',
+    '--core':
+      'write core files of these nodes, at --until or at their first crash; "answer": when the wrong answer is sent',
+    '--tries': `number of runs on real nodes (default: ${planDefaults.tries})`,
+    '--system': true,
+    '--store': true,
+    '--json': true,
+  },
+  notes: ['--messages, --until and --core need a simulated run.'],
+  details: [
+    'A simulated run is run once and compared with the stored run; the first difference is shown. A run on real nodes is run --tries times, with its plan and the targets that were hit.',
+    'With --until or --core it stops early, and leaves the files, logs and cores of the nodes in STORE/moments. The exit status is then 0 if the run was the same up to there, else 2.',
+    'The built-in node repeats exactly. Its simulated run is compared byte by byte; with --until up to that event, and without a verdict. Its run on processes or containers is repeated for each node separately, without a diagram. The exit status is 2 if it differs from the record. A shrunk plan on real nodes is run --tries times.',
+  ],
+  statuses: '0 it did not fail, 1 it failed again, 2 unknown, 254 wrong usage, 255 internal error',
+  moreExamples: ['replay store/latest --core answer', 'replay testdata/directed/10-no-k2a.json --around 1'],
+  example: [exampleHunt, 'replay store/latest --messages'],
+};
 
-The built-in node repeats exactly. A simulated run is repeated and compared byte by byte;
-with --until up to that event, and without a verdict.
-A run on processes or containers is repeated for each node separately, without a diagram.
-Exit status: 0 no violation (processes, containers: every node matched the record), 1 a violation, 2 it differs from the record,
-254 wrong usage, 255 Ballotproof itself failed.
-Example: ballotproof replay store/latest --messages
-Example: ballotproof replay store/latest --core answer
-Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
-
-const shrinkHelp = `
-A run of a defined system is shrunk to a smaller plan: fewer faults, less time, fewer clients, keys and nodes. So is a
-run of the built-in node with another workload than register and append. The result says which faults are needed.
-A simulated run of a defined system is shrunk further, to the single operations that are needed.
-Everything else is shrunk to a scenario of the simulator. If the broken rule harms clients, it shows that harm.
-Every step keeps the fingerprint of the failure. Ctrl-C keeps the smallest failure so far.
-
-Exit status: 1 a small failure was found, 0 the scenario does not fail, 2 the failure did not come back,
-254 wrong usage, 255 Ballotproof itself failed.
-Example: ballotproof shrink store/latest
-Example: ballotproof shrink testdata/directed/10-no-k2a.json --out small.json`;
+const shrinkHelp: HelpPage = {
+  usual: {
+    run: usualRunHelp,
+    '--time-limit': `stop with the smallest failure so far (default: ${planDefaults.timeLimit})`,
+    '--tries': true,
+    '--workers': 'simulations at once (default: one for each core)',
+    '--out': 'also write the result to this file, as JSON',
+    '--system': true,
+    '--store': true,
+    '--json': true,
+  },
+  notes: [
+    'It removes faults, time, clients, keys and nodes, and says which faults are needed. In the simulator it also removes single operations. Ctrl-C keeps the smallest failure so far.',
+  ],
+  details: [
+    'Every step keeps the fingerprint of the failure.',
+    'A run of the built-in node with the workload register or append is shrunk to a scenario of the simulator. If the broken rule harms clients, the scenario shows that harm.',
+  ],
+  statuses:
+    '0 the run does not fail, 1 a small failure was found, 2 the failure did not come back, 254 wrong usage, 255 internal error',
+  moreExamples: ['shrink testdata/directed/10-no-k2a.json --out small.json'],
+  example: [exampleHunt, 'shrink store/latest --time-limit 2m'],
+};

@@ -37,14 +37,24 @@ const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...def
 const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'on', 'continue', 'store', 'json'];
 const shared = ['nodes', 'quorums', 'unsafeQuorums'];
 
-/** The help shows these options of `run`; the others are hidden. */
+/** Options of `run` that have another meaning or default in a hunt. */
 const helps: Readonly<Record<string, string>> = {
-  workload: 'workload of every run (default: drawn from those that the system has)',
-  set: 'a setting of every run; can be given several times (default: drawn if the definition offers it)',
-  nemesis: 'faults of every run, as for "run" (default: drawn from those that the system has to survive)',
-  when: 'make every run dense, with faults at these events, as for "run" (default: most simulated runs are dense)',
-  environment: 'docker, process, sim or kubernetes (default: as for "run")',
+  workload: 'workload of every run (default: random ones that the system has)',
+  set: 'a setting of every run; can be repeated (default: random, if the definition offers it in "hunt")',
+  nemesis: 'faults of every run, as for "run" (default: random ones that the system has to survive)',
+  when: 'inject many overlapping faults at these events in every run, as for "run" (default: most simulated runs do)',
+  nodes: 'number of nodes (built-in node: 1 to 15, by default random)',
+  environment: 'sim, process, docker or kubernetes (default: docker if it is running, else process)',
 };
+
+const fixedHeading = 'The same in every run, as for "run":';
+
+/** Moves the options that both kinds of hunt take out of the group of the built-in node. */
+export function regroupShared(command: Command): void {
+  for (const option of command.options.filter((one) => shared.includes(one.attributeName()))) {
+    option.helpGroup(fixedHeading).description = helps[option.attributeName()] ?? option.description;
+  }
+}
 
 /** Adds `--system` and the options of `run` to the `hunt` command. */
 export function withSystemOptions(command: Command): Command {
@@ -52,12 +62,13 @@ export function withSystemOptions(command: Command): Command {
     .optionsGroup('Your system:')
     .option(
       '--system <name or file>',
-      `system to hunt in: the file of your definition, or ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
+      `the file of your definition, or a bundled system: ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
     );
   addSetUpOptions(command);
-  for (const [name, { flag, isRepeated }] of Object.entries(ofRun)) {
+  for (const [name, { flag, help, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
-    const option = new Option(flag, helps[name]).hideHelp(helps[name] === undefined);
+    const option = new Option(flag, helps[name] ?? help.replace(/ \(default: .*/, ''));
+    if (helps[name] === undefined) option.helpGroup(fixedHeading);
     if (isRepeated === true) option.argParser(collected);
     command.addOption(option);
   }

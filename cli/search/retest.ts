@@ -5,6 +5,7 @@ import { exitStatus } from '#harness/judge';
 import { runFiles } from '#harness/run';
 import { retest, retestedText, usualSeeds } from '#harness/search';
 import { retestedSystems, type SystemChange } from '#systems';
+import { type HelpPage, withHelp } from '../help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
@@ -14,25 +15,20 @@ type RetestOptions = SystemChange &
 
 /** Adds options and the action to the `retest` command. */
 export function addRetest(command: Command, end: (status: number) => void): void {
-  command
+  withHelp(command, retestHelp)
     .argument('<run>', 'directory of a failing simulated run, such as store/latest or a result of "shrink"')
-    .option('--system <file>', 'definition of the new program (default: that of the run, as it is now)')
+    .option('--system <file>', 'definition of the new program (default: the same file)')
     .option(
       '--set <key=value>',
-      'a setting of the new program; can be given several times',
+      'a setting of the new program; can be repeated',
       (one: string, others: readonly string[] | undefined) => [...(others ?? []), one],
     )
     .option('--image <name>', 'image of the new program')
     .option('--seeds <n>', `number of seeds (default: ${usualSeeds}, or as many as a clear answer takes)`)
-    .option(
-      '--time-limit <time>',
-      'time limit, in seconds or such as 2m; the seeds that have ended by then count',
-      '10m',
-    )
-    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
+    .option('--time-limit <time>', 'stop with the seeds that have ended', '10m')
+    .option('--workers <n>', 'simulations at once (default: one for each core)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .addHelpText('after', retestHelp)
     .action(async (run: string, options: RetestOptions) => end(await retestCommand(run, options)));
 }
 
@@ -53,11 +49,12 @@ async function retestCommand(directory: string, options: RetestOptions): Promise
   return exitStatus[result.verdict];
 }
 
-const retestHelp = `
-A changed program makes another run of each seed, so one replay proves no fix. This command runs the plan under many seeds,
-on the program that failed and on the one that is there now. Rebuild in place: your cache has the old program.
-A failing run of the new program stays in STORE/tries.
-
-Exit status: 0 the failure is gone, 1 the new program fails, in the same way or another, 2 the old program fails too rarely
-to tell or the new one serves less, 254 wrong usage, nothing has changed or the old program is gone, 255 Ballotproof itself failed.
-Example: ballotproof retest store/latest`;
+const retestHelp: HelpPage = {
+  notes: [
+    'One replay proves no fix, because a changed program makes another run. So this command tries many seeds on the old and the new program. Rebuild in place: your cache has the old one. A failing run stays in STORE/tries.',
+  ],
+  statuses:
+    '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely or the new one serves less, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',
+  condition: 'after you have fixed the failure of the last run',
+  example: ['retest store/latest'],
+};

@@ -14,6 +14,7 @@ import {
 import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
+import { sayFirst } from '../built-in-notice.ts';
 import { clearLine, printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { planDefaults, shrinkPlanCommand, storedPlan } from './stored-plan.ts';
@@ -40,6 +41,7 @@ export async function shrinkCommand(what: string, options: ShrinkOptions): Promi
   const asked = findRun(what, options);
   const run = await storedPlan(asked, 'shrink', options.system);
   if (run !== null) return shrinkPlanCommand(run, options);
+  sayFirst();
   const { out, svg, store, environment, keep = shrinkDefaults.keep, timeLimit = shrinkDefaults.timeLimit } = options;
   if (options.workers !== undefined)
     throw new UsageError('--workers works only for a simulated run of a defined system.');

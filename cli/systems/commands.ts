@@ -1,23 +1,22 @@
 import type { Command } from 'commander';
-import { collected, storeDefault } from '../help-texts.ts';
+import { type HelpPage, withHelp } from '../help-page.ts';
+import { collected, exampleSystem, storeDefault } from '../help-texts.ts';
 import type { CheckSystemOptions } from './check.ts';
 
 /** Adds the subcommands to `systems`. Without one, it lists the bundled systems. */
 export function addSystems(systems: Command, end: (status: number) => void): void {
-  systems
-    .addHelpText('after', '\nExample: ballotproof systems new my-kv')
-    .action(async () => end(await (await import('./list.ts')).listSystems()));
-  systems
-    .command('new')
+  withHelp(systems, {
+    notes: ['Without a command, it lists the bundled systems.'],
+    example: ['systems new my-kv'],
+  }).action(async () => end(await (await import('./list.ts')).listSystems()));
+  withHelp(systems.command('new'), { example: ['systems new my-kv'] })
     .description('create a working example system that you can adapt; with an image if you have a Dockerfile')
     .argument(
       '<name>',
       'name of the system; NAME.yaml and the folder NAME (if it exists: NAME-example) are created here',
     )
-    .addHelpText('after', '\nExample: ballotproof systems new my-kv')
     .action(async (name: string) => end((await import('./new.ts')).newSystem(name, process.cwd())));
-  systems
-    .command('check')
+  withHelp(systems.command('check'), checkHelp)
     .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')
     .option(
@@ -25,19 +24,21 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
       'docker, process, sim or kubernetes (default: docker, if the definition describes containers)',
     )
     .option('--workload <name>', 'workload whose clients are tried (default: all of the definition)')
-    .option('--set <key=value>', 'a setting of the system; can be given several times', collected)
+    .option('--set <key=value>', 'a setting of the system; can be repeated', collected)
     .option('--quorums <N/L/R/F or file>', 'quorums of the nodes, instead of those in the definition')
     .option('--unsafe-quorums', 'allow unsafe quorums')
     .option('--store <dir>', 'directory that keeps the logs after a problem, in STORE/checks', storeDefault)
-    .addHelpText('after', checkHelp)
     .action(async (system: string, options: CheckSystemOptions) =>
       end(await (await import('./check.ts')).checkSystemCommand(system, options)),
     );
 }
 
-const checkHelp = `
-It also tries each workload, fault and oracle of the definition in a short run.
-With --environment sim it simulates one seed twice, and reports whether the run repeats.
-Exit status: 0 no problems, 1 a problem or a violation, 2 a declaration was not seen at work,
-254 the definition does not work, 255 Ballotproof itself failed.
-Example: ballotproof systems check ./my-kv.yaml --environment sim`;
+const checkHelp: HelpPage = {
+  rare: ['--quorums', '--unsafe-quorums'],
+  notes: [
+    'It also tries each workload, fault and oracle of the definition in a short run. With --environment sim it simulates one seed twice, and reports whether the run repeats.',
+  ],
+  statuses:
+    '0 no problems, 1 a problem or a violation, 2 a part of the definition was not seen to work, 254 the definition does not work, 255 internal error',
+  example: [`systems check ${exampleSystem}`],
+};

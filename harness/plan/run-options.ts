@@ -89,7 +89,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   environment: {
     group: 'Cluster',
     flag: '--environment <name>',
-    help: `${environmentNames.join(', ')} (sim: the nodes run in virtual time, and a seed repeats the run) (default: docker if a Docker engine answers, else process)`,
+    help: `${environmentNames.join(', ')}; in sim the nodes run in virtual time, and a seed repeats the run (default: docker if it is running, else process)`,
     parse: (text, { system }) => {
       const environment = oneOf('--environment', text, environmentNames);
       requireCapabilities(system, [traitsOf(environment).needs], `--environment ${environment}`);
@@ -162,7 +162,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   resend: {
     group: 'Clients',
     flag: '--resend <percent>',
-    help: 'share of operations sent more than once with the same id; the default for a definition is 0',
+    help: 'share of operations sent more than once with the same id; a definition has the default 0',
     default: '10',
     parse: (text, { system }) => {
       const percent = decimalNumber('--resend', text.replace(/(?<=.)%$/, ''), { min: 0, max: 100, unit: 'percent' });
@@ -197,7 +197,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   when: {
     group: 'Faults',
     flag: '--when <events>',
-    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}=NAME, log-line=TEXT, or any (default: one fault in each window)`,
+    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}=NAME, log-line=TEXT, or any (default: one fault in each --nemesis-interval)`,
     parse: (when, { system, request }) => {
       if (request.when === undefined) return {};
       requireCapabilities(system, ['cues'], '--when');
@@ -208,7 +208,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   episodes: {
     group: 'Faults',
     flag: '--episodes <list>',
-    help: 'with --when any, the pairs of faults or actions to combine, such as "pause>down,partition>members"; a hunt chooses them (default: drawn)',
+    help: 'with --when any, the pairs of faults or actions to combine, such as "pause>down,partition>members"; a hunt chooses them (default: random)',
     parse: (episodes, { request }) => {
       if (request.episodes === undefined) return {};
       if (request.when?.split(',').some((entry) => entry.trim() === 'any') === true) return { episodes };
@@ -219,7 +219,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   nemesisInterval: {
     group: 'Faults',
     flag: '--nemesis-interval <time>',
-    help: 'length of a fault window, in seconds or such as 1m: the fault begins with it, and is usually healed halfway; 6 if the built-in node gets only quorum faults; with --when, the time to replace a leader, by default 1',
+    help: 'time from one fault to the next, in seconds or such as 1m. A fault is usually healed halfway. With --when, it is the time to replace a leader, by default 1. The built-in node with only quorum faults has 6',
     default: '10',
     parse: (text, { request }) => ({
       nemesisIntervalMs: wholeMs(
@@ -272,7 +272,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   rate: {
     group: 'Clients',
     flag: '--rate <per second>',
-    help: 'total operations per second of all clients, such as 1k; 0 disables them; max: each client issues the next one as soon as the last one has ended; a definition may set its own default; 50 if all faults are quorum faults',
+    help: 'operations per second of all clients, such as 1k; 0: none; max: clients never wait. A definition may set its own default. A run with only quorum faults has 50',
     default: '200',
     parse: (text) => ({ ratePerSecond: askedRate(text) }),
     print: ({ ratePerSecond }) => ratePerSecond,

@@ -63,7 +63,7 @@ export const paxosRunOptions: Readonly<Record<keyof PaxosRequest, OptionHelp>> =
   mutant: option(
     'mutant',
     '--mutant <name>',
-    'break one rule in every node; "ballotproof mutants --help" lists the protocol mutants, docs/paxos/running.md the data mutants',
+    'break one rule in every node; "ballotproof mutants --help-all" lists the protocol mutants, docs/paxos/running.md the data mutants',
   ),
   phase1: option('phase1', '--phase1 <n>', 'size of a phase-1 quorum, L (default: depends on --protocol)'),
   classic: option(

@@ -1,0 +1,49 @@
+import type { Command } from 'commander';
+
+const ownSystem = 'Testing the built-in node. To test your own system, add --system FILE.';
+const onlyBuiltIn = 'Testing the built-in node. To test your own system, use "hunt --system FILE".';
+
+let withdraw: (() => void) | undefined;
+
+/** Announces that a parsed command tests the built-in node, if its command line shows that. */
+export function announceBuiltIn(command: Command): void {
+  const name = command.name();
+  if (command.parent?.name() === 'maelstrom' || !choosesBuiltIn(command)) return;
+  if (['run', 'hunt', 'certify', 'measure'].includes(name)) sayFirst(ownSystem);
+  else if (['explore', 'mutants'].includes(name) || command.getOptionValue('run') === true) sayFirst();
+}
+
+/** Whether a parsed command names no system of the user. */
+export function choosesBuiltIn(command: Command): boolean {
+  const { system = 'paxos', antithesis } = command.opts<{ system?: string; antithesis?: string }>();
+  return system === 'paxos' && antithesis === undefined;
+}
+
+/** Writes a line to stderr just before the next output. It waits, so that a refused command prints only its error. */
+export function sayFirst(line: string = onlyBuiltIn): void {
+  withdrawNotice();
+  const restores = [process.stdout, process.stderr].map((output: Pick<NodeJS.WriteStream, 'write'>) => {
+    const { write } = output;
+    const first = (...parts: readonly unknown[]): boolean => {
+      if (withdraw !== undefined) {
+        withdrawNotice();
+        process.stderr.write(`${line}\n`);
+      }
+      return Reflect.apply(write, output, parts) === true;
+    };
+    output.write = first;
+    return (): void => {
+      // A progress display may have taken the stream over since.
+      if (output.write === first) output.write = write;
+    };
+  });
+  withdraw = (): void => {
+    for (const restore of restores) restore();
+  };
+}
+
+/** Drops the line of `sayFirst`, if it still waits. */
+export function withdrawNotice(): void {
+  withdraw?.();
+  withdraw = undefined;
+}
