@@ -33,7 +33,9 @@ export class YamlFile {
     this.#path = path;
     refuseDeepNesting(path, text);
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: false });
-    const [error] = this.#document.errors;
+    const { errors } = this.#document;
+    // A tab causes other errors too.
+    const error = errors.find(({ code }) => code === 'TAB_AS_INDENT') ?? errors[0];
     if (error !== undefined) throw this.error(error.pos[0], sentenceOf(error));
     this.#findTargets();
   }
@@ -133,6 +135,7 @@ function refuseDeepNesting(path: string, text: string): void {
 
 function sentenceOf({ code, message }: YAMLError): string {
   if (code === 'MULTIPLE_DOCS') return 'a second document begins here; remove this "---".';
+  if (code === 'TAB_AS_INDENT') return 'this line is indented with a tab; use spaces.';
   const hint = /mapping/i.test(message) ? ' Quote any string that contains ": " or " #".' : '';
   return `${message.replaceAll(/\s+/g, ' ').replace(/\.?$/, '.')}${hint}`;
 }

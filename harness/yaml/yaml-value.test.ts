@@ -90,6 +90,10 @@ test.each(['[', '{"a":', '- ', '? '])('a file with 100,000 levels of %j is refus
   );
 });
 
+test('a tab is reported with its line', () => {
+  expect(() => YamlValue.read('f.yaml', 'a:\n  b: 1\n\tc: 2\n')).toThrow('f.yaml:3: this line is indented with a tab');
+});
+
 test('a file in UTF-16 is read', () => {
   const bytes = Buffer.from('\uFEFFa: é\r\n', 'utf16le');
   expect(YamlValue.read(saved('little.yaml', bytes)).parsed(texts)).toEqual({ a: 'é' });

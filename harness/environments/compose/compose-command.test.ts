@@ -79,6 +79,13 @@ test('a build that needs BuildKit is reported with its cause and the remedy', ()
   );
 });
 
+test.each([
+  `ERROR: yaml.scanner.ScannerError: while scanning for the next token\nfound character '\\t' that cannot start any token\n  in "c.yml", line 7, column 1\n`,
+  'yaml: line 7: found character that cannot start any token\n',
+])('a tab in a file is reported with its line', (printed) => {
+  expect(() => complainAbout('c.yml')(new ComposeFailure(complaintIn(printed)))).toThrow(/line 7.*has a tab/);
+});
+
 test('a failed build is reported with its cause, whatever its words', () => {
   const printed = "Step 1/2 : FROM a\nBuilding a\nmanifest unknown\nService 'a' failed to build : Build failed\n";
   expect(complaintIn(printed)).toBe("Building a manifest unknown Service 'a' failed to build : Build failed");

@@ -86,6 +86,8 @@ const remedies = [
   ],
   [/'name' does not match/, '"name" needs Compose 2 here'],
   [/requires BuildKit/, 'install a current version of the plugin "docker buildx"'],
+  [/character '\\t' that cannot start/, 'this line has a tab; indent with spaces'],
+  [/character that cannot start any token/, 'if this line has a tab, indent with spaces'],
 ] as const;
 
 /** Turns a failure of Compose into a UsageError about `path`. */
@@ -108,6 +110,13 @@ export function complaintIn(printed: string): string {
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !/^(time=\S+ level=warning|WARNING:)/.test(line) && !advice.test(line));
+  // Compose 1 prints the cause and the line of a syntax error after the name of the error.
+  const syntax = lines.findIndex((line) => /\byaml\.\w+\.\w+Error: /.test(line));
+  if (syntax >= 0)
+    return lines
+      .slice(syntax)
+      .join(' ')
+      .replace(/^.*?Error: /, '');
   const errors = lines.filter(
     (line, place) =>
       /error|invalid|unsupported|failed|no such|requires|not found|non-zero/i.test(line) ||
