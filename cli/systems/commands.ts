@@ -15,7 +15,10 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
       '<name>',
       'name of the system; NAME.yaml and the folder NAME (if it exists: NAME-example) are created here',
     )
-    .action(async (name: string) => end((await import('./new.ts')).newSystem(name, process.cwd())));
+    .option('--client <kind>', 'http (requests in YAML), program (in any language) or module (JavaScript)', 'http')
+    .action(async (name: string, { client }: Readonly<{ client: string }>) =>
+      end((await import('./new.ts')).newSystem(name, process.cwd(), client)),
+    );
   withHelp(systems.command('check'), checkHelp)
     .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')

@@ -56,6 +56,26 @@ test('the first line leads editors to the schema, in the project if the package 
   expect(schemaOf('other')).toBe(join(folder, 'node_modules/ballotproof/schemas/definition.json'));
 });
 
+test.each([
+  ['http', 'shop.yaml', ['server.py']],
+  ['program', 'shop.yaml', ['client.py', 'server.py']],
+  ['module', 'shop.mjs', ['server.py']],
+])('--client %s writes %s, which promises recovery', async (client, file, programs) => {
+  newSystem('shop', folder, client);
+  expect(readdirSync(join(folder, 'shop'))).toEqual(programs);
+  const { definition } = await loadDefinition(join(folder, file));
+  expect(definition).toMatchObject({ promisesRecovery: true, workloads: { register: expect.any(Function) } });
+  expect(definition.dockerfile).toBeUndefined();
+  expect(read(file)).toContain('CHANGE: the command of a node');
+  expect(read(file)).not.toContain('my-kv');
+});
+
+test('a module also gets an image beside a Dockerfile', async () => {
+  write('Dockerfile');
+  newSystem('shop', folder, 'module');
+  expect((await loadDefinition(join(folder, 'shop.mjs'))).definition.dockerfile).toBe(join(folder, 'shop'));
+});
+
 test('an invalid name is rejected', () => {
   expect(() => newSystem('../elsewhere', folder)).toThrow('is not a valid system name');
 });

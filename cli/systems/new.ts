@@ -1,54 +1,107 @@
-import { copyFileSync, existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { errorMessage, packageRoot, UsageError } from '#foundation';
+import { errorMessage, oneOf, packageRoot, UsageError } from '#foundation';
 
 const examples = fileURLToPath(new URL('examples/systems', packageRoot));
 
+/** `code`: the folder of the example's programs. `ownImage`: the folder of the user's Dockerfile, if there is one. */
+type Example = Readonly<{ code: string; ownImage: string | undefined; hasProgram: boolean }>;
+
 /**
  * Writes the definition of a small key-value store, and the store itself, into `folder`. It runs as processes, and also in containers if
- * the user has a Dockerfile. Replaces no file. @throws UsageError
+ * the user has a Dockerfile. `client`: the value of `--client`. Replaces no file. @throws UsageError
  */
-export function newSystem(given: string, folder: string): number {
-  const name = given.replace(/\.ya?ml$/i, '');
+export function newSystem(given: string, folder: string, client = 'http'): number {
+  const kind = oneOf('--client', client, ['http', 'program', 'module']);
+  const name = given.replace(kind === 'module' ? /\.mjs$/ : /\.ya?ml$/i, '');
   if (!/^[a-z\d][\w-]*$/i.test(name)) {
-    throw new UsageError(`"${given}" is not a valid system name; use letters, digits and "-", such as "my-kv".`);
+    const remedy = /\.[cm]?[jt]s$/.test(given)
+      ? 'for a module, write the name without an extension, and add --client module.'
+      : 'use letters, digits and "-", such as "my-kv".';
+    throw new UsageError(`"${given}" is not a valid system name; ${remedy}`);
   }
   const isTaken = (path: string): boolean => lstatSync(join(folder, path), { throwIfNoEntry: false }) !== undefined;
   const code = isTaken(name) ? `${name}-example` : name;
-  const taken = [`${name}.yaml`, code].find(isTaken);
+  const file = `${name}.${kind === 'module' ? 'mjs' : 'yaml'}`;
+  const taken = [file, code].find(isTaken);
   if (taken !== undefined) throw new UsageError(`${taken} already exists; choose another name, or remove it.`);
   const ownImage = [`./${name}`, '.'].find((path) => existsSync(join(folder, path, 'Dockerfile')));
-  const files = ownImage === undefined ? ['server.py'] : ['server.py', 'Dockerfile'];
-  const definition = `# yaml-language-server: $schema=${schemaPath(folder)}
-# A system for Ballotproof to test. In its package, docs/reference.md has all keys, and docs/definitions.md the placeholders.
-${ownImage === undefined ? '' : imageKeys(code, ownImage)}${exampleText('my-kv-process.yaml', code)}# If your system promises that acknowledged writes survive a power failure, let hunts test that:
-# hunt: { faults: [power] }
-`;
+  const example = { code, ownImage, hasProgram: kind === 'program' };
+  const programs = {
+    'server.py': exampleText('my-kv/server.py'),
+    ...(example.hasProgram && { 'client.py': exampleText('client.py') }),
+    ...(ownImage !== undefined && { Dockerfile: exampleText('my-kv/Dockerfile') }),
+  };
+  const definition = kind === 'module' ? moduleText(example) : yamlText(example, schemaPath(folder));
   try {
     mkdirSync(join(folder, code));
-    for (const file of files) copyFileSync(join(examples, 'my-kv', file), join(folder, code, file));
-    writeFileSync(join(folder, `${name}.yaml`), definition, { flag: 'wx' });
+    for (const [path, text] of Object.entries(programs)) writeFileSync(join(folder, code, path), text);
+    writeFileSync(join(folder, file), definition, { flag: 'wx' });
   } catch (error) {
     throw new UsageError(`the example cannot be written (${errorMessage(error)}); run this in another folder.`);
   }
-  process.stdout.write(`${name}.yaml describes an example system, and ${code}/ contains its files: ${files.join(', ')}. It needs python3.
-Try it, then change ${name}.yaml so that it starts your program:
-  npx ballotproof systems check ./${name}.yaml --environment sim
-  npx ballotproof hunt --system ./${name}.yaml --environment sim --time-limit 2m
+  process.stdout.write(`${file} describes an example system, and ${code}/ contains its files: ${Object.keys(programs).join(', ')}. It needs python3.
+Try it, then replace the parts that are marked with CHANGE:
+  npx ballotproof systems check ./${file} --environment sim
+  npx ballotproof hunt --system ./${file} --environment sim --time-limit 2m
 The simulator needs Linux. Without --environment sim, both commands start real nodes.
 `);
   return 0;
 }
 
-/** The keys for containers. They name the example's image, because the command and the port of the user's image are unknown. */
-function imageKeys(code: string, ownImage: string): string {
-  const [keys] = exampleText('my-kv.yaml', code).split('register:');
-  return `# For your own image, write "dockerfile: ${ownImage}", and its command and port.\n${keys}`;
+const notes = {
+  process: 'CHANGE: the command of a node. It listens on the port, and keeps its files in the data folder.',
+  recovery: 'A system that serves no clients 20 s after the last fault is invalid.',
+  power: 'If your system promises that acknowledged writes survive a power failure, let hunts test that:',
+} as const;
+
+/** The keys for containers name the example's image, because the command and the port of the user's image are unknown. */
+function yamlText({ code, ownImage, hasProgram }: Example, schema: string): string {
+  const partsOf = (file: string): readonly string[] =>
+    exampleText(file)
+      .replaceAll('my-kv', code)
+      .split(/(?=register:)/);
+  const [image] = partsOf('my-kv.yaml');
+  const [process, register] = partsOf('my-kv-process.yaml');
+  const clients = hasProgram
+    ? `# A program in any language; docs/client-programs.md has its protocol.\nclient: python3 ${code}/client.py {address} {port}\n`
+    : `# CHANGE: the requests of the clients. "cas" is optional.\n${register}`;
+  return `# yaml-language-server: $schema=${schema}
+# A system for Ballotproof to test. In its package, docs/reference.md has all keys, and docs/definitions.md the placeholders.
+${ownImage === undefined ? '' : `# ${imageNote(ownImage)}\n${image}`}# ${notes.process}
+${process}${clients}# ${notes.recovery}
+promisesRecovery: true
+# ${notes.power}
+# hunt: { faults: [power] }
+`;
 }
 
-function exampleText(file: string, code: string): string {
-  return readFileSync(join(examples, file), 'utf8').replaceAll('my-kv', code);
+function moduleText({ code, ownImage }: Example): string {
+  const image = /^ {2}dockerfile:.*\n {2}command:.*\n/m;
+  const example = exampleText('my-kv.mjs')
+    .replaceAll('my-kv', code)
+    .replace('  nodes: 3,\n', '')
+    .replace(image, (keys) => (ownImage === undefined ? '' : `  // ${imageNote(ownImage)}\n${keys}`))
+    .replace('  process:', `  // ${notes.process}\n$&`)
+    .replace('  ready:', '  // CHANGE: whether a node serves clients.\n$&')
+    .replace(
+      '  workloads:',
+      '  // CHANGE: a client for each workload. Remove those that your system does not have.\n$&',
+    )
+    .replace(
+      /^\}\);$/m,
+      `  // ${notes.recovery}\n  promisesRecovery: true,\n  // ${notes.power}\n  // hunt: { faults: ['power'] },\n$&`,
+    );
+  return `// A system for Ballotproof to test. In its package, docs/modules.md explains this file, and docs/reference.md has all keys.\n${example}`;
+}
+
+function imageNote(ownImage: string): string {
+  return `CHANGE: for your own image, write "dockerfile: ${ownImage}", and its command and port.`;
+}
+
+function exampleText(file: string): string {
+  return readFileSync(join(examples, file), 'utf8');
 }
 
 /** Prefers the link in `node_modules`, because with pnpm the real path changes with each version. */

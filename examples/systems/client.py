@@ -5,6 +5,7 @@ from http.client import HTTPConnection
 address, port = sys.argv[1], int(sys.argv[2])
 
 
+# CHANGE: one operation in the protocol of your system. Answer "fail" only if it certainly had no effect.
 def perform(f, key, value):
     connection = HTTPConnection(address, port, timeout=5)
     try:
