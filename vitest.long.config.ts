@@ -27,7 +27,7 @@ const waiting = [
   'cli/search/{hunt-system,stored-plan}',
   'cli/systems/check',
   'cluster-node/specification/check-records',
-  'definitions/yaml/program-client',
+  'definitions/yaml/{prepare-field,program-client}',
   'harness/environments/compose/external-cluster',
   'harness/environments/docker/{own-image,reach-containers,revival,relay/relayed-links}',
   'harness/judge/{defined-systems,sabotaged-processes}',

@@ -1,5 +1,6 @@
 import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, StartOccasion } from '#interfaces';
 import type { ClaimsDefinition } from './defined-claims.ts';
+import type { DefinedSteps } from './nodes/first-steps.ts';
 import type { DefinitionData } from './schema/key-types.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 
@@ -50,6 +51,12 @@ export type SystemDefinition = DefinitionData &
     folder?: string;
     /** @internal The HTTP statuses that a YAML definition lists in `fail`. */
     failStatuses?: readonly number[];
+    /** @internal The key `prepare` of a YAML definition. */
+    firstSteps?: DefinedSteps;
+    /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */
+    localFiles?: (at: LocalNode, s: Settings) => Readonly<Record<string, string>>;
+    /** @internal Warns of the keys of a YAML definition that such a run ignores. */
+    warnOfIgnoredKeys?: (run: Readonly<{ runsImage: boolean; isVirtual: boolean }>) => void;
   }>;
 
 /** The commands and clients of a definition. `s` are the settings of the run. */

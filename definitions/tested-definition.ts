@@ -217,6 +217,7 @@ function planned(
         : '--image needs containers; use --environment docker or sim.',
     );
   }
+  definition.warnOfIgnoredKeys?.({ runsImage: form === 'image', isVirtual });
   const settings = { ...defaultSettings(definition), ...set };
   const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, hasVolumes });
   const quorums = planDeclaredQuorums(given, { name, can }, definition);

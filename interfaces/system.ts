@@ -63,7 +63,14 @@ export type ClusterNode = Readonly<{
  * A node that runs as a local process. It has to listen on `port`. `peers`: the address of each other node, as `host:port`.
  * `data`: the node's private directory, which survives a kill and restart.
  */
-export type LocalNode = ClusterNode & Readonly<{ port: number; peers: Readonly<Record<string, string>>; data: string }>;
+export type LocalNode = ClusterNode &
+  Readonly<{
+    port: number;
+    peers: Readonly<Record<string, string>>;
+    data: string;
+    /** @internal The folder of the files that a YAML definition gives the node. */
+    filesFolder?: string;
+  }>;
 
 /** The address at which the controller reaches a node. */
 export type NodeAddress = Readonly<{
@@ -122,6 +129,8 @@ export interface System {
   readonly records?: Readonly<{ journal: string; trace: string }>;
   /** How the nodes' promises and votes are collected; absent: they are not. */
   readonly claims?: ClaimSource;
+  /** Absent: its nodes become ready by themselves. */
+  readonly firstSteps?: FirstSteps;
   /** Called once with the first node, when all nodes are ready for the first time. */
   prepare?(at: NodeAddress): Promise<void>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
@@ -157,6 +166,16 @@ export interface System {
   /** The settings of a defined system, without secrets. */
   readonly settings?: Readonly<Record<string, string>>;
 }
+
+/** The steps that a new cluster needs before its nodes can serve clients. */
+export interface FirstSteps {
+  /** Announces a new cluster. Until `perform` has ended, `isReady` only tells whether a node listens. */
+  expect(): void;
+  /** @throws UsageError if a step does not succeed in time, or before a node exits */
+  perform(nodes: readonly SteppedNode[], signal: AbortSignal): Promise<void>;
+}
+
+export type SteppedNode = Readonly<{ address: NodeAddress; isRunning: boolean }> & Pick<ActionRequest, 'runBeside'>;
 
 /** What nodes run after an upgrade. `image` and `version`, for containers and for a simulation, are absent if they stay the same. */
 export type Upgrade = Readonly<{
@@ -201,14 +220,16 @@ export type FailedStart = Readonly<{
 
 export type Command = Readonly<{ file: string; args: readonly string[]; env: Readonly<Record<string, string>> }>;
 
-/** A start of a local process. It has to listen on `listen`, unless it prints its ports. */
+/** A start of a local process. It has to listen on `listen`, unless it prints its ports. `filesFolder` is outside its data and the store. */
 export type ProcessStart = NodeStart &
   Pick<ClusterNode, 'namedPorts' | 'advertised'> &
-  Readonly<{ isFirst: boolean; listen: Address; as?: StartAs }>;
+  Readonly<{ isFirst: boolean; listen: Address; as?: StartAs; filesFolder?: string }>;
 
 /** How the nodes of a system run as processes of this machine. */
 export interface ProcessSetup {
   command(start: ProcessStart): Command;
+  /** The files to write before this start: path in `filesFolder` → text. They may contain secrets (default: none). */
+  files?(start: ProcessStart): Readonly<Record<string, string>>;
   /** The packages whose programs a simulation puts first on the PATH; absent: the nodes run those of this machine. */
   readonly version?: VersionSource;
   /** The names of further ports on which a node listens (default: none). */

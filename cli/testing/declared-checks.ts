@@ -128,6 +128,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'tls',
     'fail',
     'notLeader',
+    'missing',
     'register.version',
     'load',
     'without',

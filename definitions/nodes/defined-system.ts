@@ -25,6 +25,8 @@ import { quorumSettings } from '../quorums/declared-quorums.ts';
 import { neededQuorums } from '../quorums/needed-nodes.ts';
 import type { DefinedUpgrade } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
+import { DefinedFirstSteps } from './first-steps.ts';
+import { localNode } from './local-node.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
 import { NodeDirectory } from './node-directory.ts';
@@ -83,10 +85,11 @@ export function definedSystem(given: DefinedSystemParts): System {
     if (upgraded.size > 0) upgraded.add(node);
   };
   // Processes are told these addresses when they start.
-  let advertised: ClusterNode['advertised'];
+  const started = new Map<string, LocalNode>();
+  const startedAs = (node: ClusterNode): ClusterNode => started.get(node.name) ?? inContainer(node, definition.ports);
   const actingAt = (address: NodeAddress): ClusterNode => {
     const node = at(address);
-    return { ...node, advertised: advertised ?? inContainer(node, definition.ports).advertised ?? {} };
+    return { ...node, advertised: startedAs(node).advertised ?? {} };
   };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
   const at = (address: NodeAddress): ClusterNode => {
@@ -128,11 +131,21 @@ export function definedSystem(given: DefinedSystemParts): System {
   };
   const askDigest = async (address: NodeAddress): Promise<StateDigest> =>
     digestOf(await digest?.(at(address), settings), secrets);
+  const startMs = (definition.startSeconds ?? startSecondsDefault) * 1000;
+  const acting = { definition, settings, secrets, nodeAt: actingAt };
+  const firstSteps = new DefinedFirstSteps({
+    ...acting,
+    steps: definition.firstSteps?.steps ?? [],
+    timeoutMs: startMs,
+    startedAs,
+    leads: async (address) => leader !== undefined && leader(at(address), settings).then(Boolean, () => false),
+  });
   return {
     name,
     nodes,
     quorums: quorums === null ? neededQuorums(nodes.length, definition.needs) : quorumFamily(quorums),
-    readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
+    readyTimeoutMs: startMs,
+    ...(definition.firstSteps !== undefined && { firstSteps }),
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
@@ -157,7 +170,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     isReady: async (address) => {
       try {
         directory.add(at(address));
-        const answer = await within(definition.ready(at(address), settings), readyTimeoutMs);
+        const ready = (firstSteps.arePending ? definition.firstSteps?.listens : undefined) ?? definition.ready;
+        const answer = await within(ready.call(definition, at(address), settings), readyTimeoutMs);
         onlyConnected.set(address.node, answer === 'listening');
         if (answer) return true;
         refusals.set(address.node, '"ready" was not true');
@@ -183,7 +197,7 @@ export function definedSystem(given: DefinedSystemParts): System {
         probeErrors.watch('digest', address.node, () => within(askDigest(address), timeoutMs)).catch(() => null),
     }),
     probes: () => ({ declared: [...declared], errors: probeErrors.all }),
-    act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: actingAt }),
+    act: (request) => attemptAction(request, acting),
     ...(members !== undefined && {
       members: {
         startsFirst: members.startFirst === true,
@@ -202,7 +216,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     }),
     ...(definition.process !== undefined &&
       given.runsImage !== true && {
-        process: processSetup(parts, secrets, chosenOf, (at) => (advertised = at.advertised)),
+        process: processSetup(parts, secrets, chosenOf, (at) => started.set(at.name, at)),
       }),
   };
 }
@@ -286,23 +300,16 @@ function processSetup(
   chosenOf: (node: string) => Settings,
   onStart: (at: LocalNode) => void,
 ): ProcessSetup {
-  const { process, environment, versions } = definition;
+  const { process, environment, localFiles, versions } = definition;
   const called = caller(name, secrets);
   return {
     ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
     portNames: Object.keys(definition.ports ?? {}),
-    command: ({ node, listen, peers, dataDirectory, isFirst, as = 'restart', namedPorts = {}, advertised = {} }) => {
-      const at: LocalNode = {
-        name: node,
-        index: nodes.indexOf(node),
-        address: listen.host,
-        port: listen.port,
-        all: nodes,
-        peers: Object.fromEntries(Object.entries(peers).map(([peer, { host, port }]) => [peer, `${host}:${port}`])),
-        data: dataDirectory,
-        namedPorts,
-        advertised,
-      };
+    files: (start) =>
+      called('files', () => localFiles?.(localNode(start, nodes), { ...chosenOf(start.node), ...secrets }) ?? {}),
+    command: (start) => {
+      const { node, isFirst, as = 'restart' } = start;
+      const at = localNode(start, nodes);
       onStart(at);
       const chosen = chosenOf(node);
       const inCommands = { ...chosen, ...secretMarks(secrets) };

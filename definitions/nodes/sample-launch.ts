@@ -7,12 +7,17 @@ export const sampleData = '/data-directory-of-the-node';
 
 /** All that a definition gives a node at a restart, as one text. Empty if a function fails, which the start of the nodes reports. */
 export function sampleLaunch(definition: SystemDefinition, form: NodeForm, settings: Settings): string {
-  const { ports: namedPorts = {}, process, command, files, processes = {}, environment } = definition;
+  const { ports: namedPorts = {}, process, command, files, localFiles, processes = {}, environment } = definition;
   const advertised = Object.fromEntries(Object.keys(namedPorts).map((name) => [name, { n1: '127.0.0.1:1' }]));
   const node = { name: 'n1', index: 0, all: ['n1'], address: '127.0.0.1', namedPorts, advertised };
   const at: LocalNode = { ...node, port: 1, peers: {}, data: sampleData };
   try {
-    if (form === 'program') return JSON.stringify([process?.(at, settings, 'restart'), environment?.(settings, at)]);
+    if (form === 'program')
+      return JSON.stringify([
+        process?.(at, settings, 'restart'),
+        environment?.(settings, at),
+        localFiles?.(at, settings),
+      ]);
     const beside = [files, ...Object.values(processes)].map((textOf) => textOf?.(node, settings));
     return JSON.stringify([command?.(node, settings, 'restart'), environment?.(settings, node), beside]);
   } catch {

@@ -31,7 +31,7 @@ export function versionsObjection(definition: DefinitionData & Readonly<{ proces
 }
 
 /** Whether `versions` provides the image of a run without `--set version`. */
-export function hasDefaultVersion({ versions, settings: { version = '' } = {} }: Partial<SystemDefinition>): boolean {
+export function hasDefaultVersion({ versions, settings: { version = '' } = {} }: DefinitionData): boolean {
   return versions !== undefined && version !== '';
 }
 

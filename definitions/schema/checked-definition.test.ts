@@ -120,7 +120,7 @@ test('a warning is given once, also if a child process loads the definition agai
 });
 
 test('a key of the other format is named as such', () => {
-  expect(() => asYaml({ prepare: 'x' })).toThrow('"prepare" exists only in a module');
+  expect(() => asYaml({ progress: 'x' })).toThrow('"progress" exists only in a module');
   expect(() => asModule({ fail: [400] })).toThrow('"fail" exists only in YAML');
 });
 

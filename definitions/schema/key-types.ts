@@ -134,7 +134,8 @@ export type YamlDefinition = DefinitionData &
     process?: string;
     processes?: Readonly<Record<string, string>>;
     environment?: Readonly<Record<string, string>>;
-    files?: Readonly<Record<string, string | Readonly<{ from: string }>>>;
+    files?: Readonly<Record<string, string | Readonly<{ from?: string; template?: string }>>>;
+    prepare?: readonly (string | Readonly<{ request?: string; command?: string; at?: 'leader' | 'all' | 'others' }>)[];
     claims?:
       | 'log'
       | Readonly<{
@@ -161,6 +162,7 @@ export type YamlDefinition = DefinitionData &
     tls?: Readonly<{ ca: string; cert?: string; key?: string }>;
     fail?: readonly number[];
     notLeader?: readonly number[];
+    missing?: readonly number[] | Readonly<{ status?: readonly number[]; text?: string }>;
     client?: string;
     workloads?: readonly string[];
     keys?: 'strings' | 'numbers';

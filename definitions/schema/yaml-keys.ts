@@ -22,6 +22,7 @@ export const keysOfRegister = [
   'tls',
   'fail',
   'notLeader',
+  'missing',
 ] as const;
 export const keysOfProgram = ['workloads', 'without', 'keys'] as const;
 
@@ -37,7 +38,15 @@ const request = is.noted(
   { label: 'request', tsType: 'YamlRequest' },
 );
 const statuses = list(wholeNumber(300, 599));
-const copiedFile = fields({ from: required(text, 'A file of this machine to copy.') });
+const fileKeys = {
+  from: optional(text, 'A file to copy unchanged.'),
+  template: optional(text, 'A file with placeholders.'),
+};
+const missingStatuses = list(wholeNumber(200, 599), 1);
+const missingKeys = {
+  status: optional(missingStatuses, 'Its status.'),
+  text: optional(textLike(/\S/, 'a text, such as "not found"'), 'A text in its body.'),
+};
 
 const claimKeys = {
   file: claimsFile,
@@ -59,6 +68,8 @@ const actionKeys = {
 
 const changeKeys = { request: actionKeys.request, command: actionKeys.command };
 const change = is.noted(either(text, fields(changeKeys, unknownKey(changeKeys))), { label: 'action' });
+const stepKeys = { ...changeKeys, at: optional(word('leader', 'all', 'others'), 'Default: the first node.') };
+const step = either(text, fields(stepKeys, unknownKey(stepKeys)));
 const memberKeys = {
   remove: required(change, 'Removes `{other}`.'),
   add: optional(change, 'Adds `{other}`.'),
@@ -83,8 +94,14 @@ export const yamlKeys: is.Shape = {
   ),
   environment: optional(byName(text, '{ NODE_ID: "{number}" }'), 'The environment variables of a node.'),
   files: optional(
-    byName(either(text, copiedFile), '{ /etc/motd: hello }'),
-    'The files to create in a container: path and text.',
+    byName(either(text, fields(fileKeys, unknownKey(fileKeys))), '{ node.conf: "port {port}" }'),
+    'The files of a node: name and text.',
+    '`{file:NAME}` is the path of one. In a container, the name is its path.',
+  ),
+  prepare: optional(
+    list(step),
+    'Actions that run once, in order, when all nodes listen.',
+    'Each is repeated until it succeeds. The nodes have to be ready only after the last one.',
   ),
   claims: optional(
     either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
@@ -123,6 +140,10 @@ export const yamlKeys: is.Shape = {
   ),
   fail: optional(statuses, 'Statuses after which a request certainly had no effect.'),
   notLeader: optional(statuses, 'Statuses with which followers reject requests.'),
+  missing: optional(
+    either(missingStatuses, fields(missingKeys, unknownKey(missingKeys))),
+    'The answer for a missing key (default: 404).',
+  ),
   client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
   workloads: optional(list(word(...workloadNames)), 'The workloads of `client` (default: `register`).'),
   keys: optional(word('strings', 'numbers'), 'The keys that `client` gets (default: `strings`).'),

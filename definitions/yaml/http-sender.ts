@@ -6,6 +6,7 @@ import { HttpConnection, NoAnswer } from './http-connection.ts';
 import type { HttpRequest } from './http-request.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import type { Delivery } from './http-socket.ts';
+import { isMissing, type MissingAnswer } from './missing-answer.ts';
 import type { ClientTls } from './tls-fields.ts';
 
 /** How the nodes are reached, and what their statuses mean. */
@@ -18,6 +19,8 @@ export type HttpRules = Readonly<{
   fail: readonly number[];
   /** Statuses with which a node says that it is not the leader. */
   notLeader: readonly number[];
+  /** Null or absent: status 404 means that a key is missing. */
+  missing?: MissingAnswer | null;
 }>;
 
 /** `read` and `write` are operations of the workload. `ready` may be answered by any node, `own` only by the client's node. */
@@ -56,7 +59,7 @@ export class HttpSender {
   async send(request: Request, kind: RequestKind): Promise<HttpAnswer> {
     const home = this.#home;
     const routes = this.#routes;
-    const { fail, notLeader } = this.#rules;
+    const { fail, notLeader, missing = null } = this.#rules;
     const isWrite = kind === 'write';
     const order = isWrite || kind === 'read' ? routes.order(home, { isWrite }) : routes.from(home, home.name);
     let last: HttpAnswer | Error = new NotConnected(`${home.name} has no address`);
@@ -68,7 +71,7 @@ export class HttpSender {
         throw error;
       });
       if (last instanceof Error) continue;
-      if (!notLeader.includes(last.status)) {
+      if (!notLeader.includes(last.status) || (missing !== null && isMissing(last, missing))) {
         if (node !== home && last.status < 300 && (isWrite || order[0] === home)) routes.stay(home, node.name);
         if (node !== home && last.status >= 500 && isWrite) routes.leave(home, node.name);
         return last;

@@ -8,8 +8,9 @@ import { excerpt } from '../nodes/secrets.ts';
 import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
+import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
 import { contentType, type RequestLine } from './request-line.ts';
-import { filled } from './template.ts';
+import { filled, type PlaceholderValue } from './template.ts';
 
 /** The requests of a register, and how their answers are read. */
 export type HttpRegister = HttpRules &
@@ -39,6 +40,8 @@ export type HttpSessionParts = Readonly<{
   register: HttpRegister;
   at: ClusterNode;
   settings: Settings;
+  /** Further placeholders (default: none). */
+  values?: Readonly<Record<string, PlaceholderValue>>;
   secrets: Secrets;
   cluster: HttpCluster;
 }>;
@@ -78,6 +81,11 @@ export class HttpSession implements WitnessedSession {
     };
   }
 
+  /** Whether the latest request got an answer. */
+  get wasAnswered(): boolean {
+    return (this.#sender.sent.at(-1)?.delivery.status ?? null) !== null;
+  }
+
   get hasRevisions(): boolean {
     return (this.#parts.register.revision ?? null) !== null;
   }
@@ -113,9 +121,13 @@ export class HttpSession implements WitnessedSession {
 
   /** Rejects unless the node serves clients. */
   async ready(): Promise<void> {
-    const { ready } = this.#parts.register;
-    if (ready === null) await this.#read({ key: 'ready' }, 'ready');
-    else this.#confirm(await this.#send(ready, {}, 'ready'), ready);
+    const { register, cluster } = this.#parts;
+    const { ready } = register;
+    if (ready !== null) return this.#confirm(await this.#send(ready, {}, 'ready'), ready);
+    await this.#read({ key: 'ready' }, 'ready').catch((error: unknown) => {
+      if (!this.wasAnswered || cluster.usualTraits !== null) throw error;
+      throw new Error(`${errorMessage(error)}. ${missingAdvice} If the system needs a first step, add "prepare"`);
+    });
   }
 
   /** Whether the node itself answers `true`, its own name or the expected text. A leader gives its term, if there are terms. */
@@ -132,10 +144,8 @@ export class HttpSession implements WitnessedSession {
 
   /** The answer of the node itself. It has no body if `key` does not exist. */
   async askOwn(line: RequestLine, key?: string): Promise<HttpAnswer> {
-    const { fail, notLeader } = this.#parts.register;
     const answer = await this.#send(line, key === undefined ? {} : { key }, 'own');
-    const isMissing = key !== undefined && answer.status === 404 && ![...fail, ...notLeader].includes(404);
-    return isMissing ? { ...answer, body: '' } : this.#accepted(answer, line);
+    return key !== undefined && this.#isMissing(answer, key) ? { ...answer, body: '' } : this.#accepted(answer, line);
   }
 
   close(): void {
@@ -145,9 +155,9 @@ export class HttpSession implements WitnessedSession {
   /** Returns an answer without a value if the key does not exist. */
   async #read(given: Settings, kind: RequestKind): Promise<HttpAnswer> {
     const { register, cluster } = this.#parts;
-    const { read, fail, notLeader } = register;
+    const { read } = register;
     const answer = await this.#send(read, given, kind);
-    if (answer.status === 404 && ![...fail, ...notLeader].includes(404)) return { ...answer, body: '' };
+    if (this.#isMissing(answer, kind === 'ready' ? null : (given['key'] ?? null))) return { ...answer, body: '' };
     const success = this.#successIn(this.#accepted(answer, read));
     const traits = [...filledFields(answer), `-> ${JSON.stringify(success)}`];
     for (const trait of traits) this.readTraits.add(trait);
@@ -157,17 +167,33 @@ export class HttpSession implements WitnessedSession {
     throw new Error(`${read.method} ${read.target} was answered with an error instead of a value: ${this.lastAnswer}`);
   }
 
+  /**
+   * Whether the answer says that a key does not exist. A server may give the same status for real errors, so without `missing.text` the
+   * body has to be like the one before the faults. `key` null: any body is enough.
+   */
+  #isMissing(answer: HttpAnswer, key: string | null): boolean {
+    const { register, cluster } = this.#parts;
+    const { missing = null, fail, notLeader } = register;
+    if (missing === null) return answer.status === 404 && ![...fail, ...notLeader].includes(404);
+    if (!isMissing(answer, missing)) return false;
+    if (missing.text !== null || key === null || answer.status === 404 || answer.status < 300) return true;
+    const trait = `missing: ${wordingOf(answer, key)}`;
+    this.readTraits.add(trait);
+    return cluster.usualTraits?.has(trait) !== false;
+  }
+
   async #compareAndSet(
     cas: RequestLine,
     { key, requestId, from, to }: Readonly<{ key: string; requestId: string; from: unknown; to: unknown }>,
   ): Promise<unknown> {
-    const { version: versionPart, notLeader, write } = this.#parts.register;
+    const { version: versionPart, notLeader, write, missing = null } = this.#parts.register;
     const version = versionPart === null ? '' : await this.#versionOf(key, from);
     const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), version };
     const answer = await this.#send(cas, values, 'write');
     if (refusals.includes(answer.status) && !notLeader.includes(answer.status)) {
       throw new DefiniteFailure(`another value (${answer.status})`);
     }
+    if (missing !== null && missing.text !== null && isMissing(answer, missing)) throw new DefiniteFailure('no value');
     // If the part that confirms a write is false, the cause may be another value, but also an error after the write.
     const success = this.#successIn(this.#accepted(answer, cas));
     const mayBeError = success !== null && !this.#isYes(success, write);
@@ -208,9 +234,9 @@ export class HttpSession implements WitnessedSession {
     return answer;
   }
 
-  get #values(): Settings {
-    const { settings, at } = this.#parts;
-    return { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name };
+  get #values(): Readonly<Record<string, PlaceholderValue>> {
+    const { settings, at, values } = this.#parts;
+    return { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name, ...values };
   }
 
   /** @throws DefiniteFailure for a status of `fail`; Error for any other that does not mean success, whose outcome is unknown */

@@ -9,8 +9,10 @@ import { warnOnce } from '../schema/warn-once.ts';
 import { keysOfProgram, keysOfRegister } from '../schema/yaml-keys.ts';
 import { actionFields } from './action-fields.ts';
 import { nodeFields } from './node-fields.ts';
+import { prepareField } from './prepare-field.ts';
 import { programClient } from './program-client.ts';
 import { registerClient } from './register-client.ts';
+import { namesFile } from './template.ts';
 
 /**
  * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/reference.md lists its keys.
@@ -29,12 +31,13 @@ export function loadYamlDefinition(path: string): SystemDefinition {
   }
   checkKeysInUse(file, keys);
   const source = { file, keys, folder: resolve(dirname(path)) };
-  return {
+  const definition = {
     ...resolvedData(keys, source.folder, file.at('quorums').place),
     ...nodeFields(source),
     ...actionFields(source),
     ...(keys.client === undefined ? registerClient(source) : programClient(source, keys.client)),
   };
+  return { ...definition, ...prepareField(source, definition.ready) };
 }
 
 /** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */
@@ -55,7 +58,8 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     if (keys.port === undefined && !isOfProcess)
       throw file.error('"port" is missing: the client port, such as "port: 8080".');
   } else {
-    refuse(['processes', 'files'], 'without an image. Remove it, or add an image.');
+    refuse(['processes'], 'without an image. Remove it, or add an image.');
+    if (!namesFile(keys)) refuse(['files'], 'without an image, unless a text has the path of a file, as {file:NAME}.');
     const hints = { port: ': a node has to listen on {port}', data: ': a node keeps its data in {data}', command: '' };
     for (const [key, hint] of Object.entries(hints)) {
       if (key in keys)

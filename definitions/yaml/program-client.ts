@@ -1,12 +1,12 @@
-import { once } from 'node:events';
-import { connect } from 'node:net';
 import type { ClusterNode } from '#interfaces';
 import { accessOf, bundledWorkload, type Intent } from '#workloads';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import { answersInTime } from './answers-in-time.ts';
+import { checkPlaceholders } from './check-placeholders.ts';
 import { clientPort } from './client-port.ts';
-import { checkPlaceholders, namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
+import { connected } from './connected.ts';
+import { namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
 import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { filled } from './template.ts';
@@ -69,18 +69,3 @@ function harmlessReads(workload: string): readonly (Intent & Readonly<{ workload
     .filter(({ f, value }) => !accessOf({ rules: operations[f], value }).writes)
     .map((read) => ({ ...read, workload }));
 }
-
-/** @throws Error when nothing listens there */
-async function connected(host: string, port: number): Promise<void> {
-  const socket = connect({ host, port, timeout: connectTimeoutMs });
-  socket.on('timeout', () =>
-    socket.destroy(new Error(`no connection to ${host}:${port} within ${connectTimeoutMs} ms`)),
-  );
-  try {
-    await once(socket, 'connect');
-  } finally {
-    socket.destroy();
-  }
-}
-
-const connectTimeoutMs = 2_000;

@@ -6,9 +6,11 @@ import type { YamlRequest } from '../schema/key-types.ts';
 import { warnOnce } from '../schema/warn-once.ts';
 import { type AnswerPart, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
+import { checkPlaceholders } from './check-placeholders.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { type HttpCluster, type HttpRegister, HttpSession } from './http-session.ts';
-import { checkPlaceholders, namesIn, type YamlSource } from './node-fields.ts';
+import { missingAdvice, missingAnswer } from './missing-answer.ts';
+import { namesIn, type YamlSource } from './node-fields.ts';
 import { parseRequestLine, type RequestLine } from './request-line.ts';
 import { tlsFields } from './tls-fields.ts';
 import { tryRegister } from './try-register.ts';
@@ -73,11 +75,10 @@ export function registerClient(source: YamlSource): ClientPart {
           );
       }
       if (failed === null) return;
-      throw file
-        .at('register', failed.f)
-        .error(
-          `${failed.what}. The last answer was "${last?.lastAnswer}". Correct the request, or name the part of the answer with "-> PART" or "-> PART == TEXT".`,
-        );
+      const remedy = 'the request, or name the part of the answer with "-> PART" or "-> PART == TEXT".';
+      const mayBeMissing = failed.isFirst === true && last?.wasAnswered === true;
+      const advice = mayBeMissing ? `${missingAdvice} Otherwise correct ${remedy}` : `Correct ${remedy}`;
+      throw file.at('register', failed.f).error(`${failed.what}. The last answer was "${last?.lastAnswer}". ${advice}`);
     },
     failStatuses: register.fail,
     without: [...(register.cas === null ? ['cas'] : []), ...(mayOmitZero(register.read) ? ['zero'] : [])],
@@ -90,7 +91,8 @@ function mayOmitZero({ part }: HttpRegister['read']): boolean {
   return part !== null && 'path' in part && part.path.length > 0 && !part.isBase64;
 }
 
-function readRegister({ keys, file, folder }: YamlSource): Required<HttpRegister> {
+function readRegister(source: YamlSource): Required<HttpRegister> {
+  const { keys, file, folder } = source;
   const { register, headers = {}, port = null, fail = [], notLeader = [], tls } = keys;
   if (register === undefined) {
     throw file.error('"register" is missing: the requests of the clients, such as "read: GET /kv/{key}".');
@@ -138,6 +140,7 @@ function readRegister({ keys, file, folder }: YamlSource): Required<HttpRegister
     version,
     fail,
     notLeader,
+    missing: missingAnswer(source),
     leader: keys.leader === undefined ? null : request(keys.leader, file.at('leader')),
     term: term === undefined ? null : partAt(file.at('term'), term),
     revision: register.revision === undefined ? null : partAt(at('revision'), register.revision),

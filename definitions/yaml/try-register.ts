@@ -12,8 +12,8 @@ export type RegisterTrial = Readonly<{
   timeoutMs?: number;
 }>;
 
-/** A failed trial operation. `isWrong`: it had a wrong result, rather than just failing. */
-export type FailedTrial = Readonly<{ f: 'read' | 'write' | 'cas'; what: string; isWrong: boolean }>;
+/** A failed trial operation. `isWrong`: it had a wrong result, rather than just failing. `isFirst`: nothing was written yet. */
+export type FailedTrial = Readonly<{ f: 'read' | 'write' | 'cas'; what: string; isWrong: boolean; isFirst?: boolean }>;
 
 const answerTimeoutMs = 3_000;
 
@@ -55,9 +55,11 @@ async function tryKey(session: Session, key: string, hasCas: boolean): Promise<F
     const what = `${after} a read returned ${JSON.stringify(found)} instead of ${JSON.stringify(expected)}`;
     return { f, what, isWrong: true };
   };
+  let isFirst = true;
   try {
     const fresh = await objectionToRead(null, 'before anything was written,');
-    if (fresh !== null) return fresh;
+    if (fresh !== null) return { ...fresh, isFirst };
+    isFirst = false;
     f = 'write';
     await perform('write', 1);
     const written = await objectionToRead(1, 'after a write of 1,');
@@ -72,6 +74,6 @@ async function tryKey(session: Session, key: string, hasCas: boolean): Promise<F
     return await objectionToRead(4, 'after a cas from 1 to 4,');
   } catch (error) {
     const isWrong = error instanceof NonsenseError;
-    return { f, what: `a ${f} failed: ${errorMessage(error)}`, isWrong };
+    return { f, what: `a ${f} failed: ${errorMessage(error)}`, isWrong, ...(isFirst && { isFirst }) };
   }
 }

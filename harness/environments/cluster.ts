@@ -7,6 +7,7 @@ import type {
   CollectedNode,
   Endpoint,
   FaultInjector,
+  FirstSteps,
   NodeEvents,
   StartOccasion,
   StateDigest,
@@ -43,6 +44,7 @@ const stopTimeoutMs = 5_000;
 export async function startCluster(parts: NodeClusterParts, signal: AbortSignal): Promise<Cluster> {
   let cluster: NodeCluster | null = null;
   const assertions = new ClusterAssertions(parts);
+  parts.system.firstSteps?.expect();
   try {
     cluster = new NodeCluster(parts, await parts.driver.create(signal, assertions), assertions);
     await cluster.start(signal);
@@ -111,7 +113,9 @@ class NodeCluster implements Cluster {
 
   async start(signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs } = this.#parts;
-    for (const group of this.#order.firstGroups) await Promise.all(group.map((node) => this.#startFirst(node, signal)));
+    for (const group of this.#order.firstGroups)
+      await Promise.all(group.map((node) => this.#firstReady(node, node.start(readyTimeoutMs, signal), signal)));
+    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, signal);
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
@@ -178,10 +182,24 @@ class NodeCluster implements Cluster {
     this.#isRemoved = true;
   }
 
-  async #startFirst(node: Node, signal: AbortSignal): Promise<void> {
+  /** The nodes only listen so far. If one exits, that is the cause to report, and not the step that misses it. */
+  async #performSteps(steps: FirstSteps, signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    const beReady = (node: Node): Promise<void> => this.#firstReady(node, node.ready(readyTimeoutMs, signal), signal);
+    this.#wereReady.clear();
+    await steps.perform(this.#members, signal).catch(async (error: unknown) => {
+      await Promise.all(this.#members.filter(({ isRunning }) => !isRunning).map(beReady));
+      if (!(error instanceof UsageError)) throw error;
+      await withNodeLog(this, () => Promise.reject(error), { system, signal });
+    });
+    await Promise.all(this.#members.map((node) => beReady(node).then(() => this.#wereReady.add(node.node))));
+  }
+
+  /** Waits for `ready`, and explains why a node has not become ready for the first time. */
+  async #firstReady(node: Node, ready: Promise<void>, signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs } = this.#parts;
     try {
-      await node.start(readyTimeoutMs, signal);
+      await ready;
     } catch (error) {
       const isNotReady = error instanceof OperatingError && error.code === 'NODE_NOT_READY';
       if (!isNotReady || signal.aborted || node.isClosed) throw error;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { isMap, isNode, isSeq } from 'yaml';
+import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import { decodedText, isObject, UsageError } from '#foundation';
 import { checked } from './schema-problems.ts';
 import type { Schema } from './schema-values.ts';
@@ -26,6 +26,11 @@ export class YamlValue {
   /** The file and the line of this value, such as `my-kv.yaml:7`. */
   get place(): string {
     return this.#file.placeOf(this.#offset);
+  }
+
+  /** A string with the white space around it, which `parsed` removes; null for any other value. */
+  get text(): string | null {
+    return isScalar(this.#node) && typeof this.#node.value === 'string' ? this.#node.value : null;
   }
 
   /** Whether it is a map with this key, whose value is a map too. */

@@ -63,6 +63,8 @@ function table(head: Row, rows: readonly Row[]): string {
 /** The keys of `part`, and those inside them. `prefix` is the path to `part`. */
 function rowsOf(part: Part, prefix: string): readonly Row[] {
   const { properties, required = [], anyOf = [], items, additionalProperties } = part;
+  // Its steps have the keys of actions.
+  if (prefix === 'prepare.') return [];
   if (items !== undefined) return rowsOf(items, `${prefix.slice(0, -1)}[].`);
   if (properties === undefined && additionalProperties) return rowsOf(additionalProperties, `${prefix}NAME.`);
   // The keys of a request and of a test are listed once, where they first occur.

@@ -1,5 +1,6 @@
-import { randomUUID } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { appendFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { invariant } from '#foundation';
 import { identifyProcess, type ProcessIdentity } from '../../injectors/process-identity.ts';
@@ -18,6 +19,11 @@ export type Claim = Readonly<{ runId: string; mark: string; controller: ProcessI
 
 /** Each further line: a started process. */
 export type OwnedProcess = Readonly<{ name: string; process: ProcessIdentity }>;
+
+/** The folder outside the store for the files of a run that may contain secrets. It exists only if the run has such files. */
+export function privateFolderOf(mark: string): string {
+  return join(tmpdir(), `ballotproof-files-${hash('sha256', mark).slice(0, 16)}`);
+}
 
 /**
  * Records the processes of a run in a file, in case the controller is killed. `removeLeftOvers` then finds them by their
@@ -44,6 +50,10 @@ export class OwnedProcesses implements Disposable {
     return { [markVariable]: this.#mark, [directoryVariable]: resolve(dirname(this.#path)) };
   }
 
+  get privateFolder(): string {
+    return privateFolderOf(this.#mark);
+  }
+
   /** Records a process that was just started. Null when it has already ended. */
   add(name: string, pid: number): ProcessIdentity | null {
     const identity = identifyProcess(pid);
@@ -53,8 +63,9 @@ export class OwnedProcesses implements Disposable {
     return identity;
   }
 
-  /** Removes the file, because all processes have ended. */
+  /** Removes the file and the private folder, because all processes have ended. */
   [Symbol.dispose](): void {
+    rmSync(this.privateFolder, { recursive: true, force: true });
     rmSync(this.#path, { force: true });
   }
 }

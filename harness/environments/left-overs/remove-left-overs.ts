@@ -10,7 +10,7 @@ import {
   isProcessIdentity,
   type ProcessIdentity,
 } from '../../injectors/process-identity.ts';
-import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
+import { type Claim, markVariable, type OwnedProcess, ownedFileName, privateFolderOf } from './owned-processes.ts';
 
 /** A terminated process of a killed run. `name`: the node, or null when only the mark of the run identified it. */
 export type LeftOver = Readonly<{ runDirectory: string; runId: string; name: string | null; pid: number }>;
@@ -91,9 +91,10 @@ async function removeOf(
   };
 }
 
-/** Removes the disks of a run whose processes have all ended, and then its record. Returns the reason if something remains. */
-async function tidyUp(runDirectory: string, { processes }: OwnedRecord): Promise<string | null> {
+/** Removes the disks and private files of a run whose processes have all ended, and then its record. Returns the reason if something remains. */
+async function tidyUp(runDirectory: string, { claim, processes }: OwnedRecord): Promise<string | null> {
   try {
+    rmSync(privateFolderOf(claim.mark), { recursive: true, force: true });
     await removeDisks(runDirectory);
     if (!processes.every(({ process: identity }) => hasSurelyEnded(identity)))
       return 'a process belongs to another user';

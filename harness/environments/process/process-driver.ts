@@ -20,6 +20,7 @@ import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { isAlive, type OwnedProcesses, type ProcessIdentity, readProcessStat } from '../left-overs/index.ts';
 import { NodeFiles } from '../node-files.ts';
+import { preparedCommand } from '../prepared-command.ts';
 import { DataWitness } from './data-witness.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
 import type { NamedPort } from './named-port.ts';
@@ -148,7 +149,8 @@ export class ProcessDriver implements NodeDriver {
     const port = setup.portsIn === undefined ? await freePort() : 0;
     const namedPorts: Record<string, number> = {};
     for (const name of this.#parts.namedPorts.keys()) namedPorts[name] = await freePort();
-    const command = setup.command({
+    const command = preparedCommand(setup, {
+      filesFolder: join(owned.privateFolder, node),
       node,
       installation: installedHere,
       ...this.files.forStart,

@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
 import type { Address, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
-import { ask } from '#simulator';
+import { ask, nodePlaces } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
+import { preparedCommand } from '../prepared-command.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { nodeVariables } from './fixed-variables.ts';
 import { SupervisedDriver } from './supervised-driver.ts';
@@ -47,7 +48,8 @@ export class ProgramDriver extends SupervisedDriver {
       Object.fromEntries([...ports].map(([name, own]) => [name, valueOf(own)]));
     const { [node]: _, ...peers } = byNode(({ port }): Address => ({ host, port }));
     const { client, namedPorts = {} } = this.address;
-    const command = setup.command({
+    const start = {
+      filesFolder: join(nodePlaces(node).own, 'files'),
       node,
       installation: { node: process.execPath, sources: fileURLToPath(programRoot) },
       ...this.files.forStart,
@@ -59,7 +61,8 @@ export class ProgramDriver extends SupervisedDriver {
       advertised: Object.fromEntries(
         Object.keys(namedPorts).map((name) => [name, byNode(({ named }) => `${host}:${named[name]}`)]),
       ),
-    });
+    };
+    const command = preparedCommand(setup, start, (path) => ask('pathOf', node, path));
     const isUpgraded = upgrade?.version !== undefined && upgrade.nodes.has(node);
     const env = withAssertionVariables(this.files.assertions, nodeVariables(node, command, isUpgraded));
     ask('start', node, { ...command, env }, router !== undefined);

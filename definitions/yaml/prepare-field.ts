@@ -1,0 +1,79 @@
+import type { YamlValue } from '#harness/yaml';
+import type { ClusterNode } from '#interfaces';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import type { FirstStep } from '../nodes/first-steps.ts';
+import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
+import type { YamlDefinition } from '../schema/key-types.ts';
+import { actionText, otherValues, placeholdersOf, requestSender } from './action-fields.ts';
+import { checkPlaceholders } from './check-placeholders.ts';
+import { clientPort } from './client-port.ts';
+import { connected } from './connected.ts';
+import { placeholdersOfNode, withQuotedQuorums, type YamlSource } from './node-fields.ts';
+import { filledScript, nodeValues, type Placeholders, placesOf } from './node-values.ts';
+import { placeholdersIn } from './template.ts';
+
+type GivenStep = NonNullable<YamlDefinition['prepare']>[number];
+
+/** A proxy accepts a connection also if its node does not listen yet, and then closes it. */
+const holdMs = 100;
+
+/** Makes functions from the key `prepare`. `ready`: that of the definition. @throws UsageError */
+export function prepareField(
+  source: YamlSource,
+  ready: SystemDefinition['ready'],
+): Pick<SystemDefinition, 'firstSteps' | 'folder'> {
+  const { keys, file, folder } = source;
+  if (keys.prepare === undefined) return {};
+  const listens = async (at: ClusterNode, s: Settings): Promise<unknown> => {
+    // The others need more of the first node than its port.
+    if (keys.start === 'first-alone' && keys.ready !== undefined && at.index === 0) return ready(at, s);
+    await connected(at.address, clientPort(keys.port ?? null, at), holdMs);
+    return 'listening';
+  };
+  const steps = keys.prepare.map((given, index) => stepOf(given, file.at('prepare', index), source));
+  return { firstSteps: { listens, steps }, folder };
+}
+
+function stepOf(given: GivenStep, place: YamlValue, source: YamlSource): FirstStep {
+  const { keys } = source;
+  const text = actionText(given, place);
+  const { template, isCommand } = text;
+  const at = typeof given === 'string' ? undefined : given.at;
+  if (at === 'leader' && keys.leader === undefined)
+    throw place.at('at').error('"at: leader" needs the key "leader"; add it, such as "leader: GET /status -> leader".');
+  const known = [...placeholdersOfNode(keys), ...placeholdersOf(keys), 'otherAddress'];
+  checkPlaceholders(text.place, template, isCommand ? known : [...known, 'requestId']);
+  const namesOther = placeholdersIn(template).some((name) => /^other(Index|Number|Address)?$/.test(name));
+  const step = { place: text.place.place, at, namesOther, isSlow: isCommand };
+  if (!isCommand) {
+    const send = requestSender(text, source);
+    const mayPassOn = at === undefined && !namesOther;
+    return {
+      ...step,
+      perform: (node, s, { other, signal }, started) =>
+        send(node, s, { signal, mayPassOn, values: stepValues(source, { node, other, started }, s) }),
+    };
+  }
+  const secretsOf = secretsAmong(keys.secrets ?? []);
+  return {
+    ...step,
+    perform: (node, s, { other, run }, started) => {
+      const secrets = secretsOf(s);
+      const values = stepValues(source, { node, other, started }, { ...s, ...secretMarks(secrets) });
+      const script = filledScript(template, values, source, 'peers' in started);
+      return run(withSecretVariables(withQuotedQuorums(script, keys, s), secrets));
+    },
+  };
+}
+
+/** The placeholders mean the same as in the command of the node, so that a step can tell it the addresses of the others. */
+function stepValues(
+  source: YamlSource,
+  { node, other, started }: Readonly<Record<'node' | 'other' | 'started', ClusterNode>>,
+  s: Settings,
+): Placeholders {
+  const port = clientPort(source.keys.port ?? null, node);
+  const { hosts, form } = placesOf(started, port);
+  const otherAddress = form.replace('@', hosts[other.name] ?? '');
+  return { ...otherValues(other), otherAddress, ...nodeValues(source, started, s, { port }) };
+}
