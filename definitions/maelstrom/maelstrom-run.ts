@@ -4,7 +4,7 @@ import type { RunRequest } from '#harness/plan';
 import type { GivenOption } from '#interfaces';
 import { nodeSetNodesMax } from '#quorums';
 import { maelstromSettings, settingDefaults } from './maelstrom-settings.ts';
-import { requireExecutable, sourceOf } from './node-program.ts';
+import { programToStart, sourceOf } from './node-program.ts';
 import { protocols } from './requests.ts';
 
 /** The flags of Maelstrom that were given, by their names without dashes in front. `true`: one without a value. */
@@ -26,7 +26,7 @@ export function maelstromRun(options: MaelstromOptions, args: readonly string[])
   if (workload === 'kafka')
     throw new UsageError(`the workload kafka is not supported; there are ${Object.keys(protocols).join(', ')}.`);
   oneOf('--workload', workload, Object.keys(protocols));
-  requireExecutable(bin);
+  const program = programToStart(bin);
   const set = Object.fromEntries(
     Object.entries({ ...texts, ...(args.length > 0 && { args: JSON.stringify(args) }) }).filter(
       ([name]) => name in settingDefaults && (name !== 'nodes' || nodeCount === undefined),
@@ -48,7 +48,7 @@ export function maelstromRun(options: MaelstromOptions, args: readonly string[])
   const windows = Math.max(1, faults.length, Math.round(timeLimitMs / (2 * intervalMs)));
   const models = texts['consistency-models'];
   return {
-    system: sourceOf(bin),
+    system: sourceOf(program),
     request: {
       workload,
       nodes: String(count),

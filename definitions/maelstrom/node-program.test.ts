@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { nodeCommand, requireExecutable } from './node-program.ts';
+import { nodeCommand, programToStart } from './node-program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-node-program-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -23,6 +23,15 @@ test('a node gets its arguments as text, and two processors for Go unless the us
 test.each([
   ['windows.py', '#!/usr/bin/env python3\r\n', 'LF instead of CRLF'],
   ['bare.py', 'import sys\n', 'has to name its interpreter'],
+  ['absent.rb', '#! /nowhere/ruby -w\n', 'its interpreter /nowhere/ruby does not exist'],
+  ['searched.clj', '#!/usr/bin/env -S no-such-lisp -x\n', 'its interpreter no-such-lisp is not on the PATH'],
+  ['foreign', '\x7fELF\0/nowhere/ld-musl-x86_64.so.1\0', 'its loader /nowhere/ld-musl-x86_64.so.1 does not exist'],
 ])('%s is refused before it starts', (name, text, words) => {
-  expect(() => requireExecutable(program(name, text))).toThrow(words);
+  expect(() => programToStart(program(name, text))).toThrow(words);
+});
+
+test('a link starts the file that it leads to', () => {
+  const real = program('real', '#!/usr/bin/env sh\n');
+  symlinkSync('real', join(folder, 'link'));
+  expect(programToStart(join(folder, 'link'))).toBe(realpathSync(real));
 });

@@ -1,5 +1,5 @@
-import { accessSync, constants, readFileSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { orElse, scriptQuoted, UsageError } from '#foundation';
 
 const prefix = 'maelstrom:';
@@ -18,6 +18,29 @@ export function sourceOf(program: string): string {
 
 export function programOf(source: string): string {
   return source.slice(prefix.length);
+}
+
+/** The file that `--bin` leads to. Maelstrom follows links too, so a script finds its neighbours. @throws UsageError unless it can start */
+export function programToStart(bin: string): string {
+  requireExecutable(bin);
+  const text = textOf(bin);
+  const [, interpreter, words = ''] = /^#![ \t]*(\/\S+)(.*)/.exec(text) ?? [];
+  const [loader] = text.startsWith('\x7fELF') ? (/\/[\w/.+-]*\/ld-[\w.-]+(?=\0)/.exec(text.slice(0, 4096)) ?? []) : [];
+  const [, searched] =
+    interpreter?.endsWith('/env') === true ? (/^\s+(?:-S\s*)?(\w[\w.+-]*)(?:\s|$)/.exec(words) ?? []) : [];
+  const isOnPath = (name: string): boolean =>
+    (process.env['PATH'] ?? '').split(delimiter).some((folder) => existsSync(join(folder, name)));
+  if (interpreter !== undefined && !existsSync(interpreter))
+    throw new UsageError(
+      `--bin ${bin}: its interpreter ${interpreter} does not exist. Install it, or change the first line to "#!/usr/bin/env ${basename(interpreter)}".`,
+    );
+  if (searched !== undefined && !isOnPath(searched))
+    throw new UsageError(
+      `--bin ${bin}: its interpreter ${searched} is not on the PATH. Install it, or correct the first line.`,
+    );
+  if (loader !== undefined && !existsSync(loader))
+    throw new UsageError(`--bin ${bin}: its loader ${loader} does not exist. Build the program on this machine.`);
+  return realpathSync(bin);
 }
 
 /** @throws UsageError unless the file can be started */

@@ -1,0 +1,23 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { LineRouter } from '#interfaces';
+import { spawnNode } from './spawn-node.ts';
+
+test('a node with a router opens its standard streams by name, and its log only grows', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-spawn-node-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const reply = Promise.withResolvers<string>();
+  const attach: LineRouter['attach'] = (_node, write) => {
+    write('ping\n');
+    return { take: reply.resolve, end: () => reply.resolve('no reply') };
+  };
+  const script = 'echo one >/dev/stderr; echo two >/dev/stderr; exec cat /dev/stdin >/dev/stdout';
+  const command = { file: '/bin/sh', args: ['-c', script], env: {} };
+  const node = await spawnNode({ ...command, node: 'n0', logPath: join(folder, 'node.log'), router: { attach } });
+  const text = await reply.promise;
+  node.signal('SIGKILL');
+  await node.logged;
+  expect([text, await node.lines()]).toEqual(['ping\n', ['one', 'two']]);
+});
