@@ -113,7 +113,7 @@ describe.skipIf(!isPossible)('a simulated Compose file', () => {
       '--nemesis',
       'none',
     );
-    expect([status, stderr]).toEqual([0, expect.stringContaining('the simulator ignores ulimits.')]);
+    expect([status, stderr]).toEqual([0, expect.stringContaining('the simulator ignores ulimits (second).')]);
     expect(logOf('second')).toMatch(/^published\ninput 142\n\/etc\/apt\/apt.conf.d\/\S+\nsecond listens/);
   });
 

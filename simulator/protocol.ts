@@ -194,7 +194,12 @@ export type Container = Readonly<{
   keepsInput?: boolean;
   /** Texts by path. */
   files: Readonly<Record<string, string>>;
+  /** The permissions of some of `files`. */
+  modes?: Readonly<Record<string, number>>;
 }>;
+
+/** Replaces the user and the folder of a container for one command. */
+export type RunAs = Partial<Pick<Container, 'user' | 'folder'>>;
 
 /**
  * `memory` is emptied at each start. The others begin with the files of `source`, a key of `SimulationRequest.sources`, or else with those of
@@ -239,7 +244,7 @@ export interface Control {
   isCapturing(): boolean;
   captureMessage(message: RoutedMessage): void;
   /** Runs a command beside the running node. The event `executed` with this number tells its end. */
-  execute(node: string, command: Command, number: number): void;
+  execute(node: string, command: Command & RunAs, number: number): void;
   /** Kills the command if it still runs, and returns its output. */
   endExecution(number: number): string;
   /** The path at which the controller finds a file of the node. */

@@ -7,6 +7,7 @@ import type { Host } from '../machine/host.ts';
 import { nodePlaces } from '../places.ts';
 import { killProcesses, startBeside } from '../processes/lifecycle.ts';
 import type { Process } from '../processes/process.ts';
+import type { RunAs } from '../protocol.ts';
 
 type Execution = Readonly<{ host: Host; process: Process | null; path: string }>;
 
@@ -17,7 +18,7 @@ const endBytes = 8 * 2 ** 20;
 export class Executions {
   readonly #open = new Map<number, Execution>();
 
-  begin(host: Host, command: Command, number: number): void {
+  begin(host: Host, command: Command & RunAs, number: number): void {
     const path = `${nodePlaces(host.name).own}/execution-${number}`;
     const output = openSync(path, 'a');
     const process = startBeside(host, command, output, (exit) =>

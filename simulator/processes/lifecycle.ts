@@ -24,6 +24,8 @@ import {
 } from '#simulator/tracer/constants';
 import { SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
+import { userIn } from '../machine/users.ts';
+import type { RunAs } from '../protocol.ts';
 import { wakeRobustFutexes } from '../system-calls/futex.ts';
 import { callFilter, clientFilter } from '../system-calls/untraced.ts';
 import { prepareProgram } from './new-program.ts';
@@ -47,7 +49,7 @@ export function startProgram(host: Host, command: Command, stdio: readonly numbe
 /** Starts a further process on a host. Null: it has ended already. */
 export function startBeside(
   host: Host,
-  command: Command,
+  command: Command & RunAs,
   output: number,
   onExit: (exit: Exit) => void,
 ): Process | null {
@@ -56,16 +58,22 @@ export function startBeside(
   return process;
 }
 
-function start(host: Host, command: Command, stdio: Program['stdio'], onExit: (exit: Exit) => void): Process | null {
+function start(
+  host: Host,
+  command: Command & RunAs,
+  stdio: Program['stdio'],
+  onExit: (exit: Exit) => void,
+): Process | null {
   const { root, world } = host;
-  const env = { ...(root.user.home !== null && { HOME: root.user.home }), ...command.env };
   const outside = (path: string): string => root.outside(path, true);
+  const user = command.user === undefined ? root.user : userIn(outside, command.user, host.name);
+  const env = { ...(user.home !== null && { HOME: user.home }), ...command.env };
   host.sockets.enter();
   world.ids.prepare(host);
   let pid: number;
   try {
     pid = launch({ command: [command.file, ...command.args], env, stdio, outside }, (injector, placeholder) => {
-      root.enter(injector, placeholder);
+      root.enter(injector, placeholder, command.folder);
       check(injector.call(SYS.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
       check(injector.call(SYS.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
       installFilter(injector, host.isNode ? host.reads.filter(callFilter) : clientFilter);
@@ -78,6 +86,7 @@ function start(host: Host, command: Command, stdio: Program['stdio'], onExit: (e
   }
   world.ids.taken(host, pid);
   const process = new Process(pid, host, null);
+  process.user = user;
   process.onExit = onExit;
   prepareProgram(addThread(pid, process));
   return process;

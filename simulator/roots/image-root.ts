@@ -32,7 +32,7 @@ export class ImageRoot extends NodeRoot {
   readonly #volumes: string[] = [];
 
   /** A folder that is on the disk already keeps its files. @throws Refusal */
-  constructor(host: Host, { image, hostname, user, folder, mounts, files, keepsInput }: Container) {
+  constructor(host: Host, { image, hostname, user, folder, mounts, files, modes = {}, keepsInput }: Container) {
     super(host);
     const { tree } = this;
     this.origin = image;
@@ -48,6 +48,7 @@ export class ImageRoot extends NodeRoot {
       for (const mount of mounts.toSorted((one, other) => one.target.length - other.target.length)) this.#mount(mount);
       this.addPlaces();
       for (const [path, text] of Object.entries(files)) tree.write(path, text);
+      for (const [path, mode] of Object.entries(modes)) chmodSync(tree.outside(path, false), mode | 0o400);
     } catch (error) {
       const why = String(error instanceof Error ? error.message : error).replaceAll(tree.top, '');
       throw new Refusal(`the files of ${host.name} cannot be put together (${why})`);

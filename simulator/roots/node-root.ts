@@ -70,7 +70,7 @@ export abstract class NodeRoot implements Root {
     return at === undefined ? this.tree.top + found : known + found.slice(at.length);
   }
 
-  enter(injector: Injector, pid: number): void {
+  enter(injector: Injector, pid: number, folder: string = this.workingFolder): void {
     const text = (path: string): number => injector.place(Buffer.from(`${path}\0`));
     if (this.#ipcNamespace === null) {
       check(injector.call(SYS.unshare, CLONE_NEWIPC), 'making a namespace for shared memory');
@@ -82,8 +82,8 @@ export abstract class NodeRoot implements Root {
     }
     this.#detached ??= detachedCopy(this.tree.top);
     check(injector.call(SYS.chroot, text(`/proc/1/fd/${this.#detached}`)), 'chroot');
-    this.tree.folder(this.workingFolder); // the node may have removed it
-    check(injector.call(SYS.chdir, text(this.workingFolder)), 'chdir');
+    this.tree.folder(folder); // the node may have removed it
+    check(injector.call(SYS.chdir, text(folder)), 'chdir');
   }
 
   loseMemory(): void {

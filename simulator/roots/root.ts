@@ -29,7 +29,7 @@ export interface Root {
   /** Call it before each start of the host's main process. */
   beginLife(command: Command): void;
   /** Moves a new process into it. */
-  enter(injector: Injector, pid: number): void;
+  enter(injector: Injector, pid: number, folder?: string): void;
   /** Forgets shared memory, as a power failure does. */
   loseMemory(): void;
 }

@@ -85,6 +85,14 @@ const remedies = [
     '"include" needs Compose 2.20 or newer',
   ],
   [/'name' does not match/, '"name" needs Compose 2 here'],
+  [
+    /(?:Unsupported config option|[Aa]dditional propert).*\b(?:post_start|pre_stop)\b/,
+    'hooks need Compose 2.30 or newer',
+  ],
+  [
+    /(?:unsupported option|Additional properties are not allowed).*'(?:start_interval|content|environment|required|restart|dockerfile_inline|additional_contexts)'/,
+    'this key needs a newer Compose: install the plugin "docker compose"',
+  ],
   [/requires BuildKit/, 'install a current version of the plugin "docker buildx"'],
   [/character '\\t' that cannot start/, 'this line has a tab; indent with spaces'],
   [/character that cannot start any token/, 'if this line has a tab, indent with spaces'],

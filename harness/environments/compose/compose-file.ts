@@ -10,7 +10,7 @@ export type ComposeService = Readonly<
     networks?: readonly string[] | Readonly<Record<string, NetworkOfService | null>>;
     network_mode?: string;
     profiles?: readonly string[];
-    depends_on?: Readonly<Record<string, Readonly<{ condition?: string; required?: boolean }>>>;
+    depends_on?: Readonly<Record<string, Readonly<{ condition?: string; required?: boolean; restart?: boolean }>>>;
     deploy?: Readonly<{ replicas?: number } & Record<string, unknown>>;
     scale?: number;
     labels?: unknown;

@@ -11,6 +11,7 @@ import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
 import { type AddressPool, type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
+import { warnOfIgnored } from './ignored-keys.ts';
 import { type PathKind, writableFolders } from './mounts.ts';
 import {
   type AssertionMounts,
@@ -48,6 +49,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
   const user = await readProject(source, secrets);
   const { compose, file, path, folder } = user;
   const folders = writableFolders(file, { path, kindOf });
+  warnOfIgnored(user, { who: 'the run' }, announce);
   const networks: Record<string, ProjectNetwork> = {};
   for (const key of new Set(Object.values(file.services).flatMap((service) => Object.keys(networksOf(service))))) {
     networks[key] = await createNetwork(key, user, start);

@@ -119,7 +119,8 @@ function inOrder(names: readonly string[]): readonly string[] {
 
 function objectionTo(service: ComposeService): string | null {
   const { network_mode: mode } = service;
-  if (mode !== undefined && mode !== 'bridge') return `it does not have its own network ("network_mode: ${mode}")`;
+  if (mode !== undefined && mode !== 'bridge')
+    return `it does not have its own network ("network_mode: ${mode}"); remove that, and let the services reach each other by name`;
   const count = instancesOf(service);
   return count === 1 ? null : `it runs ${count} times; write one service for each node`;
 }

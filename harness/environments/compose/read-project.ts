@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileTextOrNull, type Secrets, suggestion, UsageError } from '#foundation';
+import { fileTextOrNull, isObject, type Secrets, suggestion, UsageError } from '#foundation';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
 import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { parsedConfig } from './compose-text.ts';
@@ -19,6 +19,8 @@ export type UserProject = Readonly<{
   file: ComposeFile & Readonly<{ name: string }>;
   /** The services that do not start, because none of their profiles is enabled. */
   disabled: Readonly<Record<string, ComposeService>>;
+  /** The variables from which configs and secrets take their text. */
+  variables: Readonly<Record<string, string>>;
 }>;
 
 const readTimeoutMs = 60_000;
@@ -41,7 +43,9 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   const compose = await composeOrThrow();
   const run = (args: readonly string[], input = ''): Promise<string> =>
     runCompose(compose, { args, input, folder, secrets, timeoutMs: readTimeoutMs });
-  const variables = await variablesIn(folder, run).catch(complainAbout(join(folder, '.env')));
+  const valuesOf = <Name extends string>(names: readonly Name[]): Promise<Readonly<Record<Name, string>>> =>
+    variablesIn(folder, names, run).catch(complainAbout(join(folder, '.env')));
+  const variables = await valuesOf(composeVariableNames);
   const paths = source.compose.length > 1 || source.isList === true ? source.compose : composePaths(first, variables);
   const path = paths.join(', ');
   const named = compose.version.startsWith('1.') ? withoutName(paths) : null;
@@ -80,6 +84,7 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
     folder,
     file: { ...file, name, services: Object.fromEntries(Object.entries(file.services).filter(starts)) },
     disabled: Object.fromEntries(all.filter((service) => !starts(service))),
+    variables: await valuesOf(textVariables(file)),
   };
 }
 
@@ -99,14 +104,20 @@ function fileIn(config: string): ComposeFile {
   return { services: {}, ...(parsedConfig(config) as Partial<ComposeFile>) };
 }
 
+function textVariables({ configs, secrets }: ComposeFile): readonly string[] {
+  const all = [configs, secrets].filter(isObject).flatMap((stored) => Object.values(stored));
+  return all.filter(isObject).flatMap(({ environment }) => (typeof environment === 'string' ? environment : []));
+}
+
 /** If there is a `.env`, Compose reads it and fills the variables into a small file. */
-async function variablesIn(
+async function variablesIn<Name extends string>(
   folder: string,
+  names: readonly Name[],
   run: (args: readonly string[], input: string) => Promise<string>,
-): Promise<ComposeVariables> {
-  const filled = (text: (name: string) => string): ComposeVariables =>
-    Object.fromEntries(composeVariableNames.map((name) => [name, text(name)])) as ComposeVariables;
-  if (!existsSync(join(folder, '.env'))) return filled((name) => process.env[name] ?? '');
+): Promise<Readonly<Record<Name, string>>> {
+  const filled = (text: (name: string) => string): Record<Name, string> =>
+    Object.fromEntries(names.map((name) => [name, text(name)])) as Record<Name, string>;
+  if (names.length === 0 || !existsSync(join(folder, '.env'))) return filled((name) => process.env[name] ?? '');
   const services = { probe: { image: 'probe', environment: filled((name) => `\${${name}:-}`) } };
   const printed = fileIn(await run(['-f', '-', 'config'], JSON.stringify({ services })));
   const environment = printed.services['probe']?.['environment'] as Partial<Record<string, string | number>>;

@@ -1,4 +1,4 @@
-/** A command whose success shows that a container is healthy. `patienceMs`: after this time without success it is unhealthy. */
+/** A command whose success shows that a container is healthy. `everyMs`: during its start. `patienceMs`: after this time without success it is unhealthy. */
 export type HealthCheck = Readonly<{
   command: readonly string[];
   everyMs: number;
@@ -26,6 +26,8 @@ export type HealthSettings = Readonly<{
   intervalMs?: number | undefined;
   timeoutMs?: number | undefined;
   startMs?: number | undefined;
+  /** The interval during `startMs`. */
+  startIntervalMs?: number | undefined;
   retries?: number | undefined;
 }>;
 
@@ -44,7 +46,9 @@ export type ImageConfig = Readonly<{
     ExposedPorts?: object | null;
     StopSignal?: string;
     Healthcheck?: Readonly<
-      { Test?: readonly string[] } & Partial<Record<'Interval' | 'Timeout' | 'StartPeriod' | 'Retries', number>>
+      { Test?: readonly string[] } & Partial<
+        Record<'Interval' | 'Timeout' | 'StartPeriod' | 'StartInterval' | 'Retries', number>
+      >
     > | null;
   }> | null;
 }>;
@@ -53,7 +57,7 @@ const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 const usualWaitMs = 30_000;
 
 export function imageSettings({ config }: ImageConfig): ImageSettings {
-  const { Test, Interval = 0, Timeout = 0, StartPeriod = 0, Retries } = config?.Healthcheck ?? {};
+  const { Test, Interval = 0, Timeout = 0, StartPeriod = 0, StartInterval, Retries } = config?.Healthcheck ?? {};
   const exposed = Object.keys(config?.ExposedPorts ?? {}).filter((port) => !port.endsWith('/udp'));
   return {
     entrypoint: config?.Entrypoint ?? [],
@@ -69,6 +73,7 @@ export function imageSettings({ config }: ImageConfig): ImageSettings {
       intervalMs: Interval / 1e6,
       timeoutMs: Timeout / 1e6,
       startMs: StartPeriod / 1e6,
+      ...(StartInterval !== undefined && { startIntervalMs: StartInterval / 1e6 }),
       retries: Retries,
     },
   };
@@ -85,6 +90,7 @@ export function healthCheck({
   intervalMs,
   timeoutMs,
   startMs = 0,
+  startIntervalMs,
   retries,
 }: HealthSettings): HealthCheck | null {
   const [kind, ...words] = test;
@@ -93,7 +99,7 @@ export function healthCheck({
   const limit = timeoutMs || usualWaitMs;
   return {
     command: kind === 'CMD' ? words : ['/bin/sh', '-c', words.join(' ')],
-    everyMs: every,
+    everyMs: Math.min(every, (startMs > 0 && startIntervalMs) || every),
     timeoutMs: limit,
     patienceMs: startMs + (retries || 3) * (every + limit),
   };

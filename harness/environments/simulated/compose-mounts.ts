@@ -7,7 +7,10 @@ import type { UserProject } from '../compose/read-project.ts';
 import { isOfMachine, stateVolumes, volumeId } from '../compose/state-volumes.ts';
 
 /** An entry of `configs` or `secrets`, at the top of the file. */
-type Stored = Readonly<{ file?: string; content?: string; environment?: string }>;
+type Stored = Readonly<{ file?: string; content?: string; environment?: string }> & Use;
+
+/** How a service uses one. Compose prints an octal `mode` as a text, and a decimal one as a number. */
+type Use = Readonly<{ mode?: string | number }>;
 
 /**
  * `data`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
@@ -73,7 +76,21 @@ export class ProjectMounts {
   textsOf(name: string): Readonly<Record<string, string>> {
     const texts = this.#stored(name).filter(([, { file }]) => file === undefined);
     return Object.fromEntries(
-      texts.map(([target, { content, environment = '' }]) => [target, content ?? process.env[environment] ?? '']),
+      texts.map(([target, { content, environment = '' }]) => [
+        target,
+        content ?? this.#project.variables[environment] ?? '',
+      ]),
+    );
+  }
+
+  /** The permissions that the file gives to some of `textsOf`. As in Compose, a file of the host keeps its own. */
+  modesOf(name: string): Readonly<Record<string, number>> {
+    return Object.fromEntries(
+      this.#stored(name).flatMap(([target, { file, mode }]) =>
+        file !== undefined || mode === undefined
+          ? []
+          : [[target, typeof mode === 'number' ? mode : Number.parseInt(mode.replace('o', ''), 8)]],
+      ),
     );
   }
 
@@ -91,7 +108,7 @@ export class ProjectMounts {
   /** With which files it begins. */
   #content(mount: Mount, service: string): Readonly<{ source?: string; isEmpty?: boolean }> {
     const options = new Map(Object.entries(mount['volume'] ?? {}));
-    if (options.has('subpath')) this.#refuse(service, '"subpath"');
+    if (options.has('subpath')) this.#refuse(service, '"subpath"', 'Use a volume for each path');
     const source = this.#keyOf(mount, service);
     return source === undefined ? { isEmpty: options.get('nocopy') === true } : { source };
   }
@@ -116,22 +133,20 @@ export class ProjectMounts {
   #stored(name: string): readonly (readonly [string, Stored])[] {
     const { file } = this.#project;
     return Object.entries({ configs: '/', secrets: '/run/secrets' }).flatMap(([kind, folder]) =>
-      ((file.services[name]?.[kind] ?? []) as readonly (string | Readonly<{ source: string; target?: string }>)[]).map(
-        (entry) => {
-          const { source, target = source } = typeof entry === 'string' ? { source: entry } : entry;
-          const stored = (file[kind] as Readonly<Record<string, Stored>> | undefined)?.[source] ?? {};
-          if ((stored.file ?? stored.content ?? stored.environment) === undefined)
-            this.#refuse(name, `"${source}", which is external`);
-          return [posix.resolve(folder, target), stored] as const;
-        },
-      ),
+      (
+        (file.services[name]?.[kind] ?? []) as readonly (string | Readonly<{ source: string; target?: string } & Use>)[]
+      ).map((entry) => {
+        const { source, target = source, ...use } = typeof entry === 'string' ? { source: entry } : entry;
+        const stored = (file[kind] as Readonly<Record<string, Stored>> | undefined)?.[source] ?? {};
+        if ((stored.file ?? stored.content ?? stored.environment) === undefined)
+          this.#refuse(name, `"${source}", which is external`, 'Give it a "file"');
+        return [posix.resolve(folder, target), { ...stored, ...use }] as const;
+      }),
     );
   }
 
-  #refuse(service: string, what: string): never {
-    throw new UsageError(
-      `${this.#project.path}: the service ${service} cannot be simulated with ${what}. Remove it, or use --environment docker.`,
-    );
+  #refuse(service: string, what: string, remedy = 'Remove it'): never {
+    throw new UsageError(`${this.#project.path}: the service ${service} cannot be simulated with ${what}. ${remedy}.`);
   }
 }
 

@@ -6,6 +6,7 @@ import { gatewayAddress, hostAddress } from '#simulator';
 import { buildOf, ownImage } from '../compose/built-images.ts';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
 import { buildImage } from '../compose/compose-project.ts';
+import { warnOfIgnored } from '../compose/ignored-keys.ts';
 import { listedMappings } from '../compose/ports.ts';
 import { projectAddresses } from '../compose/project-addresses.ts';
 import { type ProjectSource, readProject, type UserProject } from '../compose/read-project.ts';
@@ -13,12 +14,12 @@ import { imageId } from '../docker/build-image.ts';
 import { contextDigest } from '../images/context-digest.ts';
 import { type ExportRequest, exportedImage, madeImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
+import { ignoredKeys, objectionTo } from './compose-keys.ts';
 import { ProjectMounts } from './compose-mounts.ts';
 import {
-  ignoredKeys,
   memoryLimit,
   neededServices,
-  objectionTo,
+  optionalServices,
   restartRule,
   serviceSettings,
   startHooks,
@@ -27,9 +28,6 @@ import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
 
 type Host = Pick<Service, 'name' | 'hostname' | 'address' | 'aliases'>;
-
-/** The runs of a hunt share one warning about a file. */
-const warned = new Set<string>();
 
 /** @throws UsageError */
 export async function composeServices(
@@ -44,17 +42,17 @@ export async function composeServices(
     (name) => !nodes.includes(name) && instancesOf(file.services[name] ?? {}) > 0,
   );
   const all = [...nodes, ...others.toSorted()].map((name) => [name, file.services[name] ?? {}] as const);
+  // A set-up runs only in the simulator.
+  const otherwise = system.services === undefined ? ', or use --environment docker.' : '.';
   for (const [name, service] of all) {
-    const objection = name in file.services ? objectionTo(name, service) : 'it is no longer in the file';
+    const objection = name in file.services ? objectionTo(name, service) : 'it is no longer in the file. Add it again';
     if (objection !== null)
-      throw new UsageError(
-        `${path}: the service ${name} cannot be simulated: ${objection}. Change that, or use --environment docker.`,
-      );
+      throw new UsageError(`${path}: the service ${name} cannot be simulated: ${objection}${otherwise}`);
   }
-  const ignored = [...new Set(all.flatMap(([, service]) => ignoredKeys(service)))];
-  if (ignored.length > 0 && !warned.has(path))
-    request.announce(`warning: ${path}: the simulator ignores ${ignored.join(', ')}.`);
-  warned.add(path);
+  const keys = all
+    .toSorted(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
+    .flatMap(([owner, service]) => ignoredKeys(service).map((key) => ({ owner, key })));
+  warnOfIgnored(project, { who: 'the simulator', keys }, request.announce);
   const hosts = hostsOf(project, all);
   const mounts = new ProjectMounts(project, {
     nodes,
@@ -76,10 +74,12 @@ export async function composeServices(
       image: { ...image, settings: serviceSettings(service, image.settings) },
       mounts: mounts.of(name, image.settings.volumes),
       files: { ...nameFiles(host, hosts, givenNames(service, hosts)), ...mounts.textsOf(name) },
+      modes: mounts.modesOf(name),
       needs: neededServices(
         service,
         hosts.map((other) => other.name),
       ),
+      optional: optionalServices(service),
       restart: restartRule(service),
       memoryBytes: memoryLimit(service),
       keepsInput: service['stdin_open'] === true || service['tty'] === true,
@@ -137,9 +137,7 @@ function givenNames(
   return [...linked, ...given].flatMap(([alias, address]) =>
     address === 'host-gateway'
       ? `${gatewayAddress} ${alias}`
-      : /^[\d.]+$/.test(String(address))
-        ? `${address} ${alias}`
-        : [],
+      : [address].flat().flatMap((one) => (typeof one === 'string' ? `${one.replaceAll(/[[\]]/g, '')} ${alias}` : [])),
   );
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { healthCheck, imageSettings } from '../images/image-settings.ts';
-import { ignoredKeys, memoryLimit, objectionTo, restartRule, serviceSettings, startHooks } from './compose-settings.ts';
+import { memoryLimit, restartRule, serviceSettings, startHooks } from './compose-settings.ts';
 
 const image = imageSettings({
   config: {
@@ -39,15 +39,6 @@ test.each<[ComposeService, unknown]>([
   expect(restartRule(service)).toEqual(rule);
 });
 
-test.each<[ComposeService, string | null]>([
-  [{ mem_limit: '1g', 'x-note': 1 }, null],
-  [{ pid: 'host' }, 'the simulator has no "pid"'],
-  [{ network_mode: 'host' }, 'the simulator has no "network_mode: host"'],
-  [{ deploy: { replicas: 2 } }, 'it has replicas'],
-])('%j: %s', (service, objection) => {
-  expect(objectionTo('db', service)).toBe(objection);
-});
-
 test('the limit of memory has the forms of both versions of Compose', () => {
   const deploy = { resources: { limits: { memory: '64M' } } };
   const services = [
@@ -65,17 +56,16 @@ test.each([[{ A: null, C: '' }], [['A', 'C=']]])('the variables %j remove one of
   expect(serviceSettings({ environment }, image).variables).toEqual({ PATH: image.variables['PATH'], B: '1', C: '' });
 });
 
-test('only ignored keys that programs may notice get a warning', () => {
-  expect(ignoredKeys({ labels: {}, tty: true, read_only: false, sysctls: {}, stop_grace_period: '1m' })).toEqual([
-    'sysctls',
-    'stop_grace_period',
+test('post_start has commands with variables, a user and a folder', () => {
+  const hook = { command: 'mkdir "a b"', environment: ['A=1'], user: 'root', working_dir: '/data' };
+  expect(startHooks({ post_start: [hook] })).toEqual([
+    { words: ['mkdir', 'a b'], variables: { A: '1' }, user: 'root', folder: '/data' },
   ]);
 });
 
-test('post_start has commands with variables', () => {
-  const service = { post_start: [{ command: 'mkdir "a b"', environment: ['A=1'] }] };
-  expect([objectionTo('db', service), startHooks(service)]).toEqual([
-    null,
-    [{ words: ['mkdir', 'a b'], variables: { A: '1' } }],
-  ]);
+test('start_interval counts only with a start_period', () => {
+  const everyMs = (healthcheck: object): number | undefined =>
+    healthCheck(serviceSettings({ healthcheck }, image).health)?.everyMs;
+  const healthcheck = { interval: '5m', start_interval: '1s' };
+  expect([everyMs(healthcheck), everyMs({ ...healthcheck, start_period: '1m' })]).toEqual([300_000, 1000]);
 });

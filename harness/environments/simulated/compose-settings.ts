@@ -1,20 +1,10 @@
 /** What the keys of a Compose service mean in a simulation. */
 import { isObject } from '#foundation';
-import { clientsSender } from '#nemesis';
-import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
+import type { ComposeService } from '../compose/compose-file.ts';
 import { listedPorts } from '../compose/ports.ts';
 import { type HealthSettings, type ImageSettings } from '../images/image-settings.ts';
 import type { Service, StartCondition } from './service.ts';
 
-const honoured = `image build command entrypoint environment env_file user working_dir hostname domainname container_name networks
-  network_mode links extra_hosts ports expose volumes tmpfs configs secrets depends_on healthcheck restart stop_signal profiles deploy scale
-  stdin_open tty post_start mem_limit`;
-/** Notes for the engine, and rights. A program that needs a right makes a system call that is refused. */
-const harmless = `annotations attach cap_add cgroup cgroup_parent develop extends group_add init labels label_file logging oom_kill_disable
-  oom_score_adj platform privileged pull_policy runtime security_opt userns_mode`;
-const noticeable = `blkio_config cap_drop cpu_count cpu_percent cpu_period cpu_quota cpu_shares cpus cpuset dns dns_opt dns_search mac_address
-  mem_reservation mem_swappiness memswap_limit pids_limit read_only shm_size stop_grace_period storage_opt sysctls ulimits`;
-const knownKeys = new Set(`${honoured} ${harmless} ${noticeable}`.split(/\s+/));
 const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, us: 0.001 };
 
 type GivenHealth = Readonly<{
@@ -23,22 +13,9 @@ type GivenHealth = Readonly<{
   interval?: string;
   timeout?: string;
   start_period?: string;
+  start_interval?: string;
   retries?: number | string;
 }>;
-
-/** Why a service cannot be simulated; null: it can. */
-export function objectionTo(name: string, service: ComposeService): string | null {
-  const unknown = Object.keys(service).find((key) => !knownKeys.has(key) && !key.startsWith('x-'));
-  if (unknown !== undefined) return `the simulator has no "${unknown}"`;
-  if (hooksOf(service).some((hook) => 'working_dir' in hook))
-    return 'the simulator has no "working_dir" in "post_start"';
-  if (name === clientsSender) return 'its name is that of the clients';
-  const { network_mode: mode = 'bridge' } = service;
-  if (mode !== 'bridge') return `the simulator has no "network_mode: ${mode}"`;
-  if (instancesOf(service) > 1) return 'it has replicas';
-  const fixed = Object.values(networksOf(service)).filter((network) => network?.ipv4_address !== undefined);
-  return fixed.length > 1 ? 'it has several fixed addresses, and the simulator has one network' : null;
-}
 
 /** The settings of the image, with those that the service replaces. */
 export function serviceSettings(service: ComposeService, image: ImageSettings): ImageSettings {
@@ -77,23 +54,22 @@ function withEnvironment(variables: ImageSettings['variables'], environment: unk
   );
 }
 
-/** The keys of a service that have no effect here, although its programs may notice that. */
-export function ignoredKeys(service: ComposeService): readonly string[] {
-  const keys = Object.keys(service).filter((key) => noticeable.split(/\s+/).includes(key) && service[key] !== false);
-  const limitsCpus = JSON.stringify(service.deploy?.['resources'] ?? {}).includes('"cpus"');
-  return limitsCpus ? [...keys, 'cpus'] : keys;
-}
-
 /** The commands of `post_start`. */
-export function startHooks(service: ComposeService): Service['hooks'] {
-  return hooksOf(service).map(({ command, environment }) => ({
-    words: wordsOf(command),
-    variables: withEnvironment({}, environment),
-  }));
+export function startHooks({ post_start: hooks }: ComposeService): Service['hooks'] {
+  return [hooks]
+    .flat()
+    .filter(isObject)
+    .map(({ command, environment, user, working_dir: folder }) => ({
+      words: wordsOf(command),
+      variables: withEnvironment({}, environment),
+      ...(typeof user === 'string' && { user }),
+      ...(typeof folder === 'string' && { folder }),
+    }));
 }
 
-function hooksOf({ post_start: hooks }: ComposeService): readonly Readonly<Record<string, unknown>>[] {
-  return Array.isArray(hooks) ? hooks : [];
+/** The services that it waits for, but whose failure does not stop it. */
+export function optionalServices({ depends_on: needed = {} }: ComposeService): readonly string[] {
+  return Object.keys(needed).filter((name) => needed[name]?.required === false);
 }
 
 /** `running`: the services that start. */
@@ -126,7 +102,7 @@ export function memoryLimit({ mem_limit: own, deploy }: ComposeService): number 
 }
 
 function healthSettings(
-  { test, disable, interval, timeout, start_period, retries }: GivenHealth,
+  { test, disable, interval, timeout, start_period, start_interval, retries }: GivenHealth,
   image: HealthSettings,
 ): HealthSettings {
   const msOf = (text = ''): number =>
@@ -139,6 +115,7 @@ function healthSettings(
     intervalMs: msOf(interval) || image.intervalMs,
     timeoutMs: msOf(timeout) || image.timeoutMs,
     startMs: msOf(start_period) || image.startMs,
+    startIntervalMs: msOf(start_interval) || image.startIntervalMs,
     retries: Number(retries) || image.retries,
   };
 }

@@ -29,13 +29,18 @@ export async function composeUp(containers: readonly SupervisedContainer[], sign
     return reaching;
   };
   const start = async (container: SupervisedContainer): Promise<void> => {
-    await Promise.all(Object.entries(container.service.needs).map(([name, condition]) => reach(name, condition)));
+    const { needs, optional = [], hooks } = container.service;
+    await Promise.all(
+      Object.entries(needs).map(([name, condition]) =>
+        optional.includes(name) ? reach(name, condition).catch(() => undefined) : reach(name, condition),
+      ),
+    );
     signal.throwIfAborted();
     container.install();
     void container.start(null);
-    for (const { words, variables } of container.service.hooks) {
+    for (const { words, ...settings } of hooks) {
       await container
-        .run(words, jobTimeoutMs, `"post_start" of ${container.name}`, variables)
+        .run(words, jobTimeoutMs, `"post_start" of ${container.name}`, settings)
         .catch((error: unknown) => {
           throw new UsageError(errorMessage(error).replaceAll(/\s+/g, ' '));
         });

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import type { Command, Exit, NodeLines } from '#interfaces';
-import { ask, type ControllerEvent } from '#simulator';
+import { ask, type ControllerEvent, type RunAs } from '#simulator';
 import { NodeListeners } from '../node-listeners.ts';
 
 /** What the supervisor sends to the standard input of its controller. */
@@ -48,7 +48,7 @@ export class ControllerEvents {
   /** Runs a command beside a running node. `exit` null: it was killed when `stop` aborted. */
   async execute(
     node: string,
-    command: Command,
+    command: Command & RunAs,
     stop: AbortSignal,
   ): Promise<Readonly<{ exit: Exit | null; output: string }>> {
     const number = this.#executionCount++;

@@ -1,8 +1,11 @@
-import type { ContainerMount } from '#simulator';
+import type { ContainerMount, RunAs } from '#simulator';
 import type { ImageSettings } from '../images/image-settings.ts';
 
 /** An image as the controller knows it. `id` is also its key among the sources of the simulation. */
 export type ServiceImage = Readonly<{ id: string; settings: ImageSettings; hasShell: boolean }>;
+
+/** How a command differs from the main process of its container. */
+export type CommandSettings = RunAs & Readonly<{ variables: Readonly<Record<string, string>> }>;
 
 export type StartCondition = 'service_started' | 'service_healthy' | 'service_completed_successfully';
 
@@ -18,8 +21,12 @@ export type Service = Readonly<{
   mounts: readonly ContainerMount[];
   /** Texts by path, such as /etc/hosts. */
   files: Readonly<Record<string, string>>;
+  /** The permissions of some of `files`. */
+  modes?: Readonly<Record<string, number>>;
   /** What it waits for, by service. */
   needs: Readonly<Record<string, StartCondition>>;
+  /** Those of `needs` that may fail. */
+  optional?: readonly string[];
   /** After which exits it starts again by itself, and how often. */
   restart: Readonly<{ after: 'failure' | 'any'; times: number | null }> | null;
   /** Absent: the usual limit. */
@@ -27,7 +34,7 @@ export type Service = Readonly<{
   /** Whether its standard input stays open. */
   keepsInput: boolean;
   /** They run after its first start. */
-  hooks: readonly Readonly<{ words: readonly string[]; variables: Readonly<Record<string, string>> }>[];
+  hooks: readonly (Readonly<{ words: readonly string[] }> & CommandSettings)[];
   /** Port on the host → its port. */
   published: Readonly<Record<number, number>>;
 }>;

@@ -1,10 +1,10 @@
 import { OperatingError } from '#foundation';
 import type { Command, Exit, RunningService } from '#interfaces';
-import { ask, nodePlaces } from '#simulator';
+import { ask, nodePlaces, type RunAs } from '#simulator';
 import { exitText } from '../exit.ts';
 import { logTail } from '../log-file.ts';
 import type { ControllerEvents } from './controller-events.ts';
-import type { Service, ServiceImage } from './service.ts';
+import type { CommandSettings, Service, ServiceImage } from './service.ts';
 
 /** What a definition adds to a service. */
 export type Additions = Readonly<{
@@ -50,7 +50,7 @@ export class SupervisedContainer implements RunningService {
 
   /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
   install(additions: Additions = this.#additions, { isNew }: Readonly<{ isNew: boolean }> = { isNew: false }): void {
-    const { name, hostname, mounts, files, keepsInput } = this.service;
+    const { name, hostname, mounts, files, modes, keepsInput } = this.service;
     const { id, settings } = additions.image;
     const container = {
       image: id,
@@ -59,6 +59,7 @@ export class SupervisedContainer implements RunningService {
       folder: settings.folder,
       mounts,
       keepsInput,
+      ...(modes !== undefined && { modes }),
       files: { ...files, ...additions.files },
     };
     if (isNew || JSON.stringify(container) !== this.#installed) ask('install', name, container);
@@ -100,11 +101,11 @@ export class SupervisedContainer implements RunningService {
     words: readonly string[],
     timeoutMs: number,
     what: string,
-    variables: Additions['variables'] = {},
+    { variables, ...as }: CommandSettings = { variables: {} },
   ): Promise<string> {
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), timeoutMs);
-    const { exit, output } = await this.execute(words, variables, late.signal);
+    const { exit, output } = await this.execute(words, variables, late.signal, as);
     clearTimeout(timer);
     if (exit !== null && 'code' in exit && exit.code === 0) return output;
     const how = exit === null ? `did not end within ${timeoutMs / 1000} s` : exitText(exit);
@@ -115,9 +116,10 @@ export class SupervisedContainer implements RunningService {
     words: readonly string[],
     variables: Readonly<Record<string, string>>,
     stop: AbortSignal,
+    as: RunAs = {},
   ): ReturnType<RunningService['execute']> {
     const command = this.#command(words);
-    return this.#events.execute(this.name, { ...command, env: { ...command.env, ...variables } }, stop);
+    return this.#events.execute(this.name, { ...command, ...as, env: { ...command.env, ...variables } }, stop);
   }
 
   life(): ReturnType<RunningService['life']> {
