@@ -104,9 +104,70 @@ describe.skipIf(!isPossible)('an Antithesis set-up', () => {
     expect(stdout).toMatch(/^INVALID[^]*tail ended by itself \(exited with status 7\)/);
   });
 
+  test('has the hooks, configs and optional services of a current Compose', async () => {
+    const service = { image: 'ballotproof-base:bookworm', command: ['sleep', 'infinity'] };
+    const signal = `echo '{"antithesis_setup":{"status":"complete"}}' >"$ANTITHESIS_SDK_LOCAL_OUTPUT"`;
+    const hook = {
+      command: ['sh', '-c', `echo $(id -un) $(pwd) >/tmp/hook; ${signal}`],
+      user: 'root',
+      working_dir: '/etc',
+    };
+    const client = {
+      ...service,
+      user: 'nobody',
+      post_start: [hook],
+      depends_on: { head: { condition: 'service_healthy', required: false } },
+      configs: [{ source: 'driver', target: '/opt/antithesis/test/v1/main/singleton_driver_show', mode: '0555' }],
+    };
+    const configs = { driver: { content: '#!/bin/sh\nid -un; cat /tmp/hook' } };
+    // The installed Compose may be too old for these keys, so a stand-in prints the file.
+    const bin = mkdtempSync(join(folder, 'bin-'));
+    writeFileSync(join(bin, 'file'), JSON.stringify({ services: { head: service, client }, configs }));
+    const answers = `*version*) echo 2.30.0 ;; *--profiles) ;; *config) cat ${bin}/file ;;`;
+    const standIn = `#!/bin/sh\n[ "$1" = compose ] || PATH=\${PATH#*:} exec docker "$@"\ncase "$*" in ${answers} esac`;
+    writeFileSync(join(bin, 'docker'), standIn, { mode: 0o755 });
+    vi.stubEnv('PATH', `${bin}:${process.env['PATH']}`);
+    const { stdout, stderr } = await run('--services head --nemesis none --time-limit 2');
+    expect(stdout, stderr).toMatch(/^VALID/);
+    expect(readFileSync(join(store, 'latest/commands/1-singleton_driver_show.log'), 'utf8')).toBe(
+      'nobody\nroot /etc\n',
+    );
+  });
+
   test('without the signal gets one line, and runs no command', async () => {
     const { status, stdout, stderr } = await run(quick, { 'programs/signal.sh': 'true' });
     expect(stderr.trimEnd().split('\n').at(-1)).toMatch(/^no service wrote "antithesis_setup" within 300 s\./);
     expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
+  });
+});
+
+describe.skipIf(!isPossible)('a set-up without test commands', () => {
+  /** Its workload signals in the file of older set-ups. */
+  function runWorkload(script: string): Promise<Ended> {
+    const lines = [
+      'say() { echo "$1" >"$ANTITHESIS_OUTPUT_DIR/sdk.json"; }',
+      `check() { say '{"antithesis_assert":{"id":"fine","assert_type":"always","must_hit":true,"hit":true,"condition":'$1'}}'; }`,
+      `say '{"antithesis_setup":{"status":"complete"}}'`,
+      script,
+    ];
+    const service = { image: 'ballotproof-base:bookworm', volumes: ['./programs:/programs:ro'] };
+    const services = {
+      head: { ...service, command: 'sleep infinity' },
+      signal: { ...service, command: 'bash /programs/signal.sh' },
+    };
+    return run('--services head --nemesis pause --time-limit 4', {
+      'docker-compose.yaml': JSON.stringify({ services }),
+      'programs/signal.sh': lines.join('\n'),
+    });
+  }
+
+  test.each([
+    ['while sleep 1; do check true; done', /^VALID/],
+    ['check false; exit 1', /^INVALID: Failed assertion: "fine" was false on signal/],
+    ['sleep 1; check true; sleep infinity', /^UNKNOWN: .*no assertion of signal held late in the test/],
+    ['sleep infinity', /^no service has a test command, and none reported an assertion/m],
+  ])('has the workload "%s"', async (script, outcome) => {
+    const { stdout, stderr } = await runWorkload(script);
+    expect(stdout + stderr).toMatch(outcome);
   });
 });

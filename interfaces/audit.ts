@@ -47,6 +47,8 @@ export type SeenSetUp = Readonly<{
   ended: readonly string[];
   /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent in runs of earlier releases. */
   secondHalf?: Readonly<{ fromNs: number; hasDriverAssertion: boolean }>;
+  /** Of a set-up without commands: whether an assertion of `watched` held late in the test, or under faults if the workload has ended. */
+  withoutCommands?: Readonly<{ watched: readonly string[]; hasLateAssertion: boolean }>;
 }>;
 
 /** A test command or an assertion, with its result in a run or a hunt. `kind`: `command`, or that of the assertion. */

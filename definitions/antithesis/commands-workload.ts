@@ -22,7 +22,10 @@ export function commandsWorkload(allowed: readonly string[]): WorkloadDefinition
     plant: (history) => {
       const end = history.find(({ type, process }) => type !== 'invoke' && process !== 'nemesis');
       const value: CommandValue = { template: 'planted', output: '' };
-      return end === undefined ? null : history.map((op) => (op === end ? { ...op, type: 'fail', value } : op));
+      if (end !== undefined) return history.map((op) => (op === end ? { ...op, type: 'fail', value } : op));
+      // A set-up may have no commands.
+      const start = { index: history.length, process: 0, timeNs: history.at(-1)?.timeNs ?? 0, f: 'planted', value };
+      return [...history, { ...start, type: 'invoke' }, { ...start, index: start.index + 1, type: 'fail' }];
     },
   };
 }

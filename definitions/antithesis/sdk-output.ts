@@ -1,11 +1,14 @@
-import { readFileSync, rmSync, statSync } from 'node:fs';
+import { readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { isFailedAssertion } from '#checker';
+import { isFailedAssertion, type SeenAssertion } from '#checker';
 import { orElse } from '#foundation';
 import { AssertionFiles, NodeFiles, withAssertionVariables } from '#harness/environments';
 import type { CollectedAssertions, SeenSetUp } from '#interfaces';
 
 const setUpSignal = /"antithesis_setup"\s*:\s*\{(?:.*[,\s])?"status"\s*:\s*"complete"/;
+
+/** A moment of a run, as the sizes of the files. */
+export type OutputMark = ReadonlyMap<string, number>;
 
 /** The files to which the SDKs write: some for each service, and some for each start of a command. */
 export class SdkOutput implements Disposable {
@@ -13,9 +16,9 @@ export class SdkOutput implements Disposable {
   readonly #ofDrivers: AssertionFiles[] = [];
   readonly #folders = new Set<string>();
   /** The sizes of the files when they were last searched for the signal, by path. */
-  readonly #searched = new Map<string, number>();
-  /** The sizes of the drivers' files after the first half of the test; null: it is not over. */
-  #firstHalf: Readonly<{ untilNs: number; sizes: ReadonlyMap<string, number> }> | null = null;
+  readonly #searched = new Map<string, Readonly<{ service: string; size: number }>>();
+  /** Null: the first half of the test is not over. */
+  #firstHalf: Readonly<{ untilNs: number; sizes: OutputMark }> | null = null;
 
   /** Creates the files of `writer` in the directory of a service. Returns the variables that name them. */
   open(
@@ -26,31 +29,48 @@ export class SdkOutput implements Disposable {
     const { assertions } = new NodeFiles(directory);
     const folder = join(assertions, writer);
     const files = new AssertionFiles({ node: basename(directory), folder, secrets: {}, isSimulated: true });
+    symlinkSync('sdk.jsonl', join(folder, 'sdk.json')); // its name in older set-ups
     this.#folders.add(assertions);
     this.#files.push(files);
     if (isDriver) this.#ofDrivers.push(files);
-    for (const path of files.paths) this.#searched.set(path, 0);
+    for (const path of files.paths) this.#searched.set(path, { service: basename(directory), size: 0 });
     return withAssertionVariables(folder);
   }
 
-  /** Whether somebody has written that the set-up is complete, since the last call. */
-  hasNewSignal(): boolean {
-    return [...this.#searched].some(([path, searched]) => {
+  /** The services that have written that the set-up is complete, since the last call. */
+  newSignals(): readonly string[] {
+    return [...this.#searched].flatMap(([path, { service, size: searched }]) => {
       const size = sizeOf(path);
-      this.#searched.set(path, size);
-      return size !== searched && setUpSignal.test(orElse(() => readFileSync(path, 'latin1'), ''));
+      this.#searched.set(path, { service, size });
+      return size !== searched && setUpSignal.test(orElse(() => readFileSync(path, 'latin1'), '')) ? service : [];
     });
   }
 
+  mark(): OutputMark {
+    return new Map([...this.#searched.keys()].map((path) => [path, sizeOf(path)]));
+  }
+
+  /** The services in which an assertion has held since `mark`. */
+  heldSince(mark: OutputMark): readonly string[] {
+    return [
+      ...new Set(
+        this.#files.flatMap((files) =>
+          files
+            .read(mark)
+            .assertions.filter(hasHeld)
+            .map(({ node }) => node),
+        ),
+      ),
+    ];
+  }
+
   endFirstHalf(untilNs: number): void {
-    const paths = this.#ofDrivers.flatMap((files) => files.paths);
-    this.#firstHalf = { untilNs, sizes: new Map(paths.map((path) => [path, sizeOf(path)])) };
+    this.#firstHalf = { untilNs, sizes: this.mark() };
   }
 
   secondHalf(): NonNullable<SeenSetUp['secondHalf']> {
     const { untilNs: fromNs = 0, sizes } = this.#firstHalf ?? {};
-    const late = this.#ofDrivers.flatMap((files) => files.read(sizes).assertions);
-    return { fromNs, hasDriverAssertion: late.some((seen) => seen.result === 'true' && !isFailedAssertion(seen)) };
+    return { fromNs, hasDriverAssertion: this.#ofDrivers.some((files) => files.read(sizes).assertions.some(hasHeld)) };
   }
 
   /** The first of each result of each assertion, and of each kind of gap, in each service. */
@@ -71,6 +91,10 @@ export class SdkOutput implements Disposable {
   [Symbol.dispose](): void {
     for (const folder of this.#folders) rmSync(folder, { recursive: true, force: true });
   }
+}
+
+function hasHeld(seen: SeenAssertion): boolean {
+  return seen.result === 'true' && !isFailedAssertion(seen);
 }
 
 function sizeOf(path: string): number {

@@ -56,6 +56,11 @@ function untested({ ops, setUp, assertions = [] }: HarnessRecord, names: readonl
     sentence,
   });
   const isOk = ({ type, process }: Op): boolean => type === 'ok' && process !== 'nemesis';
+  if (setUp?.withoutCommands !== undefined) {
+    const { watched, hasLateAssertion } = setUp.withoutCommands;
+    const sentence = `no assertion of ${watched.join(', ')} held late in the test, and the set-up has no test commands; raise --time-limit, or check that its workload goes on`;
+    return hasLateAssertion ? [] : [{ row: 'no assertion held', verdict: 'unknown', sentence }];
+  }
   if (setUp?.secondHalf === undefined) {
     const isTested = ops.some(isOk) || assertions.some(({ kind, result }) => kind === 'always' && result === 'true');
     return isTested ? [] : [finding('no test command succeeded, and no Always held')];

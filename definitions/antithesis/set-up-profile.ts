@@ -42,6 +42,9 @@ function targetSentence(nodes: readonly string[], { setUp }: HarnessRecord): str
   const hit = holders.filter((name) => nodes.includes(name));
   return [
     `The targets of faults were ${nodes.join(', ')}.`,
+    ...(setUp?.withoutCommands === undefined
+      ? []
+      : ['The set-up has no test commands, so only assertions and crashes count.']),
     ...(spared.length === 0 ? [] : [`Spared, with test commands: ${spared.join(', ')}.`]),
     ...(hit.length === 0 ? [] : [`Not spared, although with test commands: ${hit.join(', ')}.`]),
   ].join(' ');

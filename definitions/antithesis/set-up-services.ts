@@ -16,6 +16,13 @@ export class SetUpServices implements ServiceHooks, Disposable {
   /** The number of exits of each service until the signal. A service may need some tries to start. */
   #earlyExits: readonly number[] = [];
 
+  /** The targets of faults. */
+  readonly #nodes: readonly string[];
+
+  constructor(nodes: readonly string[]) {
+    this.#nodes = nodes;
+  }
+
   /** The names of the services that hold test commands. */
   get holders(): readonly string[] {
     return [...new Set(this.commands.map(({ service }) => service.name))];
@@ -26,33 +33,45 @@ export class SetUpServices implements ServiceHooks, Disposable {
     return service.exits.slice(this.#earlyExits[this.all.indexOf(service)]);
   }
 
+  hasCrash(): boolean {
+    return this.all.some((service) => !this.exitsOf(service).every(isSuccess));
+  }
+
   prepare(directory: string): Readonly<Record<string, string>> {
     return { ...this.output.open(directory, 'main'), ...this.stopFaults.install(directory) };
   }
 
   async settle(services: readonly RunningService[], signal: AbortSignal): Promise<readonly string[]> {
     this.all = services;
-    let isComplete = false;
+    let signallers: readonly string[] = [];
     const isOver = (): boolean => {
-      isComplete = this.output.hasNewSignal();
-      return isComplete || services.some(hasFailed) || services.every(({ end }) => end !== null);
+      signallers = this.output.newSignals();
+      return signallers.length > 0 || services.some(hasFailed) || services.every(({ end }) => end !== null);
     };
     const isInTime = await waitUntil(isOver, { timeoutMs: signalTimeoutMs, everyMs: 100, pauseShare: 1 / 25, signal });
-    const failed = services.find(hasFailed);
+    // A workload may fail just after its own signal.
+    const hasFailedSince = (one: RunningService): boolean =>
+      hasFailed(one) &&
+      signallers.includes(one.name) &&
+      !this.#nodes.includes(one.name) &&
+      testCommands(services).length === 0;
+    const failed = services.find((one) => hasFailed(one) && !hasFailedSince(one));
     if (failed !== undefined) throw await endedEarly(failed, 'before the set-up was complete');
-    if (!isComplete) {
+    if (signallers.length === 0) {
       throw new UsageError(
         `no service wrote "antithesis_setup" ${isInTime ? 'before all had ended' : `within ${signalTimeoutMs / 1000} s`}. Call setup_complete of an SDK, or append {"antithesis_setup":{"status":"complete"}} to $ANTITHESIS_OUTPUT_DIR/sdk.jsonl. The logs are in ${services[0]?.directory.replace(/\/[^/]*$/, '')}.`,
       );
     }
-    this.#earlyExits = services.map(({ exits }) => exits.length);
+    this.#earlyExits = services.map((one) => one.exits.length - Number(hasFailedSince(one)));
     // A job may have the image of the service that runs the commands.
     const running = services.filter(({ end }) => end === null);
     const found = testCommands(services);
     const lost = found.find(({ path }) => !found.some((one) => one.path === path && running.includes(one.service)));
     if (lost !== undefined) throw await endedEarly(lost.service, `so it cannot run ${lost.path}; keep it running`);
     this.commands = found.filter(({ service }) => running.includes(service));
-    return this.holders;
+    return found.length > 0
+      ? this.holders
+      : running.map(({ name }) => name).filter((name) => !this.#nodes.includes(name));
   }
 
   [Symbol.dispose](): void {

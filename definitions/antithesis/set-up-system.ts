@@ -116,9 +116,11 @@ async function chooseNodes(setUp: Omit<SetUp, 'nodes'>, place: SetUpPlace): Prom
   if (lasting.length === 0)
     throw new UsageError(`${setUp.source}: all services end by themselves. Keep those with test commands running.`);
   say(
-    servers.length > 0
-      ? `faults hit ${servers.join(', ')}, and spare the test commands in ${holders.join(', ')}`
-      : `faults hit ${lasting.join(', ')}, because no service is without test commands`,
+    holders.length === 0
+      ? `no service has test commands, so faults hit ${lasting.join(', ')}; to spare the workload, name the others with --services`
+      : servers.length > 0
+        ? `faults hit ${servers.join(', ')}, and spare the test commands in ${holders.join(', ')}`
+        : `faults hit ${lasting.join(', ')}, because no service is without test commands`,
   );
   return servers.length > 0 ? servers : lasting;
 }
@@ -159,10 +161,12 @@ async function survey(given: PlannedTest, store: string): Promise<Survey> {
 
 /** The work of the simulated controller for a survey. */
 async function surveyServices(run: StoredRun, execution: RunExecution): Promise<void> {
-  using services = new SetUpServices();
+  using services = new SetUpServices([]);
   await using cluster = await startSetUp(run, withoutNodes(execution), services);
   await cluster.clock.sleep(jobsMs);
-  const lasting = services.all.filter(({ exits }) => !exits.some(isSuccess)).map(({ name }) => name);
+  // Without test commands, a service that fails so soon may be the workload.
+  const mayLast = services.all.filter(({ end }) => end === null || services.commands.length > 0);
+  const lasting = mayLast.filter(({ exits }) => !exits.some(isSuccess)).map(({ name }) => name);
   writeJson(run.files.observations, { lasting, holders: services.holders } satisfies Survey);
 }
 

@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { orElse, UsageError } from '#foundation';
 import type { RunningService } from '#interfaces';
 
@@ -27,7 +27,7 @@ type TemplateFile = Omit<TestCommand, 'prefix'> & Readonly<{ prefix: Prefix | un
 
 export const templatesFolder = '/opt/antithesis/test/v1';
 
-/** The test commands in the files that the services have now. @throws UsageError unless a template can run */
+/** The test commands in the files that the services have now; none: a service is the workload. @throws UsageError if no template can run */
 export function testCommands(services: readonly RunningService[]): readonly TestCommand[] {
   const commands = services.flatMap(filesOf).flatMap(({ prefix, isExecutable, ...file }) => {
     if (prefix === undefined) return [];
@@ -36,10 +36,11 @@ export function testCommands(services: readonly RunningService[]): readonly Test
       `the test command ${file.path} of ${file.service.name} is not executable. Use "chmod +x", or give it the prefix helper_.`,
     );
   });
-  if (commands.some(isLoad)) return commands;
+  const holder = services.find((service) => existsSync(service.pathOf(templatesFolder)));
+  if (commands.some(isLoad) || holder === undefined) return commands;
   throw new UsageError(
     commands.length === 0
-      ? `no service has a test command. Put one into ${templatesFolder}/NAME/ of an image or a volume, such as parallel_driver_write.`
+      ? `no service has a test command. Put one into ${templatesFolder}/NAME/ of ${holder.name}, such as parallel_driver_write. If a service is the workload, remove ${templatesFolder}.`
       : `no test template has a driver or an anytime_ command. Add one to ${templatesFolder}/${commands[0]?.template}/.`,
   );
 }

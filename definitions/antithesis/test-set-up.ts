@@ -2,10 +2,11 @@ import { seededRng } from '#foundation';
 import { assertionRecords, exitText } from '#harness/environments';
 import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, startCluster } from '#harness/runner';
-import type { Cluster, FaultInjector, RunningService, UnexpectedExit } from '#interfaces';
+import type { Cluster, FaultInjector, RunningService, SeenSetUp, UnexpectedExit } from '#interfaces';
 import { performFaults } from '#nemesis';
 import { CommandRuns } from './command-runs.ts';
 import { runTemplate } from './run-template.ts';
+import { runWithoutTemplate } from './run-without-template.ts';
 import { hasFailed, isSuccess, SetUpServices } from './set-up-services.ts';
 import { ignoredFiles } from './test-commands.ts';
 
@@ -15,7 +16,7 @@ const readyTimeoutMs = 20_000;
 export async function testSetUp(run: StoredRun, execution: RunExecution): Promise<void> {
   const { plan, stop: signal, observe } = execution;
   const { directory } = run.files;
-  using services = new SetUpServices();
+  using services = new SetUpServices(plan.nodes);
   observe({ kind: 'phase', phase: 'start' });
   await using started = await startSetUp(run, execution, services);
   const cluster = withJobs(started, services);
@@ -28,17 +29,23 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   const surroundings = { cluster, recorder, signal, calm: services.stopFaults.calm, readyTimeoutMs, isVirtual: true };
   const over = new AbortController();
   const serving = services.stopFaults.serve(clock, over.signal);
-  await runTemplate(services.commands, {
-    plan,
-    runs,
-    endFirstHalf: (halfNs) => services.output.endFirstHalf(halfNs),
-    performFaults: () => performFaults(plan, surroundings),
-    clock,
-    rng,
-    signal,
-  });
-  over.abort();
-  await serving;
+  const test = { plan, performFaults: () => performFaults(plan, surroundings), clock, signal };
+  let progress: Pick<SeenSetUp, 'secondHalf' | 'withoutCommands'>;
+  try {
+    if (services.commands.length === 0) progress = { withoutCommands: await runWithoutTemplate(services, test) };
+    else {
+      await runTemplate(services.commands, {
+        ...test,
+        runs,
+        rng,
+        endFirstHalf: (halfNs) => services.output.endFirstHalf(halfNs),
+      });
+      progress = { secondHalf: services.output.secondHalf() };
+    }
+  } finally {
+    over.abort();
+    await serving;
+  }
 
   // The stop of the nodes is no part of the test, so what it does to other services does not count.
   observe({ kind: 'phase', phase: 'collect' });
@@ -62,7 +69,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
       commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
       ignored: ignoredFiles(services.all),
       ended: ended.map(({ name }) => name),
-      secondHalf: services.output.secondHalf(),
+      ...progress,
     },
     unexpectedExits,
     ...(deviations.length > 0 && { mishaps: deviations }),

@@ -10,7 +10,7 @@ import { auxiliaryVector } from './elf.ts';
 import { sdkLibrary, sdkLibraryPath } from './sdk-library.ts';
 
 /** The path of a descriptor begins with the root of its node. */
-const sdkOutput = new RegExp(`${places.run}/nodes/[^/]+/assertions/(?:[^/]+/)?\\w+\\.jsonl$`);
+const sdkOutput = new RegExp(`${places.run}/nodes/[^/]+/assertions/(?:[^/]+/)?\\w+\\.jsonl?$`);
 const variable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 
 /** By the origin of a root and the path. */
