@@ -32,8 +32,11 @@ async function run() {
   // The controller's container runs the bundles of the command that started it, whose bundler may be for another system.
   if (existsSync(checkout) && !process.env.BALLOTPROOF_CONTROLLER) await (await import(checkout.href)).readyCheckout();
   // Compiled code is kept, also for the nodes that a run starts: a second start is several times faster.
-  process.env.NODE_COMPILE_CACHE ??= join(tmpdir(), 'node-compile-cache');
-  module.enableCompileCache?.(process.env.NODE_COMPILE_CACHE);
+  // `doctor` leaves no files.
+  if (process.argv[2] !== 'doctor') {
+    process.env.NODE_COMPILE_CACHE ??= join(tmpdir(), 'node-compile-cache');
+    module.enableCompileCache?.(process.env.NODE_COMPILE_CACHE);
+  }
   const { main } = await import('../dist/cli/main.js');
   const status = await main(process.argv.slice(2));
   process.stdout.write('', () => process.exit(status)); // only once all that went into a pipe has left

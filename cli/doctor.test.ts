@@ -47,11 +47,10 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   expect(lines).toContain('etcd ok etcd Version: 3.4.23');
 });
 
-test('does not call Docker ok if Node does not start in the image', async () => {
-  await using _engine = await StandInEngine.start({
-    'POST /build': () => ({ lines: [{ stream: 'libatomic.so.1: not found' }, { error: 'a non-zero code: 86' }] }),
-  });
+test('builds, pulls and removes no image, and does not call Docker ok without one', async () => {
+  await using engine = await StandInEngine.start({ 'GET /images/json': () => ({ body: [] }) });
   const { stdout } = await callBallotproof('doctor');
-  expect(stdout).toMatch(/node image +absent +Node .* does not start .*libatomic/);
-  expect(stdout).toMatch(/environment docker +absent +see "node image"/);
+  expect(engine.requests.filter(({ method }) => method !== 'GET')).toEqual([]);
+  for (const what of ['node image', 'packet filter', 'environment docker'])
+    expect(stdout).toMatch(new RegExp(`${what} +untried `));
 });

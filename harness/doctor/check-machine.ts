@@ -9,7 +9,7 @@ import { exitText } from '../environments/exit.ts';
 import {
   composeRemedy,
   type Engine,
-  ensureNodeImage,
+  existingNodeImage,
   findCompose,
   findEngine,
   hasProc,
@@ -26,20 +26,17 @@ import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import { environments } from '../runner/environment-named.ts';
 
-/** `absent`: only some features need it. `missing`: nothing works without it. */
-export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent'; detail: string }>;
+/** `absent`: only some features need it. `missing`: nothing works without it. `untried`: trying it would change the machine. */
+export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent' | 'untried'; detail: string }>;
 
 const addresses = 'container addresses';
 
 /**
  * Finds out which environments work on this machine and how to enable the others. `builtInSimulation`: the simulator of the built-in node.
- * `say` receives lines of progress.
+ * It changes nothing: each probe removes what it has created.
  */
-export async function checkMachine(
-  builtInSimulation: Environment,
-  say: (line: string) => void,
-): Promise<readonly Requirement[]> {
-  const ofEngine = await checkEngine(say);
+export async function checkMachine(builtInSimulation: Environment): Promise<readonly Requirement[]> {
+  const ofEngine = await checkEngine();
   return [
     { what: 'node', state: 'ok', detail: process.version },
     checkProc(),
@@ -63,24 +60,26 @@ function checkProc(): Requirement {
 }
 
 /** The container engine and its node image, which only `--environment docker` needs. */
-async function checkEngine(say: (line: string) => void): Promise<readonly Requirement[]> {
+async function checkEngine(): Promise<readonly Requirement[]> {
   const found = await findEngine();
   if (!isEngine(found))
     return [{ what: 'container engine', state: 'absent', detail: `${found.reason}. ${found.remedy}` }];
   const { version, apiVersion, kernel, architecture } = found;
   const detail = `${version}, API ${apiVersion}, kernel ${kernel}, ${architecture}`;
-  return [{ what: 'container engine', state: 'ok', detail }, ...(await checkImage(found, say))];
+  return [{ what: 'container engine', state: 'ok', detail }, ...(await checkImage(found))];
 }
 
-/** Builds the image if necessary: only that shows whether this Node works in it, and the other checks need a container. */
-async function checkImage(engine: Engine, say: (line: string) => void): Promise<readonly Requirement[]> {
+/** The other checks need a container. They test the machine, so an image of other sources serves them too. */
+async function checkImage(engine: Engine): Promise<readonly Requirement[]> {
   try {
-    const tag = await ensureNodeImage(engine, () => say('building the node image ...'));
-    return [
-      { what: 'node image', state: 'ok', detail: tag },
-      await checkPacketFilter(engine, tag),
-      await checkAddress(engine, tag),
-    ];
+    const image = await existingNodeImage(engine);
+    const ofImage: Requirement =
+      image?.isCurrent === true
+        ? { what: 'node image', state: 'ok', detail: image.tag }
+        : { what: 'node image', state: 'untried', detail: 'the first run in Docker builds it' };
+    if (image !== null) return [ofImage, await checkPacketFilter(engine, image.tag), await checkAddress(engine, image.tag)];
+    const detail = 'needs the node image; each run in Docker checks it';
+    return [ofImage, ...['packet filter', addresses].map((what): Requirement => ({ what, state: 'untried', detail }))];
   } catch (error) {
     return [{ what: 'node image', state: 'absent', detail: errorLine(error) }];
   }
@@ -112,7 +111,8 @@ async function checkEnvironments(
   ofEngine: readonly Requirement[],
   builtInSimulation: Environment,
 ): Promise<readonly Requirement[]> {
-  const lacking = ofEngine.find(({ state }) => state !== 'ok');
+  const lacking = ofEngine.find(({ state }) => state === 'absent');
+  const isUntried = ofEngine.some(({ state }) => state === 'untried');
   return Promise.all(
     [
       ...environments.filter((one) => !(one instanceof KubernetesEnvironment)),
@@ -121,14 +121,15 @@ async function checkEnvironments(
     ].map(async (environment): Promise<Requirement> => {
       const { available, remedies, faults, missing } = await environment.capabilities();
       const what = `environment ${environment.name}${environment === builtInSimulation ? ', built-in node' : ''}`;
-      if (available && traitsOf(environment.name).hasContainers && lacking !== undefined) {
+      const { hasContainers } = traitsOf(environment.name);
+      if (available && hasContainers && lacking !== undefined) {
         const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
         return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
       }
       return available
         ? {
             what,
-            state: 'ok',
+            state: hasContainers && isUntried ? 'untried' : 'ok',
             detail: [`faults: ${faults.map(faultWord).join(', ')}.`, ...remedies, ...missingText(missing)].join(' '),
           }
         : { what, state: 'absent', detail: remedies.join(' ') };
@@ -148,7 +149,7 @@ function missingText(missing: Readonly<Record<string, string>>): readonly string
   const byReason = Map.groupBy(Object.entries(missing), ([, reason]) => reason);
   return Array.from(
     byReason,
-    ([reason, words]) => `No ${words.map(([kind]) => faultWord(kind)).join(' and ')}: ${reason}.`,
+    ([reason, words]) => `No ${words.map(([kind]) => faultWord(kind)).join(', ')}: ${reason}.`,
   );
 }
 

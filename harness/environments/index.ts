@@ -15,7 +15,7 @@ export { DockerEnvironment } from './docker/docker-environment.ts';
 export { engineOrThrow } from './docker/engine.ts';
 export type { Engine } from './docker/index.ts';
 export {
-  ensureNodeImage,
+  existingNodeImage,
   findEngine,
   isEngine,
   missingTunnels,

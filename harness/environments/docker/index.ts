@@ -9,7 +9,7 @@
 export { DockerEnvironment } from './docker-environment.ts';
 export { endDockerFaults } from './end-faults.ts';
 export { type Engine, findEngine, isEngine } from './engine.ts';
-export { ensureNodeImage } from './node-image.ts';
+export { ensureNodeImage, existingNodeImage } from './node-image.ts';
 export { workingPacketFilter } from './packet-filter.ts';
 export { reachContainers } from './reach-containers.ts';
 export { missingTunnels } from './relay/relayed-links.ts';

@@ -46,7 +46,7 @@ export async function ensureNodeImage(
   const { docker, architecture } = engine;
   const builds = await possibleBuilds(engine, givenBase);
   for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return tag;
-  let problem = `the image needs Node for linux ${architecture}`;
+  let problem = needsNode(architecture);
   if (builds.length > 0) announce();
   for (const build of builds) {
     const { tag, base, node } = build;
@@ -67,6 +67,28 @@ export async function ensureNodeImage(
     problem = `Node ${node.version} (${node.binary}) does not start in ${base} (${complaint.output.join(' | ')})`;
   }
   throw new OperatingError('IMAGE_NOT_BUILT', `${problem}: ${nodeRemedy(architecture)}.`);
+}
+
+/**
+ * The image for nodes, without building it. `isCurrent` false: it is of other sources or another Node. Null: the engine has none.
+ * @throws OperatingError IMAGE_NOT_BUILT if no Node fits the engine
+ */
+export async function existingNodeImage(engine: Engine): Promise<Readonly<{ tag: string; isCurrent: boolean }> | null> {
+  const { docker, architecture } = engine;
+  const builds = await possibleBuilds(engine);
+  if (builds.length === 0)
+    throw new OperatingError('IMAGE_NOT_BUILT', `${needsNode(architecture)}: ${nodeRemedy(architecture)}.`);
+  for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return { tag, isCurrent: true };
+  const others = await docker.listImages({ filters: { label: [`${imageLabel}=node`] } });
+  const tag = others
+    .toSorted((one, other) => other.Created - one.Created)
+    .flatMap(({ RepoTags }) => RepoTags ?? [])
+    .find((name) => name.startsWith(`${repository}:`));
+  return tag === undefined ? null : { tag, isCurrent: false };
+}
+
+function needsNode(architecture: string): string {
+  return `the image needs Node for linux ${architecture}`;
 }
 
 type ImageBuild = Readonly<{

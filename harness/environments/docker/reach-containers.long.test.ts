@@ -27,6 +27,7 @@ function closeRoute(): void {
 
 describe.skipIf(isDockerAbsent || process.getuid?.() !== 0)('without a route to containers (needs root)', () => {
   test('doctor says so', async () => {
+    await ensureNodeImage(await engineOrThrow());
     useOwnSubnet();
     closeRoute();
     const { stdout } = await callBallotproof('doctor');
