@@ -50,7 +50,7 @@ test('prints the packet filter that works in containers, and finds etcd on archi
 test('builds, pulls and removes no image, and does not call Docker ok without one', async () => {
   await using engine = await StandInEngine.start({ 'GET /images/json': () => ({ body: [] }) });
   const { stdout } = await callBallotproof('doctor');
-  expect(engine.requests.filter(({ method }) => method !== 'GET')).toEqual([]);
+  expect(engine.requests.filter(({ method }) => !['GET', 'HEAD'].includes(method))).toEqual([]);
   for (const what of ['node image', 'packet filter', 'environment docker'])
     expect(stdout).toMatch(new RegExp(`${what} +untried `));
 });

@@ -84,6 +84,28 @@ describe.skipIf(isSupervisorAbsent || isBrowserAbsent || ['cc', 'gdb', 'tshark']
       expect(await page.locator('img').count()).toBe(0);
       await page.locator('#msg-text').fill('forgets write 2');
       expect(await page.locator('.msg-row:not(.msg-fault)').first().textContent()).toContain('log:2 forgets write 2');
+
+      // With 25 clients, it fits a laptop's screen, and the last row shows its whole text.
+      const rows = Array.from({ length: 25 }, (_, at) => ({
+        atMs: at,
+        endMs: at + 1,
+        kind: 'message',
+        lane: `client ${at}`,
+        to: 'n5',
+        isBlamed: at < 9,
+        text: 'field:1234 '.repeat(18),
+      }));
+      const data = JSON.stringify({ lanes: ['n1', 'n2', 'n3', 'n4', 'n5'], rows, openAtMs: 0 });
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await page.setContent(
+        readFileSync(join(run, 'report.html'), 'utf8').replace(/(?<=id="message-data"[^>]*>)[^<]*/, data),
+      );
+      expect(await page.locator('.msg-row').count()).toBe(25);
+      for (const part of [page.locator('.msg-row').last(), page.locator('.msg-row span').last()]) {
+        const { x = 0, width = Number.NaN } = (await part.boundingBox()) ?? {};
+        expect(x + width).toBeLessThan(1366);
+        expect(await part.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(5);
+      }
     });
 
     test('stops in the call that sends the wrong answer, and in the one that writes a log line', async () => {

@@ -77,7 +77,8 @@ async function checkImage(engine: Engine): Promise<readonly Requirement[]> {
       image?.isCurrent === true
         ? { what: 'node image', state: 'ok', detail: image.tag }
         : { what: 'node image', state: 'untried', detail: 'the first run in Docker builds it' };
-    if (image !== null) return [ofImage, await checkPacketFilter(engine, image.tag), await checkAddress(engine, image.tag)];
+    if (image !== null)
+      return [ofImage, await checkPacketFilter(engine, image.tag), await checkAddress(engine, image.tag)];
     const detail = 'needs the node image; each run in Docker checks it';
     return [ofImage, ...['packet filter', addresses].map((what): Requirement => ({ what, state: 'untried', detail }))];
   } catch (error) {

@@ -1,5 +1,5 @@
+import { textOf } from './formats/value.ts';
 import type { Message } from './messages.ts';
-import { textOf } from './payload-text.ts';
 
 /** A series needs so many messages. */
 const seriesMin = 4;

@@ -1,9 +1,9 @@
 import { firstWhere } from '#foundation';
-import { textOf } from './payload-text.ts';
+import { textOf } from './formats/value.ts';
 import type { Row } from './timeline.ts';
 
 /** `body`: the start of its bytes, as text, or else in base64. `size`: of all its bytes. */
-export type PageRow = Omit<Row, 'data'> & Readonly<{ body?: string; isBinary?: true; size?: number }>;
+export type PageRow = Omit<Row, 'data' | 'caption'> & Readonly<{ body?: string; isBinary?: true; size?: number }>;
 
 /** The part of a timeline that the page has. `lanes`: the hosts, in their order. */
 export type PageMessages = Readonly<{
@@ -45,7 +45,8 @@ export function pageMessages(all: readonly Row[], lanes: readonly string[], focu
 }
 
 function around(rows: readonly Row[], focusMs: number, budget: number): readonly Row[] {
-  const costOf = (row: Row | undefined): number => rowBytes + 1.4 * Math.min(row?.data?.length ?? 0, bodyBytesMax);
+  const costOf = (row: Row | undefined): number =>
+    rowBytes + (row?.fields?.length ?? 0) + 1.4 * Math.min(row?.data?.length ?? 0, bodyBytesMax);
   let from = firstWhere(0, rows.length, (at) => (rows[at]?.atMs ?? 0) > focusMs);
   let to = from;
   let used = 0;
@@ -56,7 +57,7 @@ function around(rows: readonly Row[], focusMs: number, budget: number): readonly
   return rows.slice(from, to);
 }
 
-function pageRow({ data, ...row }: Row): PageRow {
+function pageRow({ data, caption: _caption, ...row }: Row): PageRow {
   if (data === undefined) return row;
   const text = textOf(data)?.slice(0, bodyBytesMax);
   return {

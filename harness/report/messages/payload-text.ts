@@ -1,14 +1,8 @@
-import { isUtf8 } from 'node:buffer';
 import { visibleText } from '#foundation';
+import { textOf } from './formats/value.ts';
 
 const labelLength = 160;
 const readBytes = 2048;
-
-/** Null: the bytes are no text. */
-export function textOf(data: Buffer): string | null {
-  const text = isUtf8(data) ? data.toString() : null;
-  return text === null || /[^\P{Cc}\t\n\r]/u.test(text) ? null : text;
-}
 
 /** The bytes in one short line. A text loses the headers of HTTP. */
 export function labelOf(data: Buffer): string {

@@ -24,6 +24,11 @@ export type Row = Readonly<{
   /** When a message arrived or a sync ended; null: never. */
   endMs?: number | null;
   data?: Buffer;
+  /** The part of `text` before the label of `data`. Absent: `data` is not the whole payload. */
+  caption?: string;
+  /** The format of `data`, and its fields if `text` has no room for all. */
+  format?: string;
+  fields?: string;
   isBlamed?: true;
 }>;
 
@@ -66,7 +71,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
       text: data.length > 0 ? labelOf(data) : kind === 'SYN' ? `connects to port ${message.toPort}` : kind,
       endMs: arrivedNs === null ? null : arrivedNs / 1e6,
       ...(fate !== '' && { fate }),
-      ...(data.length > 0 && { data }),
+      ...(data.length > 0 && { data, caption: '' }),
       ...blame(operation),
     };
   };
@@ -137,11 +142,13 @@ function eventRow(event: NodeEvent, lane: string): Row {
       ...(!event.isDone && { fate: 'did not succeed' }),
     };
   const data = Buffer.from(event.data, 'base64');
+  const caption = `write ${event.size} bytes to ${path}: `;
   return {
     atMs,
     lane,
     kind: 'disk',
-    text: `write ${event.size} bytes to ${path}: ${labelOf(data)}`,
+    text: `${caption}${labelOf(data)}`,
     data,
+    ...(data.length === event.size && { caption }),
   };
 }

@@ -9,6 +9,7 @@ import { type PageMessages, pageMessages } from './page-messages.ts';
 import { pcapngBlocks } from './pcapng.ts';
 import { readCapture } from './read-capture.ts';
 import { type Row, timelineOf } from './timeline.ts';
+import { withFields } from './with-fields.ts';
 
 /** `aroundMs`: the time at which the page opens (default: that of the violation). */
 type Parts = Readonly<{
@@ -26,11 +27,13 @@ export async function writeMessages(
   if (!existsSync(files.capture)) return null;
   const capture = await readCapture(files.capture);
   const operations = pairOps(ops);
-  const rows = timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+  const timeline = timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+  const focusMs = aroundMs ?? timeline.findLast(({ isBlamed }) => isBlamed)?.atMs ?? logs?.openAtMs ?? 0;
+  const rows = withFields(timeline, focusMs);
   await pipeline(pcapngBlocks(capture), createWriteStream(files.packets));
   await pipeline(timelineLines(rows), createWriteStream(files.text));
   const lanes = capture.hosts.slice(0, -1).map(({ name }) => name);
-  return pageMessages(rows, lanes, aroundMs ?? rows.findLast(({ isBlamed }) => isBlamed)?.atMs ?? logs?.openAtMs ?? 0);
+  return pageMessages(rows, lanes, focusMs);
 }
 
 /** The lines of `messages.txt`. Those of the violation begin with `!`. */

@@ -14,27 +14,39 @@ const boxes = new Map(
   ['heartbeat', 'routine', 'disk', 'log'].map((kind) => [kind, part(`msg-${kind}`) as HTMLInputElement]),
 );
 const listedMax = 400;
-const rowHeight = 20;
-const timeWidth = 72;
-const nodeWidth = 64;
-const clientWidth = 30;
+const timeWidth = 66;
+const clientWidth = 34;
+/** More clients share a lane. */
+const clientLanesMax = 5;
+const letterWidth = 7;
+/** With this limit, the text has more than half of a laptop's screen. */
+const nodesWidthMax = 380;
+const nodeWidth = Math.min(
+  nodesWidthMax / nodes.length,
+  Math.max(44, ...nodes.map(({ length }) => letterWidth * (length + 1))),
+);
+/** From the top of a row to the middle of its first line. */
+const lineMiddle = 10;
 
 let entries: readonly Entry[] = [];
 let first = 0;
 let anchorMs = openAtMs;
+let redraw = (): void => undefined;
 
-for (const node of nodes) choice.add(new Option(node));
+for (const lane of [...nodes, ...clientsIn(rows)]) choice.add(new Option(lane));
 for (const input of [filter, choice, ...boxes.values()]) input.addEventListener('input', choose);
 part('msg-earlier').addEventListener('click', () => listAround(first));
 part('msg-later').addEventListener('click', () => listAround(first + listedMax));
 part('msg-open').addEventListener('click', () => goTo(openAtMs));
 choose();
+// Rows wrap, so the arrows move when the width changes.
+new ResizeObserver(() => redraw()).observe(part('msg-rows'));
 
 /** A search also finds what is folded. Faults always stay, because they explain the rest. */
 function choose(): void {
   const wanted = filter.value.toLowerCase();
   const isFound = (row: PageRow): boolean =>
-    `${row.text}\n${row.fate ?? ''}\n${bodyOf(row)}`.toLowerCase().includes(wanted);
+    `${row.text}\n${row.fate ?? ''}\n${row.fields ?? ''}\n${bodyOf(row)}`.toLowerCase().includes(wanted);
   const isOfNode = ({ lane, to }: PageRow): boolean =>
     choice.value === '' || lane === choice.value || to === choice.value;
   const chosen: Entry[] = [];
@@ -63,44 +75,71 @@ function goTo(atMs: number): void {
   );
 }
 
-/** Lists the entries around one, and scrolls to it. Only clients that occur in them get a lane. */
+/** Lists the entries around one, and scrolls to it. */
 function listAround(at: number): void {
   first = Math.max(0, Math.min(at - listedMax / 2, entries.length - listedMax));
   const listed = entries.slice(first, first + listedMax);
-  const others = new Set(
-    listed.flatMap(({ row: { lane, to } }) => [lane ?? [], to ?? []].flat()).filter((lane) => !nodes.includes(lane)),
-  );
-  const clients = [...others].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
-  const nodesFrom = timeWidth + clients.length * clientWidth;
-  const places = new Map([
-    ...clients.map((lane, place) => [lane, timeWidth + (place + 0.5) * clientWidth] as const),
-    ...nodes.map((lane, place) => [lane, nodesFrom + (place + 0.5) * nodeWidth] as const),
-  ]);
-  const width = nodesFrom + nodes.length * nodeWidth;
-  const names = [...places].map(([lane, x]) => {
-    const name = shape('text', '', { x, y: 16 });
-    name.textContent = lane.replace('client ', 'c').replace(/^controller$/, 'ctl');
-    return name;
+  const lanes = lanesOf(listed.map(({ row }) => row));
+  const places = new Map<string, number>();
+  let width = timeWidth;
+  const names = lanes.map(({ name, members, laneWidth }, place) => {
+    const x = width + laneWidth / 2;
+    width += laneWidth;
+    for (const member of members) places.set(member, x);
+    // The names of narrow lanes alternate between two lines.
+    const isNarrow = laneWidth < letterWidth * name.length;
+    const letters = Math.max(3, Math.floor((2 * laneWidth) / letterWidth));
+    const label = shape('text', '', { x, y: isNarrow ? 10 + 11 * (place % 2) : 16 });
+    label.textContent = name.length > letters ? `…${name.slice(1 - letters)}` : name;
+    label.appendChild(shape('title', '', {})).textContent = members.join(', ');
+    return label;
   });
-  part('msg-head').setAttribute('width', String(width));
+  const lines = listed.map((entry) => textRow(entry, width));
   part('msg-head').replaceChildren(...names);
-  part('msg-rows').replaceChildren(...listed.map((entry) => textRow(entry, width)));
-  draw(listed, places, width);
+  part('msg-rows').replaceChildren(...lines);
   part('msg-earlier').hidden = first === 0;
   part('msg-later').hidden = first + listedMax >= entries.length;
-  view.scrollTop = (at - first + 4) * rowHeight - view.clientHeight * 0.8;
+  redraw = () => draw(listed, { places, width, tops: lines.map(({ offsetTop }) => offsetTop) });
+  redraw();
+  view.scrollTop = (lines[at - first]?.offsetTop ?? 0) + 80 - view.clientHeight * 0.8;
 }
 
-function draw(listed: readonly Entry[], places: ReadonlyMap<string, number>, width: number): void {
-  const height = listed.length * rowHeight;
+type Lane = Readonly<{ name: string; members: readonly string[]; laneWidth: number }>;
+
+/** Of many clients, only those of the violation get a lane of their own. Each row names its client. */
+function lanesOf(listed: readonly PageRow[]): readonly Lane[] {
+  const clients = clientsIn(listed);
+  const blamed = clientsIn(listed.filter(({ isBlamed }) => isBlamed));
+  const own = clients.length <= clientLanesMax ? clients : blamed.slice(0, clientLanesMax - 1);
+  const others = clients.filter((client) => !own.includes(client));
+  const shortName = (client: string): string => client.replace('client ', 'c').replace(/^controller$/, 'ctl');
+  return [
+    ...(others.length === 0 ? [] : [{ name: 'clients', members: others, laneWidth: 52 }]),
+    ...own.map((client) => ({ name: shortName(client), members: [client], laneWidth: clientWidth })),
+    ...nodes.map((name) => ({ name, members: [name], laneWidth: nodeWidth })),
+  ];
+}
+
+function clientsIn(some: readonly PageRow[]): readonly string[] {
+  const lanes = new Set(some.flatMap(({ lane, to }) => [lane ?? [], to ?? []].flat()));
+  return [...lanes]
+    .filter((lane) => !nodes.includes(lane))
+    .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+}
+
+/** `places`: the middle of each lane. `tops`: the top of each row. */
+type Layout = Readonly<{ places: ReadonlyMap<string, number>; width: number; tops: readonly number[] }>;
+
+function draw(listed: readonly Entry[], { places, width, tops }: Layout): void {
+  const height = part('msg-rows').offsetHeight;
   // An end lies between the rows that come before and after it.
   const yAt = (timeMs: number, from: number): number => {
     const next = listed.findIndex(({ row }, place) => place > from && row.atMs >= timeMs);
-    return next < 0 ? (first + listedMax < entries.length ? height + 200 : height - 2) : next * rowHeight + 4;
+    return next < 0 ? (first + listedMax < entries.length ? height + 200 : height - 2) : (tops[next] ?? 0) + 4;
   };
   const shapes = listed.flatMap(({ row, folded }, place): readonly Element[] => {
     const x = places.get(row.lane ?? '');
-    const y = (place + 0.5) * rowHeight;
+    const y = (tops[place] ?? 0) + lineMiddle;
     const style = styleOf(row);
     if (folded > 0) return [];
     if (x === undefined) return [shape('line', style, { x1: timeWidth, y1: y, x2: width - 6, y2: y })];
@@ -124,7 +163,7 @@ function draw(listed: readonly Entry[], places: ReadonlyMap<string, number>, wid
   const lines = part('msg-lines');
   for (const [name, value] of Object.entries({ width, height })) lines.setAttribute(name, String(value));
   lines.replaceChildren(
-    ...[...places.values()].map((x) => shape('line', 'lane', { x1: x, y1: 0, x2: x, y2: height })),
+    ...[...new Set(places.values())].map((x) => shape('line', 'lane', { x1: x, y1: 0, x2: x, y2: height })),
     ...shapes,
   );
 }
@@ -134,11 +173,12 @@ function textRow({ row, folded }: Entry, width: number): HTMLElement {
   const time = line.appendChild(document.createElement('span'));
   [time.textContent, time.style.width] = [(row.atMs / 1000).toFixed(4), `${width}px`];
   line.className = `msg-row ${folded > 0 ? 'msg-folded' : styleOf(row)}`;
-  if (folded > 0) line.append(`${folded} heartbeat${folded === 1 ? '' : 's'}`);
+  const text = line.appendChild(document.createElement('span'));
+  if (folded > 0) text.append(`${folded} heartbeat${folded === 1 ? '' : 's'}`);
   else {
-    line.append(`${placeOf(row)}  `);
-    if (row.endMs !== undefined) line.appendChild(document.createElement('i')).textContent = `${delayOf(row)}  `;
-    line.append(row.text);
+    text.append(`${placeOf(row)}  `);
+    if (row.endMs !== undefined) text.appendChild(document.createElement('i')).textContent = `${delayOf(row)}  `;
+    text.append(row.text);
   }
   line.tabIndex = 0;
   for (const event of ['click', 'focus']) line.addEventListener(event, () => show(row, line));
@@ -146,7 +186,7 @@ function textRow({ row, folded }: Entry, width: number): HTMLElement {
 }
 
 function show(row: PageRow, line: HTMLElement): void {
-  const { atMs, text, body, isBinary, size = 0 } = row;
+  const { atMs, text, body, isBinary, size = 0, format, fields = text } = row;
   anchorMs = atMs;
   view.querySelector('[aria-current]')?.removeAttribute('aria-current');
   line.setAttribute('aria-current', 'true');
@@ -157,9 +197,11 @@ function show(row: PageRow, line: HTMLElement): void {
     placeOf(row),
     delayOf(row),
     body === undefined ? '' : `${size} bytes`,
+    format,
   ];
+  const decoded = format === undefined ? '' : `\n${fields}`;
   part('msg-detail').textContent =
-    `${facts.filter(Boolean).join(', ')}\n\n${body === undefined ? text : isBinary ? hexDump(bytes) : bytes}${cut}`;
+    `${facts.filter(Boolean).join(', ')}${decoded}\n\n${body === undefined ? text : isBinary ? hexDump(bytes) : bytes}${cut}`;
 }
 
 function hexDump(bytes: string): string {

@@ -1,0 +1,46 @@
+import { visibleText } from '#foundation';
+import { decodePayload, payloadBytesMax } from './formats/decode-payload.ts';
+import { valuesLine, valuesLines } from './formats/value-text.ts';
+import type { Row } from './timeline.ts';
+
+/** Two lines of the diagram. */
+const labelLength = 200;
+const fieldsLengthMax = 4000;
+/** Limits the time of decoding to some seconds. A payload counts at least `rowBytes`, or more if the search for a format fails. */
+const work = { budgetBytes: 12_000_000, rowBytes: 50, failureBytes: 250 } as const;
+
+/** Shows the fields of payloads with a known format. Of a long run it decodes those that are nearest to `focusMs`. */
+export function withFields(rows: readonly Row[], focusMs: number): readonly Row[] {
+  const distance = ({ atMs }: Row): number => Math.abs(atMs - focusMs);
+  const whole = rows.filter(({ caption }) => caption !== undefined);
+  const decoded = new Map<Row, Row>();
+  let usedBytes = 0;
+  for (const row of whole.toSorted((one, other) => distance(one) - distance(other))) {
+    const { data, caption = '' } = row;
+    if (data === undefined || usedBytes > work.budgetBytes) break;
+    const found = fieldsOf(data);
+    usedBytes += Math.min(data.length, payloadBytesMax) + (found === null ? work.failureBytes : work.rowBytes);
+    if (found !== null) decoded.set(row, { ...row, ...found, text: `${caption}${found.text}` });
+  }
+  return rows.map((row) => decoded.get(row) ?? row);
+}
+
+/** The fields in one short line, and in indented lines if that line does not have them all. Null: the format is not known. */
+export function fieldsOf(data: Buffer): Readonly<{ format: string; text: string; fields?: string }> | null {
+  const decoded = decodePayload(data);
+  if (decoded === null) return null;
+  const { format, values } = decoded;
+  const flat = valuesLine(values, Number.POSITIVE_INFINITY);
+  if (flat.length <= labelLength) return { format, text: visibleText(flat) };
+  let lines = '';
+  for (const line of valuesLines(values)) {
+    lines += `${line}\n`;
+    if (lines.length > fieldsLengthMax) break;
+  }
+  const text = shown(valuesLine(values, labelLength), 1.2 * labelLength);
+  return { format, text, fields: shown(lines.trimEnd(), fieldsLengthMax) };
+}
+
+function shown(text: string, length: number): string {
+  return visibleText(text.length > length ? `${text.slice(0, length)}…` : text);
+}
