@@ -1,13 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
 import { identifyProcess, isAlive, type ProcessIdentity } from '../../injectors/process-identity.ts';
-import { ownedFileName } from './owned-processes.ts';
+import { ownedFileName, privateFolderOf } from './owned-processes.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
 import { asAnotherUser, foreignUser, isRoot } from './testing/as-another-user.ts';
 
@@ -45,6 +45,14 @@ describe('removing leftovers', () => {
     expect(Object.values(pids).map(identifyProcess)).toEqual([null, null, null]);
     expect(existsSync(join(runDirectory, ownedFileName))).toBe(false);
     expect((await removeLeftOvers(store)).removed).toEqual([]);
+  });
+
+  test('removes the files that a killed run had outside the store', async () => {
+    await killController((await startController()).controller);
+    const [, mark = ''] = /"mark":"([^"]+)"/.exec(await readFile(join(runDirectory, ownedFileName), 'utf8')) ?? [];
+    await mkdir(privateFolderOf(mark));
+    await removeLeftOvers(store);
+    expect(existsSync(privateFolderOf(mark))).toBe(false);
   });
 
   test('leaves a run alone while its controller is alive', async () => {
