@@ -65,3 +65,9 @@ test('the new program has to reach each place that the failing run has struck', 
   expect(retestVerdict(passed, cured, 'stale', places)).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
   expect(retestVerdict({ ...passed, struck: ['key'] }, cured, 'stale', places).outcome).toBe('fixed');
 });
+
+test('a lost fault is named before the check that depends on it', () => {
+  const before = { ...runs.failed, proved: ['check:replica hashes', 'fault:compact'] };
+  const all = Array.from({ length: 7 }, () => ({ before, now: { ...passed, proved: [] } }));
+  expect(retestVerdict(passed, all, 'stale').sentence).toContain('the fault "compact"');
+});

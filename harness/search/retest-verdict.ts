@@ -1,6 +1,6 @@
 import type { VerdictKind } from '#checker';
 import { counted } from '#foundation';
-import { subjectText } from '../judge/proofs.ts';
+import { faultSubject, subjectText } from '../judge/proofs.ts';
 import type { Attempt } from './search.ts';
 import { outcomeOf, type Tally, tallyOf } from './tally.ts';
 
@@ -96,7 +96,9 @@ export function retestVerdict(
  * summed. Null: the new program has proved about as much as the old one.
  */
 function lostProof(pairs: readonly Pair[]): string | null {
-  for (const subject of new Set(pairs.flatMap(({ before }) => before.proved))) {
+  const subjects = pairs.flatMap(({ before }) => before.proved);
+  // A check may have nothing to see because a fault is gone, so the faults come first.
+  for (const subject of new Set([...subjects.filter((one) => one.startsWith(faultSubject(''))), ...subjects])) {
     const count = (side: keyof Pair): number => pairs.filter((pair) => pair[side].proved.includes(subject)).length;
     const was = count('before');
     const is = count('now');
