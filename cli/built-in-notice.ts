@@ -6,17 +6,19 @@ const onlyBuiltIn = 'Testing the built-in node. To test your own system, use "hu
 let withdraw: (() => void) | undefined;
 
 /** Announces that a parsed command tests the built-in node, if its command line shows that. */
-export function announceBuiltIn(command: Command): void {
+export async function announceBuiltIn(command: Command): Promise<void> {
   const name = command.name();
-  if (command.parent?.name() === 'maelstrom' || !choosesBuiltIn(command)) return;
-  if (['run', 'hunt', 'certify', 'measure'].includes(name)) sayFirst(ownSystem);
-  else if (['explore', 'mutants'].includes(name) || command.getOptionValue('run') === true) sayFirst();
+  if (command.parent?.name() === 'maelstrom') return;
+  if (['run', 'hunt', 'certify', 'measure'].includes(name)) {
+    if (await choosesBuiltIn(command)) sayFirst(ownSystem);
+  } else if (['explore', 'mutants'].includes(name) || command.getOptionValue('run') === true) sayFirst();
 }
 
 /** Whether a parsed command names no system of the user. */
-export function choosesBuiltIn(command: Command): boolean {
-  const { system = 'paxos', antithesis } = command.opts<{ system?: string; antithesis?: string }>();
-  return system === 'paxos' && antithesis === undefined;
+export async function choosesBuiltIn(command: Command): Promise<boolean> {
+  const { system, antithesis } = command.opts<{ system?: string; antithesis?: string }>();
+  const { systemNamed } = await import('#systems'); // other commands start faster without it
+  return antithesis === undefined && systemNamed(system).huntsScenarios;
 }
 
 /** Writes a line to stderr just before the next output. It waits, so that a refused command prints only its error. */

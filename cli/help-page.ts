@@ -4,7 +4,7 @@ import { builtInHeading } from './help-texts.ts';
 /** The parts of a help that commander does not know. Examples leave out the name of the program. */
 export type HelpPage = Readonly<{
   /** The command tests only the built-in node. */
-  isBuiltIn?: true;
+  testsBuiltIn?: true;
   /**
    * The arguments, options and commands that `--help` shows, each with shorter words or `true` (default: all that are not under
    * `builtInHeading` or in `rare`).
@@ -34,7 +34,7 @@ export function withHelp(command: Command, page: HelpPage): Command {
 }
 
 function helpText(command: Command, page: HelpPage, help: Help): string {
-  const { isBuiltIn, notes = [], details = [], statuses, example, condition, moreExamples = [] } = page;
+  const { testsBuiltIn, notes = [], details = [], statuses, example, condition, moreExamples = [] } = page;
   const isAll = command.optsWithGlobals<{ helpAll?: true }>().helpAll === true;
   const width = Math.min(help.helpWidth ?? widthMax, widthMax);
   help.helpWidth = width;
@@ -46,7 +46,7 @@ function helpText(command: Command, page: HelpPage, help: Help): string {
   const description = command.description().replace(/^./, (letter) => letter.toUpperCase());
   const blocks = [
     wrapped([
-      ...(isBuiltIn === true ? ['This command tests the built-in node, not your system.'] : []),
+      ...(testsBuiltIn === true ? ['This command tests the built-in node, not your system.'] : []),
       `Usage: ${usage}`,
       description.replace(/\.?$/, '.'),
     ]),

@@ -19,6 +19,7 @@ import {
 } from './help-texts.ts';
 import { say } from './print.ts';
 import { errorStatus } from './print-error.ts';
+import { showProgress } from './progress/show-progress.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
 import { withShippedFiles } from './shipped-files.ts';
 import { withVisibleText } from './visible-output.ts';
@@ -32,15 +33,21 @@ export async function main(argv: readonly string[]): Promise<number> {
   });
   let store = storeDefault;
   let command = program;
-  program.hook('preAction', (_program, named) => {
+  const progress = new AsyncDisposableStack();
+  program.hook('preAction', async (_program, named) => {
     store = named.opts<{ store?: string }>().store ?? store;
     command = named;
     refuseUnusedCluster(program, named);
-    announceBuiltIn(named);
+    const name = commandName(named);
+    if (slowCommands.test(name)) progress.use(await showProgress(name));
+    await announceBuiltIn(named);
   });
   using _full = endOnFullStore(() => store);
   try {
-    const parsed = program.parseAsync(withHelpLast(argv), { from: 'user' }).finally(withdrawNotice);
+    const parsed = (async (): Promise<void> => {
+      await using _progress = progress;
+      await program.parseAsync(withHelpLast(argv), { from: 'user' }).finally(withdrawNotice);
+    })();
     await parsed.catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
       const { engineOrThrow, OutsideOfCluster } = await import('#harness/environments');
@@ -62,6 +69,15 @@ export async function main(argv: readonly string[]): Promise<number> {
     await sendResult({ kind: 'error', sentence });
     return isUsage ? exitStatus.usage : errorStatus(error);
   }
+}
+
+const slowCommands =
+  /^(run|hunt|replay|shrink|retest|nightly|findings|maelstrom \w+|systems check|quorum (certify|measure|break))$/;
+
+/** Such as `systems check`. */
+function commandName(command: Command): string {
+  const { parent } = command;
+  return parent === null || parent.parent === null ? command.name() : `${commandName(parent)} ${command.name()}`;
 }
 
 /** A write may also fail in a timer, where nobody catches its error. */

@@ -30,7 +30,7 @@ export async function refuseWrongCommands(
     const objection = await objectionTo(command, async (parsed) => {
       await plan(parsed, own.has(command));
       trials?.set(command, await trialsOf(parsed));
-      if (choosesBuiltIn(parsed)) builtIn.add(command);
+      if (await choosesBuiltIn(parsed)) builtIn.add(command);
     });
     if (objection !== null) throw new UsageError(`${places.get(command)}: "${command}": ${objection}`);
   }

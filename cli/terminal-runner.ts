@@ -1,12 +1,14 @@
 import { keepFailingRun } from '#harness/environments';
+import { RunProgress } from '#harness/report';
+import type { RunEvent } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { withOwnersFiles } from '#harness/search';
 import { isWorker, sendVersion } from '#harness/subcommand';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
-import { showProgress } from './show-progress.ts';
+import { commandProgress, logOnly, logStep } from './progress/show-progress.ts';
 
-/** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: without progress. */
+/** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: a log gets no lines about the phases of a run. */
 export function terminalRunner(
   store: string,
   options?: InterruptsOptions & Readonly<{ isQuiet?: boolean }>,
@@ -16,19 +18,27 @@ export function terminalRunner(
   const runner: TestRunner = {
     stop,
     say,
+    log: logStep,
+    show: (progress) => commandProgress().show(progress),
     run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {
       await sendVersion(test.profile);
-      await using view = options?.isQuiet === true ? null : showProgress();
+      const progress = new RunProgress();
+      const end = commandProgress().begin({ plan: test.plan, progress });
       const run = await runAndReport(test, {
         store,
         ...rest,
         stop,
         abandon: AbortSignal.any([interrupts.abandon, abandon]),
         observe: (event) => {
-          view?.take(event);
+          progress.take(event);
+          if (options?.isQuiet !== true) sayPhase(event, progress);
           observe?.(event);
         },
+      }).catch((error: unknown) => {
+        end(null);
+        throw error;
       });
+      end(run.results.verdict);
       if (run.results.verdict === 'invalid') await keepFailingRun(run.files.directory);
       return run;
     },
@@ -39,4 +49,9 @@ export function terminalRunner(
     abandon: interrupts.abandon,
     [Symbol.dispose]: () => interrupts[Symbol.dispose](),
   };
+}
+
+function sayPhase(event: RunEvent, progress: RunProgress): void {
+  if (event.kind === 'opened') say(`files: ${event.directory}`);
+  if (event.kind === 'phase') logOnly(`${event.phase}${event.phase === 'heal' ? ` (${progress.line()})` : ''}`);
 }

@@ -3,6 +3,7 @@ import { type CertifyOptions, certifiedText, certify } from '#rollout';
 import { systemNamed } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
+import { commandProgress } from '../progress/show-progress.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { askedSystem } from './asked-system.ts';
 
@@ -15,7 +16,13 @@ export async function certifyCommand(file: string, options: CertifyCommandOption
   const circumstances = askedCircumstances(options, [candidate]);
   const source = await systemNamed(options.system).testSource(candidate, options);
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
-  const certified = await certify({ candidate, file, circumstances, options, source, signal: interrupts.stop, say });
+  const progress = commandProgress();
+  const tell = (line: string): void => {
+    say(line);
+    progress.show({ doing: `last: ${line}` });
+  };
+  const request = { candidate, file, circumstances, options, source, signal: interrupts.stop, say: tell };
+  const certified = await certify({ ...request, onTimeLimit: (timeLimitMs) => progress.show({ timeLimitMs }) });
   const text = certifiedText(certified);
   printResult(options, { ...certified.certificate, page: certified.page }, () => `${text}\n`);
   if (options.json === true) say(text);

@@ -211,7 +211,7 @@ const compareHelp: HelpPage = {
 };
 
 const breakHelp: HelpPage = {
-  isBuiltIn: true,
+  testsBuiltIn: true,
   rare: [...allSizes, '--on-broken-pick', '--schedule', '--up-to'],
   notes: [sizesNote],
   statuses:
@@ -220,7 +220,7 @@ const breakHelp: HelpPage = {
 };
 
 const changeHelp: HelpPage = {
-  isBuiltIn: true,
+  testsBuiltIn: true,
   statuses:
     '0 the quorums were changed, 1 the change was refused, for example as unsafe, 2 the outcome is unknown, 254 wrong usage',
   moreExamples: ['quorum change examples/grid-2x3.json --node 127.0.0.1:7003'],

@@ -5,7 +5,8 @@ import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/subcommand';
 import { type Clock } from '#interfaces';
 import { Interrupts } from '../interrupts.ts';
-import { clearLine, printResult, say } from '../print.ts';
+import { printResult, say } from '../print.ts';
+import { commandProgress } from '../progress/show-progress.ts';
 
 /** Exit status 0: no failure, 1: a failure, 2: a seed exceeded its time limit, or no run finished. */
 export async function huntCommand(
@@ -27,20 +28,12 @@ export async function huntCommand(
   return exitStatus[report.verdict];
 }
 
-const liveEveryMs = 250;
-const plainEveryMs = 10_000;
-
-/** Shows progress on stderr: as one updated line on a terminal, otherwise as a line every 10 seconds. */
 function showHunt(clock: Clock): HuntPlace['observe'] {
-  const { isTTY } = process.stderr;
-  let nextMs = isTTY ? 0 : plainEveryMs;
   return ({ seeds, simulatedMs, events, coverage, failures }, isLast) => {
-    const nowMs = clock.nowNs() / 1e6;
-    if (nowMs < nextMs && !isLast) return;
-    nextMs = nowMs + (isTTY ? liveEveryMs : plainEveryMs);
-    const perSecond = Math.round(events / Math.max(nowMs / 1000, 0.001));
+    const perSecond = Math.round(events / Math.max(clock.nowNs() / 1e9, 0.001));
     const met = `${coverage.size} of ${Object.keys(situations).length} situations`;
     const line = `${seeds} seeds, ${simulatedText(simulatedMs)} simulated, ${perSecond} events/s, ${met}, ${failures.length} failed`;
-    process.stderr.write(`${isTTY ? clearLine : ''}${line}${isTTY && !isLast ? '' : '\n'}`);
+    if (isLast) say(line);
+    else commandProgress().show({ results: [line] });
   };
 }

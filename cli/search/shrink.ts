@@ -15,7 +15,8 @@ import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from 
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { sayFirst } from '../built-in-notice.ts';
-import { clearLine, printResult, say } from '../print.ts';
+import { printResult, say } from '../print.ts';
+import { commandProgress, logOnly } from '../progress/show-progress.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { planDefaults, shrinkPlanCommand, storedPlan } from './stored-plan.ts';
 
@@ -54,7 +55,6 @@ export async function shrinkCommand(what: string, options: ShrinkOptions): Promi
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest scenario so far is the result' });
   const request = { keepsHarm, isForNodes: environment !== undefined, timeLimitMs, out, store };
   const found = await shrinkRun(asked, { ...request, stop: runner.stop, say, observe: showSteps() });
-  if (process.stderr.isTTY) process.stderr.write(clearLine);
   if (found === null) {
     const sentence =
       asked.kind === 'scenario'
@@ -75,15 +75,11 @@ export async function shrinkCommand(what: string, options: ShrinkOptions): Promi
   return exitStatus.invalid;
 }
 
-/** Shows progress on stderr: as one updated line on a terminal, otherwise as a line per step. */
 function showSteps(): (progress: ShrinkProgress) => void {
   let last = '';
   return ({ runs, step, best }) => {
-    if (process.stderr.isTTY) {
-      process.stderr.write(`${clearLine}${runs} runs, ${step}: ${sizeText(best)}`);
-    } else if (step !== last) {
-      process.stderr.write(`${step}: ${sizeText(best)}\n`);
-    }
+    commandProgress().show({ results: [`${runs} runs, ${step}: ${sizeText(best)}`] });
+    if (step !== last) logOnly(`${step}: ${sizeText(best)}`);
     last = step;
   };
 }

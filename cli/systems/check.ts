@@ -19,9 +19,8 @@ import { newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
 import { loadDefinition } from '#systems';
 import { storeDefault } from '../help-texts.ts';
-import { Interrupts } from '../interrupts.ts';
-import { say } from '../print.ts';
 import { planRuns } from '../run.ts';
+import { terminalRunner } from '../terminal-runner.ts';
 
 /** The options of `systems check` as parsed by commander. */
 export type CheckSystemOptions = Readonly<{
@@ -62,8 +61,8 @@ export async function checkSystemCommand(
     : withoutFaults;
   const { plan, profile } = test;
   const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});
-  using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
-  await environment.reach?.(test.system, interrupts.stop);
+  using runner = terminalRunner(store, { stopping: 'stopping: removing the nodes', isQuiet: true });
+  await environment.reach?.(test.system, runner.stop);
   const checks = resolve(store, 'checks');
   const created = [checks, resolve(store)].filter((folder) => !existsSync(folder));
   const directory = checkDirectory(checks);
@@ -73,13 +72,14 @@ export async function checkSystemCommand(
     reported.push(kind);
     process.stdout.write(`  ${labels[kind].padEnd(7)}  ${visibleText(text)}\n`);
   };
-  const runs = new TrialRuns(directory, tell, interrupts.stop);
+  const runs = new TrialRuns(directory, tell, runner);
   // Only an ordinary run has oracles, and shows a violation at the start.
   const hasRun = isVirtual ? await checkSimulation(test, runs) : (await runs.run(test)).judgement.facts.final !== null;
   if (!isVirtual && (hasRun || !reported.includes('violation'))) {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
+    runner.show?.({ doing: 'trying the clients, a kill and a restart' });
     try {
-      await checkSystem({ test, directory, tell, ...parts }, interrupts.stop);
+      await checkSystem({ test, directory, tell, ...parts }, runner.stop);
     } catch (error) {
       if (!(error instanceof NodeLost)) throw error;
       process.stdout.write(`UNKNOWN: ${error.message}.\n`);

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { checkSubject, faultSubject, subjectText } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
-import { type ReportedRun, runAndReport } from '../runner/run-and-report.ts';
+import type { ReportedRun } from '../runner/run-and-report.ts';
+import type { TestRunner } from '../runner/test-runner.ts';
 import { Unproved } from '../search/unproved.ts';
 import type { CheckFinding } from './check-findings.ts';
 
@@ -9,23 +10,25 @@ import type { CheckFinding } from './check-findings.ts';
 export class TrialRuns {
   readonly tell: (finding: CheckFinding) => void;
   readonly #directory: string;
-  readonly #signal: AbortSignal;
+  readonly #runner: TestRunner;
   readonly #unproved = new Unproved({ kinds: [], named: [] });
   /** The first evidence of each oracle that has held, by its subject. */
   readonly #held = new Map<string, string>();
   #count = 0;
 
   /** `directory` gets all runs. */
-  constructor(directory: string, tell: TrialRuns['tell'], signal: AbortSignal) {
+  constructor(directory: string, tell: TrialRuns['tell'], runner: TestRunner) {
     this.tell = tell;
     this.#directory = directory;
-    this.#signal = signal;
+    this.#runner = runner;
   }
 
   /** A run that neither proves nor reports anything. @throws like `runAndReport` */
   execute(test: PlannedTest): Promise<ReportedRun> {
     const store = join(this.#directory, `run-${++this.#count}`);
-    return runAndReport(test, { store, stop: new AbortController().signal, abandon: this.#signal });
+    const { workload, nemesis } = test.plan;
+    this.#runner.show?.({ doing: `trying the workload ${workload}, faults: ${nemesis}` });
+    return this.#runner.run(test, { store, abandon: this.#runner.stop });
   }
 
   /** `fault`: the name of one that has to take effect. @throws like `runAndReport` */

@@ -1,7 +1,19 @@
+import { spanText } from '#foundation';
 import { describeFault } from '#nemesis';
 import { nemesisEvent } from '../judge/fault-windows.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
 import { leaderText } from '../run/leader-spans.ts';
 import type { RunEvent, RunPhase } from '../run/run-event.ts';
+
+const phaseWords: Readonly<Record<RunPhase, string>> = {
+  start: 'starting the nodes',
+  workload: 'clients and faults',
+  heal: 'waiting for the nodes to recover',
+  'final reads': 'final reads',
+  collect: 'stopping the nodes',
+  judge: 'checking the history',
+};
 
 /** Summarizes the events of a run in a progress line. */
 export class RunProgress {
@@ -9,12 +21,31 @@ export class RunProgress {
   #ok = 0;
   #fail = 0;
   #info = 0;
-  #fault: string | null = null;
+  /** By window. */
+  readonly #faults = new Map<number, string>();
+  #firstNs: number | null = null;
+  #lastNs = 0;
   /** Null until a node has led: some systems do not report leaders. */
   #leader: string | null = null;
 
   get phase(): RunPhase {
     return this.#phase;
+  }
+
+  /** The time of the history so far. */
+  get timeMs(): number {
+    return this.#lastNs / 1e6;
+  }
+
+  /** The phase in words, with the time of the workload. */
+  stage({ environment, timeLimitMs }: Pick<RunPlan, 'environment' | 'timeLimitMs'>): string {
+    const words = phaseWords[this.#phase];
+    const doneMs = (this.#lastNs - (this.#firstNs ?? this.#lastNs)) / 1e6;
+    if (traitsOf(environment).isVirtual && this.#phase === 'workload')
+      return `${words}, ${spanText(doneMs)} of about ${spanText(timeLimitMs)} of virtual time`;
+    if (this.#phase === 'workload') return `${words}, about ${spanText(timeLimitMs - doneMs)} left`;
+    const isTimed = traitsOf(environment).isVirtual && this.#lastNs > 0;
+    return isTimed ? `${words}, after ${spanText(this.timeMs)} of virtual time` : words;
   }
 
   take(event: RunEvent): void {
@@ -35,15 +66,18 @@ export class RunProgress {
   /** Operations so far, the current fault and the leader. */
   line(): string {
     const ops = `ok ${this.#ok}, fail ${this.#fail}, info ${this.#info}`;
-    return `${ops}; fault: ${this.#fault ?? 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
+    return `${ops}; fault: ${[...this.#faults.values()].join(' + ') || 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
   }
 
   #takeOp(op: Extract<RunEvent, { kind: 'op' }>['op']): void {
+    this.#firstNs ??= op.timeNs;
+    this.#lastNs = op.timeNs;
     if (op.type === 'ok') this.#ok += 1;
     if (op.type === 'fail') this.#fail += 1;
     const event = nemesisEvent(op);
     if (event === null && op.type === 'info') this.#info += 1;
-    if (event?.phase === 'inject') this.#fault = describeFault(event.fault).text;
-    if (event?.phase === 'heal' || event?.phase === 'heal-all') this.#fault = null;
+    if (event?.phase === 'inject') this.#faults.set(event.window, describeFault(event.fault).text);
+    if (event?.phase === 'healing' || event?.phase === 'heal') this.#faults.delete(event.window);
+    if (event?.phase === 'heal-all') this.#faults.clear();
   }
 }

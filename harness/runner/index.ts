@@ -16,4 +16,4 @@ export { type ReportedRun, runAndReport } from './run-and-report.ts';
 export { commitOf, sourceCommit } from './source-commit.ts';
 export { isSupervised, NotSimulated, superviseRun } from './supervise-run.ts';
 export { type RunExecution, startCluster } from './test-cluster.ts';
-export type { TestRunner } from './test-runner.ts';
+export type { JobProgress, TestRunner } from './test-runner.ts';

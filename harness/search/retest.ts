@@ -86,6 +86,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
     deadline: AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1))),
   });
   const say = (line: string): void => runner.say(visibleText(line));
+  runner.show?.({ timeLimitMs, doing: 'the stored seed on the new program' });
   const context: Retest = { ...place, runs, fingerprint, old, say };
 
   // Only a run tells which files and images the new program has.
@@ -130,10 +131,10 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
     else examples.set(outcome, now);
     const failed = (side: keyof Pair): number =>
       pairs.filter((pair) => outcomeOf(pair[side], fingerprint) === 'same').length;
+    const tally = `failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now`;
+    runner.show?.({ doing: 'each seed on the old and the new program', results: [tally] });
     if (before.verdict === 'invalid' || now.verdict === 'invalid' || pairs.length % 10 === 0)
-      say(
-        `seed ${seed}: failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now${outcome === 'other' ? `; the new program ${attemptText(now, fingerprint)}` : ''}`,
-      );
+      say(`seed ${seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, fingerprint)}` : ''}`);
     if (hasAnswer()) break;
   }
 
@@ -154,7 +155,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
  */
 async function likeliestPlan(
   plans: readonly NamedPlan[],
-  { runs, old, fingerprint, workers, timeLimitMs, seeds, say }: Retest,
+  { runs, old, fingerprint, workers, timeLimitMs, seeds, say, runner }: Retest,
 ): Promise<NamedPlan | null> {
   const scores = plans.map((named) => ({ named, begun: 0, ended: 0, failed: 0, cost: 0 }));
   type Score = (typeof scores)[number];
@@ -173,7 +174,9 @@ async function likeliestPlan(
     }
   }
   if (plans.length === 1) return plans[0] ?? null;
-  say(`trying ${counted(plans.length, 'plan')} on the old program`);
+  const doing = `trying ${counted(plans.length, 'plan')} on the old program`;
+  say(doing);
+  runner.show?.({ doing });
   for await (const [score, attempt] of inOrder(jobs(), workers)) {
     if (attempt === null) return null;
     runs.settle(attempt.directory, false);

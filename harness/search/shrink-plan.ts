@@ -54,9 +54,12 @@ export async function shrinkPlan(
   if (fingerprint === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
   const startMs = performance.now();
   const elapsedMs = (): number => performance.now() - startMs;
-  const say = (line: string): void => runner.say(`${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`);
+  const { log = runner.say } = runner;
+  const timed = (line: string): string => `${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`;
+  const say = (line: string): void => runner.say(timed(line));
+  runner.show?.({ timeLimitMs });
   const search = planSearch(run, { ...place, deadline: AbortSignal.timeout(Math.ceil(timeLimitMs)) });
-  const trials = new Trials(search, fingerprint, say);
+  const trials = new Trials(search, fingerprint, (line) => log(timed(line)));
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
   const command = `npx ballotproof replay ${shellQuoted(link)}`;
   const sizeOf = (plan: RunPlan): string => {

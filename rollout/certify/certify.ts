@@ -38,6 +38,7 @@ export type CertifyRequest = Readonly<{
   source: TestSource;
   signal: AbortSignal;
   say: (line: string) => void;
+  onTimeLimit?: (timeLimitMs: number) => void;
 }>;
 
 /** `page`: the path of the page for the change request. */
@@ -52,11 +53,13 @@ export async function certify({
   source,
   signal,
   say,
+  onTimeLimit,
 }: CertifyRequest): Promise<Certified> {
   const today = todayOf(candidate, circumstances);
   const given =
     options.environment === undefined ? null : oneOf('--environment', options.environment, environmentNames);
   const timeLimitMs = durationMs('--time-limit', options.timeLimit ?? source.defaultTimeLimit);
+  onTimeLimit?.(timeLimitMs);
   const store = resolve(options.store);
   const started = new Date();
   const startMs = performance.now();

@@ -1,0 +1,53 @@
+import { visibleText } from '#foundation';
+import { say } from '../print.ts';
+import { CommandProgress } from './command-progress.ts';
+import { watchWrites } from './watch-writes.ts';
+
+/** A log gets a line after this time without one. */
+const silenceMsMax = 10_000;
+const lookEveryMs = 500;
+
+let current = new CommandProgress('', () => 0);
+let isLive = false;
+
+/** The progress of the command that this process runs. */
+export function commandProgress(): CommandProgress {
+  return current;
+}
+
+/** Prints a step in a log. A terminal shows it only until the next one. */
+export function logStep(line: string): void {
+  if (isLive) current.show({ doing: line });
+  else say(line);
+}
+
+/** Prints a line that only a log needs, because the block on a terminal has the same facts. */
+export function logOnly(line: string): void {
+  if (!isLive) say(line);
+}
+
+/**
+ * Shows the progress of a command until the result is disposed: on a terminal as a block that updates, and in a log as a line whenever it has
+ * long been silent. Both go to stderr, because stdout is for results.
+ */
+export async function showProgress(name: string): Promise<AsyncDisposable> {
+  const progress = new CommandProgress(name, () => performance.now());
+  current = progress;
+  const stack = new AsyncDisposableStack();
+  const { isTTY, columns } = process.stderr;
+  // Some terminals report no width, or cannot move the cursor.
+  isLive = isTTY && columns > 0 && process.env['TERM'] !== 'dumb';
+  stack.defer(() => void (isLive = false));
+  if (isLive) {
+    const { LiveBlock } = await import('./live-block.ts');
+    stack.use(new LiveBlock(() => [progress.title, ...progress.lines].map(visibleText)));
+    return stack;
+  }
+  let writtenMs = performance.now();
+  stack.use(watchWrites(process.stderr, () => void (writtenMs = performance.now())));
+  const timer = setInterval(() => {
+    if (performance.now() - writtenMs >= silenceMsMax) say([progress.title, ...progress.lines].join(' | '));
+  }, lookEveryMs).unref();
+  stack.defer(() => clearInterval(timer));
+  return stack;
+}
