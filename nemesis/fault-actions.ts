@@ -19,6 +19,8 @@ const calmEveryMs = 100;
 
 /** Probes and heals faults, and records each action as a `NemesisEvent`. */
 export class FaultActions {
+  /** Whether a node has not become ready in a heal. */
+  hasLostNode = false;
   readonly #parts: FaultActionsParts;
   /** The latest activation of each different fault that the audit probes, with its window. */
   readonly #audited = new Map<string, Readonly<{ active: WindowActive; window: number }>>();
@@ -102,7 +104,9 @@ export class FaultActions {
     } catch (error) {
       if (error instanceof InvariantViolation) throw error;
       if (this.#parts.signal.aborted && step !== 'audit') throw error;
-      this.record(fault.kind, { phase: 'failed', window, step, fault, ...failureOf(error) });
+      const failure = failureOf(error);
+      this.hasLostNode ||= step === 'heal' && failure.isUnready;
+      this.record(fault.kind, { phase: 'failed', window, step, fault, ...failure });
       return null;
     }
   }

@@ -31,6 +31,8 @@ export type SchedulePerformance = Readonly<{
   directClients?: (nodes: readonly string[] | null) => void;
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
+  /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
+  onLostNode?: (() => void) | undefined;
 }>;
 
 /**
@@ -51,6 +53,7 @@ class Performer {
   readonly #actions: FaultActions;
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #signal: AbortSignal;
+  readonly #onLostNode: SchedulePerformance['onLostNode'];
 
   constructor({
     schedule,
@@ -60,7 +63,9 @@ class Performer {
     directClients = () => {},
     signal,
     calm,
+    onLostNode,
   }: SchedulePerformance) {
+    this.#onLostNode = onLostNode;
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
@@ -78,6 +83,7 @@ class Performer {
         if (this.#actions.isCalm && !(await this.#actions.outlastCalm(startNs + (step.atMs + step.healAfterMs) * 1e6)))
           continue;
         await this.#performStep(window, step, startNs);
+        if (this.#actions.hasLostNode && this.#onLostNode !== undefined) return this.#onLostNode();
         // On a machine that is too slow for the schedule, windows start late, but always with a pause between them.
         restedNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
       }

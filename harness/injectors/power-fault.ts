@@ -36,11 +36,11 @@ export class PowerFault implements ActiveFault {
   }
 
   async probe(): Promise<ProbeResult> {
-    const { effective, healed, evidence } = await this.#kill.probe();
+    const { effective, evidence, ...rest } = await this.#kill.probe();
     const losses = this.#nodes.map(({ node }) => `the disk of ${node} ${this.#hasLost(node) ? 'lost' : 'kept'} it`);
     const seen = {
       effective: effective && this.#nodes.every(({ node }) => this.#hasLost(node)),
-      healed,
+      ...rest,
       evidence: `${evidence}; unsynced test file: ${losses.join(', ')}${this.#keepsNames ? '; unsynced names were kept' : ''}`,
     };
     return withinReach(seen, this.#reach);

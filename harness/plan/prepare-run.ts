@@ -53,6 +53,7 @@ export function prepareRun<Asked, Own extends object>(
     ...plan,
     readsBack: true,
     ...(system.usesZero === true && { usesZero: true }),
+    ...(system.triesClients === true && { endsAtLostNode: true }),
     ...(warmsUp && { warmUpMs }),
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),
   };

@@ -26,6 +26,8 @@ export type RunPlan = Readonly<
      * each node answers. Absent: a plan of an earlier release, which keeps its operations and its rules.
      */
     readsBack?: boolean;
+    /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
+    endsAtLostNode?: boolean;
     /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
     usesZero?: boolean;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */

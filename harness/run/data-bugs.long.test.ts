@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
-import { verdictSentence } from '../report/summary.ts';
+import { verdictSentence } from '../report/cause/verdict-sentence.ts';
 
 /** The data bugs, and the workloads that notice them. */
 const noticedBy: Readonly<Record<string, readonly string[]>> = {

@@ -5,17 +5,22 @@ import type { RunStage } from './run-stage.ts';
 
 const readsPerSecond = 500;
 
-type FinalReads = Readonly<{ processes: readonly number[]; timeLimitMs: number; signal: AbortSignal }>;
+type FinalReads = Readonly<{
+  processes: readonly number[];
+  timeLimitMs: number;
+  hasLostNode?: boolean;
+  signal: AbortSignal;
+}>;
 
 /** Reads everything through every node, and then performs the ending of the workload. Returns the number of planned reads and the time they took. */
 export async function readAllKeys(
   stage: RunStage,
-  { processes, timeLimitMs, signal }: FinalReads,
+  { processes, timeLimitMs, hasLostNode = false, signal }: FinalReads,
 ): Promise<NonNullable<RunObservations['final']>> {
   const { cluster, workload, recorder, receipts, clients, rng, keys } = stage;
   const { clock, nodes } = cluster;
   const startNs = clock.nowNs();
-  const reads = stagger(readsPerSecond, workload.finalReads([...keys], nodes));
+  const reads = stagger(readsPerSecond, workload.finalReads([...keys], nodes, hasLostNode));
   const endNs = startNs + timeLimitMs * 1e6;
   const shared = { clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
   const idle = await interpret({ ...shared, generator: until(endNs, reads), processes });

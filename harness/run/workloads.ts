@@ -25,7 +25,8 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
     /** The keys that an operation uses, each after the name of its workload: `register/r0`. */
     keysOf(op: Pick<Op, 'process' | 'f' | 'key' | 'value'>): readonly string[];
     /** The final reads of everything through each node, and their number. */
-    finalReads(keys: readonly string[], nodes: readonly string[]): Generator;
+    /** `backsOff`: a node that only fails gets fewer and fewer reads, as in every dense run (default: false). */
+    finalReads(keys: readonly string[], nodes: readonly string[], backsOff?: boolean): Generator;
     finalReadCount(keys: readonly string[], nodes: readonly string[]): number;
     /** The name of the check in the summary. */
     checker: string;
@@ -76,7 +77,10 @@ export function workloadOf(
       if (operations[f]?.access === 'transaction') return keysOfTransaction(value).map((each) => `${name}/${each}`);
       return key === undefined ? [] : [`${name}/${key}`];
     },
-    finalReads: (keys, nodes) => together((part) => finalReadsOf(part, keysToRead(part, keys, nodes), nodes, retries)),
+    finalReads: (keys, nodes, backsOff = false) =>
+      together((part) =>
+        finalReadsOf(part, keysToRead(part, keys, nodes), nodes, { ...retries, ...(backsOff && { backsOff }) }),
+      ),
     finalReadCount: (keys, nodes) =>
       parts.flatMap((part) => part.finalReads?.(keysToRead(part, keys, nodes)) ?? []).length * nodes.length,
     ...(parts.some(({ ending }) => ending !== undefined) && {

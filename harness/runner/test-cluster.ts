@@ -113,6 +113,8 @@ async function observeCluster(
   const load = new HostLoad();
   const isDecided = (): boolean => plan.when !== undefined && reports !== null && isConvicted(cluster, reports);
 
+  let hasLostNode = false;
+
   observe({ kind: 'phase', phase: 'workload' });
   const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
   const perform = (): Promise<readonly number[]> =>
@@ -124,6 +126,7 @@ async function observeCluster(
           firstProcess: script?.operations ?? 0,
           readyTimeoutMs: timeoutsOf(execution).readyMs,
           isDecided,
+          onLostNode: () => void (hasLostNode = true),
           signal: stopOrAbandon,
         }),
     );
@@ -134,7 +137,7 @@ async function observeCluster(
 
   observe({ kind: 'phase', phase: 'heal' });
   const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
-  const notReady = await waitUntilReady(cluster, readyMs, abandon);
+  const notReady = await waitUntilReady(cluster, hasLostNode ? timeouts.convicted.readyMs : readyMs, abandon);
 
   observe({ kind: 'phase', phase: 'final reads' });
   const idle = isDecided() ? processes : await tryFinalWrites(stage, { processes, signal: stopOrAbandon });
@@ -146,7 +149,7 @@ async function observeCluster(
       ? await readLocally(cluster, { used, agreeMs, signal: abandon })
       : null;
   load.look();
-  const final = await readAllKeys(stage, { processes: idle, timeLimitMs: finalReadsMs, signal: abandon });
+  const final = await readAllKeys(stage, { processes: idle, timeLimitMs: finalReadsMs, hasLostNode, signal: abandon });
   load.look();
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);

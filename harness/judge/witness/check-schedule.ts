@@ -18,7 +18,8 @@ export function checkSchedule(
     faultKinds,
     nodes,
     when,
-  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'when'>,
+    endsAtLostNode = false,
+  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'when' | 'endsAtLostNode'>,
   { isWhole }: Readonly<{ isWhole: boolean }>,
 ): readonly string[] {
   const events = ops.flatMap(({ process, value, timeNs }) =>
@@ -32,6 +33,11 @@ export function checkSchedule(
     }),
   );
   if (when !== undefined) return checkDense(windows, nodes);
+  const lost = windows.find((window) =>
+    window.events.some((event) => event.phase === 'failed' && event.step === 'heal' && event.isUnready === true),
+  );
+  const isDue = ({ number }: Window): boolean =>
+    isWhole && !(endsAtLostNode && lost !== undefined && number > lost.number);
   const kinds = new Set<string>(schedule.flatMap(({ plan }) => kindsOf(plan)));
   const own = new Set(schedule.flatMap(({ plan }) => ownNamesOf(plan)));
   const asked = nemesis
@@ -45,7 +51,9 @@ export function checkSchedule(
     ...[...left]
       .filter((kind) => !kinds.has(kind))
       .map((kind) => `${kind} was requested, but the schedule has no such fault`),
-    ...windows.flatMap((window) => (isWhole || window.events.length > 0 ? checkWindow(window, nodes.length) : [])),
+    ...windows.flatMap((window) =>
+      isDue(window) || window.events.length > 0 ? checkWindow(window, nodes.length) : [],
+    ),
   ];
 }
 
