@@ -5,6 +5,7 @@ import { runFiles } from '#harness/run';
 import { sourceCommit } from '#harness/runner';
 import { readRun } from '#systems';
 import { type HistoryCommandOptions, historyFlags } from './check-history-file.ts';
+import { stdoutReader } from './print.ts';
 
 const judgingMs = 600_000;
 
@@ -22,7 +23,7 @@ export async function checkRun(
   }
   const run = readRun(runFiles(directory));
   const judgement = await judgeRun(run, { timeLimitMs: judgingMs, signal });
-  const { results, summary } = await writeReport(run, judgement, await sourceCommit());
-  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summary);
+  const { results, summaryFor } = await writeReport(run, judgement, await sourceCommit());
+  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summaryFor(stdoutReader()));
   return judgement.exitStatus;
 }

@@ -98,7 +98,9 @@ describe('a run', () => {
     child.kill('SIGINT');
     const { status, stdout } = await ended;
     expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
-    expect(stdout).toContain('final reads (every key through every node) succeeded');
+    expect(readFileSync(/^Tables: (.*)/m.exec(stdout)?.[1] ?? '', 'utf8')).toContain(
+      'final reads (every key through every node) succeeded',
+    );
     expect(nodes.filter(isAlive)).toEqual([]);
   });
 

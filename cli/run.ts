@@ -6,7 +6,7 @@ import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type TestRequest, type TestRunner } from '#harness/runner';
 import { sendResult } from '#harness/subcommand';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
-import { printResult, say } from './print.ts';
+import { printResult, say, stdoutReader } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
@@ -57,9 +57,9 @@ async function runOnce(
   const { plan, profile } = test;
   say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
   try {
-    const { judgement, files, results, summary } = await runner.run(test);
+    const { judgement, files, results, summaryFor } = await runner.run(test);
     afterRun?.(test, files);
-    printResult({ json: isJson }, results, () => summary);
+    printResult({ json: isJson }, results, () => summaryFor(stdoutReader()));
     await sendResult({ kind: 'run', results });
     if (isJson) for (const line of briefLines(results, files)) say(line);
     return judgement.verdict;

@@ -131,7 +131,7 @@ links = [server.accept()]`;
       ' ',
     );
     const { stdout } = await startBallotproof('run', 'watch', '--system', system, ...options, '--store', folder).ended;
-    expect(stdout).toMatch(/^VALID[^]*pause: 1 of 1 windows were proved effective/);
+    expect(stdout).toMatch(/^VALID[^]*Faults that took effect: .*1 pause/);
   });
 
   test('passes "systems check" if it repeats', async () => {

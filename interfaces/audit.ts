@@ -2,10 +2,11 @@ import type { Explanation, Op, SeenAssertion, SeenLeader, Verdict, VerdictKind }
 import type { QuorumFamily } from '#quorums';
 import type { Demand } from './demand.ts';
 
-/** The verdict of one checker, under its name in the summary. Some checkers add an explanation, and a sentence that names the anomaly. */
+/** The verdict of one checker, under its name in the summary. Some checkers add an explanation, a sentence that names the anomaly, and its time. */
 export type NamedVerdict = Readonly<{
   checker: string;
-  verdict: Verdict & Readonly<{ explanations?: readonly Explanation[]; anomaly?: string }>;
+  verdict: Verdict &
+    Readonly<{ explanations?: readonly Explanation[]; anomaly?: string; spanMs?: readonly [number, number] }>;
 }>;
 
 /** A rule that applied to a run. Programs decide by the fields, and never by `sentence`. */

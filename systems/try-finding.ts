@@ -1,6 +1,5 @@
 import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
 import { type PlannedTest, traitsOf } from '#harness/plan';
-import { verdictSentence } from '#harness/report';
 import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
 import type { ImageSource } from '#interfaces';
 import { findingArguments, findingOptions } from './findings.ts';
@@ -75,7 +74,7 @@ async function tryOnce(finding: PublishedBug, isControl: boolean, runner: TestRu
     const { judgement, files, results } = await runner.run(test);
     return {
       verdict: judgement.verdict,
-      sentence: verdictSentence(judgement),
+      sentence: results.sentence,
       seconds: sinceStart(),
       directory: files.directory,
       ...(traitsOf(test.plan.environment).isVirtual && { reproduce: results.reproduce }),

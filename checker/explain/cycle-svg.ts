@@ -75,7 +75,7 @@ function box(transaction: ExplainedTransaction, y: number, widthPx: number): Mar
 
 /** The transaction's name, process, positions and outcome. */
 export function header({ name, process, node, invokeIndex, completeIndex, type }: ExplainedTransaction): string {
-  const end = completeIndex === null ? ', never returned' : ` to ${completeIndex}`;
+  const end = completeIndex === null ? ', outcome unknown' : ` to ${completeIndex}`;
   return `${name} by process ${process}${node === null ? '' : ` on ${node}`} (position ${invokeIndex}${end}), ${type}`;
 }
 

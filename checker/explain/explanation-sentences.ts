@@ -49,7 +49,7 @@ function misfitSentence(
 
 function sizeSentence({ operations, partSize, proof, isClosed, isMinimal }: LinearizabilityExplanation): string {
   const blamed = operations.filter(({ role }) => role === 'blamed').length;
-  const these = `${counted(operations.length, 'operation')} of ${partSize} ${operations.length === 1 ? 'is' : 'are'} illegal in isolation`;
+  const these = `${counted(operations.length, 'operation')} of ${partSize} ${operations.length === 1 ? 'is' : 'are'} enough to show it`;
   switch (proof) {
     case 'core': {
       const origins = operations.length - blamed;

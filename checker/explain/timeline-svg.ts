@@ -138,7 +138,7 @@ class Drawing {
     const role = operation?.role === 'origin' ? ' origin' : '';
     const shape =
       box.to === null
-        ? markup`<path class="box open${more}" d="M${px(end)} ${y}H${px(x)}V${y + boxPx}H${px(end)}"/><text class="faint" x="${px(end - 4)}" y="${y + 12}" text-anchor="end">no answer →</text>`
+        ? markup`<path class="box open${more}" d="M${px(end)} ${y}H${px(x)}V${y + boxPx}H${px(end)}"/><text class="faint" x="${px(end - 4)}" y="${y + 12}" text-anchor="end">outcome unknown →</text>`
         : markup`<rect class="box${role}${more}" x="${px(x)}" y="${y}" width="${px(end - x)}" height="${boxPx}" rx="4"/>`;
     const lengthMax = Math.max(3, Math.floor((end - x - 10) / characterPx));
     const text = markup`<text x="${px(x + 7)}" y="${y + 15}">${shortened(this.#label(box), lengthMax)}</text>`;
@@ -181,7 +181,7 @@ export function hoverText(operation: ExplainedOperation): string {
     `process ${process}${node === null ? '' : ` on ${node}`}${key === null ? '' : `, key ${JSON.stringify(key)}`}`,
     `invoked at position ${invokeIndex}${hasTimes ? ` (${invokeNs} ns)` : ''}`,
     completeIndex === null
-      ? 'never returned: its outcome is unknown'
+      ? 'it may take effect at any later time'
       : `returned ${type} at position ${completeIndex}${hasTimes && completeNs !== null ? ` (${completeNs} ns)` : ''}`,
     ...(error === null ? [] : [`error: ${error}`]),
     role === 'origin' ? 'shown because it wrote a value that another operation read' : 'cannot be left out',

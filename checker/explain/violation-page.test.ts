@@ -124,7 +124,7 @@ test('an operation that never returned stays open', () => {
   const open = operations.map((each, place) =>
     place === 0 ? { ...each, completeIndex: null, completeNs: null } : each,
   );
-  expect(timelineSvg({ ...staleRead, operations: open, orders })).toContain('no answer →');
+  expect(timelineSvg({ ...staleRead, operations: open, orders })).toContain('outcome unknown →');
 });
 
 test('text from a history cannot inject markup', () => {

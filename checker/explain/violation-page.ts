@@ -59,7 +59,7 @@ ${operationsTable(explanation)}
 const legend =
   'Time runs to the right; each box is one operation from its invocation to its return, and it took effect at one moment ' +
   'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, but is not legal at ' +
-  'any point in that order. A box that stays open never returned. A dotted box marks an operation whose value another one read.';
+  'any point in that order. A box that stays open ended in an error or never returned, so it may take effect at any later time. A dotted box marks an operation whose value another one read.';
 
 function orderName(
   { steps, misfit }: PartialOrder,

@@ -90,12 +90,11 @@ function verdictOf(
   if (decisions.length === 0)
     return { kind: 'unknown', reasons: ['No operation ended in ok, so there is nothing to check.'] };
   const { table, model, parts } = context;
-  const names = usesOf(decisions).map(({ name }) => name);
   return {
     kind: 'valid',
     evidence: [
       `${table.size} operations in ${parts.length === 1 ? 'one part' : `${parts.length} parts`} have a legal order ` +
-        `(model ${model.name}, decided by ${[...new Set(names)].join(', ')}).`,
+        `(model ${model.name}).`,
     ],
   };
 }

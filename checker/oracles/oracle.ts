@@ -96,15 +96,27 @@ export type RunRecords = NodeRecords &
     leaderLog?: Readonly<{ text: string; lines: readonly SeenLeader[] }>;
   }>;
 
-/** Fingerprints are computed from `checker`, so it must never change. `anomaly` is the first sentence of a report. */
-export type OracleVerdict = Readonly<{ checker: string; verdict: Verdict & Readonly<{ anomaly?: string }> }>;
+/** Fingerprints are computed from `checker`, so it must never change. `anomaly` begins a report. `spanMs`: the time in which the violation came about. */
+export type OracleVerdict = Readonly<{
+  checker: string;
+  verdict: Verdict & Readonly<{ anomaly?: string; spanMs?: readonly [number, number] }>;
+}>;
 
 /** Judges the records of a run. It has no verdict if its records are absent. */
 export type Oracle = (records: RunRecords) => readonly OracleVerdict[];
 
 /** The verdict for a violation, which `name` introduces. */
-export function violated(checker: string, name: string, sentence: string): OracleVerdict {
-  return { checker, verdict: { kind: 'invalid', code: name, evidence: [sentence], anomaly: `${name}: ${sentence}` } };
+export function violated(
+  checker: string,
+  name: string,
+  sentence: string,
+  spanMs?: readonly [number, number],
+): OracleVerdict {
+  const anomaly = `${name}: ${sentence}`;
+  return {
+    checker,
+    verdict: { kind: 'invalid', code: name, evidence: [sentence], anomaly, ...(spanMs !== undefined && { spanMs }) },
+  };
 }
 
 /** The verdict for a property that held. */

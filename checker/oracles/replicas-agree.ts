@@ -24,7 +24,12 @@ export function replicasAgree({ digests, nodes, probes }: RunRecords): readonly 
     first.set(seen.applied, earlier);
     if (earlier.digest !== seen.digest) {
       const sentence = `at the applied index ${seen.applied}, ${stateText(earlier)}, but ${stateText(seen)}.`;
-      return [violated(checker, 'Replicas differ', sentence)];
+      // One of both went wrong after the last index that they are known to share.
+      const shared = [...compared]
+        .filter((one) => one.applied < seen.applied)
+        .map(({ applied }) => first.get(applied)?.atMs ?? 0);
+      const fromMs = shared.reduce((latest, atMs) => Math.max(latest, atMs), 0);
+      return [violated(checker, 'Replicas differ', sentence, [Math.min(fromMs, earlier.atMs), seen.atMs])];
     }
     if (earlier.node === seen.node && nodes.length > 1) continue;
     indexes.add(seen.applied);

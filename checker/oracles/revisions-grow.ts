@@ -24,7 +24,7 @@ export function revisionsGrow({ ops, probes }: RunRecords): readonly OracleVerdi
   const back = steps.find((step) => growth(step) < 0);
   if (back !== undefined) {
     const sentence = `for the key ${back.answer.key}, ${answerText(back.floor)}, and then ${answerText(back.answer)}.`;
-    return [violated(checker, 'Revision went back', sentence)];
+    return [violated(checker, 'Revision went back', sentence, [back.floor.timeNs / 1e6, back.answer.timeNs / 1e6])];
   }
   const gap = probes && (answerGap(ops) ?? writesGap(steps, probes));
   if (typeof gap === 'string') return [untested(checker, gap)];

@@ -24,7 +24,7 @@ describe.skipIf(isDockerAbsent)('an upgrade of etcd', () => {
     expect(await buildImage(docker, [{ name: 'Dockerfile', content }], { t: tag })).toBeNull();
     onTestFinished(async () => void (await docker.getImage(tag).remove()));
     const { stdout, stderr } = await upgrade(tag);
-    expect(stdout, stderr).toContain('upgrade: 1 of 1 windows were proved effective');
+    expect(stdout, stderr).toContain('Faults that took effect: 1 of 1 (1 upgrade)');
     expect(kept('nodes/n2/node.log').match(/restarting member/g)).toHaveLength(2);
   });
 

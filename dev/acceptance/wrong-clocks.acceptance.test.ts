@@ -9,7 +9,7 @@ for (const system of ['etcd', 'redis']) {
     const run = `run register --system ${system} --nemesis clock:bump,clock:back --time-limit 40 --seed 1`;
     const { stdout } = await ballotproof(shell, [...run.split(' '), '--store', shell.storeDirectory]);
     observe(stdout);
-    expect(stdout).toMatch(/clock: (\d+) of \1 windows were proved effective/);
+    expect(stdout).toMatch(/Faults that took effect: (\d+) of \1 \(\1 clock\)/);
   });
 }
 

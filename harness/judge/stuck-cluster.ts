@@ -24,7 +24,7 @@ export function stopIn(facts: RunFacts): readonly string[] {
   if (stop === undefined || isExplained(facts) || hasWrongData(facts)) return [];
   const under = stop.faults.length === 0 ? 'between two faults' : `during ${stop.faults.join(' and ')}`;
   return [
-    `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s ${under}, although they were a connected quorum: ${failures(stop, 'write')}${lastError(stop)}`,
+    `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s ${under}, although they were up, connected and enough for a write: ${failures(stop, 'write')}${lastError(stop)}`,
   ];
 }
 

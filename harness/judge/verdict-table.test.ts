@@ -27,7 +27,7 @@ const silent = { withoutWrites: null, silentNodes: [outage], isSimulated: false 
 const stop = { ...outage, nodes: ['n1', 'n2'], faults: ['kill n3'], doubt: null };
 const stopped = { withoutWrites: null, silentNodes: [], isSimulated: true, stop };
 const stopText =
-  'n1, n2 took no write for 20 s during kill n3, although they were a connected quorum: 90 writes failed (the last error: timeout)';
+  'n1, n2 took no write for 20 s during kill n3, although they were up, connected and enough for a write: 90 writes failed (the last error: timeout)';
 const noWriteText =
   'the cluster took no write for 20 s after all faults had ended: 90 writes failed through n3 (the last error: timeout)';
 const silentText =

@@ -33,7 +33,10 @@ export function neverHappened(coverage: readonly FaultCoverage[]): readonly stri
     return missing.length === 0 ? [] : [`${fault} on ${missing.join(', ')}`];
   });
   const kinds = asked.map(({ kind }) => kind);
-  const others = namedFaults.filter(({ kind }) => !kinds.includes(kind) && coverage.some((each) => each.kind === kind));
+  // Most systems declare no quorums, so they could not ask for the faults along them.
+  const others = namedFaults.filter(
+    ({ kind }) => ![...kinds, 'quorum', 'quorums'].includes(kind) && coverage.some((each) => each.kind === kind),
+  );
   return [
     ...sentence('Never happened', [...faults], ', '),
     ...sentence('Targets never hit', targets, '; '),

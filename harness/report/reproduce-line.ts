@@ -30,3 +30,8 @@ function optionText([name, value]: GivenOption): readonly string[] {
   if (value === true) return [`--${name}`];
   return [name === '' ? shellQuoted(String(value)) : `--${name} ${shellQuoted(String(value))}`];
 }
+
+/** The command of a hunt's run names all its episodes. It would push the verdict off the screen. */
+export function isTooLongForTerminal(command: string): boolean {
+  return command.length > 600;
+}

@@ -1,7 +1,20 @@
-import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { VerdictKind } from '#checker';
-import { htmlPage, htmlRow, htmlTable, jsonOrNull, markup } from '#foundation';
+import {
+  type Content,
+  fileTextOrNull,
+  htmlList,
+  htmlPage,
+  htmlRow,
+  htmlTable,
+  jsonOrNull,
+  type Markup,
+  markup,
+  orElse,
+  styleOf,
+} from '#foundation';
+import { writeJson } from '../run/run-store.ts';
 import type { RunResults } from './write-report.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */
@@ -14,6 +27,33 @@ export type IndexedRun = Readonly<{
   seed: number;
   commit: string | null;
 }>;
+
+/** A hunt or a night in the index: the content of `listed.json` in its folder. `word`: its own word for the verdict. Pages are relative to the store. */
+export type IndexedJob = Readonly<{
+  kind: 'hunt' | 'night';
+  startedAt: string;
+  page: string;
+  what: string;
+  verdict: VerdictKind | 'running';
+  word: string;
+  sentence: string;
+  findings: readonly Readonly<{ sentence: string; page: string | null }>[];
+}>;
+
+const listedName = 'listed.json';
+
+/** Lists the hunt or night that has this folder, and rewrites the index page if that changes it. */
+export function listInIndex(store: string, directory: string, job: IndexedJob): void {
+  const path = join(directory, listedName);
+  if (JSON.stringify(jsonOrNull(fileTextOrNull(path) ?? '')) === JSON.stringify(job)) return;
+  writeJson(path, job);
+  writeIndex(store);
+}
+
+/** A link to a page of the store, by its relative path. */
+export function pageLink(path: string, text: string): Markup {
+  return markup`<a href="${path.split('/').map(encodeURIComponent).join('/')}">${text}</a>`;
+}
 
 /** Adds a run to the list of its store, and rewrites the index page. */
 export function addToIndex(store: string, results: RunResults): void {
@@ -30,16 +70,30 @@ export function addToIndex(store: string, results: RunResults): void {
   writeIndex(store);
 }
 
-/** Rewrites the index page of a store that has a list of runs. */
+/** Rewrites the index page of a store. */
 export function writeIndex(store: string): void {
   const path = join(store, 'index.html');
-  writeFileSync(`${path}.${process.pid}`, indexPage(indexedRuns(store)));
+  const jobs = indexedJobs(store);
+  if (jobs.length === 0 && !existsSync(join(store, 'index.jsonl'))) return rmSync(path, { force: true });
+  writeFileSync(`${path}.${process.pid}`, indexPage(indexedRuns(store), jobs));
   renameSync(`${path}.${process.pid}`, path); // other runs may write it concurrently
+}
+
+/** The latest first. */
+function indexedJobs(store: string): readonly IndexedJob[] {
+  return ['hunts', 'nights']
+    .flatMap((folder) =>
+      orElse(() => readdirSync(join(store, folder)), []).map((name) => join(folder, name, listedName)),
+    )
+    .flatMap(
+      (path) => orElse(() => jsonOrNull(fileTextOrNull(join(store, path)) ?? '') as IndexedJob | null, null) ?? [],
+    )
+    .toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
 }
 
 /** The runs that still exist, latest first. If a run was judged again, its latest verdict is used. */
 function indexedRuns(store: string): readonly IndexedRun[] {
-  const lines = readFileSync(join(store, 'index.jsonl'), 'utf8').split('\n');
+  const lines = (fileTextOrNull(join(store, 'index.jsonl')) ?? '').split('\n');
   const runs = new Map<string, IndexedRun>();
   for (const line of lines) {
     const run = jsonOrNull(line) as IndexedRun | null;
@@ -50,19 +104,24 @@ function indexedRuns(store: string): readonly IndexedRun[] {
   return [...runs.values()].filter(({ directory }) => existsSync(join(store, directory, 'report.html'))).reverse();
 }
 
-/** All runs of a store as one page. Only the search needs a script. */
-export function indexPage(runs: readonly IndexedRun[]): string {
+/** All hunts, nights and runs of a store as one page. Only the search needs a script. */
+function indexPage(runs: readonly IndexedRun[], jobs: readonly IndexedJob[]): string {
   const rows = runs.map(({ directory, verdict, sentence, what, seed, commit }) => {
-    const link = markup`<a href="${encodeURI(`${directory}/report.html`)}">${directory}</a>`;
+    const link = pageLink(`${directory}/report.html`, directory);
     return htmlRow([markup`<strong>${verdict.toUpperCase()}</strong>`, link, what, seed, sentence, commit], verdict);
   });
   const count = (verdict: VerdictKind): number => runs.filter((run) => run.verdict === verdict).length;
   return htmlPage(
-    { title: 'Runs' },
-    markup`<h1>Runs</h1>
-<p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.</p>
+    { title: 'Results', style: styleOf('hunt') },
+    markup`<h1>Results</h1>
 <p class="tools"><label>Search <input id="search" type="search"></label></p>
-<div class="scroll">${htmlTable(['Verdict', 'Run', 'What', 'Seed', 'Result', 'Ballotproof commit'], rows)}</div>
+${jobsSection(jobs)}
+${
+  runs.length > 0 &&
+  markup`<h2>Runs</h2>
+<p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.</p>
+<div class="scroll">${htmlTable(['Verdict', 'Run', 'What', 'Seed', 'Result', 'Ballotproof commit'], rows)}</div>`
+}
 <script>
 const rows = [...document.querySelectorAll('tbody tr')];
 document.getElementById('search').addEventListener('input', ({ target }) => {
@@ -71,4 +130,15 @@ document.getElementById('search').addEventListener('input', ({ target }) => {
 });
 </script>`,
   );
+}
+
+function jobsSection(jobs: readonly IndexedJob[]): Content {
+  const rows = jobs.map(({ kind, startedAt, page, what, verdict, word, sentence, findings }) => {
+    const found = findings.map((one) => (one.page === null ? one.sentence : pageLink(one.page, one.sentence)));
+    const name = `${kind} of ${startedAt.replace('T', ' ').slice(0, 16)} UTC`;
+    const link = markup`<a href="${page}">${name}</a>`;
+    return htmlRow([markup`<strong>${word.toUpperCase()}</strong>`, link, what, [sentence, htmlList(found)]], verdict);
+  });
+  const table = htmlTable(['Verdict', 'Page', 'What', 'Result'], rows);
+  return jobs.length > 0 && markup`<h2>Hunts and nights</h2><div class="scroll wide">${table}</div>`;
 }

@@ -7,14 +7,15 @@ import { combinedVerdict } from '../judge/proofs.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from '../judge/testing/facts-of-a-good-run.ts';
 import { findings } from '../judge/verdict-table.ts';
+import { causeOf } from './cause/cause.ts';
 import { reproduceLine } from './reproduce-line.ts';
-import { summaryText } from './summary.ts';
+import { type Reader, summaryText } from './summary.ts';
 
 const latency = { p50Ms: 8.04, p99Ms: 120, maxMs: 900 };
 const total = { ok: 950, fail: 40, info: 10 };
 const summary: OperationSummary = { total, latency, byFunction: { read: { counts: total, latency } } };
 
-function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {}): string {
+function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {}, reader: Reader = 'file'): string {
   const facts = factsOfAGoodRun(changes);
   const found = findings(facts);
   const verdict = combinedVerdict(found);
@@ -28,10 +29,9 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
     facts,
     summary,
   };
-  return summaryText(judgement, {
-    directory: '/runs/7',
-    reproduce: reproduceLine(paxosTest(judgement.plan), '3f2c1aa'),
-  });
+  const cause = causeOf(judgement, { ops: [], logs: null, notReady: null, needed: null });
+  const reproduce = reproduceLine(paxosTest(judgement.plan), '3f2c1aa');
+  return summaryText(judgement, { directory: '/runs/7', reproduce, cause }, reader);
 }
 
 test('a valid run opens with its verdict, shows its evidence and ends with the reproduce command', () => {
@@ -52,13 +52,11 @@ test('link delays are reported', () => {
 test('a violation comes first, even if evidence is missing', () => {
   const convicted = text({ final: null, alarms: [{ node: 'n2', message: 'two values' }] });
   expect(convicted).toMatch(/^INVALID: n2 raised an alarm and stopped: two values\n/);
-  expect(convicted).toContain('Missing evidence\n  - the run ended before the final reads');
+  expect(convicted).toContain('Consequences\n  - the run ended before the final reads');
 });
 
 test('an unknown run reports what was missing', () => {
-  expect(text({ final: null })).toMatch(
-    /^UNKNOWN: no violation was found, but the run is inconclusive: the run ended before/,
-  );
+  expect(text({ final: null })).toMatch(/^UNKNOWN: the run ended before/);
 });
 
 test('an interrupted run is marked as interrupted', () => {
@@ -83,4 +81,12 @@ test('each fault window is a row with its fault, its evidence and the client res
   expect(rows).toHaveLength(2);
   expect(rows[0]).toMatch(/1 +5 +10 +kill n2 +effective +must progress +200 +0 +0 +100, 100 +n2$/);
   expect(rows[1]).toContain('cannot progress');
+});
+
+test('a log gets the verdict, what was checked and the paths, and only the file gets the tables', () => {
+  const short = text({}, {}, 'log');
+  expect(short).toContain('Faults that took effect: 1 of 1');
+  expect(short).toMatch(/^Files: \/runs\/7\nTables: \/runs\/7\/summary.txt\nReproduce: npx ballotproof run /m);
+  expect(short).not.toMatch(/^(Operations|Fault windows|Coverage)$/m);
+  expect(text()).toMatch(/^Operations$[^]*^Fault windows$[^]*^Coverage$/m);
 });

@@ -1,12 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
-import {
-  type Explanation,
-  type ExplanationForms,
-  explanationForms,
-  type Op,
-  type Operation,
-  readHistory,
-} from '#checker';
+import { type ExplanationForms, explanationForms, type Op, readHistory } from '#checker';
 import { fileTextOrNull, isObject, jsonOrNull } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
@@ -16,15 +9,16 @@ import { traitsOf } from '../plan/environment-traits.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
+import { causeOf } from './cause/cause.ts';
+import { blamedIn } from './cause/moment.ts';
 import { writeMessages } from './messages/write-messages.ts';
 import { logEvents } from './page/log-events.ts';
 import { overviewSvg } from './page/overview-svg.ts';
 import { pageData } from './page/page-data.ts';
 import { pageLogs } from './page/page-logs.ts';
 import { reportPage } from './page/report-page.ts';
-import { faultContext } from './page/violation-context.ts';
 import { reproduceLine } from './reproduce-line.ts';
-import { summaryText, verdictSentence } from './summary.ts';
+import { type Reader, summaryText } from './summary.ts';
 
 /** The content of `results.json` and the output of `--json`. */
 export type RunResults = Readonly<{
@@ -36,6 +30,8 @@ export type RunResults = Readonly<{
 }> &
   Judgement;
 
+export type WrittenReport = Readonly<{ results: RunResults; summaryFor: (reader: Reader) => string }>;
+
 /**
  * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains an invalid
  * history in `violation.html` and the related files. `aroundMs`: the time at which the page shows the messages, if the run has them.
@@ -45,18 +41,10 @@ export async function writeReport(
   judgement: Judgement,
   commit: string | null,
   aroundMs?: number,
-): Promise<Readonly<{ results: RunResults; summary: string }>> {
+): Promise<WrittenReport> {
   const { files, profile } = run;
   const { directory } = files;
   const reproduce = reproduceLine({ plan: judgement.plan, profile }, commit, directory);
-  const results = {
-    version: 1,
-    sentence: verdictSentence(judgement),
-    directory,
-    commit,
-    reproduce,
-    ...judgement,
-  } as const;
   const explanations = judgement.facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
   const explained = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
   const explanation = explanationForms(explanations, explained?.verdict.anomaly);
@@ -72,8 +60,15 @@ export async function writeReport(
     isVirtual: traitsOf(judgement.plan.environment).isVirtual,
   });
   const messages = await writeMessages(files, { ops, blamed, logs, aroundMs });
-  const faults =
-    judgement.verdict === 'invalid' ? faultContext(judgement.facts, data.operations, neededWindows(files)) : [];
+  const cause = causeOf(judgement, {
+    ops,
+    logs,
+    notReady: observations?.notReady ?? null,
+    needed: neededWindows(files),
+  });
+  const heading = { version: 1, sentence: cause.sentence, directory, commit, reproduce } as const;
+  // The judgement may be the results of an earlier report.
+  const results = { ...heading, ...judgement, sentence: cause.sentence };
   writeFileSync(
     files.report.html,
     reportPage({
@@ -81,23 +76,24 @@ export async function writeReport(
       data,
       logs,
       messages,
-      faults,
+      cause,
       reproduce,
       explanation,
       drawing: drawingOf(run, judgement, ops),
     }),
   );
   writeFileSync(files.report.svg, overviewSvg(data).text);
-  const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation, faults });
+  const summaryFor = (reader: Reader): string =>
+    summaryText(judgement, { directory, reproduce, cause, page: files.report.html, violation }, reader);
   writeJson(files.results, results);
-  writeFileSync(files.summary, summary);
-  return { results, summary };
+  writeFileSync(files.summary, summaryFor('file'));
+  return { results, summaryFor };
 }
 
 /** The positions of the invocations in the violation that the page explains, and zooms to. */
 export function blamedOperations({ facts }: Pick<Judgement, 'facts'>): ReadonlySet<number> {
   const [first] = facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
-  return new Set(first === undefined ? [] : operationsOf(first).map(({ invokeIndex }) => invokeIndex));
+  return new Set(first === undefined ? [] : blamedIn(first).map(({ invokeIndex }) => invokeIndex));
 }
 
 /** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */
@@ -119,13 +115,6 @@ function drawingOf(
     faults,
     directory,
   });
-}
-
-/** The essential operations of an explanation. */
-function operationsOf(explanation: Explanation): readonly Operation[] {
-  if (explanation.kind === 'plain') return explanation.operations;
-  const operations = explanation.kind === 'transactions' ? explanation.transactions : explanation.operations;
-  return operations.filter(({ role }) => role === 'blamed');
 }
 
 /**

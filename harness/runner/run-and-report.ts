@@ -2,11 +2,11 @@ import { resolve } from 'node:path';
 import { lacksRoom, storeFull } from '#foundation';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { addToIndex } from '../report/store-index.ts';
-import { type RunResults, writeReport } from '../report/write-report.ts';
+import { type WrittenReport, writeReport } from '../report/write-report.ts';
 import { type ExecutedRun, executeRun, type RunOptions } from './execute-run.ts';
 import { sourceCommit } from './source-commit.ts';
 
-export type ReportedRun = ExecutedRun & Readonly<{ results: RunResults; summary: string }>;
+export type ReportedRun = ExecutedRun & WrittenReport;
 
 /** Executes a plan and writes its report: step 10 of "A run in ten steps". @throws the errors of `executeRun` */
 export async function runAndReport(test: PlannedTest, options: RunOptions): Promise<ReportedRun> {

@@ -1,4 +1,5 @@
-/** A fault with its targets, unless its text has them already. */
+/** A fault with its targets, apart from those that its text has already. */
 export function faultWords({ text, targets }: Readonly<{ text: string; targets: string }>): string {
-  return text.replaceAll(',', '').includes(targets) ? text : `${text}, ${targets}`;
+  const [, first = '', rest = ''] = /^([^,;]*)(.*)$/s.exec(targets) ?? [];
+  return text.replaceAll(',', '').includes(first) ? `${text}${rest}` : `${text}, ${targets}`;
 }

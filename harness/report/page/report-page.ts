@@ -15,11 +15,12 @@ import {
 } from '#foundation';
 import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
+import type { Cause } from '../cause/cause.ts';
 import { coverageTable } from '../coverage-rows.ts';
 import { messagesSection } from '../messages/messages-section.ts';
 import type { PageMessages } from '../messages/page-messages.ts';
 import { operationRows } from '../operation-rows.ts';
-import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
+import { findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
@@ -33,8 +34,7 @@ export type ReportPageParts = Readonly<{
   logs: PageLogs | null;
   /** Null or absent: the run has none. */
   messages?: PageMessages | null;
-  /** The sentences about the faults of an invalid run. */
-  faults: readonly string[];
+  cause: Cause;
   /** The command that repeats the run. */
   reproduce: string;
   /** The explanation of an invalid history; null if the history is valid or undecided. */
@@ -49,21 +49,23 @@ const operationHeads = ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Mo
 
 /** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
 export function reportPage(parts: ReportPageParts): string {
-  const { judgement, data, logs, messages = null, faults, reproduce, explanation, drawing } = parts;
+  const { judgement, data, logs, messages = null, cause, reproduce, explanation, drawing } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
   const style = messages === null ? styleOf('run') : styleOf('run', 'run-messages');
+  const inShort = [...(verdict === 'invalid' ? violationContext(facts) : []), ...cause.faults];
   return htmlPage({ title, style }, [
-    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${verdictSentence(judgement)}</h1>
+    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${cause.sentence}</h1>
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
-    verdict === 'invalid' && listSection('In short', [...violationContext(facts), ...faults]),
+    inShort.length > 0 && foldedSection('In short', inShort, inShortShown),
+    cause.errors.length > 0 && listSection('The servers said', cause.errors),
     logs !== null && markup`<p><a href="#logs">Logs of the nodes</a></p>`,
     logs !== null && logs.crashes.length > 0 && foldedSection('Nodes that ended by themselves', logs.crashes),
     explanation !== null && violationSection(explanation),
     messages !== null && messagesSection(messages),
-    findingSections(judgement),
+    findingSections(judgement, cause),
     systemTable(facts.system.violation),
     drawing !== null && drawingSection(drawing),
     markup`<h2>The run over time</h2>`,
@@ -96,22 +98,22 @@ function violationSection({ svg, words }: ExplanationForms): Content {
   ];
 }
 
-function findingSections(judgement: Judgement): Content {
-  return findingGroups(judgement).map(({ kind, heading, sentences }) =>
-    // A violation often stops the cluster, so other evidence is missing too.
-    judgement.verdict === 'invalid' && kind === 'unknown'
-      ? markup`<details><summary>Other missing evidence (${sentences.length})</summary>${htmlList(sentences)}</details>`
+function findingSections(judgement: Judgement, cause: Cause): Content {
+  return findingGroups(judgement, cause).map(({ kind, heading, sentences }) =>
+    kind === 'consequence' || (kind === 'unknown' && judgement.verdict === 'invalid')
+      ? markup`<details><summary>${heading} (${sentences.length})</summary>${htmlList(sentences)}</details>`
       : foldedSection(heading, sentences),
   );
 }
 
 /** One bug can cause a hundred findings, which would push the votes and the diagram out of sight. */
 const findingsShown = 5;
+const inShortShown = 10;
 
-function foldedSection(heading: string, sentences: readonly string[]): Content {
-  const more = sentences.slice(findingsShown);
+function foldedSection(heading: string, sentences: readonly string[], shown: number = findingsShown): Content {
+  const more = sentences.slice(shown);
   return [
-    listSection(heading, sentences.slice(0, findingsShown)),
+    listSection(heading, sentences.slice(0, shown)),
     more.length > 0 && markup`<details><summary>${more.length} more</summary>${htmlList(more)}</details>`,
   ];
 }

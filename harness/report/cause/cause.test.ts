@@ -1,0 +1,180 @@
+import { expect, test } from 'vitest';
+import type { Op } from '#checker';
+import type { Fault } from '#interfaces';
+import { describeFault } from '#nemesis';
+import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { combinedVerdict } from '../../judge/proofs.ts';
+import type { RunFacts } from '../../judge/run-facts.ts';
+import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
+import { findings } from '../../judge/verdict-table.ts';
+import type { LogRow } from '../page/page-logs.ts';
+import { type Cause, causeOf } from './cause.ts';
+
+type Story = Readonly<{
+  /** Each lasts one second, from this one. */
+  faults?: readonly (readonly [second: number, Fault])[];
+  answers?: readonly (readonly [second: number, node: string, error?: string])[];
+  log?: readonly (readonly [second: number, text: string])[];
+  notReady?: string;
+}> &
+  Partial<RunFacts>;
+
+function causeIn({ faults = [], answers = [], log = [], notReady, ...changes }: Story): Cause {
+  const nemesis = faults.flatMap(([second, fault], window) =>
+    (['inject', 'probe', 'healing'] as const).map((phase) => ({
+      process: 'nemesis' as const,
+      type: 'info' as const,
+      f: fault.kind,
+      value: { phase, window, fault, effective: true, evidence: '' },
+      timeNs: (second + Number(phase === 'healing')) * 1e9,
+    })),
+  );
+  const writes = answers.map(([second, node, error]) => ({
+    process: 0,
+    f: 'write',
+    value: 1,
+    node,
+    timeNs: second * 1e9,
+    ...(error === undefined ? { type: 'ok' as const } : { type: 'fail' as const, error }),
+  }));
+  const ops = [...nemesis, ...writes]
+    .toSorted((one, other) => one.timeNs - other.timeNs)
+    .map((op, index): Op => ({ ...op, index }));
+  const windows = faults.map(([second, fault], place) => {
+    const { text, targets } = describeFault(fault);
+    return goodWindow({
+      number: place + 1,
+      kind: fault.kind,
+      text,
+      targets,
+      startMs: second * 1000,
+      endMs: second * 1000 + 1000,
+    });
+  });
+  const facts = factsOfAGoodRun({ windows, faultKinds: [], isExitViolation: true, ...changes });
+  const found = findings(facts);
+  const rows = log.map(([second, text], line): LogRow => [second * 1000, 0, line + 1, text]);
+  const logs = { nodes: ['n1'], rows, events: [], openAtMs: null, notes: [], crashes: [] };
+  const plan = preparePaxosRun('register', { seed: '7', nodes: '3' });
+  return causeOf(
+    { verdict: combinedVerdict(found), findings: found, facts, plan },
+    { ops, logs, notReady: notReady ?? null, needed: null },
+  );
+}
+
+const power: Fault = { kind: 'power', nodes: ['n1'] };
+const kill: Fault = { kind: 'kill', nodes: ['n1'] };
+const cut: Fault = { kind: 'partition', variant: 'isolate', grudge: { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] } };
+const exitAt = (second: number, logTail: string): RunFacts['unexpectedExits'] => [
+  { node: 'n1', atNs: second * 1e9, exit: { code: 2 }, status: 'exited with status 2', logTail },
+];
+
+test('a node that does not start again is the cause of an unknown run, and the rest follows from it', () => {
+  const cause = causeIn({
+    faults: [
+      [1, kill],
+      [3, power],
+      [6, kill],
+    ],
+    answers: [
+      [2.5, 'n1'],
+      [5, 'n1', 'refused'],
+    ],
+    log: [[4.1, '2027-01-01T00:00:04Z opening the store']],
+    notReady: 'n1 was not ready within 60000 ms',
+    notHealed: ['n1 was not ready within 60000 ms'],
+    final: { wanted: 9, ok: 6, waitedMs: 1 },
+  });
+  expect(cause.sentence).toBe('n1 did not start again after a power failure.');
+  expect(cause.errors).toEqual(['n1 logged last at 4.10 s, in line 1: opening the store']);
+  expect(cause.consequences.map(({ row }) => row)).toEqual(['final reads missing']);
+});
+
+test('a node that has served a client since its last fault is not said to have failed its start', () => {
+  const story = { faults: [[1, power]], answers: [[2.5, 'n1']], notHealed: ['n1 is not ready'] } as const;
+  expect(causeIn({ ...story, notReady: 'n1 was not ready' }).sentence).toMatch(/^not everything was healed/);
+  expect(causeIn({ ...story, unexpectedExits: exitAt(2.6, 'panic: x') }).sentence).toBe(
+    'n1 ended by itself (exited with status 2, after a power failure of n1): panic: x',
+  );
+});
+
+test('a crash at a start names the fault before it, and quotes the message of a log in JSON', () => {
+  const line = JSON.stringify({ level: 'panic', ts: 1, msg: 'bad snapshot', error: 'short file' });
+  expect(causeIn({ faults: [[1, power]], unexpectedExits: exitAt(2.2, line) }).sentence).toBe(
+    'n1 did not start again after a power failure, but ended by itself (exited with status 2): bad snapshot: short file',
+  );
+});
+
+test('a cluster that takes no write is placed at its last one, with the error that tells most', () => {
+  const usual = 'PUT /kv was answered with 503: not the leader';
+  const { sentence } = causeIn({
+    faults: [
+      [1, kill],
+      [5, cut],
+      [9, kill],
+    ],
+    answers: [
+      [5.2, 'n2'],
+      [5.4, 'n2', usual],
+      [20, 'n2', usual],
+      [21, 'n1', 'PUT /kv was answered with 500: read-only'],
+      [22, 'n2', usual],
+      [23, 'n2', usual],
+    ],
+    outages: {
+      withoutWrites: { forMs: 20_000, attempts: 30, nodes: ['n1'], lastError: usual },
+      silentNodes: [],
+      isSimulated: true,
+    },
+  });
+  expect(sentence).toBe(
+    'the cluster took no write for 20 s after all faults had ended (it began during a partition of n1 from the rest): 500: read-only',
+  );
+});
+
+test('a violation names the gravest fault of its time, and the rare errors in the logs', () => {
+  const verdict = { kind: 'invalid', evidence: ['x'], anomaly: 'Replicas differ: x.', spanMs: [4000, 8000] } as const;
+  const cause = causeIn({
+    faults: [
+      [1, kill],
+      [4, power],
+      [6, cut],
+    ],
+    log: [
+      [0.5, 'ERROR old trouble'],
+      [5, 'ERROR connection refused'],
+      [5.5, 'ERROR checksum of entry 7 is wrong'],
+    ],
+    verdicts: [{ checker: 'replica hashes', verdict }],
+    final: null,
+  });
+  expect(cause.sentence).toBe('Replicas differ: x (after a power failure of n1 and 1 more fault).');
+  expect(cause.errors).toEqual(['n1 logged at 5.50 s, in line 3: ERROR checksum of entry 7 is wrong']);
+  expect(cause.consequences).toEqual([]);
+});
+
+test('a violation that does not tell its time names no fault among many', () => {
+  const verdicts = [
+    { checker: 'c', verdict: { kind: 'invalid', evidence: ['x'], anomaly: 'Two leaders: x.' } },
+  ] as const;
+  expect(
+    causeIn({
+      faults: [
+        [1, kill],
+        [4, power],
+        [6, cut],
+      ],
+      verdicts,
+    }).sentence,
+  ).toBe('Two leaders: x.');
+  expect(causeIn({ faults: [[4, power]], verdicts }).sentence).toBe('Two leaders: x (with a power failure of n1).');
+});
+
+test('a wrong record comes before anything that a node has done', () => {
+  const cause = causeIn({
+    contradictions: ['a line is missing'],
+    isExitViolation: false,
+    unexpectedExits: exitAt(1, ''),
+  });
+  expect(cause.sentence).toMatch(/^the record of this run is wrong/);
+});

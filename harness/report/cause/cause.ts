@@ -1,0 +1,140 @@
+import type { Op } from '#checker';
+import { counted } from '#foundation';
+import { faultWindows } from '../../judge/fault-windows.ts';
+import type { Judgement } from '../../judge/judge-run.ts';
+import { isCrash } from '../../judge/node-exits.ts';
+import type { RuleResult } from '../../judge/verdict-table.ts';
+import type { PageLogs } from '../page/page-logs.ts';
+import { faultContext, faultsAround, mayHaveHit } from './fault-context.ts';
+import { faultPhrase, gravityOf } from './fault-phrase.ts';
+import { violationMoment } from './moment.ts';
+import { type Course, exitTrouble, silenceTrouble, startTrouble, type Trouble, writeTrouble } from './node-causes.ts';
+import { quoted, serverErrors } from './server-errors.ts';
+import { verdictSentence } from './verdict-sentence.ts';
+
+/** Why a run has its verdict, for the first screen of its report. */
+export type Cause = Readonly<{
+  /** Who did what, after which fault. */
+  sentence: string;
+  /** The faults at that time, and what the servers said, in sentences. */
+  faults: readonly string[];
+  errors: readonly string[];
+  /** The findings that only follow from it. */
+  consequences: readonly RuleResult[];
+}>;
+
+/** `notReady`: as in the observations. `needed`: as for `faultContext`. */
+export type CauseSources = Readonly<{
+  ops: readonly Op[];
+  logs: PageLogs | null;
+  notReady: string | null;
+  needed: readonly number[] | null;
+}>;
+
+const sentenceLength = 150;
+const quoteMin = 60;
+/** Doubts about the run itself. They are no consequence of anything that a node has done. */
+const ownRows = [
+  'a lost node',
+  'the record of the run is wrong',
+  'the files of the nodes differ from the record',
+  "the host's clock moved",
+  'recorder lag past its bound',
+];
+
+/** It only chooses words, and never changes a verdict. Pure. */
+export function causeOf(
+  judgement: Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>,
+  sources: CauseSources,
+): Cause {
+  const { verdict, findings, facts } = judgement;
+  const { ops, logs, needed } = sources;
+  const possible = new Set(facts.windows.filter(mayHaveHit).map(({ number }) => number));
+  const course = { ops, windows: faultWindows(ops).filter(({ number }) => possible.has(number)) };
+  const first = findings.find((finding) => finding.verdict === verdict);
+  const isOfNodes = verdict !== 'valid' && !ownRows.includes(first?.row ?? '');
+  const trouble = isOfNodes ? troubleOf(judgement, course, sources) : null;
+  const plain = verdictSentence(judgement);
+  if (trouble === null) return { sentence: plain, faults: [], errors: [], consequences: [] };
+  const { what, detail = null, quote = '', moment, namesFault = false, isLasting = false } = trouble;
+  const fault = namesFault ? null : faultClause(trouble, judgement, { ...course, needed });
+  // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
+  const isStop = first?.row !== 'a checker objects';
+  const since = isLasting && moment !== null && fault !== null ? `it began ${fault}` : fault;
+  const notes = [detail, since].filter((note) => note !== null).join(', ');
+  const head = notes === '' ? what : `${what} (${notes})`;
+  return {
+    sentence:
+      quote === ''
+        ? head === plain.replace(/\.$/, '')
+          ? plain
+          : `${head}.`
+        : `${head}: ${quoted(quote, Math.max(quoteMin, sentenceLength - head.length))}`,
+    faults: faultContext(facts.windows, moment, needed),
+    errors: moment === null ? [] : serverErrors(moment, logs),
+    consequences: findings.filter(
+      (one) => isStop && one.verdict === 'unknown' && one !== first && !ownRows.includes(one.row),
+    ),
+  };
+}
+
+/** Null: nothing went wrong in the system, and the run only proves too little. */
+function troubleOf(
+  judgement: Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>,
+  course: Course,
+  { notReady }: CauseSources,
+): Trouble | null {
+  const { verdict, findings, facts, plan } = judgement;
+  const { outages, unexpectedExits, isFaultLeft = false } = facts;
+  const row = findings.find((finding) => finding.verdict === verdict)?.row ?? '';
+  const hasRow = (start: string): boolean =>
+    findings.some((one) => one.verdict === verdict && one.row.startsWith(start));
+  const asItIs = { what: verdictSentence(judgement).replace(/\.$/, ''), moment: violationMoment(facts, course.ops) };
+  if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
+  const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
+  if (exit !== undefined) return exitTrouble(exit, course);
+  const isStuck = hasRow('no write') || hasRow('silent node');
+  const unready = plan.nodes.find((node) => !isFaultLeft && notReady?.split(' ')[0] === node);
+  const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
+  if (unstarted !== null) return unstarted;
+  // The names are enough to find the time, because the judge has already decided that writes failed.
+  const isWrite = ({ f, final, process }: Op): boolean =>
+    process !== 'nemesis' && final !== true && !/read|get|poll|watch/.test(f);
+  const { withoutWrites = null, stop, silentNodes: [silent] = [] } = outages ?? {};
+  if (withoutWrites !== null && hasRow('no write after')) {
+    const what = `the cluster took no write for ${Math.floor(withoutWrites.forMs / 1000)} s after all faults had ended`;
+    return writeTrouble(what, course, isWrite);
+  }
+  if (silent !== undefined && hasRow('silent node')) return silenceTrouble(silent, course);
+  if (stop !== undefined && hasRow('no write during')) {
+    const stopped = course.ops.findIndex(({ f }) => f === 'progress');
+    const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up, connected and enough`;
+    const trouble = writeTrouble(what, { ...course, ops: course.ops.slice(0, stopped) }, isWrite);
+    const toMs = (course.ops[stopped]?.timeNs ?? 0) / 1e6;
+    return {
+      ...trouble,
+      isLasting: false,
+      moment: { fromMs: Math.min(trouble.moment?.fromMs ?? toMs, toMs - stop.forMs), toMs, operations: [] },
+    };
+  }
+  return verdict === 'invalid' ? asItIs : null;
+}
+
+/** Such as `after a kill of n1 and 2 more faults`. It names the gravest, and of those the latest. Null: it would be a guess. */
+function faultClause(
+  { moment }: Trouble,
+  { facts }: Pick<Judgement, 'facts'>,
+  { windows, needed }: Course & Pick<CauseSources, 'needed'>,
+): string | null {
+  if (facts.windows.length === 0) return needed === null ? null : 'without any fault';
+  const near = moment === null ? (windows.length <= 2 ? windows : []) : faultsAround(moment, facts.windows).around;
+  const numbers = needed !== null && needed.length > 0 ? needed : near.map(({ number }) => number);
+  const faults = windows.flatMap(({ number, fault, endNs }) =>
+    numbers.includes(number) && fault !== null ? [{ fault, endNs }] : [],
+  );
+  const gravest = faults.toSorted((one, other) => gravityOf(one.fault) - gravityOf(other.fault)).at(-1);
+  if (gravest === undefined) return moment !== null && near.length === 0 ? 'before any fault' : null;
+  const more = faults.length > 1 ? ` and ${counted(faults.length - 1, 'more fault')}` : '';
+  const word = moment === null ? 'with' : gravest.endNs / 1e6 >= moment.toMs ? 'during' : 'after';
+  return `${word} ${faultPhrase(gravest.fault)}${more}`;
+}

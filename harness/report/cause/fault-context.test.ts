@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import type { Operation } from '#checker';
+import type { WindowFacts } from '../../judge/run-facts.ts';
+import { goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
+import { faultContext } from './fault-context.ts';
+
+const kill = goodWindow({ number: 1, text: 'kill n2', injectedMs: 400, startMs: 1000, endMs: 2000 });
+const pause = goodWindow({ number: 2, text: 'pause n2', injectedMs: 3000, startMs: 3500, endMs: 4000 });
+
+function textOf(
+  windows: readonly WindowFacts[],
+  [fromMs = 0, toMs = fromMs]: readonly number[],
+  needed: readonly number[] | null = null,
+): string {
+  return faultContext(windows, { fromMs, toMs, operations: [] }, needed).join(' ');
+}
+
+test('a moment between two faults is placed after the earlier one', () => {
+  expect(textOf([kill, pause], [300])).toBe('It happened at 0.30 s, before the first fault.');
+  expect(textOf([kill, pause], [2500])).toBe('It happened at 2.50 s, after window 1 (kill n2, 0.40 s to 2.00 s).');
+});
+
+test('a fault counts from its injection, before its first proof', () => {
+  expect(textOf([kill, pause], [700])).toMatch(/matter: window 1 \(kill n2, 0.40 s to 2.00 s\)$/);
+  expect(textOf([{ ...kill, kind: 'crash' }], [700])).toMatch('armed at 0.40 s, 1.00 s to 2.00 s');
+});
+
+test('a fault is named if it overlaps only the write whose value was read', () => {
+  const write = { invokeNs: 1.9e9, completeNs: 3.1e9 } as Operation;
+  const sentences = faultContext([kill, pause], { fromMs: 3200, toMs: 3300, operations: [write] }, null);
+  expect(sentences.slice(1)).toEqual([expect.stringMatching(/^window 1 /), expect.stringMatching(/^window 2 /)]);
+});
+
+test('a crash whose system call never came is not named', () => {
+  expect(textOf([{ ...kill, hitsCalls: true, outcome: 'idle' }], [1500])).toMatch('before the first fault');
+});
+
+test('a fault is needed only if shrinking has shown it', () => {
+  expect(textOf([kill, pause], [1500, 3500], [1])).toMatch(/^Needed: window 1 .* matter: window 2 /);
+  expect(textOf([kill, pause], [1500, 3500], [1, 2])).not.toMatch('matter');
+  expect(textOf([kill, pause], [1500, 3500], [])).not.toMatch(/needed/i);
+  expect(textOf([], [1], [])).toMatch('no fault is needed');
+  expect(textOf([], [1])).toBe('The run had no faults.');
+});

@@ -1,0 +1,81 @@
+import type { WindowFacts } from '../../judge/run-facts.ts';
+import { faultWords } from '../page/fault-words.ts';
+import { windowStartMs } from '../window-start.ts';
+import type { Moment, Span } from './moment.ts';
+
+/** The faults that were in force during a moment, or during one of its operations. If there were none, the last one before it. */
+export function faultsAround(
+  moment: Moment,
+  windows: readonly WindowFacts[],
+): Readonly<{ around: readonly WindowFacts[]; isBefore: boolean }> {
+  const spans: readonly Span[] = [
+    moment,
+    ...moment.operations.map(({ invokeNs, completeNs }) => ({
+      fromMs: invokeNs / 1e6,
+      toMs: (completeNs ?? invokeNs) / 1e6,
+    })),
+  ];
+  const possible = windows.filter(mayHaveHit);
+  const around = possible.filter(({ startMs, injectedMs = startMs, endMs, isAtPlace }) =>
+    spans.some(({ fromMs, toMs }) => (isAtPlace === true ? startMs : injectedMs) <= toMs && endMs >= fromMs),
+  );
+  if (around.length > 0) return { around, isBefore: false };
+  const earlier = possible
+    .filter(({ endMs }) => endMs < moment.fromMs)
+    .toSorted((one, other) => one.endMs - other.endMs);
+  return { around: earlier.slice(-1), isBefore: true };
+}
+
+/** A fault that waits for a system call has done nothing unless that came. */
+export function mayHaveHit({ outcome, hitsCalls }: WindowFacts): boolean {
+  return outcome !== 'no-target' && (hitsCalls !== true || outcome === 'effective');
+}
+
+/**
+ * The faults of a run that went wrong: those that are needed, and all others around its moment. `needed`: the windows that `shrink` has shown to be
+ * needed; null: the run is not a result of `shrink`.
+ */
+export function faultContext(
+  windows: readonly WindowFacts[],
+  moment: Moment | null,
+  needed: readonly number[] | null,
+): readonly string[] {
+  if (windows.length === 0)
+    return [needed === null ? 'The run had no faults.' : 'Shrinking has shown that no fault is needed.'];
+  const shown = windows.filter(({ number }) => needed?.includes(number));
+  return [
+    ...shown.map(
+      (window) => `Needed: ${windowText(window)}. Without it, the violation did not come back during shrinking.`,
+    ),
+    ...(moment === null ? [] : timeSentences(moment, windows, shown)),
+  ];
+}
+
+function timeSentences(
+  moment: Moment,
+  windows: readonly WindowFacts[],
+  needed: readonly WindowFacts[],
+): readonly string[] {
+  const { fromMs, toMs } = moment;
+  const when = `It happened ${fromMs === toMs ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`}`;
+  const { around, isBefore } = faultsAround(moment, windows);
+  if (isBefore)
+    return [`${when}, ${around[0] === undefined ? 'before the first fault' : `after ${windowText(around[0])}`}.`];
+  const others = around.filter((window) => !needed.includes(window));
+  if (others.length === 0) return [`${when}.`];
+  return [`${when}. One run does not show which of these faults matter:`, ...others.map(windowText)];
+}
+
+/** A crash is armed some time before it hits. */
+function windowText(window: WindowFacts): string {
+  const fromMs = window.isAtPlace === true ? window.startMs : windowStartMs(window);
+  const armed =
+    window.kind === 'crash' && window.isAtPlace !== true && window.injectedMs !== undefined
+      ? `armed at ${seconds(window.injectedMs)}, `
+      : '';
+  return `window ${window.number} (${faultWords(window)}, ${armed}${seconds(fromMs)} to ${seconds(window.endMs)})`;
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1000).toFixed(2)} s`;
+}

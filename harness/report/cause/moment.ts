@@ -1,0 +1,47 @@
+import type { Explanation, Op, Operation } from '#checker';
+import type { RunFacts } from '../../judge/run-facts.ts';
+
+export type Span = Readonly<{ fromMs: number; toMs: number }>;
+
+/** When a run went wrong. `operations`: those of the violation, with the ones that wrote what they read. `node`: the one that failed. */
+export type Moment = Span & Readonly<{ operations: readonly Operation[]; node?: string }>;
+
+/** The moment of the first violation that a checker has found, or of the first alarm; null: none tells its time. */
+export function violationMoment(
+  { verdicts, alarms }: Pick<RunFacts, 'verdicts' | 'alarms'>,
+  ops: readonly Op[],
+): Moment | null {
+  const { explanations: [explanation] = [], spanMs } =
+    verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict ?? {};
+  const blamed = explanation === undefined ? [] : blamedIn(explanation);
+  if (explanation !== undefined && blamed.length > 0) {
+    const all = explanation.kind === 'transactions' ? explanation.transactions : explanation.operations;
+    // For a checker, an operation with an unknown outcome never ends. The history has its end and its error.
+    const operations = all.map((one) => {
+      const end =
+        one.type === 'ok'
+          ? undefined
+          : ops.find(({ index, process }) => index > one.invokeIndex && process === one.process);
+      return end === undefined ? one : { ...one, completeNs: end.timeNs, error: end.error ?? one.error };
+    });
+    const starts = blamed.map(({ invokeNs }) => invokeNs / 1e6).toSorted((one, other) => one - other);
+    return { fromMs: starts[0] ?? 0, toMs: starts.at(-1) ?? 0, operations };
+  }
+  if (spanMs !== undefined) return { fromMs: spanMs[0], toMs: spanMs[1], operations: [] };
+  // Alarms of simulated nodes end with their time.
+  const alarmsMs = alarms
+    .flatMap(({ message }) => /\(at ([\d.]+) s\)/.exec(message)?.[1] ?? [])
+    .map((text) => Number(text) * 1000);
+  return momentAt(alarmsMs.length === 0 ? undefined : Math.min(...alarmsMs));
+}
+
+export function momentAt(atMs: number | undefined, node?: string): Moment | null {
+  return atMs === undefined ? null : { fromMs: atMs, toMs: atMs, operations: [], ...(node !== undefined && { node }) };
+}
+
+/** The essential operations of an explanation. */
+export function blamedIn(explanation: Explanation): readonly Operation[] {
+  if (explanation.kind === 'plain') return explanation.operations;
+  const operations = explanation.kind === 'transactions' ? explanation.transactions : explanation.operations;
+  return operations.filter(({ role }) => role === 'blamed');
+}

@@ -1,0 +1,136 @@
+/** The causes in which a node or the whole cluster stops working. */
+import type { Op } from '#checker';
+import type { Fault } from '#interfaces';
+import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
+import { firstErrorLine } from '../../judge/first-error-line.ts';
+import type { RunFacts } from '../../judge/run-facts.ts';
+import { gravityOf, nodeNoun } from './fault-phrase.ts';
+import { type Moment, momentAt } from './moment.ts';
+import { gistOfLine } from './server-errors.ts';
+
+/** `what` happened, with a `detail`, and the server said `quote`. `namesFault`: `what` has the fault, so none is added. `isLasting`: the moment is its start. */
+export type Trouble = Readonly<{
+  what: string;
+  detail?: string;
+  quote?: string | undefined;
+  moment: Moment | null;
+  namesFault?: boolean;
+  isLasting?: boolean;
+}>;
+
+/** `windows`: only those that may have hit. */
+export type Course = Readonly<{ ops: readonly Op[]; windows: readonly FaultWindow[] }>;
+
+/** An exit within this time is told as a part of the restart. */
+const restartMs = 10_000;
+const endingKinds: readonly string[] = [
+  'kill',
+  'stop',
+  'restart',
+  'power',
+  'crash',
+  'error',
+  'disk',
+  'upgrade',
+  'replace-member',
+];
+/** These errors only say that the node is away, or that another one leads. */
+const isUsualError =
+  /time.?out|timed out|connect|ECONN|socket|closed|does not answer|leader\b|primary|master|redirect/i;
+
+export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: Course): Trouble {
+  const { node, status, logTail, atNs, startsAfter } = exit;
+  const lines = logTail.trim().split('\n');
+  const quote = gistOfLine(lines[firstErrorLine(lines)] ?? lines.at(-1) ?? '');
+  const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
+  if (startsAfter !== undefined)
+    return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment, namesFault: true };
+  const ends = endsSinceService(node, course, atNs ?? Number.POSITIVE_INFINITY);
+  const sinceMs = ((atNs ?? Number.POSITIVE_INFINITY) - Math.max(...ends.map(({ window }) => window.endNs))) / 1e6;
+  const gravest = gravestEnd(ends);
+  if (gravest === undefined || !(sinceMs >= 0 && sinceMs < restartMs))
+    return { what: `${node} ended by itself`, detail: status, quote, moment };
+  const after = `after ${nodeNoun(gravest.fault)}`;
+  const what =
+    sinceMs < 1000
+      ? `${node} did not start again ${after}, but ended by itself (${status})`
+      : `${node} ended by itself (${status}) ${Math.round(sinceMs / 1000)} s into its restart ${after}`;
+  return { what, quote, moment: moment && { ...moment, fromMs: gravest.window.startNs / 1e6 }, namesFault: true };
+}
+
+/** A node that is not ready at the end; null: it has served a client since the last fault that ended it. */
+export function startTrouble(node: string, course: Course): Trouble | null {
+  const gravest = gravestEnd(endsSinceService(node, course, Number.POSITIVE_INFINITY));
+  if (gravest === undefined) return null;
+  const { startNs, endNs } = gravest.window;
+  const moment = { fromMs: startNs / 1e6, toMs: endNs / 1e6, operations: [], node };
+  return { what: `${node} did not start again after ${nodeNoun(gravest.fault)}`, moment, namesFault: true };
+}
+
+/** A node that runs, and serves no client. */
+export function silenceTrouble({ nodes: [node = ''], forMs }: Outage, { ops }: Course): Trouble {
+  const served = ops.findLast((op) => isServedBy(op, node));
+  const failed = ops.filter(
+    ({ index, node: home, answeredBy = home }) => index > (served?.index ?? 0) && answeredBy === node,
+  );
+  const what = `${node} answered nothing for ${Math.floor(forMs / 1000)} s after all faults had ended`;
+  return {
+    what,
+    quote: tellingError(failed),
+    moment: served === undefined ? null : { ...turn(served, failed), node },
+    isLasting: true,
+  };
+}
+
+/** A cluster that takes no write until the end of `ops`. */
+export function writeTrouble(what: string, { ops }: Course, isWrite: (op: Op) => boolean): Trouble {
+  const written = ops.findLast((op) => op.type === 'ok' && isWrite(op));
+  const failed = ops.filter((op) => op.index > (written?.index ?? 0) && isWrite(op));
+  return {
+    what,
+    quote: tellingError(failed),
+    moment: written === undefined ? null : turn(written, failed),
+    isLasting: true,
+  };
+}
+
+/** From the last success to the first failure after it. */
+function turn(success: Op, later: readonly Op[]): Moment {
+  const failure = later.find(({ error }) => error !== undefined) ?? success;
+  return { fromMs: success.timeNs / 1e6, toMs: failure.timeNs / 1e6, operations: [] };
+}
+
+type Outage = NonNullable<RunFacts['outages']>['silentNodes'][number];
+type End = Readonly<{ window: FaultWindow; fault: Fault }>;
+
+/** The faults that have ended a node since it last served a client. */
+function endsSinceService(node: string, { ops, windows }: Course, untilNs: number): readonly End[] {
+  const servedNs = ops.findLast((op) => op.timeNs <= untilNs && isServedBy(op, node))?.timeNs ?? 0;
+  return windows
+    .filter(({ injectedNs, endNs }) => endNs >= servedNs && injectedNs <= untilNs)
+    .flatMap((window) =>
+      partsOfWindow(window).flatMap((fault) =>
+        'nodes' in fault &&
+        fault.nodes.includes(node) &&
+        (endingKinds.includes(fault.kind) || ('ending' in fault && fault.ending !== null))
+          ? [{ window, fault }]
+          : [],
+      ),
+    );
+}
+
+function gravestEnd(ends: readonly End[]): End | undefined {
+  return ends.toSorted((one, other) => gravityOf(other.fault) - gravityOf(one.fault))[0];
+}
+
+function isServedBy({ type, node: home, answeredBy = home }: Op, node: string): boolean {
+  return type === 'ok' && answeredBy === node;
+}
+
+/** The most frequent error of the later half of these operations. One that a healthy node gives too comes last. */
+function tellingError(ops: readonly Op[]): string | undefined {
+  const errors = ops.slice(Math.floor(ops.length / 2)).flatMap(({ error }) => error ?? []);
+  const kinds = [...Map.groupBy(errors, (error) => error.replace(/^.* was answered with /s, '')).entries()];
+  const rank = ([error, all]: (typeof kinds)[number]): number => all.length / (isUsualError.test(error) ? 100 : 1);
+  return kinds.toSorted((one, other) => rank(other) - rank(one))[0]?.[0];
+}

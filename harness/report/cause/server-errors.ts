@@ -1,0 +1,64 @@
+import { isObject, jsonOrNull, maskedText } from '#foundation';
+import type { PageLogs } from '../page/page-logs.ts';
+import type { Moment } from './moment.ts';
+
+const isError =
+  /\b(errors?|fatal|panic(ked)?|exception|corrupt\w*|crit(ical)?|severe)\b|\w(Error|Exception)\b| [EF]> | [EC] \| /i;
+/** Every fault of the network or of another node causes these. */
+const isOfNetwork =
+  /connect|time.?out|timed out|deadline|\bEOF\b|broken pipe|unreachable|no route|\bdial\b|socket|closed|heartbeat/i;
+const isLowLevel = /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DEBUG|INF|DBG)\]|\s(INFO|DEBUG)\s/;
+const linesMax = 3;
+const quoteMax = 160;
+/** A cause may be logged a little before its effect, and the report of an error after it. */
+const marginMs = { before: 2000, after: 1000 } as const;
+
+/** What the servers said at a moment: their errors for its operations, and the rarest errors in their logs. */
+export function serverErrors(moment: Moment, logs: PageLogs | null): readonly string[] {
+  const answers = moment.operations.flatMap(({ f, input, node, answeredBy = node, error, type }) =>
+    error === null || type === 'ok'
+      ? []
+      : [
+          `${f}${input === null ? '' : ` ${quoted(JSON.stringify(input), 40)}`}${answeredBy === null ? '' : ` on ${answeredBy}`} ended with: ${quoted(error, quoteMax)}`,
+        ],
+  );
+  return [...answers, ...(logs === null ? [] : loggedErrors(moment, logs))];
+}
+
+function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs): readonly string[] {
+  const own = rows.filter(([, place, line]) => line > 0 && (node === undefined || nodes[place] === node));
+  const errors = own.filter(
+    ([, , , text]) => isError.test(text) && !isOfNetwork.test(text) && !isLowLevel.test(text) && !/^\s/.test(text),
+  );
+  const kinds = [...Map.groupBy(errors, ([, , , text]) => maskedText(gistOfLine(text), nodes)).values()];
+  const isNear = ([atMs]: (typeof rows)[number]): boolean =>
+    atMs !== null && atMs >= fromMs - marginMs.before && atMs <= toMs + marginMs.after;
+  const near = kinds
+    .toSorted((one, other) => one.length - other.length)
+    .flatMap((kind) => kind.filter(isNear).slice(0, 1));
+  const shown = near.length > 0 || node === undefined ? near.slice(0, linesMax) : own.slice(-1);
+  return shown
+    .toSorted(([one], [other]) => (one ?? 0) - (other ?? 0))
+    .map(([atMs, place, line, text]) => {
+      const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
+      return `${nodes[place]} logged${near.length === 0 ? ' last' : ''}${when}, in line ${line}: ${quoted(gistOfLine(text), quoteMax)}`;
+    });
+}
+
+/** A log line without its time stamp; of a line in JSON, the message and the error. */
+export function gistOfLine(line: string): string {
+  const fields = line.startsWith('{') ? jsonOrNull(line) : null;
+  const words = isObject(fields)
+    ? ['msg', 'message', 'error', 'err'].map((name) => fields[name]).filter((one) => typeof one === 'string')
+    : [];
+  if (words.length > 0) return words.join(': ');
+  return line
+    .replace(/^(?:ts=|time="?|\[)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[\d.,]*(?:Z|[+-]\d\d:?\d\d)?["\]]?\s*/, '')
+    .trim();
+}
+
+/** One line of at most `lengthMax` characters. */
+export function quoted(text: string, lengthMax: number): string {
+  const line = text.replaceAll(/\s+/g, ' ').trim();
+  return line.length <= lengthMax ? line : `${line.slice(0, lengthMax - 1)}…`;
+}

@@ -1,0 +1,24 @@
+import type { Judgement } from '../../judge/judge-run.ts';
+import type { RunFacts } from '../../judge/run-facts.ts';
+import { idleCutsRow } from '../../judge/verdict-table.ts';
+
+/** The verdict in one sentence, without its faults: the anomaly of the history, or else the first finding that determines the verdict. */
+export function verdictSentence({
+  verdict,
+  findings,
+  facts,
+}: Pick<Judgement, 'verdict' | 'findings'> & Readonly<{ facts: Pick<RunFacts, 'faultKinds' | 'verdicts'> }>): string {
+  const first = findings.find((finding) => finding.verdict === verdict)?.sentence ?? '';
+  switch (verdict) {
+    case 'valid':
+      if (findings.some(({ row }) => row === idleCutsRow))
+        return 'all guarantees held; the partitions met no message of the nodes.';
+      return facts.faultKinds.length === 0
+        ? 'all guarantees held, without faults.'
+        : 'all guarantees held, and the faults took effect.';
+    case 'invalid':
+      return facts.verdicts.find((each) => each.verdict.kind === 'invalid')?.verdict.anomaly ?? first;
+    case 'unknown':
+      return first;
+  }
+}
