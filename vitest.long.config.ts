@@ -8,7 +8,7 @@ const computing = [
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/{antithesis,documented-steps,maelstrom,node-limits}',
   'cli/quorum/simulated-paxos',
-  'cli/search/{coverage,debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,places,retest,simulation,stops-and-memory}',
+  'cli/search/{coverage,debugging,declared-checks,dense-runs,exact-search,member-runs,operator-runs,places,retest,simulation,stops-and-memory,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
@@ -16,7 +16,7 @@ const computing = [
   'harness/environments/compose/read-project',
   'harness/environments/simulated/{crashes-and-limits,native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
-  'harness/report/page/*',
+  'harness/{report,search}/page/*',
   'harness/run/data-bugs',
   'systems/simulated-systems',
 ].map((name) => `${name}.long.test.ts`);

@@ -6,7 +6,15 @@ import { styleFile } from './style-file.ts';
 type DrawingSection = 'timeline' | 'overview' | 'messages';
 
 /** The sections of style.css. */
-export type StyleSection = 'palette' | 'page' | 'run' | 'run-messages' | 'explanation' | 'certificate' | DrawingSection;
+export type StyleSection =
+  | 'palette'
+  | 'page'
+  | 'run'
+  | 'run-messages'
+  | 'hunt'
+  | 'explanation'
+  | 'certificate'
+  | DrawingSection;
 
 let sections: ReadonlyMap<string, string> | undefined;
 

@@ -11,7 +11,7 @@ import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcom
 import { knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
-import { printResult } from '../print.ts';
+import { printResult, stdoutReader } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { workersCluster } from '../workers-cluster.ts';
 
@@ -110,15 +110,16 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const fixed = fixedOf(options);
   const memory = { folder: memoryFolder(store), from: memoryStart(store, options.seed !== undefined) };
-  const place = { ...limits, runner, store, memory };
+  const place = { ...limits, runner, store, memory, hasPage: !isWorker() };
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
-  printResult(options, report, () => huntedSystemText(report));
+  printResult(options, report, () => huntedSystemText(report, stdoutReader()));
   const { verdict, sentence, failures } = report;
   const directory = failures[0]?.directory ?? null;
+  if (report.page !== null) await sendResult({ kind: 'page', page: report.page });
   await sendResult(
     directory === null
       ? { kind: 'empty-hunt', verdict, sentence }

@@ -25,11 +25,11 @@ function withDefinition(keys: object) {
 }
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
-  const stop = 'n2, n3 took no write for \\d+ s during pause.*, although they were a connected quorum';
+  const stop = 'n2, n3 took no write for \\d+ s, although they were up, connected and enough \\(during a pause of n1';
 
   test.each([
     [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: ${stop}`],
-    [{ needs: 'majority' }, 2, `^UNKNOWN: .*${stop}.*promisesRecovery`],
+    [{ needs: 'majority' }, 2, `^UNKNOWN: ${stop}[^]*promisesRecovery`],
     [{ promisesRecovery: true }, 0, '^VALID: '],
   ])('a store that stops while n1 is paused, with %j, ends with %i', async (keys, status, text) => {
     const faults = '--nemesis pause@n1 --when any --nemesis-interval 0.2 --time-limit 8';

@@ -59,17 +59,18 @@ export function coveredProgram(name: string, blocks: Blocks, reached: Uint8Array
   };
 }
 
-export function coverageLines({ programs, lcov }: CoverageReport): readonly string[] {
-  return [
-    ...programs.flatMap((program) =>
-      'obstacle' in program ? `No coverage of ${program.name}: it ${program.obstacle}.` : programLines(program),
-    ),
-    ...(lcov === null ? [] : [`All lines: ${lcov}`]),
-  ];
+export function coverageLines({ programs }: CoverageReport): readonly string[] {
+  return programs.flatMap((program) => ('obstacle' in program ? `${coverageHead(program)}.` : programLines(program)));
+}
+
+/** One sentence without its full stop. */
+export function coverageHead(program: CoverageReport['programs'][number]): string {
+  if ('obstacle' in program) return `No coverage of ${program.name}: it ${program.obstacle}`;
+  return `Code of ${program.name}: ${percentText(program)} of ${counted(program.total, program.unit)} ran`;
 }
 
 function programLines(program: CoveredProgram): readonly string[] {
-  const { name, unit, parts, neverRan } = program;
+  const { unit, parts, neverRan } = program;
   const { own = [], other = [] } = Object.groupBy(parts, ({ isDependency }) => (isDependency ? 'other' : 'own'));
   const first = own.slice(0, inText.parts - Math.min(other.length, inText.dependencies));
   const shown = [...first, ...other.slice(0, inText.parts - first.length)];
@@ -79,7 +80,7 @@ function programLines(program: CoveredProgram): readonly string[] {
       .slice(0, count)
       .map((one) => `${cut(one.name)} (${counted(one.size, unit)})`)
       .join(', ');
-  const head = `Code of ${name}: ${percent(program)} of ${counted(program.total, unit)} ran`;
+  const head = coverageHead(program);
   const advice = unit === 'line' ? '' : '; build it with debug information to see lines';
   if (shown.length <= 1) {
     const functions = largest(shown[0]?.name ?? null, inText.functions);
@@ -87,7 +88,7 @@ function programLines(program: CoveredProgram): readonly string[] {
   }
   const rows = shown.map((part) => [
     `${part.name}${part.isDependency ? ' (dependency)' : ''}`,
-    `${percent(part).padStart(5)} of`,
+    `${percentText(part).padStart(5)} of`,
     part.total,
     largest(part.name, 2),
   ]);
@@ -98,7 +99,7 @@ function programLines(program: CoveredProgram): readonly string[] {
 }
 
 /** Only nothing is 0 %, and only all is 100 %. */
-function percent({ reached, total }: Share): string {
+export function percentText({ reached, total }: Share): string {
   return `${reached === 0 ? 0 : Math.max(1, Math.floor((100 * reached) / total))} %`;
 }
 

@@ -43,7 +43,6 @@ describe.skipIf(isSupervisorAbsent)('coverage of a C program', { timeout: 120_00
     expect(coverageLines(coverage.report(lcov) ?? { programs: [], lcov })).toEqual([
       expect.stringMatching(/^Code of lines: 8\d % of \d\d lines ran\.$/),
       '  Never ran: never_called (6 lines).',
-      `All lines: ${lcov}`,
     ]);
 
     build('counted', 'covered.c', '-O0', '--coverage');

@@ -89,8 +89,12 @@ export class Coverage {
 
   /** Leaves out the earlier builds of the programs that have run. */
   save(): SavedCoverage {
-    const names = new Set(Array.from(this.#listed.values(), ({ name }) => name));
-    return savedCoverage([...this.#known].filter(([id, { name }]) => this.#listed.has(id) || !names.has(name)));
+    return savedCoverage(this.#latestBuilds());
+  }
+
+  /** The blocks that have run, in all that `save` has. */
+  get reachedCount(): number {
+    return this.#latestBuilds().reduce((sum, [, { reached }]) => reached.reduce((all, one) => all + one, sum), 0);
   }
 
   /** Of the servers that runs with `option` have started; null: there were none. Writes the file `lcov` if lines are known. */
@@ -117,6 +121,11 @@ export class Coverage {
       ),
       lcov: text === '' ? null : orElse(write, null), // a full store must not hide a finding
     };
+  }
+
+  #latestBuilds(): readonly (readonly [string, Known])[] {
+    const names = new Set(Array.from(this.#listed.values(), ({ name }) => name));
+    return [...this.#known].filter(([id, { name }]) => this.#listed.has(id) || !names.has(name));
   }
 
   async #idOf({ name, path, file }: NewProgram): Promise<string> {

@@ -7,5 +7,11 @@
  */
 
 export { Coverage } from './coverage.ts';
-export { type CoverageReport, coverageLines } from './coverage-report.ts';
+export {
+  type CoverageReport,
+  type CoveredProgram,
+  coverageHead,
+  coverageLines,
+  percentText,
+} from './coverage-report.ts';
 export { mergedCoverage, type SavedCoverage } from './saved-coverage.ts';

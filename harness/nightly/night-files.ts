@@ -1,9 +1,10 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileTextOrNull, jsonOrNull } from '#foundation';
+import { listInIndex } from '../report/store-index.ts';
 import { readJson, writeJson } from '../run/run-store.ts';
 import type { NightRecord, NightSummary } from './night.ts';
-import { indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
+import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
 
 const nightsName = 'nights';
 /** Ends the directory name of a night that did not start. */
@@ -56,6 +57,7 @@ export class NightFiles {
     mkdirSync(directory);
     writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
     writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)]));
+    listInIndex(store, directory, indexedNight(summary));
   }
 
   /** The last night of a store; null: there is none. */
@@ -98,6 +100,12 @@ export class NightFiles {
     writeFileSync(join(this.directory, 'junit.xml'), junitXml(summary));
     writeFileSync(join(this.directory, 'summary.md'), summaryMarkdown(summary));
     writeFileSync(join(this.#store, nightsName, 'index.html'), indexOfNights(summariesIn(this.#store)));
+    // Earlier releases did not list their nights.
+    for (const name of namesIn(this.#store)) {
+      const directory = join(this.#store, nightsName, name);
+      const night = readNight(directory);
+      if (night !== null) listInIndex(this.#store, directory, indexedNight(night));
+    }
   }
 
   /** Removes the files of passed runs, the oldest first, until all runs of the night take at most `bytes`. */

@@ -1,6 +1,18 @@
 import { dirname, join } from 'node:path';
-import { htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, shellQuoted, visibleText } from '#foundation';
+import {
+  htmlList,
+  htmlPage,
+  htmlRow,
+  htmlTable,
+  type Markup,
+  markup,
+  shellQuoted,
+  spanText,
+  styleOf,
+  visibleText,
+} from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
+import { type IndexedJob, pageLink } from '../report/store-index.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 import { testedSystems } from './tested-systems.ts';
 
@@ -51,6 +63,7 @@ export function summaryForLog(
     headline(verdict),
     ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
+    ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
     ...findings.flatMap(({ fingerprint, shrunk, first }) => {
       const page = pageOf(first);
       return [
@@ -92,6 +105,9 @@ export function summaryMarkdown(summary: NightSummary): string {
       ({ state, sentence, times, shrunk, first, ticket, fingerprint }) =>
         `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(sentence)} (${fingerprint}) | ${times} | ${code(shrunk ?? first.reproduce)} |`,
     ),
+    ...(verdict === 'green'
+      ? ['', ...testRows(records).map(({ command, verdicts }) => `- ${code(command)}: ${verdicts}`)]
+      : []),
     ...(gone.length === 0 ? [] : ['', `Gone since the previous night: ${gone.join(', ')}.`]),
   ];
   return `${lines.join('\n')}\n`;
@@ -99,24 +115,75 @@ export function summaryMarkdown(summary: NightSummary): string {
 
 /** All nights of a store as one page, newest first. */
 export function indexOfNights(nights: readonly NightSummary[]): string {
-  return htmlPage({ title: 'Nights' }, [markup`<h1>Nights</h1>`, nights.map(nightSection)]);
+  const sections = nights.map((night, place) => nightSection(night, place === 0));
+  return htmlPage({ title: 'Nights', style: styleOf('hunt') }, [markup`<h1>Nights</h1>`, sections]);
 }
 
-function nightSection(night: NightSummary): Markup {
+/** A night in the index of its store. */
+export function indexedNight({ startedAt, verdict, reasons, findings, records }: NightSummary): IndexedJob {
+  return {
+    kind: 'night',
+    startedAt,
+    page: `nights/index.html#${anchorOf(startedAt)}`,
+    what: [...testedSystems(records).keys()].join(', '),
+    verdict: nightVerdicts[verdict].kind,
+    word: verdict,
+    sentence: records.length === 0 ? reasons.join('; ') : countsText(records),
+    findings: findings.map(({ state, sentence, first }) => ({
+      sentence: `${state}: ${sentence}`,
+      page: pageOf(first),
+    })),
+  };
+}
+
+function anchorOf(startedAt: string): string {
+  return `night-${startedAt.replaceAll(/\D/g, '')}`;
+}
+
+type TestRow = Readonly<{ kind: string; command: string; verdicts: string; tookMs: number; page: string | null }>;
+
+/** A row for each command, with the verdicts of its runs, and the page of the latest. */
+function testRows(records: readonly NightRecord[]): readonly TestRow[] {
+  return [...Map.groupBy(records, ({ kind, command }) => `${kind} ${command}`).values()].map((all) => ({
+    kind: all[0]?.kind ?? '',
+    command: all[0]?.command ?? '',
+    verdicts: [...Map.groupBy(all, ({ verdict }) => verdict)]
+      .map(([verdict, some]) => `${some.length} ${verdict}`)
+      .join(', '),
+    tookMs: all.reduce((sum, { tookMs }) => sum + tookMs, 0),
+    page: all.map((record) => record.page ?? pageOf(record)).findLast((page) => page !== null) ?? null,
+  }));
+}
+
+function testsTable(records: readonly NightRecord[]): Markup {
+  const rows = testRows(records).map(({ kind, command, verdicts, tookMs, page }) =>
+    htmlRow([
+      kind,
+      markup`<code>${command}</code>`,
+      verdicts,
+      spanText(tookMs),
+      page !== null && pageLink(`../${page}`, 'open'),
+    ]),
+  );
+  return htmlTable(['Kind', 'Command', 'Verdicts', 'Time', 'Latest page'], rows);
+}
+
+function nightSection(night: NightSummary, isLatest: boolean): Markup {
   const { startedAt, verdict, reasons, notes = [], findings, gone, records, tookMs } = night;
   const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Repeat'], findings.map(findingRow));
-  return markup`<section><h2>${minuteOf(startedAt)}</h2>
+  return markup`<section id="${anchorOf(startedAt)}"><h2>${minuteOf(startedAt)}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
 ${htmlList([...testedLines(records), ...reasons])}
 ${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
 ${gone.length > 0 && markup`<p>Gone since the previous night: ${gone.join(', ')}.</p>`}
 ${htmlList(notes)}
+${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary>${testsTable(records)}</details>`}
 </section>`;
 }
 
 function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: NightlyFailure): Markup {
   const path = pageOf(first);
-  const page = path !== null && markup`<a href="../${encodeURI(path)}">open</a>`;
+  const page = path !== null && pageLink(`../${path}`, 'open');
   const repeat = markup`<code>${shrunk ?? first.reproduce}</code>`;
   return htmlRow([
     ticket === null ? state : `${state} (${ticket})`,

@@ -8,6 +8,7 @@ import { HuntRuns } from '../search/hunt-runs.ts';
 import { type HuntPlace, openHunt, type WholeHunt } from '../search/hunt-system.ts';
 import { HuntLearning, type Told } from '../search/memory/hunt-learning.ts';
 import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
+import { HuntWatch, type WatchedHunt } from '../search/page/hunt-watch.ts';
 import { askOwner } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterPlace } from './kubectl.ts';
@@ -35,7 +36,7 @@ export async function huntOnWorkers(
   system: TestedSystem,
   fixed: FixedOptions,
   place: WorkersPlace,
-): Promise<HuntedSystem> {
+): Promise<WatchedHunt> {
   const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, args } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
@@ -49,6 +50,12 @@ export async function huntOnWorkers(
   const over = AbortSignal.any([found.signal, place.abandon]);
   const hasEnded = (): boolean => over.aborted || runner.stop.aborted || leftMs() <= 0 || merged.hasAllRuns;
   const alone = inTurns(1);
+  const reportNow = (): HuntedSystem => {
+    const durationMs = Math.round(performance.now() - startMs);
+    const ending = { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted };
+    return { ...record.report(merged.hunted, ending), ...learning.report() };
+  };
+  using watch = new HuntWatch({ ...place, title: opened.title, reportNow });
 
   /** The seed of a finding is enough to make its files here. */
   const repeatHere = async (run: HuntedPlan): Promise<string | null> => {
@@ -80,6 +87,7 @@ export async function huntOnWorkers(
     if (isFinding && continues && run.directory !== null) say(`  ${run.directory}`);
     record.add(run);
     learning.take(message.told);
+    watch.add({ ...learning.reach, run: merged.count, signs: merged.hunted.reached.size, isFinding });
     if (isFinding && run.directory !== null) pointLatest(store, run.directory);
     if (run.verdict === 'invalid' && !continues) found.abort();
   };
@@ -126,16 +134,9 @@ export async function huntOnWorkers(
   await alone(async () => {});
   if (refusal !== null && merged.hunted.failure === null) throw refusal;
   if (refusal !== null) say(errorLine(refusal));
-  const ending = { store, firstSeed, runsMax, durationMs: Math.round(performance.now() - startMs) };
-  const report = {
-    ...record.report(merged.hunted, { ...ending, isInterrupted: runner.stop.aborted }),
-    ...learning.report(),
-    workers,
-  };
-  if (report.verdict === 'invalid' || report.isInterrupted) return report;
-  if (merged.count === 0 && (workers.started === 0 || workers.lost.length > 0))
-    return { ...report, verdict: 'unknown', sentence: 'no worker finished a run.' };
-  return hasEnded()
-    ? report
-    : { ...report, verdict: 'unknown', sentence: 'the hunt lost all its workers before its end.' };
+  const report = { ...reportNow(), workers };
+  const hasNoRun = merged.count === 0 && (workers.started === 0 || workers.lost.length > 0);
+  if (report.verdict === 'invalid' || report.isInterrupted || (!hasNoRun && hasEnded())) return watch.finish(report);
+  const sentence = hasNoRun ? 'no worker finished a run.' : 'the hunt lost all its workers before its end.';
+  return watch.finish({ ...report, verdict: 'unknown', sentence });
 }

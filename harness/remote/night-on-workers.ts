@@ -12,7 +12,7 @@ import {
 import type { NightRecord, NightSummary } from '../nightly/night.ts';
 import { NightFiles } from '../nightly/night-files.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { workerLines } from '../search/hunt-report.ts';
+import { workerLines } from '../search/hunt-text.ts';
 import { commandWords } from '../subcommand/command-words.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterPlace } from './kubectl.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { HuntRecord } from './hunt-record.ts';
-import { type HuntedPlan, huntedSystemText } from './hunt-report.ts';
+import type { HuntedPlan } from './hunt-report.ts';
+import { huntedSystemText } from './hunt-text.ts';
 import { nothingTried } from './tried.ts';
 import { untried } from './untried.ts';
 

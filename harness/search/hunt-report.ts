@@ -1,16 +1,16 @@
 import type { VerdictKind } from '#checker';
-import { counted, shellQuoted, visibleText } from '#foundation';
+import { counted, shellQuoted } from '#foundation';
 import type { Property } from '#interfaces';
-import { type CoverageReport, coverageLines } from '../coverage/index.ts';
+import type { CoverageReport } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
-import { differenceLines, type RunDifference } from '../run/run-difference.ts';
+import type { RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
-import { huntedProperties, propertyLines } from './hunted-properties.ts';
-import { type MemoryReport, memoryLines } from './memory/memory-report.ts';
+import { huntedProperties } from './hunted-properties.ts';
+import type { MemoryReport } from './memory/memory-report.ts';
 import type { Attempt } from './search.ts';
-import { type Tried, triedLines } from './tried.ts';
+import type { Tried } from './tried.ts';
 import type { Owed } from './unproved.ts';
 import type { Untried } from './untried.ts';
 
@@ -28,7 +28,7 @@ export type ReportedFailure = ReportedRun &
     later: readonly Readonly<{ run: number; sentence: string; reproduce?: string }>[];
   }>;
 
-/** The output of `hunt --system X --json`. */
+/** The result of a hunt. */
 export type HuntedSystem = Readonly<{
   version: 1;
   verdict: VerdictKind;
@@ -44,7 +44,7 @@ export type HuntedSystem = Readonly<{
   /** Absent: the system has no test commands. */
   properties?: readonly Property[];
   tried: Tried;
-  /** The number of the last run that reached a new situation. */
+  /** The number of the last run that showed a new kind of log line, error or change of leader. */
   lastNewsRun: number;
   untried: Untried;
   /** The faults that were injected, and never had an effect. */
@@ -90,8 +90,6 @@ type Circumstances = Pick<
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
     store: string;
   }>;
-
-const lostShownMax = 10;
 
 export function huntedSystem(
   hunted: HuntedCases<Combination, PlanAttempt>,
@@ -147,93 +145,6 @@ export function huntedSystem(
       repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
     }),
   };
-}
-
-export function huntedSystemText(hunted: HuntedSystem): string {
-  const { verdict, sentence, runs, reached, failures, unknown, firstSeed, durationMs, isInterrupted } = hunted;
-  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
-  const lines = [
-    `${verdict.toUpperCase()}: ${sentence}`,
-    '',
-    `${total} in ${Math.round(durationMs / 1000)} s, from seed ${firstSeed}${isInterrupted ? ', interrupted' : ''}: ` +
-      `${runs.valid} valid, ${runs.unknown} unknown, ${runs.invalid} invalid.`,
-    `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
-      `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
-    ...(failures.length === 0
-      ? [
-          ...triedLines(hunted.tried),
-          ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
-          ...untriedLines(hunted),
-          ...assertionLines(hunted),
-          ...lastFreshLines(hunted),
-        ]
-      : []),
-    ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
-    ...(hunted.coverage === undefined ? [] : coverageLines(hunted.coverage)),
-    ...repeatLines(hunted),
-    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
-    ...unknown.flatMap(({ run, sentence: why, directory }) => [
-      `Run ${run} ended unknown: ${why}`,
-      ...(directory === null ? [] : [`  ${directory}`]),
-    ]),
-    ...failures.flatMap(({ run, count, sentence: what, directory, reproduce, replay, shrink }) => [
-      '',
-      ...(runs.invalid === 1 ? [] : [`Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it`}: ${what}`]),
-      `Files: ${directory}`,
-      ...(reproduce === undefined ? [] : [`Reproduce: ${reproduce}`]),
-      `Replay: ${replay}`,
-      `Shrink: ${shrink}`,
-    ]),
-  ];
-  return visibleText(`${lines.join('\n')}\n`);
-}
-
-export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): readonly string[] {
-  const more = lost.length - lostShownMax;
-  return [
-    `Workers: ${wanted} wanted, ${started} started, ${lost.length} lost.`,
-    ...lost.slice(0, lostShownMax).map((sentence) => `  ${sentence}`),
-    ...(more > 0 ? [`  and ${more} more`] : []),
-    ...(obstacle === null ? [] : [`  ${obstacle}`]),
-  ];
-}
-
-function untriedLines({ untried: { faults, workloads }, idleFaults, unproved }: HuntedSystem): readonly string[] {
-  return [
-    ...unproved.slice(1).map(({ subject, why }) => `No run has seen ${subjectText(subject)} at work: ${why}`),
-    ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
-    ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
-    ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
-  ];
-}
-
-function assertionLines({ assertions, properties }: HuntedSystem): readonly string[] {
-  if (assertions === undefined || properties !== undefined) return [];
-  const { met, neverTrue } = assertions;
-  return [
-    `${met.length} of ${counted(met.length + neverTrue.length, 'assertion')} came true.`,
-    ...neverTrue.map((message) => `  Never true: ${message}`),
-  ];
-}
-
-function lastFreshLines({ lastNewsRun, runs }: HuntedSystem): readonly string[] {
-  const total = runs.valid + runs.unknown;
-  if (total < 2) return [];
-  const advice = lastNewsRun > total * 0.75 ? ', so a longer hunt may reach more' : '';
-  return [`The last new situation came in run ${lastNewsRun} of ${total}${advice}.`];
-}
-
-function repeatLines({ repeats }: HuntedSystem): readonly string[] {
-  if (repeats === undefined) return [];
-  const { twice, different, first } = repeats;
-  if (twice === 0) return ['No seed has run twice, so the hunt does not show that the system repeats.'];
-  if (first === null) return [`${counted(twice, 'seed')} ran twice, with the same run both times.`];
-  return [
-    `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,
-    ...differenceLines(first.difference, ['one run', 'the other']),
-    ...first.directories.map((directory) => `  ${directory}`),
-    'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
-  ];
 }
 
 function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {

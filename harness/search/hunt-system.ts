@@ -17,6 +17,8 @@ import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
 import { HuntLearning, type MemoryPlace, type Told } from './memory/hunt-learning.ts';
+import { MergedRuns } from './merged-runs.ts';
+import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
 import type { OfferedFaults } from './unproved.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
@@ -33,6 +35,8 @@ export type HuntPlace = Readonly<{
   whole?: WholeHunt;
   /** Absent: it keeps nothing for later hunts, and looks neither at places nor at the coverage. */
   memory?: MemoryPlace;
+  /** Whether it gets a folder in the store, with its page (default: false). */
+  hasPage?: boolean;
 }>;
 
 export type WholeHunt = Readonly<{
@@ -44,7 +48,7 @@ export type WholeHunt = Readonly<{
   memory(signal: AbortSignal): Promise<unknown>;
 }>;
 
-export type OpenedHunt = OfferedFaults & Readonly<{ combinations: Combinations; isSimulated: boolean }>;
+export type OpenedHunt = OfferedFaults & Readonly<{ combinations: Combinations; isSimulated: boolean; title: string }>;
 
 /** The first simulation runs twice, and from the `secondSample` on one of so many. */
 const sampleEvery = 40;
@@ -53,9 +57,10 @@ const withoutPower =
   'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"';
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
-export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
+export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<WatchedHunt> {
   const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, whole } = place;
   const say = (line: string): void => runner.say(visibleText(line));
+  const log = (line: string): void => (runner.log ?? runner.say)(visibleText(line));
   const startMs = performance.now();
   const deadline =
     timeLimitMs === null
@@ -76,7 +81,20 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     // With another setting, the system may not have to survive the same faults.
     return isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
   };
-  const hunted = await huntCases<Combination, PlanAttempt>(
+  const sum = new MergedRuns(firstSeed, runsMax);
+  const reportNow = (): HuntedSystem => {
+    const durationMs = Math.round(performance.now() - startMs);
+    const ending = { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted };
+    return { ...record.report(sum.hunted, ending), ...learning.report() };
+  };
+  using watch = new HuntWatch({ ...place, title: opened.title, reportNow });
+  const runsTwice = (number: number, ended: PlanAttempt): boolean => {
+    if (!record.isNewFailure(ended)) return number === 1 || number % sampleEvery === secondSample;
+    say(`run ${number} has failed, and runs again to confirm it: ${ended.sentence}`);
+    watch.suspect(number, ended.sentence);
+    return true;
+  };
+  await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) => avoiding((draws ?? combinations).draw(seed)),
       vary: (one, seed) => avoiding((draws ?? combinations).vary(one, seed)),
@@ -85,11 +103,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));
         const run = (one: Combination): Promise<PlanAttempt | null> =>
           isSimulated
-            ? runs.twice(
-                combinations.plan(one),
-                (ended) => number === 1 || number % sampleEvery === secondSample || record.isNewFailure(ended),
-                unwanted,
-              )
+            ? runs.twice(combinations.plan(one), (ended) => runsTwice(number, ended), unwanted)
             : runs.once(combinations.plan(one), unwanted);
         return draws?.withUsableSize(drawn, run) ?? run(drawn);
       },
@@ -102,33 +116,34 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       onStart: ({ number, one, parent }) => {
         if (runner.stop.aborted || deadline.aborted) return;
         const like = parent === null ? '' : `, like run ${parent}`;
-        say(
+        log(
           `run ${number}${like}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`,
         );
       },
       onEnd: (ended, fresh) => {
-        const { number, verdict, sentence, freshCount, directory, second } = ended;
+        const { number, verdict, sentence, directory, second } = ended;
         const differs = second !== undefined && second.difference !== null;
-        const again = second === undefined ? '' : `; a second run ${differs ? 'differed' : 'was the same'}`;
+        const again = second === undefined ? '' : ` (a second run ${differs ? 'differed' : 'was the same'})`;
         const owed = (ended.owed ?? []).map(({ subject }) => subjectText(subject));
         const lack = owed.length === 0 ? '' : `, but another run has to prove ${[...new Set(owed)].join(', ')}`;
         const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
-        say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(freshCount, 'new situation')}${again})`);
+        const isFinding = record.isNewFailure(ended);
+        // A simulated finding has been announced.
+        (isFinding && !isSimulated ? say : log)(`  run ${number}: ${outcome}${again}`);
         const lesson = learning.learnFrom(ended);
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn({ ...lesson, hasFailed: verdict === 'invalid' });
-        const isFinding = record.isNewFailure(ended);
         const kept = record.keptDirectories(ended);
         record.add(ended);
+        sum.add(firstSeed, ended, fresh);
+        watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
         for (const one of [directory, second?.directory ?? null]) runs.settle(one, one !== null && kept.includes(one));
         if (isFinding && directory !== null) pointLatest(store, directory);
         whole?.tell(kept.length === 0 ? { ...ended, directory: null } : ended, fresh, learning.told(lesson));
       },
     },
   );
-  const durationMs = Math.round(performance.now() - startMs);
-  const report = record.report(hunted, { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted });
-  return { ...report, ...learning.report() };
+  return watch.finish(reportNow());
 }
 
 /** Checks the options, and says what the hunt will draw. @throws UsageError */
@@ -143,15 +158,14 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, place:
     .faults(first)
     .filter((kind) => fixed.when === undefined || isDense(kind, combinations.actions))
     .flatMap(({ whole, variants }) => whole ?? variants);
-  say(
-    `hunting ${system.name} on ${environment} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`,
-  );
+  const title = `${system.name} on ${environment}`;
+  say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
   if (combinations.lacksPower(first)) say(withoutPower);
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
   // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
   const offered = (system.hunt?.faults ?? []).filter((entry) => !(isSimulated && familyOf(entry) === 'clock'));
-  return { combinations, kinds, named: fixed.nemesis?.split(',') ?? offered, isSimulated };
+  return { combinations, kinds, named: fixed.nemesis?.split(',') ?? offered, isSimulated, title };
 }
 
 /** Only with faults that the environment has on this machine. @throws UsageError if it is unavailable, or a given fault is missing */

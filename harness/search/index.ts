@@ -7,8 +7,9 @@
  */
 
 export { type FixedOptions, likelyCombinations } from './combinations.ts';
-export { type HuntedSystem, huntedSystemText } from './hunt-report.ts';
+export type { HuntedSystem } from './hunt-report.ts';
 export { type HuntPlace, huntSystem } from './hunt-system.ts';
+export { huntedSystemText } from './hunt-text.ts';
 export type { RepeatableRun } from './plan-search.ts';
 export { messageLines, replayMessages } from './replay-messages.ts';
 export { replayedPlanText, replayPlan } from './replay-plan.ts';

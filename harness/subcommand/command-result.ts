@@ -10,8 +10,11 @@ export type CommandResult =
   | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
 
-/** A result, or the version of the system before each run. */
-export type CommandMessage = CommandResult | Readonly<{ kind: 'system'; system: SystemVersion }>;
+/** A result, the version of the system before each run, or the page of a hunt. */
+export type CommandMessage =
+  | CommandResult
+  | Readonly<{ kind: 'system'; system: SystemVersion }>
+  | Readonly<{ kind: 'page'; page: string }>;
 
 /** The part of a hunt's report that does not depend on the system. */
 type HuntResult = Readonly<{

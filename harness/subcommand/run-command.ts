@@ -39,6 +39,8 @@ export type CommandOutcome = Readonly<{
   reproduce: string;
   /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
   systems?: readonly SystemVersion[];
+  /** The page of a hunt, relative to the store; absent: there is none. */
+  page?: string;
   tookMs: number;
 }>;
 
@@ -68,6 +70,7 @@ export async function runCommand({
     ...verdictOfResult(result),
     ...details,
     systems: result.systems,
+    ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
     directory: directory === null || store === undefined ? directory : relative(store, directory),
     tookMs: Math.round(performance.now() - startMs),
   };
@@ -77,7 +80,7 @@ export async function runCommand({
 export async function resultOfCommand(
   args: readonly string[],
   { memory, timeLimitMs, signal }: Pick<CommandRequest, 'memory' | 'timeLimitMs' | 'signal'>,
-): Promise<CommandResult & Readonly<{ systems: readonly SystemVersion[] }>> {
+): Promise<CommandResult & Readonly<{ systems: readonly SystemVersion[]; page?: string }>> {
   const child = execa(process.execPath, [program, ...args], {
     env: { [sendsResultsVariable]: '1', [memoryVariable]: memory },
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -97,7 +100,10 @@ export async function resultOfCommand(
   });
   const ended = await child;
   const messages = ended.ipcOutput as readonly unknown[] as readonly (CommandMessage | QuestionMessage)[];
-  const results = messages.filter((message) => message.kind !== 'system' && message.kind !== 'question');
+  const results = messages.filter(
+    (message) => message.kind !== 'system' && message.kind !== 'question' && message.kind !== 'page',
+  );
+  const page = messages.find((message) => message.kind === 'page')?.page;
   const sent = messages.filter((message) => message.kind === 'system');
   const systems = [...new Map(sent.map(({ system }) => [JSON.stringify(system), system])).values()];
   const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));
@@ -105,7 +111,7 @@ export async function resultOfCommand(
   // A process that crashed has sent nothing.
   const lastLine = ended.stderr.trim().split('\n').at(-1);
   const sentence = lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`;
-  return { ...(result ?? { kind: 'error', sentence }), systems };
+  return { ...(result ?? { kind: 'error', sentence }), systems, ...(page !== undefined && { page }) };
 }
 
 function detailsOf(result: CommandResult): Partial<Pick<CommandOutcome, 'fingerprint' | 'directory' | 'reproduce'>> {

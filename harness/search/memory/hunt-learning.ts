@@ -3,6 +3,7 @@ import type { Coverage, CoverageReport } from '../../coverage/index.ts';
 import { readPlaces } from '../../run/reached-places.ts';
 import { runFiles } from '../../run/run-store.ts';
 import type { PlanAttempt } from '../hunt-runs.ts';
+import type { Reach } from '../page/timeline.ts';
 import { HuntMemory } from './hunt-memory.ts';
 import { type Lesson, lessonSchema } from './lesson.ts';
 import { lessonOf } from './lesson-of-run.ts';
@@ -46,6 +47,15 @@ export class HuntLearning implements Disposable {
     const lesson = lessonOf(course, { places, freshNs }, this.memory);
     (this.#file ?? this.memory).learn(lesson);
     return lesson;
+  }
+
+  get reach(): Omit<Reach, 'signs'> {
+    const { coverage, pairs, places } = this.memory;
+    return {
+      code: coverage.reachedCount,
+      pairs: Object.values(pairs.save()).filter(({ effective }) => effective > 0).length,
+      places: places.save().filter(({ strikes }) => Object.keys(strikes).length > 0).length,
+    };
   }
 
   told(lesson: Lesson): Told {

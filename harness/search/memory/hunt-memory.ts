@@ -4,7 +4,7 @@ import type { Lesson } from './lesson.ts';
 import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
 import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
 
-/** The content of a file in `store/hunts`. */
+/** The content of a file in `store/memory`. */
 export type SavedMemory = Readonly<{
   version: 1;
   runs: number;

@@ -1,0 +1,131 @@
+import { counted, spanText, visibleText } from '#foundation';
+import { coverageHead, coverageLines } from '../coverage/index.ts';
+import { subjectText } from '../judge/proofs.ts';
+import { isTooLongForTerminal } from '../report/reproduce-line.ts';
+import type { Reader } from '../report/summary.ts';
+import { differenceLines } from '../run/run-difference.ts';
+import type { HuntedSystem, WorkerCounts } from './hunt-report.ts';
+import { propertyLines } from './hunted-properties.ts';
+import { memoryLines } from './memory/memory-report.ts';
+import type { WatchedHunt } from './page/hunt-watch.ts';
+import { triedLines } from './tried.ts';
+
+const lostShownMax = 10;
+
+/** The report of a hunt. If it has findings, only the file says what else was tried. */
+export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
+  const { verdict, sentence, runs, failures, unknown, coverage, outlook, page = null } = hunted;
+  const isWhole = failures.length === 0 || reader === 'file';
+  const code = coverage?.programs.map((program) => `${coverageHead(program)}.`) ?? [];
+  const lines = [
+    `${verdict.toUpperCase()}: ${sentence}`,
+    '',
+    runsLine(hunted),
+    ...(reader === 'file' ? [reachedLine(hunted)] : []),
+    ...(isWhole
+      ? [
+          ...triedLines(hunted.tried),
+          ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
+          ...untriedLines(hunted),
+          ...assertionLines(hunted),
+        ]
+      : []),
+    ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
+    ...(coverage !== undefined && isWhole ? coverageLines(coverage) : code),
+    ...(typeof coverage?.lcov === 'string' ? [`All lines: ${coverage.lcov}`] : []),
+    ...repeatLines(hunted),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
+    ...unknown.flatMap(({ run, sentence: why, directory }) => [
+      `Run ${run} ended unknown: ${why}`,
+      ...(directory === null ? [] : [`  ${directory}`]),
+    ]),
+    ...(isWhole && outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
+    ...(page === null ? [] : [`Page: ${page}`]),
+    ...failures.flatMap(({ run, count, sentence: what, directory, reproduce, replay, shrink }) => [
+      '',
+      ...(runs.invalid === 1 ? [] : [`Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it`}: ${what}`]),
+      `Files: ${directory}`,
+      ...(reproduce === undefined || (reader === 'terminal' && isTooLongForTerminal(reproduce))
+        ? []
+        : [`Reproduce: ${reproduce}`]),
+      `Replay: ${replay}`,
+      `Shrink: ${shrink}`,
+    ]),
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
+  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
+  return `${total} in ${spanText(durationMs)}, from seed ${firstSeed}${isInterrupted ? ', interrupted' : ''}: ${verdictCounts(runs)}.`;
+}
+
+export function countsText({ runs, failures }: HuntedSystem): string {
+  const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
+  return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}: ${verdictCounts(runs)}; ${found}`;
+}
+
+function verdictCounts({ valid, unknown, invalid }: HuntedSystem['runs']): string {
+  return `${valid} valid, ${unknown} unknown, ${invalid} invalid`;
+}
+
+export function reachedLine({ reached }: HuntedSystem): string {
+  return (
+    `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
+    `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`
+  );
+}
+
+/** What limits the verdict, apart from runs that ended `unknown`. */
+export function doubtLines(hunted: HuntedSystem): readonly string[] {
+  return [
+    ...untriedLines(hunted, 0),
+    ...(hunted.repeats?.first ? repeatLines(hunted) : []),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
+  ];
+}
+
+export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): readonly string[] {
+  const more = lost.length - lostShownMax;
+  return [
+    `Workers: ${wanted} wanted, ${started} started, ${lost.length} lost.`,
+    ...lost.slice(0, lostShownMax).map((sentence) => `  ${sentence}`),
+    ...(more > 0 ? [`  and ${more} more`] : []),
+    ...(obstacle === null ? [] : [`  ${obstacle}`]),
+  ];
+}
+
+/** `named`: how many of the unproved subjects the verdict has named. */
+function untriedLines(
+  { untried: { faults, workloads }, idleFaults, unproved }: HuntedSystem,
+  named = 1,
+): readonly string[] {
+  return [
+    ...unproved.slice(named).map(({ subject, why }) => `No run has seen ${subjectText(subject)} at work: ${why}`),
+    ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
+    ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
+    ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
+  ];
+}
+
+function assertionLines({ assertions, properties }: HuntedSystem): readonly string[] {
+  if (assertions === undefined || properties !== undefined) return [];
+  const { met, neverTrue } = assertions;
+  return [
+    `${met.length} of ${counted(met.length + neverTrue.length, 'assertion')} came true.`,
+    ...neverTrue.map((message) => `  Never true: ${message}`),
+  ];
+}
+
+function repeatLines({ repeats }: HuntedSystem): readonly string[] {
+  if (repeats === undefined) return [];
+  const { twice, different, first } = repeats;
+  if (twice === 0) return ['No seed has run twice, so the hunt does not show that the system repeats.'];
+  if (first === null) return [`${counted(twice, 'seed')} ran twice, with the same run both times.`];
+  return [
+    `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,
+    ...differenceLines(first.difference, ['one run', 'the other']),
+    ...first.directories.map((directory) => `  ${directory}`),
+    'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
+  ];
+}

@@ -1,0 +1,64 @@
+import { relative, resolve } from 'node:path';
+import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanText, styleOf } from '#foundation';
+import { pageLink } from '../../report/store-index.ts';
+import type { ReportedFailure } from '../hunt-report.ts';
+import { doubtLines, reachedLine, runsLine } from '../hunt-text.ts';
+import { triedLines } from '../tried.ts';
+import type { WatchedHunt } from './hunt-watch.ts';
+import { timelineCharts } from './timeline-svg.ts';
+import { assertionsSection, codeSection, pairsSection, placesSection } from './tried-sections.ts';
+
+/** A hunt that has not ended. `leftMs` null: it has no time limit. `suspected`: the failures that it is running again. */
+export type StillRunning = Readonly<{ leftMs: number | null; suspected: readonly string[]; updatedAt: Date }>;
+
+/** A hunt as one page in `directory`. While it runs, the page loads itself again. */
+export function huntPage(hunt: WatchedHunt, directory: string, running: StillRunning | null): string {
+  const { verdict, sentence, failures, unknown, title, outlook, timeline, memory, coverage } = hunt;
+  const link = (run: Readonly<{ run: number; directory: string | null }>): Content =>
+    run.directory === null
+      ? `Run ${run.run}`
+      : pageLink(`${relative(directory, resolve(run.directory))}/report.html`, `Run ${run.run}`);
+  const isOpen = running !== null && failures.length === 0;
+  const word = isOpen ? 'RUNNING' : verdict.toUpperCase();
+  const doubts = [...doubtLines(hunt), ...unknown.map((run) => markup`${link(run)} ended unknown: ${run.sentence}`)];
+  return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt') }, [
+    markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${isOpen ? 'No violation so far.' : sentence}</h1>
+<p class="faint">Hunt of ${title}. ${runsLine(hunt)} <a href="../../index.html">All hunts and runs</a></p></header>`,
+    running !== null && runningNote(running),
+    failures.length > 0 && [
+      markup`<h2>${counted(failures.length, 'finding')}</h2>`,
+      failures.map((failure) => findingSection(failure, link(failure))),
+    ],
+    markup`<h2>Is another hour worth it?</h2><p id="outlook">${outlook.sentence}</p>
+<div class="charts">${timelineCharts(timeline)}</div>`,
+    doubts.length > 0 && [markup`<h2>Worth knowing</h2>`, htmlList(doubts)],
+    assertionsSection(hunt),
+    markup`<h2>Faults</h2>${htmlList([...triedLines(hunt.tried), reachedLine(hunt)])}`,
+    memory !== undefined && [pairsSection(memory), placesSection(memory)],
+    coverage !== undefined && codeSection(coverage),
+  ]);
+}
+
+function findingSection({ sentence, count, shrink, replay, reproduce, later }: ReportedFailure, link: Content): Markup {
+  const command = (label: string, text: string | undefined): Content =>
+    text !== undefined && markup`<p class="command"><span>${label}</span><code>${text}</code></p>`;
+  return markup`<section class="finding"><p><b>${sentence}</b></p>
+<p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
+${command('Next, make it small:', shrink)}
+<details><summary>Repeat it</summary>${command('From its files:', replay)}${command('From its seed:', reproduce)}
+${later.map((one) => [markup`<p>Run ${one.run}: ${one.sentence}</p>`, command('From its seed:', one.reproduce)])}</details></section>`;
+}
+
+/** A killed hunt cannot say that it has ended, so the page tells that by its age. It waits while the reader has opened or selected something. */
+function runningNote({ leftMs, suspected, updatedAt }: StillRunning): Markup {
+  return markup`<p id="running" data-updated="${updatedAt.getTime()}">The hunt is running${leftMs === null ? '' : `, with ${spanText(leftMs)} left`}. This page updates itself.</p>
+${htmlList(suspected.map((sentence) => `Not yet confirmed: ${sentence}`))}
+<script type="module">
+const note = document.getElementById('running');
+const updated = new Date(Number(note.dataset.updated));
+if (Date.now() - updated > 120000) note.textContent = 'The hunt has not written this page since ' + updated.toLocaleString() + '. It may have been killed.';
+setInterval(() => {
+  if (document.querySelector('details[open]') === null && getSelection().isCollapsed) location.reload();
+}, 3000);
+</script>`;
+}

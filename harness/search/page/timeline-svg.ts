@@ -1,0 +1,37 @@
+import { drawingStyle, type Markup, markup, spanText, svgDocument, trusted } from '#foundation';
+import { type Reach, reachKinds, reachNouns, type TimelinePoint } from './timeline.ts';
+
+const size = { width: 290, height: 150 } as const;
+const plot = { left: 44, right: 280, top: 26, bottom: 126 } as const;
+
+/** A small chart for each measure that the hunt has. A red line marks each finding. */
+export function timelineCharts(points: readonly TimelinePoint[]): readonly Markup[] {
+  return reachKinds.filter((kind) => points.some((point) => point[kind] > 0)).map((kind) => chart(kind, points));
+}
+
+function chart(kind: keyof Reach, points: readonly TimelinePoint[]): Markup {
+  const values = points.map((point) => point[kind]);
+  const most = Math.max(...values);
+  // The first run reaches most code. The axis begins there, so that later growth stays visible.
+  const least = Math.min(...values) === most ? 0 : Math.min(...values);
+  const endMs = Math.max(1, points.at(-1)?.atMs ?? 0);
+  const xOf = (atMs: number): string => (plot.left + ((plot.right - plot.left) * atMs) / endMs).toFixed(1);
+  const yOf = (value: number): string =>
+    (plot.bottom - ((plot.bottom - plot.top) * (value - least)) / (most - least)).toFixed(1);
+  const steps = points.map(({ atMs, [kind]: value }, at) =>
+    at === 0 ? `M${xOf(atMs)} ${yOf(value)}` : `H${xOf(atMs)}V${yOf(value)}`,
+  );
+  const title = `${values.at(-1)} ${reachNouns[kind][1]}`;
+  const findings = points.filter(({ isFinding }) => isFinding === true);
+  const body = markup`${drawingStyle('overview')}
+<text x="${plot.left}" y="14">${title}</text>
+<line x1="${plot.left}" x2="${plot.right}" y1="${plot.bottom}" y2="${plot.bottom}"/>
+<text class="faint" text-anchor="end" x="${plot.left - 6}" y="${plot.top + 4}">${most}</text>
+<text class="faint" text-anchor="end" x="${plot.left - 6}" y="${plot.bottom}">${least}</text>
+<text class="faint" x="${plot.left}" y="${plot.bottom + 16}">0 s</text>
+<text class="faint" text-anchor="end" x="${plot.right}" y="${plot.bottom + 16}">${spanText(endMs)}</text>
+${findings.map(({ atMs }) => markup`<rect class="lane" x="${xOf(atMs)}" y="${plot.top}" width="2" height="${plot.bottom - plot.top}"/>`)}
+<path class="p50" d="${steps.join('')}"/>`;
+  const attributes = markup`class="overview" role="img" aria-label="${title}, over time"`;
+  return trusted(svgDocument([size.width, size.height], attributes, body));
+}
