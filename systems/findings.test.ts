@@ -6,7 +6,9 @@ import { findingArguments, findings } from './findings.ts';
 import { knownSystems } from './known-systems.ts';
 import type { PublishedBug } from './published-bug.ts';
 
-const page = readFileSync(join(import.meta.dirname, '..', 'docs', 'track-record.md'), 'utf8');
+const page = ['../docs/track-record.md', 'README.md']
+  .map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
+  .join('');
 
 /** The expected table row of a finding. The page adds how often it was seen. */
 function row({ name, sentence, published, kind, version, fixed }: PublishedBug): string {

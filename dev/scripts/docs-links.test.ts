@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
@@ -25,6 +26,26 @@ test('links between documents point to an existing file and heading', () => {
   );
   expect(links.length).toBeGreaterThan(50);
   expect(links.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
+});
+
+test('the pages of the package link only to files of the package', () => {
+  const listing = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  const packed: readonly string[] = JSON.parse(listing.slice(listing.indexOf('[')))[0].files.map(
+    ({ path }: { path: string }) => path,
+  );
+  const isPacked = (path: string): boolean =>
+    packed.some((file) => file === path || file.startsWith(posix.join(path, '/')));
+  const dead = packed
+    .filter((file) => file.endsWith('.md'))
+    .flatMap((file) =>
+      linksOf(read(file)).flatMap(({ path, line }) =>
+        path === '' || isPacked(posix.join(posix.dirname(file), path)) ? [] : `${file}:${line}: ${path}`,
+      ),
+    );
+  expect([packed.includes('docs/tutorial.md'), dead]).toEqual([true, []]);
 });
 
 test('pages referenced in source files exist', () => {
