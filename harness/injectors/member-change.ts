@@ -1,4 +1,4 @@
-import { errorMessage, invariant } from '#foundation';
+import { errorMessage, invariant, OperatingError } from '#foundation';
 import type { Clock, Fault, System } from '#interfaces';
 import { doNotWait, type FaultyNode } from './faulty-node.ts';
 
@@ -35,11 +35,18 @@ export class MemberChange {
   #attempts = 0;
   /** The latest refusal of each node. */
   readonly #refusals = new Map<string, string>();
+  /** 0: no removal can be under way. */
   #doubtUntilNs = 0;
+  #addedNs = 0;
 
   constructor(parts: MemberChangeParts) {
     this.node = parts.node;
     this.#parts = parts;
+  }
+
+  /** Whether a late removal may have undone the finished change. */
+  get isInDoubt(): boolean {
+    return this.stage === 'joined' && this.#doubtUntilNs > 0;
   }
 
   /** Makes one attempt to reach the next stage. @throws Error if the node cannot be killed, erased or started */
@@ -53,6 +60,16 @@ export class MemberChange {
   /** Starts a node whose removal was never confirmed, because the others may need it. */
   async giveUp(): Promise<void> {
     if (this.removedBy === null) await this.node.start(0, new AbortController().signal);
+  }
+
+  /** Call it when all faults have ended, because one of them may have held a removal for longer than expected. @throws Error if no member confirms it */
+  async addAgain(patienceMs: number): Promise<void> {
+    const { clock } = this.#parts;
+    const endNs = clock.nowNs() + patienceMs * 1e6;
+    await clock.sleep(slowMs);
+    while ((await this.#ask('add')) === null)
+      if (clock.nowNs() > endNs)
+        throw new OperatingError('NODE_NOT_READY', `${this.node.node} may no longer be a member: ${this.obstacle}`);
   }
 
   async #remove(): Promise<void> {
@@ -76,12 +93,13 @@ export class MemberChange {
   async #add(): Promise<void> {
     const start = (): Promise<void> => this.node.start(0, new AbortController().signal, 'join');
     if (this.#parts.members.startsFirst) await start();
+    this.#addedNs = this.#parts.clock.nowNs();
     if ((await this.#ask('add')) === null) return;
     await start();
     this.stage = 'added';
   }
 
-  /** A new member may exit if it reaches no peer, or if a late request removes it. Then it is replaced again. */
+  /** A new member may exit if it reaches no peer, or if a late request removes it. Then it is replaced again. If it stays, it is added again. */
   async #look(): Promise<void> {
     const { fault, node, clock } = this.#parts;
     await clock.sleep(lookEveryMs);
@@ -91,6 +109,7 @@ export class MemberChange {
     }
     this.obstacle = 'the new member serves no clients';
     if (clock.nowNs() < this.#doubtUntilNs || !(await node.isHealthy())) return;
+    if (this.#addedNs < this.#doubtUntilNs) return void (this.stage = 'erased');
     node.expectEnd?.(fault, false);
     this.stage = 'joined';
   }

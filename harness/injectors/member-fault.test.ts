@@ -6,8 +6,8 @@ import { MemberFault } from './member-fault.ts';
 
 const { signal } = new AbortController();
 
-/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. */
-function cluster({ refused = '', exits = 0, startsFirst = false, leader = '' }) {
+/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. The first `slow` removals time out. */
+function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', slow = 0 }) {
   const steps = [] as string[];
   const begun = [] as MemberChange[];
   const clock = standaloneClock();
@@ -25,6 +25,8 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '' }) 
       },
       act: async (name, _number, { member }) => {
         if (name === refused || (name === 'remove' && leader !== '' && node !== leader)) throw new Error('no leader');
+        if (name === 'remove' && slow-- > 0)
+          await clock.sleep(1500, signal).then(() => Promise.reject(new Error('timeout')));
         steps.push(`${name} ${member}`);
       },
     };
@@ -41,7 +43,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '' }) 
       readyTimeoutMs: 1000,
       patienceMs: 2000,
     });
-  return { steps, replace };
+  return { steps, replace, begun };
 }
 
 const replacementOf = (node: string): string[] => ['remove', 'erase', 'add', 'join'].map((step) => `${step} ${node}`);
@@ -85,4 +87,14 @@ test('a live member that alone can confirm its removal is asked too', async () =
   const fault = cluster({ leader: 'n1' }).replace('n1');
   await fault.begin(signal);
   expect((await fault.probe()).evidence).toContain('n1 confirmed the removal of n1');
+});
+
+test('a removal that timed out may still arrive, so the member is added again later, and at the end', async () => {
+  const { steps, replace, begun } = cluster({ slow: 1 });
+  const fault = replace('n1');
+  await fault.begin(signal);
+  await fault.heal(signal).catch(() => fault.healForGood(signal));
+  expect([steps, begun[0]?.isInDoubt]).toEqual([[...replacementOf('n1'), 'add n1'], true]);
+  await begun[0]?.addAgain(1000);
+  expect(steps.slice(-2)).toEqual(['add n1', 'add n1']);
 });

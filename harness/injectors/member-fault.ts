@@ -12,7 +12,7 @@ export type MemberFaultParts = NodeFaultParts<MemberChangeParts['fault']> &
 
 /** How long a window waits for each change. After that it goes on in the background, because other faults may have to end first. */
 const windowPatienceMs = 10_000;
-const finalPatienceMs = 15_000;
+export const finalPatienceMs = 15_000;
 
 /**
  * Removes a member, or replaces members one by one. The proof is the confirmation of another member; without one, it is idle. A request

@@ -15,7 +15,7 @@ import { KillFault } from './kill-fault.ts';
 import { LinkFault, type PacketLinks, type TroubledLinks } from './links/link-fault.ts';
 import { PartitionFault } from './links/partition-fault.ts';
 import type { MemberChange } from './member-change.ts';
-import { MemberFault } from './member-fault.ts';
+import { finalPatienceMs, MemberFault } from './member-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PlaceFault } from './place-fault.ts';
@@ -57,16 +57,20 @@ const patienceMsMin = 60_000;
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
   readonly #nodes: NodeFaultInjectorParts['nodes'];
+  readonly #changes: readonly MemberChange[];
 
   constructor(parts: NodeFaultInjectorParts) {
     const shared = { begun: [], patienceMs: Math.max(patienceMsMin, parts.readyTimeoutMs) };
     super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: doNotWait }, shared));
     this.#nodes = parts.nodes;
+    this.#changes = shared.begun;
   }
 
   override async healAll(signal: AbortSignal): Promise<void> {
     await super.healAll(signal);
     for (const { upkeep } of this.#nodes) await upkeep?.renew();
+    const doubtful = new Map(this.#changes.filter(({ isInDoubt }) => isInDoubt).map((change) => [change.node, change]));
+    for (const change of doubtful.values()) await change.addAgain(finalPatienceMs);
   }
 }
 
