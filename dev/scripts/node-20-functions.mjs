@@ -26,3 +26,40 @@ export function mapGroupBy(items, keyOf) {
 export function objectGroupBy(items, keyOf) {
   return Object.assign(Object.create(null), Object.fromEntries(mapGroupBy(items, keyOf)));
 }
+
+/** Only with the methods that the sources use. In Node 20, `Symbol.dispose` exists, but these classes do not. */
+class Stack {
+  disposed = false;
+  #ends = [];
+
+  use(resource) {
+    if (resource !== null && resource !== undefined)
+      this.defer(() => (resource[Symbol.asyncDispose] ?? resource[Symbol.dispose]).call(resource));
+    return resource;
+  }
+
+  defer(end) {
+    this.#ends.push(end);
+  }
+
+  takeEnds() {
+    this.disposed = true;
+    return this.#ends.splice(0).reverse();
+  }
+}
+
+export class SyncStack extends Stack {
+  dispose() {
+    for (const end of this.takeEnds()) end();
+  }
+
+  [Symbol.dispose]() {
+    this.dispose();
+  }
+}
+
+export class AsyncStack extends Stack {
+  async [Symbol.asyncDispose]() {
+    for (const end of this.takeEnds()) await end();
+  }
+}
