@@ -34,7 +34,9 @@ test('a log gets a line while a node is slow to start', async () => {
   const child = execa(process.execPath, [bin, ...words, ...options], { env: { GATE: gate }, reject: false });
   onTestFinished(() => void child.kill());
   for await (const line of child.iterable({ from: 'stderr' })) if (line.includes('so far')) writeFileSync(gate, '');
-  expect((await child).stderr).toMatch(/^run: \d+ s so far \| seed 1: starting the nodes$/m);
+  expect((await child).stderr).toMatch(
+    /^run: \d+ s so far \| seed 1: starting the nodes, until each is ready; logs in /m,
+  );
 });
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {

@@ -115,8 +115,7 @@ export async function checkSystemCommand(
   rmSync(directory, { recursive: true, force: true });
   for (const folder of created) if (readdirSync(folder).length === 0) rmdirSync(folder);
   const next = [
-    'npx ballotproof run',
-    plan.workload,
+    'npx ballotproof hunt',
     '--system',
     shellQuoted(source),
     ...(asked === undefined ? [] : ['--environment', plan.environment]),

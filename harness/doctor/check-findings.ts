@@ -39,7 +39,8 @@ export function answersFinding({
   ops,
 }: Pick<RunFacts, 'verdicts' | 'ops'>): readonly CheckFinding[] {
   const { verdict } = history ?? {};
-  if (verdict?.kind === 'valid') return [good(`answers: ${ops.ok} successful operations are consistent`)];
+  if (verdict?.kind === 'valid')
+    return [good(`answers: ${ops.ok} successful operations are consistent, in a run of their own`)];
   if (verdict?.kind !== 'unknown') return [];
   return [
     {

@@ -25,6 +25,7 @@ export class RunProgress {
   readonly #faults = new Map<number, string>();
   #firstNs: number | null = null;
   #lastNs = 0;
+  #directory: string | null = null;
   /** Null until a node has led: some systems do not report leaders. */
   #leader: string | null = null;
 
@@ -42,8 +43,10 @@ export class RunProgress {
     const words = phaseWords[this.#phase];
     const doneMs = (this.#lastNs - (this.#firstNs ?? this.#lastNs)) / 1e6;
     if (traitsOf(environment).isVirtual && this.#phase === 'workload')
-      return `${words}, ${spanText(doneMs)} of about ${spanText(timeLimitMs)} of virtual time`;
+      return `${words}, ${spanText(doneMs)}${doneMs < timeLimitMs ? ` of about ${spanText(timeLimitMs)}` : ''} of virtual time`;
     if (this.#phase === 'workload') return `${words}, about ${spanText(timeLimitMs - doneMs)} left`;
+    if (this.#phase === 'start' && this.#directory !== null)
+      return `${words}, until each is ready; logs in ${this.#directory}/nodes`;
     const isTimed = traitsOf(environment).isVirtual && this.#lastNs > 0;
     return isTimed ? `${words}, after ${spanText(this.timeMs)} of virtual time` : words;
   }
@@ -51,6 +54,7 @@ export class RunProgress {
   take(event: RunEvent): void {
     switch (event.kind) {
       case 'opened':
+        this.#directory = event.directory;
         return;
       case 'phase':
         this.#phase = event.phase;

@@ -91,6 +91,9 @@ type Circumstances = Pick<
     store: string;
   }>;
 
+/** The seventh run takes the kinds of fault that are still untried. */
+const runsForAllKinds = 7;
+
 export function huntedSystem(
   hunted: HuntedCases<Combination, PlanAttempt>,
   { failures, unknown, repeats, store, hasAllRuns, missedFaults, ...rest }: Circumstances,
@@ -114,7 +117,7 @@ export function huntedSystem(
     owed !== undefined &&
       `no violation was found, but no run has seen ${subjectText(owed.subject)} at work: ${owed.why}`,
     isTooShort &&
-      `${none}, but the hunt ended before it tried ${missedFaults.join(', ')}; raise ${hasAllRuns ? '--seeds' : '--time-limit'}.`,
+      `${none}, but the hunt ended before it tried ${missedFaults.join(', ')}; raise ${hasAllRuns ? '--seeds' : `--time-limit, so that at least ${runsForAllKinds} runs can end`}.`,
     isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
   ].find((sentence) => sentence !== false);
   const open = doubt ?? openSentence(hunted, rest.isInterrupted);

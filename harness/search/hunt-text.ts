@@ -76,10 +76,10 @@ export function reachedLine({ reached }: HuntedSystem): string {
   );
 }
 
-/** What limits the verdict, apart from runs that ended `unknown`. */
+/** What limits the verdict, apart from runs that ended `unknown`, and from what the outlook says. */
 export function doubtLines(hunted: HuntedSystem): readonly string[] {
   return [
-    ...untriedLines(hunted, 0),
+    ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }, 0),
     ...(hunted.repeats?.first ? repeatLines(hunted) : []),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
   ];

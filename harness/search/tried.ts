@@ -49,7 +49,9 @@ export function triedLines({ faults, events, recoveries }: Tried): readonly stri
       ? []
       : [`Tried: ${counted(total, 'fault')} (${kinds.join(', ')}); nodes recovered ${counted(recoveries, 'time')}.`]),
     ...(came.length === 0 ? [] : [`Faults came just after a node ${came.join(', ')}.`]),
-    ...(missed.length === 0 ? [] : [`While a fault waited for it, no node ever ${missed.join(', or ')}.`]),
+    ...(missed.length === 0
+      ? []
+      : [`Some faults waited in vain for their event: no node ever ${missed.join(', or ')}.`]),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Op } from '#checker';
+import type { Explanation, Op } from '#checker';
 import type { Fault } from '#interfaces';
 import { describeFault } from '#nemesis';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
@@ -177,4 +177,25 @@ test('a wrong record comes before anything that a node has done', () => {
     unexpectedExits: exitAt(1, ''),
   });
   expect(cause.sentence).toMatch(/^the record of this run is wrong/);
+});
+
+test('a crash names the function of its stack', () => {
+  const log = [
+    [2.2, 'panic: nil map'],
+    [2.2, 'log.Panicf({0x1, 0x2})'],
+    [2.2, 'example.org/kv/store.(*Disk).reload(0xc0, {0x0})'],
+    [2.2, 'main.main()'],
+  ] as const;
+  expect(causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') }).errors.at(-1)).toBe(
+    'The stack of n1 begins in example.org/kv/store.(*Disk).reload.',
+  );
+});
+
+test('an element that never came out may have been lost by any later fault', () => {
+  const operations = [{ f: 'enqueue', type: 'ok', invokeNs: 0.5e9, completeNs: 0.6e9, error: null }];
+  const explanations = [{ kind: 'plain', operations }] as unknown as readonly Explanation[];
+  const anomaly = 'Lost write: 23 never came out (2 are lost).';
+  const verdict = { kind: 'invalid', code: 'Lost write', evidence: ['x'], anomaly, explanations } as const;
+  const story = { faults: [[1, power]], answers: [[9, 'n1']], verdicts: [{ checker: 'queue', verdict }] } as const;
+  expect(causeIn(story).sentence).toBe('Lost write: 23 never came out (2 are lost; after a power failure of n1).');
 });

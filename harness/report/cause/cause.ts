@@ -7,7 +7,7 @@ import type { RuleResult } from '../../judge/verdict-table.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { faultContext, faultsAround, mayHaveHit } from './fault-context.ts';
 import { faultPhrase, gravityOf } from './fault-phrase.ts';
-import { violationMoment } from './moment.ts';
+import { loggedMoment, violationMoment } from './moment.ts';
 import { type Course, exitTrouble, silenceTrouble, startTrouble, type Trouble, writeTrouble } from './node-causes.ts';
 import { quoted, serverErrors } from './server-errors.ts';
 import { verdictSentence } from './verdict-sentence.ts';
@@ -58,11 +58,17 @@ export function causeOf(
   if (trouble === null) return { sentence: plain, faults: [], errors: [], consequences: [] };
   const { what, detail = null, quote = '', moment, namesFault = false, isLasting = false } = trouble;
   const fault = namesFault ? null : faultClause(trouble, judgement, { ...course, needed });
+  const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
   const isStop = first?.row !== 'a checker objects';
   const since = isLasting && moment !== null && fault !== null ? `it began ${fault}` : fault;
   const notes = [detail, since].filter((note) => note !== null).join(', ');
-  const head = notes === '' ? what : `${what} (${notes})`;
+  const head =
+    notes === ''
+      ? what
+      : what.endsWith(')') && !what.includes('(', what.lastIndexOf(' (') + 2)
+        ? `${what.slice(0, -1)}; ${notes})`
+        : `${what} (${notes})`;
   return {
     sentence:
       quote === ''
@@ -73,7 +79,7 @@ export function causeOf(
     faults: faultContext(facts.windows, moment, needed),
     errors: moment === null ? [] : serverErrors(moment, logs),
     consequences: findings.filter(
-      (one) => isStop && one.verdict === 'unknown' && one !== first && !ownRows.includes(one.row),
+      (one) => isStop && one.verdict === 'unknown' && one !== main && !ownRows.includes(one.row),
     ),
   };
 }
@@ -82,17 +88,21 @@ export function causeOf(
 function troubleOf(
   judgement: Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>,
   course: Course,
-  { notReady }: CauseSources,
+  { notReady, logs }: CauseSources,
 ): Trouble | null {
   const { verdict, findings, facts, plan } = judgement;
   const { outages, unexpectedExits, isFaultLeft = false } = facts;
-  const row = findings.find((finding) => finding.verdict === verdict)?.row ?? '';
+  const first = findings.find((finding) => finding.verdict === verdict);
+  const row = first?.row ?? '';
   const hasRow = (start: string): boolean =>
     findings.some((one) => one.verdict === verdict && one.row.startsWith(start));
-  const asItIs = { what: verdictSentence(judgement).replace(/\.$/, ''), moment: violationMoment(facts, course.ops) };
+  const asItIs = {
+    what: verdictSentence(judgement).replace(/\.$/, ''),
+    moment: violationMoment(facts, course.ops) ?? loggedMoment(first, logs),
+  };
   if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
-  if (exit !== undefined) return exitTrouble(exit, course);
+  if (exit !== undefined) return { ...exitTrouble(exit, course), row: 'unexpected exit of a node' };
   const isStuck = hasRow('no write') || hasRow('silent node');
   const unready = plan.nodes.find((node) => !isFaultLeft && notReady?.split(' ')[0] === node);
   const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
@@ -133,7 +143,7 @@ function faultClause(
     numbers.includes(number) && fault !== null ? [{ fault, endNs }] : [],
   );
   const gravest = faults.toSorted((one, other) => gravityOf(one.fault) - gravityOf(other.fault)).at(-1);
-  if (gravest === undefined) return moment !== null && near.length === 0 ? 'before any fault' : null;
+  if (gravest === undefined) return null;
   const more = faults.length > 1 ? ` and ${counted(faults.length - 1, 'more fault')}` : '';
   const word = moment === null ? 'with' : gravest.endNs / 1e6 >= moment.toMs ? 'during' : 'after';
   return `${word} ${faultPhrase(gravest.fault)}${more}`;

@@ -21,7 +21,7 @@ test('a moment between two faults is placed after the earlier one', () => {
 });
 
 test('a fault counts from its injection, before its first proof', () => {
-  expect(textOf([kill, pause], [700])).toMatch(/matter: window 1 \(kill n2, 0.40 s to 2.00 s\)$/);
+  expect(textOf([kill, pause], [700])).toMatch(/matters: window 1 \(kill n2, 0.40 s to 2.00 s\)$/);
   expect(textOf([{ ...kill, kind: 'crash' }], [700])).toMatch('armed at 0.40 s, 1.00 s to 2.00 s');
 });
 
@@ -36,7 +36,7 @@ test('a crash whose system call never came is not named', () => {
 });
 
 test('a fault is needed only if shrinking has shown it', () => {
-  expect(textOf([kill, pause], [1500, 3500], [1])).toMatch(/^Needed: window 1 .* matter: window 2 /);
+  expect(textOf([kill, pause], [1500, 3500], [1])).toMatch(/^Needed: window 1 .* matters: window 2 /);
   expect(textOf([kill, pause], [1500, 3500], [1, 2])).not.toMatch('matter');
   expect(textOf([kill, pause], [1500, 3500], [])).not.toMatch(/needed/i);
   expect(textOf([], [1], [])).toMatch('no fault is needed');

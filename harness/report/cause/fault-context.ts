@@ -63,7 +63,8 @@ function timeSentences(
     return [`${when}, ${around[0] === undefined ? 'before the first fault' : `after ${windowText(around[0])}`}.`];
   const others = around.filter((window) => !needed.includes(window));
   if (others.length === 0) return [`${when}.`];
-  return [`${when}. One run does not show which of these faults matter:`, ...others.map(windowText)];
+  const doubt = others.length === 1 ? 'whether this fault matters' : 'which of these faults matter';
+  return [`${when}. One run does not show ${doubt}:`, ...others.map(windowText)];
 }
 
 /** A crash is armed some time before it hits. */

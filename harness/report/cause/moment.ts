@@ -1,5 +1,7 @@
 import type { Explanation, Op, Operation } from '#checker';
+import type { AuditFinding } from '#interfaces';
 import type { RunFacts } from '../../judge/run-facts.ts';
+import type { PageLogs } from '../page/page-logs.ts';
 
 export type Span = Readonly<{ fromMs: number; toMs: number }>;
 
@@ -11,8 +13,11 @@ export function violationMoment(
   { verdicts, alarms }: Pick<RunFacts, 'verdicts' | 'alarms'>,
   ops: readonly Op[],
 ): Moment | null {
-  const { explanations: [explanation] = [], spanMs } =
-    verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict ?? {};
+  const {
+    explanations: [explanation] = [],
+    spanMs,
+    code,
+  } = verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict ?? {};
   const blamed = explanation === undefined ? [] : blamedIn(explanation);
   if (explanation !== undefined && blamed.length > 0) {
     const all = explanation.kind === 'transactions' ? explanation.transactions : explanation.operations;
@@ -25,7 +30,10 @@ export function violationMoment(
       return end === undefined ? one : { ...one, completeNs: end.timeNs, error: end.error ?? one.error };
     });
     const starts = blamed.map(({ invokeNs }) => invokeNs / 1e6).toSorted((one, other) => one - other);
-    return { fromMs: starts[0] ?? 0, toMs: starts.at(-1) ?? 0, operations };
+    // Nobody has missed the element before the end, so any later fault may have lost it.
+    const isOpen = code === 'Lost write' && explanation.kind === 'plain' && blamed.every(({ f }) => f === blamed[0]?.f);
+    const toMs = isOpen ? (ops.at(-1)?.timeNs ?? 0) / 1e6 : (starts.at(-1) ?? 0);
+    return { fromMs: starts[0] ?? 0, toMs, operations };
   }
   if (spanMs !== undefined) return { fromMs: spanMs[0], toMs: spanMs[1], operations: [] };
   // Alarms of simulated nodes end with their time.
@@ -33,6 +41,20 @@ export function violationMoment(
     .flatMap(({ message }) => /\(at ([\d.]+) s\)/.exec(message)?.[1] ?? [])
     .map((text) => Number(text) * 1000);
   return momentAt(alarmsMs.length === 0 ? undefined : Math.min(...alarmsMs));
+}
+
+/** The time of the log line that a finding quotes; null: it quotes none. */
+export function loggedMoment(
+  finding: Pick<AuditFinding, 'sentence'> | undefined,
+  logs: PageLogs | null,
+): Moment | null {
+  const { sentence = '' } = finding ?? {};
+  const { rows = [], nodes = [] } = logs ?? {};
+  const [atMs, place = -1] =
+    rows.find(
+      ([, at, , text]) => text.length > 8 && sentence.startsWith(`${nodes[at]} `) && sentence.endsWith(text.trim()),
+    ) ?? [];
+  return momentAt(atMs ?? undefined, nodes[place]);
 }
 
 export function momentAt(atMs: number | undefined, node?: string): Moment | null {

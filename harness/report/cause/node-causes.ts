@@ -12,6 +12,8 @@ import { gistOfLine } from './server-errors.ts';
 export type Trouble = Readonly<{
   what: string;
   detail?: string;
+  /** The row of its finding (default: that of the first one). */
+  row?: string;
   quote?: string | undefined;
   moment: Moment | null;
   namesFault?: boolean;

@@ -6,7 +6,7 @@ const isError =
   /\b(errors?|fatal|panic(ked)?|exception|corrupt\w*|crit(ical)?|severe)\b|\w(Error|Exception)\b| [EF]> | [EC] \| /i;
 /** Every fault of the network or of another node causes these. */
 const isOfNetwork =
-  /connect|time.?out|timed out|deadline|\bEOF\b|broken pipe|unreachable|no route|\bdial\b|socket|closed|heartbeat/i;
+  /connect|time.?out|timed out|deadline|\bEOF\b|broken pipe|unreachable|no route|\bdial\b|socket|closed|cancel|heartbeat/i;
 const isLowLevel = /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DEBUG|INF|DBG)\]|\s(INFO|DEBUG)\s/;
 const linesMax = 3;
 const quoteMax = 160;
@@ -22,7 +22,7 @@ export function serverErrors(moment: Moment, logs: PageLogs | null): readonly st
           `${f}${input === null ? '' : ` ${quoted(JSON.stringify(input), 40)}`}${answeredBy === null ? '' : ` on ${answeredBy}`} ended with: ${quoted(error, quoteMax)}`,
         ],
   );
-  return [...answers, ...(logs === null ? [] : loggedErrors(moment, logs))];
+  return [...answers, ...(logs === null ? [] : [...loggedErrors(moment, logs), ...crashPlace(moment, logs)])];
 }
 
 function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs): readonly string[] {
@@ -43,6 +43,19 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
       const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
       return `${nodes[place]} logged${near.length === 0 ? ' last' : ''}${when}, in line ${line}: ${quoted(gistOfLine(text), quoteMax)}`;
     });
+}
+
+/** The innermost function of a stack trace in Go or Java that the node has logged at that moment, apart from those that only report it. */
+function crashPlace({ toMs, node }: Moment, { nodes, rows }: PageLogs): readonly string[] {
+  const frames = rows
+    .filter(([atMs, place]) => nodes[place] === node && atMs !== null && Math.abs(atMs - toMs) <= marginMs.after)
+    .flatMap(
+      ([, , , text]) => /^(?:\s+at )?([\w.$/-]+\.(?:\(\*?\w+\)\.)?[\w.$]+)\(.*\)$/.exec(text.trimEnd())?.[1] ?? [],
+    );
+  const own = frames.find(
+    (frame) => !/^(runtime|java|jdk|sun)\.|log|zap|panic/i.test(frame.replace(/^.*\//, '').replace(/\.[^.]*$/, '.')),
+  );
+  return own === undefined ? [] : [`The stack of ${node} begins in ${quoted(own, quoteMax)}.`];
 }
 
 /** A log line without its time stamp; of a line in JSON, the message and the error. */

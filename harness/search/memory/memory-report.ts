@@ -41,7 +41,7 @@ export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): reado
     ...(places.length === 0
       ? []
       : [
-          `Places struck${since}: ${struck} of ${counted(calls.length, 'call')} to the disk, and ${others} in rare functions or at rare lines.`,
+          `Places in the program where a fault has hit${since}: ${struck} of the ${calls.length} that use the disk, and ${others} that rarely run.`,
         ]),
   ];
 }

@@ -30,7 +30,8 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
       failures.map((failure) => findingSection(failure, link(failure))),
     ],
     markup`<h2>Is another hour worth it?</h2><p id="outlook">${outlook.sentence}</p>
-<div class="charts">${timelineCharts(timeline)}</div>`,
+<div class="charts">${timelineCharts(timeline)}</div>
+${timeline.length > 1 && markup`<p class="faint">What the runs have reached over time, with earlier hunts and with the code of dependencies. A red line marks a finding.</p>`}`,
     doubts.length > 0 && [markup`<h2>Worth knowing</h2>`, htmlList(doubts)],
     assertionsSection(hunt),
     markup`<h2>Faults</h2>${htmlList([...triedLines(hunt.tried), reachedLine(hunt)])}`,

@@ -6,6 +6,7 @@ const plot = { left: 44, right: 280, top: 26, bottom: 126 } as const;
 
 /** A small chart for each measure that the hunt has. A red line marks each finding. */
 export function timelineCharts(points: readonly TimelinePoint[]): readonly Markup[] {
+  if (points.length < 2) return [];
   return reachKinds.filter((kind) => points.some((point) => point[kind] > 0)).map((kind) => chart(kind, points));
 }
 
@@ -21,7 +22,7 @@ function chart(kind: keyof Reach, points: readonly TimelinePoint[]): Markup {
   const steps = points.map(({ atMs, [kind]: value }, at) =>
     at === 0 ? `M${xOf(atMs)} ${yOf(value)}` : `H${xOf(atMs)}V${yOf(value)}`,
   );
-  const title = `${values.at(-1)} ${reachNouns[kind][1]}`;
+  const title = `${values.at(-1)} ${reachNouns[kind][values.at(-1) === 1 ? 0 : 1]}`;
   const findings = points.filter(({ isFinding }) => isFinding === true);
   const body = markup`${drawingStyle('overview')}
 <text x="${plot.left}" y="14">${title}</text>

@@ -23,7 +23,7 @@ test('more time is worth it while the last quarter adds something', () => {
     ),
   ).toEqual({
     answer: 'yes',
-    sentence: 'More time is worth it: the last 10 s (10 runs) added 100 lines of code.',
+    sentence: 'More time is worth it: the last 10 s (10 runs) added 100 lines or blocks of code.',
   });
   expect(
     outlookOf(
@@ -32,7 +32,7 @@ test('more time is worth it while the last quarter adds something', () => {
     ),
   ).toMatchObject({
     answer: 'no',
-    sentence: expect.stringContaining('added only 3 lines of code'),
+    sentence: expect.stringContaining('added only 3 lines or blocks of code'),
   });
   expect(
     outlookOf(

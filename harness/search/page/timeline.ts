@@ -1,7 +1,7 @@
 import { counted, spanText } from '#foundation';
 
 /**
- * What a hunt had reached after a run, with the earlier hunts that it went on from. `code`: lines, or blocks without debug information.
+ * What a hunt had reached after a run, with the earlier hunts that it went on from. `code`: lines, or blocks without debug information, also of dependencies.
  * `pairs`: those that took effect. `places`: those that were struck. `signs`: kinds of log lines, errors of clients, changes of leader and assertions.
  */
 export type Reach = Readonly<Record<'code' | 'pairs' | 'places' | 'signs', number>>;
@@ -13,7 +13,7 @@ export type TimelinePoint = Reach & Readonly<{ run: number; atMs: number; isFind
 export type Outlook = Readonly<{ answer: 'yes' | 'no' | 'too early'; sentence: string }>;
 
 export const reachNouns: Readonly<Record<keyof Reach, readonly [one: string, many: string]>> = {
-  code: ['line of code', 'lines of code'],
+  code: ['line or block of code', 'lines or blocks of code'],
   pairs: ['pair of faults', 'pairs of faults'],
   places: ['struck place', 'struck places'],
   signs: ['kind of log line or error', 'kinds of log lines and errors'],
