@@ -131,11 +131,11 @@ export async function makeBundles() {
       transform: {
         target: 'node20',
         inject: {
-          AsyncDisposableStack: [node20Functions, 'AsyncStack'],
-          DisposableStack: [node20Functions, 'SyncStack'],
           'Map.groupBy': [node20Functions, 'mapGroupBy'],
           'Object.groupBy': [node20Functions, 'objectGroupBy'],
           'Promise.withResolvers': [node20Functions, 'promiseWithResolvers'],
+          DisposableStack: [node20Functions, 'SyncStack'],
+          AsyncDisposableStack: [node20Functions, 'AsyncStack'],
         },
       },
     });

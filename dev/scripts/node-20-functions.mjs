@@ -27,30 +27,34 @@ export function objectGroupBy(items, keyOf) {
   return Object.assign(Object.create(null), Object.fromEntries(mapGroupBy(items, keyOf)));
 }
 
-/** Only with the methods that the sources use. In Node 20, `Symbol.dispose` exists, but these classes do not. */
+/** It has only the methods that the sources use. Of several errors it throws the last. */
 class Stack {
   disposed = false;
-  #ends = [];
+  steps = [];
 
   use(resource) {
-    if (resource !== null && resource !== undefined)
-      this.defer(() => (resource[Symbol.asyncDispose] ?? resource[Symbol.dispose]).call(resource));
+    if (resource !== null && resource !== undefined) this.defer(this.disposerOf(resource).bind(resource));
     return resource;
   }
 
-  defer(end) {
-    this.#ends.push(end);
-  }
-
-  takeEnds() {
-    this.disposed = true;
-    return this.#ends.splice(0).reverse();
+  defer(step) {
+    if (this.disposed) throw new ReferenceError('the stack is already disposed');
+    this.steps.push(step);
   }
 }
 
 export class SyncStack extends Stack {
+  disposerOf(resource) {
+    return resource[Symbol.dispose];
+  }
+
   dispose() {
-    for (const end of this.takeEnds()) end();
+    this.disposed = true;
+    try {
+      this.steps.pop()?.();
+    } finally {
+      if (this.steps.length > 0) this.dispose();
+    }
   }
 
   [Symbol.dispose]() {
@@ -59,7 +63,16 @@ export class SyncStack extends Stack {
 }
 
 export class AsyncStack extends Stack {
+  disposerOf(resource) {
+    return resource[Symbol.asyncDispose] ?? resource[Symbol.dispose];
+  }
+
   async [Symbol.asyncDispose]() {
-    for (const end of this.takeEnds()) await end();
+    this.disposed = true;
+    try {
+      await this.steps.pop()?.();
+    } finally {
+      if (this.steps.length > 0) await this[Symbol.asyncDispose]();
+    }
   }
 }
