@@ -25,7 +25,8 @@ function withDefinition(keys: object) {
 }
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
-  const stop = 'n2, n3 took no write for \\d+ s, although they were up, connected and enough \\(during a pause of n1';
+  const stop =
+    'n2, n3 took no write for \\d+ s, although they were up and connected, and should suffice \\(during a pause of n1';
 
   test.each([
     [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: ${stop}`],

@@ -148,7 +148,7 @@ test('a violation names the gravest fault of its time, and the rare errors in th
     verdicts: [{ checker: 'replica hashes', verdict }],
     final: null,
   });
-  expect(cause.sentence).toBe('Replicas differ: x (after a power failure of n1 and 1 more fault).');
+  expect(cause.sentence).toBe('Replicas differ: x (after a power failure of n1 and a partition of n1 from the rest).');
   expect(cause.errors).toEqual(['n1 logged at 5.50 s, in line 3: ERROR checksum of entry 7 is wrong']);
   expect(cause.consequences).toEqual([]);
 });
@@ -187,7 +187,7 @@ test('a crash names the function of its stack', () => {
     [2.2, 'main.main()'],
   ] as const;
   expect(causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') }).errors.at(-1)).toBe(
-    'The stack of n1 begins in example.org/kv/store.(*Disk).reload.',
+    'The innermost function in the stack of n1 is example.org/kv/store.(*Disk).reload.',
   );
 });
 

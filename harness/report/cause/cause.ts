@@ -76,10 +76,14 @@ export function causeOf(
           ? plain
           : `${head}.`
         : `${head}: ${quoted(quote, Math.max(quoteMin, sentenceLength - head.length))}`,
-    faults: faultContext(facts.windows, moment, needed),
+    faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
     errors: moment === null ? [] : serverErrors(moment, logs),
     consequences: findings.filter(
-      (one) => isStop && one.verdict === 'unknown' && one !== main && !ownRows.includes(one.row),
+      (one) =>
+        isStop &&
+        one.verdict === 'unknown' &&
+        one !== main &&
+        ![...ownRows, 'an action that never succeeded'].includes(one.row),
     ),
   };
 }
@@ -118,7 +122,7 @@ function troubleOf(
   if (silent !== undefined && hasRow('silent node')) return silenceTrouble(silent, course);
   if (stop !== undefined && hasRow('no write during')) {
     const stopped = course.ops.findIndex(({ f }) => f === 'progress');
-    const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up, connected and enough`;
+    const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up and connected, and should suffice`;
     const trouble = writeTrouble(what, { ...course, ops: course.ops.slice(0, stopped) }, isWrite);
     const toMs = (course.ops[stopped]?.timeNs ?? 0) / 1e6;
     return {
@@ -142,9 +146,13 @@ function faultClause(
   const faults = windows.flatMap(({ number, fault, endNs }) =>
     numbers.includes(number) && fault !== null ? [{ fault, endNs }] : [],
   );
-  const gravest = faults.toSorted((one, other) => gravityOf(one.fault) - gravityOf(other.fault)).at(-1);
+  const [gravest, second, ...rest] = faults
+    .toSorted((one, other) => gravityOf(one.fault) - gravityOf(other.fault))
+    .toReversed();
   if (gravest === undefined) return null;
-  const more = faults.length > 1 ? ` and ${counted(faults.length - 1, 'more fault')}` : '';
+  const other = second === undefined ? null : faultPhrase(second.fault);
+  const isNamed = rest.length === 0 && other !== faultPhrase(gravest.fault);
+  const more = other === null ? '' : ` and ${isNamed ? other : counted(rest.length + 1, 'more fault')}`;
   const word = moment === null ? 'with' : gravest.endNs / 1e6 >= moment.toMs ? 'during' : 'after';
   return `${word} ${faultPhrase(gravest.fault)}${more}`;
 }

@@ -5,8 +5,8 @@ import type { PageLogs } from '../page/page-logs.ts';
 
 export type Span = Readonly<{ fromMs: number; toMs: number }>;
 
-/** When a run went wrong. `operations`: those of the violation, with the ones that wrote what they read. `node`: the one that failed. */
-export type Moment = Span & Readonly<{ operations: readonly Operation[]; node?: string }>;
+/** When a run went wrong. `operations`: those of the violation, with the ones that wrote what they read. `node`: the one that failed. `isLasting`: the trouble only began then. */
+export type Moment = Span & Readonly<{ operations: readonly Operation[]; node?: string; isLasting?: boolean }>;
 
 /** The moment of the first violation that a checker has found, or of the first alarm; null: none tells its time. */
 export function violationMoment(

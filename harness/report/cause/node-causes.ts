@@ -71,7 +71,9 @@ export function startTrouble(node: string, course: Course): Trouble | null {
 
 /** A node that runs, and serves no client. */
 export function silenceTrouble({ nodes: [node = ''], forMs }: Outage, { ops }: Course): Trouble {
-  const served = ops.findLast((op) => isServedBy(op, node));
+  // It may only have passed requests on.
+  const served =
+    ops.findLast((op) => isServedBy(op, node)) ?? ops.findLast((op) => op.type === 'ok' && op.node === node);
   const failed = ops.filter(
     ({ index, node: home, answeredBy = home }) => index > (served?.index ?? 0) && answeredBy === node,
   );

@@ -55,7 +55,7 @@ function crashPlace({ toMs, node }: Moment, { nodes, rows }: PageLogs): readonly
   const own = frames.find(
     (frame) => !/^(runtime|java|jdk|sun)\.|log|zap|panic/i.test(frame.replace(/^.*\//, '').replace(/\.[^.]*$/, '.')),
   );
-  return own === undefined ? [] : [`The stack of ${node} begins in ${quoted(own, quoteMax)}.`];
+  return own === undefined ? [] : [`The innermost function in the stack of ${node} is ${quoted(own, quoteMax)}.`];
 }
 
 /** A log line without its time stamp; of a line in JSON, the message and the error. */
@@ -73,5 +73,5 @@ export function gistOfLine(line: string): string {
 /** One line of at most `lengthMax` characters. */
 export function quoted(text: string, lengthMax: number): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
-  return line.length <= lengthMax ? line : `${line.slice(0, lengthMax - 1)}…`;
+  return line.length <= lengthMax ? line : `${line.slice(0, lengthMax - 1).replace(/ \S{0,15}$/, ' ')}…`;
 }
