@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { isAlive } from '../harness/environments/left-overs/index.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
+import { wholeSummary } from './testing/whole-summary.ts';
 
 let store: string;
 beforeEach(() => {
@@ -98,9 +99,7 @@ describe('a run', () => {
     child.kill('SIGINT');
     const { status, stdout } = await ended;
     expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
-    expect(readFileSync(/^Tables: (.*)/m.exec(stdout)?.[1] ?? '', 'utf8')).toContain(
-      'final reads (every key through every node) succeeded',
-    );
+    expect(wholeSummary(stdout)).toContain('final reads (every key through every node) succeeded');
     expect(nodes.filter(isAlive)).toEqual([]);
   });
 

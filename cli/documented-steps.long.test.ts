@@ -51,14 +51,13 @@ test.skipIf(isSupervisorAbsent)('the tutorial finds, shrinks and fixes its bug',
 });
 
 /**
- * Saves CPU time: one worker starts no runs in advance, and one seed is enough after the fix. With one worker and other tests beside it,
+ * Saves CPU time: one worker starts no runs in advance. With one worker and other tests beside it,
  * `shrink` needs more time than in the tutorial.
  */
 function cheaper(command: string): string {
   return command
     .replace(/^(npx ballotproof shrink .*--time-limit) \S+/, '$1 8m')
-    .replace(/^npx ballotproof (?:hunt|shrink) .*/, '$& --workers 1')
-    .replace(/--seeds \d+/, '--seeds 1');
+    .replace(/^npx ballotproof (?:hunt|shrink) .*/, '$& --workers 1');
 }
 
 /** `output`: the sample output below the command; empty: there is none. */

@@ -37,8 +37,8 @@ describe.skipIf(isSupervisorAbsent)('a simulated node for Maelstrom', () => {
     const { stdout } = await startBallotproof('replay', join(store, 'latest'), '--messages', '--store', store).ended;
     expect(stdout).toMatch(/^INVALID: the same run/);
     const messages = readFileSync(/\S+messages\.txt/.exec(stdout)?.[0] ?? '', 'utf8');
-    expect(messages).toMatch(/n\d → n\d +\{"type":"gossip","elements":\[\d+\].*link down, never arrived/);
-    expect(messages).toMatch(/n\d → n\d +\{"type":"gossip".*\[(?:49|50)\.\d ms\]/);
+    expect(messages).toMatch(/n\d → n\d +\{type:"gossip" elements:\[\d+\].*link down, never arrived/);
+    expect(messages).toMatch(/n\d → n\d +\{type:"gossip".*\[(?:49|50)\.\d ms\]/);
   });
 
   test('gets a variable that its program names', async () => {

@@ -8,6 +8,7 @@ import { readPlan, runFiles } from '#harness/run';
 import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import type { HuntedSystem } from '../../harness/search/hunt-report.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { wholeSummary } from '../testing/whole-summary.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
 
@@ -19,7 +20,7 @@ function inNewStore() {
 
 test.for([
   ['rename-first', 1, /^INVALID: /],
-  ['sync-first', 0, /^VALID: [^]* power n1 .*after n1 renamed a file/],
+  ['sync-first', 0, /^VALID: [^]*Faults that took effect: .* power/],
 ] as const)(
   'power failures at each rename of a store that is %s end with %i',
   async ([order, status, text], { skip }) => {
@@ -29,6 +30,7 @@ test.for([
       '--environment sim --nemesis power,crash:after-rename+power --when rename --nemesis-interval 0.1 --time-limit 2 --rate 40 --seed 1';
     const run = await inNewStore().call('run', ...system, ...options.split(' '));
     expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
+    expect(wholeSummary(run.stdout)).toMatch(/ power n1 .*after n1 renamed a file/);
   },
 );
 

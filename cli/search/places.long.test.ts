@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { compactingStore } from '../testing/compacting-store.ts';
+import { wholeSummary } from '../testing/whole-summary.ts';
 
 // The acceptance case `struck-places` also shrinks the finding, and retests its fix.
 describe.skipIf(isSupervisorAbsent)('a store with a bug at one place', { timeout: 120_000 }, () => {
@@ -9,7 +10,7 @@ describe.skipIf(isSupervisorAbsent)('a store with a bug at one place', { timeout
     const found = await store.run('--nemesis crash --when function=save_values');
     expect([found.status, found.stdout]).toEqual([
       1,
-      expect.stringContaining('n1 crashed at the entry of save_values'),
+      expect.stringContaining('crash-before at the entry of save_values on n1'),
     ]);
     const failing = store.latest();
     expect((await store.call('replay', failing)).stdout).toMatch(/^INVALID: the same run/);
@@ -22,7 +23,7 @@ describe.skipIf(isSupervisorAbsent)('a store with a bug at one place', { timeout
     const { status, stdout } = await store.run(
       '--nemesis error:write-eio --when function=append --set build=late --time-limit 3',
     );
-    expect([status, stdout]).toEqual([
+    expect([status, wholeSummary(stdout)]).toEqual([
       0,
       expect.stringContaining('n1 got EIO at write of data/journal in append < serve < main'),
     ]);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { wholeSummary } from '../../cli/testing/whole-summary.ts';
 
 /** Runs the example store on processes, with a changed copy of its client program. */
 function run(workload: string, change: (client: string) => string = (client) => client): Promise<Ended> {
@@ -18,7 +19,7 @@ function run(workload: string, change: (client: string) => string = (client) => 
 
 test('a client program serves several workloads at once, and the report names the kind of set', async () => {
   const { stdout } = await run('register,set,bank');
-  expect(stdout).toContain('The workload set was single-set');
+  expect(wholeSummary(stdout)).toContain('The workload set was single-set');
   for (const name of ['register', 'set', 'bank']) expect(stdout).toContain(`- workloads: ${name}: `);
   expect(stdout).not.toMatch(/INVALID|the record of this run is wrong/);
 });

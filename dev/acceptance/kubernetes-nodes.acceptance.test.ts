@@ -27,7 +27,7 @@ function testFromOutside(): void {
     expect(all).toMatch(/^VALID/m);
     expect(all).toMatch(/Hosts: (?=.* on h1)(?=.* on h2)/);
     for (const kind of ['partition', 'kill', 'pause'])
-      expect(all).toMatch(new RegExp(`${kind}: ([1-9]\\d*) of \\1 windows were proved effective`));
+      expect(all).toMatch(new RegExp(`Faults that took effect: (\\d+) of \\1 .*\\d ${kind}`));
     const stale = await cluster.ballotproof(run(namespace, `--system etcd --set reads=serializable ${faults}`));
     expect(stale).toMatchObject({ exitCode: 1, all: expect.stringMatching(/^INVALID/m) });
   }, 900_000);
@@ -65,7 +65,7 @@ function testFromOutside(): void {
       const holder = await kubectl(`exec ${pod} --container holder -- busybox pidof node`);
       await kubectl(line.replace('POD', pod).replace('HOLDER', holder));
       const { exitCode, all } = await command;
-      expect(all).toMatch(new RegExp(`^UNKNOWN: .* the pod of n2 on host h\\d was lost: .*${sentence}`, 'm'));
+      expect(all).toMatch(new RegExp(`^UNKNOWN: .*the pod of n2 on host h\\d was lost: .*${sentence}`, 'm'));
       expect([exitCode, await kubectl('get pods --output name')]).toEqual([2, '']);
     },
     300_000,
