@@ -5,6 +5,7 @@ type Add = (command: Command, end: (status: number) => void) => void;
 const modules: Readonly<Record<string, () => Promise<Add>>> = {
   check: async () => (await import('./check.ts')).addCheck,
   explore: async () => (await import('./explore.ts')).addExplore,
+  export: async () => (await import('./export.ts')).addExport,
   findings: async () => (await import('./findings.ts')).addFindings,
   hunt: async () => (await import('./search/commands.ts')).addHunt,
   maelstrom: async () => (await import('./maelstrom.ts')).addMaelstrom,

@@ -72,7 +72,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 const slowCommands =
-  /^(run|hunt|replay|shrink|retest|nightly|findings|maelstrom \w+|systems check|quorum (certify|measure|break))$/;
+  /^(run|hunt|replay|shrink|retest|export|nightly|findings|maelstrom \w+|systems check|quorum (certify|measure|break))$/;
 
 /** Such as `systems check`. */
 function commandName(command: Command): string {
@@ -141,6 +141,7 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('replay').description('repeat a run, and say whether it fails again');
   program.command('shrink').description('reduce a failing run to a small one that still fails');
   program.command('retest').description('check that a change of your program fixes a simulated failure');
+  program.command('export').description('pack a run for a bug report, without your secrets and paths');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
   program.command('maelstrom').description('test a node that was written for Maelstrom, with the same flags');
   program.commandsGroup('Results and examples:');

@@ -9,7 +9,7 @@ import { traitsOf } from '../plan/environment-traits.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
-import { causeOf } from './cause/cause.ts';
+import { type Cause, causeOf } from './cause/cause.ts';
 import { blamedIn } from './cause/moment.ts';
 import { writeMessages } from './messages/write-messages.ts';
 import { logEvents } from './page/log-events.ts';
@@ -30,7 +30,7 @@ export type RunResults = Readonly<{
 }> &
   Judgement;
 
-export type WrittenReport = Readonly<{ results: RunResults; summaryFor: (reader: Reader) => string }>;
+export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; summaryFor: (reader: Reader) => string }>;
 
 /**
  * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains an invalid
@@ -87,7 +87,7 @@ export async function writeReport(
     summaryText(judgement, { directory, reproduce, cause, page: files.report.html, violation }, reader);
   writeJson(files.results, results);
   writeFileSync(files.summary, summaryFor('file'));
-  return { results, summaryFor };
+  return { results, cause, summaryFor };
 }
 
 /** The positions of the invocations in the violation that the page explains, and zooms to. */
@@ -134,7 +134,7 @@ function writeViolation({ violation }: RunFiles, forms: ExplanationForms | null)
 }
 
 /** The numbers of the fault windows that `shrink` has shown to be needed. Null: the run is not a result of `shrink`. */
-function neededWindows({ shrink }: RunFiles): readonly number[] | null {
+export function neededWindows({ shrink }: RunFiles): readonly number[] | null {
   const stored = jsonOrNull(fileTextOrNull(shrink) ?? '');
   const faults = isObject(stored) && isObject(stored['shrunk']) ? stored['shrunk']['faults'] : null;
   if (!Array.isArray(faults)) return null;

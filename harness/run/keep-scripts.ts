@@ -1,6 +1,6 @@
 import { copyFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { hiddenSecrets, orElse } from '#foundation';
+import { hiddenSecrets, orElse, type Secrets } from '#foundation';
 import type { System } from '#interfaces';
 import { outsidePath, places } from '#simulator';
 import type { DefinitionPlace } from './definition-place.ts';
@@ -14,10 +14,10 @@ type Inputs = Readonly<{
   record: Pick<SimulationRecord, 'files'>;
 }>;
 
-const limits = { files: 100, bytes: 2 ** 20 } as const;
+export const scriptLimits: Readonly<Record<'files' | 'bytes', number>> = { files: 100, bytes: 2 ** 20 };
 const script = /(?:\.(?:py|[cm]?[jt]s|sh|rb|pl|lua|php)|\/package\.json)$/;
 /** A private key, a password in a URL, or a text that is assigned to a name such as `password`. */
-const credential =
+export const credential: RegExp =
   /PRIVATE KEY|:\/\/\w+:\w+@|(?:passw(?:or)?d|secret|token|_key)\w*["']?(?: *= *["']|=|: *["']?)[\w+/!@#-]{4}/i;
 
 /**
@@ -36,25 +36,28 @@ export function keepScripts(files: RunFiles, { project, definition }: Definition
   const read = Object.keys(record.files).filter((path) => path.startsWith(`${project}/`) || relatives.includes(path));
   const others = [...recipes, ...read.filter((path) => !path.includes('/__pycache__/'))];
   const paths = [join(project, definition), ...others];
-  const isHarmless = (path: string, at: number): boolean => {
-    const text = readFileSync(path, 'latin1');
-    const isPrivate = (statSync(path).mode & 0o044) === 0 || credential.test(text);
-    // The run has the text of the definition anyway.
-    return (
-      at === 0 ||
-      ((recipes.includes(path) || script.test(path) || text.startsWith('#!')) &&
-        !isPrivate &&
-        hiddenSecrets(text, secrets) === text)
-    );
-  };
+  // The run has the text of the definition anyway.
+  const isHarmless = (path: string, at: number): boolean =>
+    at === 0 || ((recipes.includes(path) || isScript(path)) && !isPrivate(path, secrets));
   const canKeep = (): boolean =>
-    paths.length <= limits.files &&
+    paths.length <= scriptLimits.files &&
     paths.every((path) => path.startsWith(`${project}/`)) &&
-    paths.reduce((sum, path) => sum + statSync(path).size, 0) <= limits.bytes &&
+    paths.reduce((sum, path) => sum + statSync(path).size, 0) <= scriptLimits.bytes &&
     paths.every(isHarmless);
   for (const path of orElse(canKeep, false) ? paths : []) {
     const copy = join(files.project, relative(project, path));
     mkdirSync(dirname(copy), { recursive: true });
     copyFileSync(path, copy);
   }
+}
+
+/** `name`: that of the original, if `path` is a copy. */
+export function isScript(path: string, name: string = path): boolean {
+  return script.test(name) || readFileSync(path, 'latin1').startsWith('#!');
+}
+
+/** Whether only its owner may read a file, or it seems to hold a secret. */
+export function isPrivate(path: string, secrets: Secrets): boolean {
+  const text = readFileSync(path, 'latin1');
+  return (statSync(path).mode & 0o044) === 0 || credential.test(text) || hiddenSecrets(text, secrets) !== text;
 }

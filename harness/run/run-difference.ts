@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, isAbsolute, join, relative } from 'node:path';
 import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
 import { firstDifference, relocatedPath } from '#simulator';
 import { programsOf } from './kept-programs.ts';
@@ -99,10 +99,12 @@ function textDifference(
   nodes: readonly string[],
   compared: (text: string, otherText: string) => string,
 ): RunDifference | null {
+  const { cleanedLines = {} } = recordOf(one);
   for (const path of [one.history, ...nodes.map((node) => join(one.nodes, node, 'node.log'))]) {
     const name = relative(one.directory, path);
-    const otherText = fileTextOrNull(join(other.directory, name)) ?? '';
-    const text = compared(fileTextOrNull(path) ?? '', otherText);
+    const read = (file: string): string => withEmptyLines(fileTextOrNull(file) ?? '', cleanedLines[name]);
+    const otherText = read(join(other.directory, name));
+    const text = compared(read(path), otherText);
     if (text === otherText) continue;
     let at = 0;
     while (text[at] === otherText[at]) at += 1;
@@ -113,6 +115,13 @@ function textDifference(
     return { place: `line ${before.length} of ${name}`, one: lineIn(text), other: lineIn(otherText) };
   }
   return null;
+}
+
+function withEmptyLines(text: string, numbers: readonly number[] | undefined): string {
+  if (numbers === undefined) return text;
+  const lines = text.split('\n');
+  for (const number of numbers) if (number < lines.length) lines[number] = '';
+  return lines.join('\n');
 }
 
 function changedImages(one: RunFiles, other: RunFiles): readonly string[] {
@@ -130,7 +139,10 @@ function relocatedFiles({ files, folders: from }: SimulationRecord, now: Simulat
   const to = now.folders;
   if (from === undefined || to === undefined) return files;
   const pathOf = (path: string): string => (path in now.files ? path : relocatedPath(path, from, to));
-  return Object.fromEntries(Object.entries(files).map(([path, hash]) => [pathOf(path), hash]));
+  // An exported run knows only the names of some files.
+  const found = (path: string): string =>
+    isAbsolute(path) ? path : (Object.keys(now.files).find((other) => basename(other) === basename(path)) ?? path);
+  return Object.fromEntries(Object.entries(files).map(([path, hash]) => [found(pathOf(path)), hash]));
 }
 
 function changedHashes(before: SimulationRecord['files'], now: SimulationRecord['files'], verb: string): string[] {

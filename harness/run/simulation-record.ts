@@ -26,6 +26,8 @@ export type SimulationRecord = Omit<
     folders?: UserFolders;
     /** The path of the definition in `folders.project`. */
     definition?: string;
+    /** Only in an exported run: the lines of its history and logs that had private text, by file, counted from 0. */
+    cleanedLines?: Readonly<Record<string, readonly number[]>>;
     /** Runs of earlier releases lack `processor` and `lowLimits`. */
     machine: Readonly<{ kernel: string; node: string } & Partial<SimulationEnd['machine']>>;
   }>;
@@ -37,6 +39,9 @@ type Inputs = Readonly<{
   folders: UserFolders;
   definition: string | undefined;
 }>;
+
+/** In an exported run, this and a program's name stand for its path in `files`, and for its folder in `searchPaths`. */
+export const onPath = '$PATH/';
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
 export const simulationModel = 4;

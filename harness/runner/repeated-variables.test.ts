@@ -29,3 +29,13 @@ test('it has the variables of the user if a file is missing', () => {
   const own = { PATH: '/usr/bin' };
   expect(repeatedVariables(own, stored, { ...folders, home: null })).toEqual(own);
 });
+
+test.each([
+  ['/opt/build', '/opt/build/server'],
+  ['$PATH/server', '$PATH/server'],
+])('the folder %s, which is not here, becomes the one in which the user has its program', (folder, file) => {
+  const run = { ...stored, searchPaths: { PATH: `/unused:${folder}:/usr/bin` }, files: { [file]: '' } };
+  expect(repeatedVariables({ PATH: `/opt/other:${places.home}/bin` }, run, folders)).toEqual({
+    PATH: `/unused:${places.home}/bin:/usr/bin`,
+  });
+});
