@@ -165,7 +165,7 @@ function leaveOutPrivate(stage: Stage, clean: Replacer): void {
     if (name === `${archived.run}/plan.json`)
       throw new OperatingError(
         'RUN_UNREADABLE',
-        'the faults in the plan of this run name a private path or a secret, so it cannot be exported.',
+        'the plan of this run has a private path or a secret where a replay needs it. Change that, and make the run again.',
       );
     stage.leaveOut(name, 'it holds a path or a secret that cannot be replaced');
   }

@@ -154,7 +154,7 @@ function repetition(parts: PageParts): readonly string[] {
           trial?.reason === null
             ? `With the same programs this prints \`${results.verdict.toUpperCase()}: the same run\`${again}. The export has tried that.`
             : `The export tried this, and did not get the same run: ${inline(quoted(trial?.reason ?? '', sentenceMax))}`,
-          'With other builds it prints `not a repetition` and the verdict of a similar run, which may pass by chance.',
+          'With other builds it prints `not a repetition` and the verdict of a similar run. That may fail in the same way, or pass by chance.',
         ].join(' '),
     ...(isShort
       ? [

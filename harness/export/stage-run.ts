@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileTextOrNull, isObject, packageRoot, type Secrets, shellQuoted, UsageError } from '#foundation';
+import { fileTextOrNull, packageRoot, type Secrets, shellQuoted, UsageError } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { type DefinitionPlace, definitionPlace } from '../run/definition-place.ts';
@@ -43,7 +43,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   // The source of a node for Maelstrom is its program, after a prefix.
   const [, prefix = '', file = ''] = /^([a-z]+:(?=\/))?(.*)$/s.exec(profile.source) ?? [];
   const place = profile.isBundled === true ? null : definitionPlace(file, record?.definition);
-  const planned = 'system' in plan && isObject(plan.system) ? plan.system : {};
+  const { system: planned = {} }: RunPlan & Readonly<{ system?: Readonly<Record<string, unknown>> }> = plan;
   const project = record?.folders?.project ?? null;
   const texts = privateTexts(account, {
     directories: [files.directory, stored.directory, join(stage.root, archived.run)],
