@@ -20,6 +20,7 @@ import { opsOfTable, tableOfOps } from './history/table-rows.ts';
 import { initialStateHint } from './initial-state-hint.ts';
 import { knownModel } from './known-models.ts';
 import { type CheckOptions, checkLinearizability } from './linearizability/check-linearizability.ts';
+import { checkLog, type Delivery } from './log/check-log.ts';
 import { mixedTypeHint } from './mixed-type-hint.ts';
 import { modelFor, modelOrNull } from './model-for.ts';
 import { checkedModel } from './models/checked-model.ts';
@@ -45,6 +46,8 @@ export type HistoryQuestion = Readonly<{
   model?: string | undefined;
   /** The consistency model for transactions. Default: `strict-serializable`; without real time `serializable`. */
   consistency?: string | undefined;
+  /** What a `log` promises. Default: `exactly-once`; `at-least-once` allows duplicates. */
+  delivery?: Delivery | undefined;
   /** How to treat rw-register reads of values that were never written. Default: `initial-state`. */
   unwrittenReads?: UnwrittenReads | undefined;
   /**
@@ -162,7 +165,8 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
   }
   if (table.type.includes(endings.indexOf('ok'))) {
     const { model } = verdict;
-    if (verdict.kind === 'unknown' || typeof options.model === 'object' || plainCheckerNamed(model)) return verdict;
+    if (verdict.kind === 'unknown' || typeof options.model === 'object' || model === 'log' || plainCheckerNamed(model))
+      return verdict;
     const found = observation(withUsualFunctions(table), model);
     if (found === 'answered') return verdict;
     const weak = 'and writes alone are legal in any order.';
@@ -182,6 +186,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
   const {
     nilReads = 'value',
     ignoreResults: _,
+    delivery,
     linearizableKeys,
     sequentialKeys,
     writesFollowReads,
@@ -198,6 +203,8 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
   const name = isNamed ? model : model.name;
   if (initial !== undefined && model !== 'multi-register' && model !== 'bank')
     throw new ModelError(`initial values can be set for multi-register and bank only, and the model is ${name}`);
+  if (delivery !== undefined && model !== 'log')
+    throw new ModelError(`delivery applies to logs only, and the model is ${name}`);
   const isTransactional = model === 'list-append' || model === 'rw-register';
   if (isTransactional && nilReads !== 'value')
     throw new ModelError(
@@ -214,6 +221,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     throw new ModelError(`${assumptionNames} apply to transactions over registers only, and the model is ${name}`);
   if (!hasRealTime)
     throw new ModelError(`this history has no real-time order, and ${name} cannot be checked without it`);
+  if (model === 'log') return checkLog(table, { delivery, explain });
   const plainChecker = isNamed ? plainCheckerNamed(model) : undefined;
   if (isNamed && plainChecker)
     return named(check, checkPlainly(check, { model, plainChecker, initial, isAsked: asked !== undefined }));

@@ -39,6 +39,9 @@ export { ednLines, ednOfMinimal, jsonLines } from './history/write-table.ts';
 export { historyModels } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
+export { type Delivery, deliveries } from './log/check-log.ts';
+export { compareOffsets, laterOffset, nextOffset, type Offset, offsetOf } from './log/offset.ts';
+export { highestOffset, messagesOf, offsetAfter, pollAnswer } from './log/poll-answer.ts';
 export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
@@ -62,6 +65,7 @@ export { digestProblems, type NodeDigest } from './oracles/state-digests.ts';
 export { checkEcho } from './plain/check-echo.ts';
 export { checkFinalSums } from './plain/check-final-sums.ts';
 export { plantLostAppend, plantStaleListRead, plantSwappedAppends } from './self-test/plant-list-violation.ts';
+export { logPlantings } from './self-test/plant-log-violation.ts';
 export {
   plantLostElement,
   plantLostMessage,

@@ -4,7 +4,7 @@ import { modelNames, namedModels } from './models/named-models.ts';
 import { plainCheckerNames } from './plain/named-plain-checkers.ts';
 
 /**
- * Every model that a history can be checked against: transactions, object models and plain checkers.
+ * Every model that a history can be checked against: transactions, object models, plain checkers and logs.
  *
  * ```ts
  * import { historyModels } from 'ballotproof/checker';
@@ -12,12 +12,19 @@ import { plainCheckerNames } from './plain/named-plain-checkers.ts';
  * console.log(historyModels.includes('list-append')); // → true
  * ```
  */
-export const historyModels: readonly string[] = ['list-append', 'rw-register', ...modelNames, ...plainCheckerNames];
+export const historyModels: readonly string[] = [
+  'list-append',
+  'rw-register',
+  ...modelNames,
+  ...plainCheckerNames,
+  'log',
+];
 
 /** Maps each name and alias to its model. */
 const known: ReadonlyMap<string, string> = new Map([
   ...plainCheckerNames.map((name) => [`jepsen-${name}`, name] as const),
   ...Object.entries(namedModels).flatMap(([name, { aliases }]) => aliases.map((alias) => [alias, name] as const)),
+  ...['kafka', 'jepsen-kafka'].map((alias) => [alias, 'log'] as const),
   ...historyModels.map((name) => [name, name] as const),
 ]);
 

@@ -24,8 +24,8 @@ const microVocabularies: readonly (readonly [model: string, functions: readonly 
   ['multi-register', ['read', 'write']],
 ];
 
-/** Functions and micro-operations that only Jepsen's tests of Kafka have. */
-const kafkaFunctions: ReadonlySet<string> = new Set(['send', 'poll', 'subscribe', 'assign']);
+/** Functions and micro-operations that only logs have. */
+const logFunctions: ReadonlySet<string> = new Set(['send', 'poll', 'subscribe', 'assign']);
 
 const ok = endings.indexOf('ok');
 
@@ -39,8 +39,7 @@ export function modelFor(given: OperationTable): string {
   const { functions } = table;
   const words = [...functions, ...microFunctions(table)];
   const isQueue = functions.some((word) => ['offer', 'enqueue', 'put', 'add'].includes(word));
-  if (words.some((word) => kafkaFunctions.has(word) && !(word === 'poll' && isQueue)))
-    throw new ModelError('Kafka histories (send and poll) cannot be checked: there is no model for logs with offsets');
+  if (words.some((word) => logFunctions.has(word) && !(word === 'poll' && isQueue))) return 'log';
   const isTransactional = functions.length === 1 && functions[0] === 'txn';
   if (isTransactional) return spokenFor(microVocabularies, microFunctions(table));
   return modelOfReads(table) ?? modelOfStore(table) ?? spokenFor(vocabularies, functions);

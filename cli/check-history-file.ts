@@ -1,5 +1,6 @@
 import {
   checkFile,
+  deliveries,
   type FileCheck,
   type FileCheckOptions,
   fieldMeanings,
@@ -20,6 +21,7 @@ export type HistoryCommandOptions = MappingOptions &
     format?: string;
     byKey?: boolean;
     consistency?: string;
+    delivery?: string;
     initial?: string;
     nilReads?: string;
     ignoreResults?: boolean;
@@ -43,6 +45,7 @@ export const historyFlags = [
   { name: 'order', flag: '--order' },
   { name: 'byKey', flag: '--by-key' },
   { name: 'consistency', flag: '--consistency' },
+  { name: 'delivery', flag: '--delivery' },
   { name: 'initial', flag: '--initial' },
   { name: 'nilReads', flag: '--nil-reads' },
   { name: 'ignoreResults', flag: '--ignore-results' },
@@ -85,6 +88,7 @@ export function fileCheckOptions({
   format = 'auto',
   byKey,
   consistency,
+  delivery,
   initial,
   nilReads,
   ignoreResults,
@@ -100,6 +104,7 @@ export function fileCheckOptions({
     ...askedMapping(others),
     ...(model === undefined ? {} : { model }),
     ...(consistency === undefined ? {} : { consistency }),
+    ...(delivery !== undefined && { delivery: oneOf('--delivery', delivery, deliveries) }),
     ...(initial === undefined ? {} : { initial: initialState(initial) }),
     ...(nilReads === undefined ? {} : { nilReads: oneOf('--nil-reads', nilReads, ['value', 'unknown'] as const) }),
     ...(unwrittenReads === undefined

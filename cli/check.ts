@@ -38,6 +38,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
       '--initial <json>',
       'initial registers or bank accounts, such as {"x": 0} (default: null; bank: first read)',
     )
+    .option('--delivery <promise>', 'what a log promises: exactly-once or at-least-once (default: exactly-once)')
     .option(
       '--ignore-results',
       'accept results that the model does not check, such as the old value that a write returns',

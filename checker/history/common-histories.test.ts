@@ -330,13 +330,6 @@ describe('responses are compared with their invocations', () => {
 });
 
 test.each([
-  ['functions', edn(0, 'invoke', 'poll', '[[:poll]]') + edn(0, 'ok', 'poll', '[[:poll {}]]')],
-  ['micro-operations', edn(0, 'invoke', 'txn', '[[:send 1 2]]') + edn(0, 'ok', 'txn', '[[:send 1 [0 2]]]')],
-])('a Kafka history is recognized by its %s', async (_what, text) => {
-  await expect(check(text)).rejects.toThrow('Kafka histories (send and poll) cannot be checked');
-});
-
-test.each([
   ['types in capitals', (line: string) => line.replace('"invoke"', '"INVOKE"').replace('"ok"', '"OK"')],
   ['keywords in JSON', (line: string) => line.replaceAll(/"(invoke|ok|write)"/g, '":$1"')],
   ['commas behind the lines', (line: string) => line.replaceAll('\n', ',\n')],

@@ -1,7 +1,8 @@
 import type { TransactionWorkload } from '#checker';
+import type { LogShape } from '#checker/testing';
 
 /** A history for timing the checker: generated from a seed, or recorded in a file. */
-export type CheckerCell = RegisterCell | TransactionCell | RecordedCell;
+export type CheckerCell = RegisterCell | TransactionCell | LogCell | RecordedCell;
 
 export type RegisterCell = Readonly<{
   kind: 'registers';
@@ -23,6 +24,8 @@ export type TransactionCell = Readonly<{
   /** The consistency model to check. */
   consistency: string;
 }>;
+
+type LogCell = LogShape & Readonly<{ kind: 'logs' }>;
 
 /** A recorded history. It is skipped if its collection is not installed. */
 export type RecordedCell = Readonly<{
@@ -60,6 +63,8 @@ export function cellName(cell: CheckerCell): string {
       ];
       return words.join(' ');
     }
+    case 'logs':
+      return `log ${thousands(cell.operations)}, ${thousands(cell.opsEach)} a key${cell.hasLoss ? ' lost' : ''}`;
     case 'recorded':
       return cell.file.split('/').slice(-2).join('/');
   }

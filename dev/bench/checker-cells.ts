@@ -21,6 +21,9 @@ export const checkerCells: readonly CheckerCell[] = [
     { ...transactions, workload, operations: 1_000_000, isPlanted: true, consistency: 'serializable' },
     { ...transactions, workload, operations: 1_000_000, isPlanted: true, consistency: 'strong-session-serializable' },
   ]),
+  ...[1_000, 1_000_000].flatMap((opsEach) =>
+    [false, true].map((hasLoss) => ({ kind: 'logs' as const, operations: 1_000_000, opsEach, hasLoss })),
+  ),
 ];
 
 /** Logs of Porcupine's collection that take Porcupine a millisecond or more, if they are in the folder. */

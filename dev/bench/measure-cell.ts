@@ -1,6 +1,12 @@
 import { join } from 'node:path';
-import { checkLinearizability, checkTransactions, type OperationTable, readTable } from '#checker';
-import { checkRegistersPlainly, generateRegisters, plantableAnomalies, randomTransactions } from '#checker/testing';
+import { checkHistory, checkLinearizability, checkTransactions, type OperationTable, readTable } from '#checker';
+import {
+  checkRegistersPlainly,
+  generateRegisters,
+  longLogHistory,
+  plantableAnomalies,
+  randomTransactions,
+} from '#checker/testing';
 import type { CellTask, CheckerMeasurement } from './checker-benchmark.ts';
 import type { CheckerCell } from './checker-cell.ts';
 
@@ -22,6 +28,8 @@ async function historyOf(cell: CheckerCell, folder: string, seed: number): Promi
       const plant = isPlanted ? plantableAnomalies(workload) : [];
       return randomTransactions({ ...shape, seed, workload, transactions: operations, plant });
     }
+    case 'logs':
+      return longLogHistory(cell);
     case 'recorded':
       return (await readTable(join(folder, cell.file))).table;
   }
@@ -29,6 +37,8 @@ async function historyOf(cell: CheckerCell, folder: string, seed: number): Promi
 
 function judge(table: OperationTable, cell: CheckerCell, limitSeconds: number): Judged {
   const limits = { now, timeLimitMs: limitSeconds * 1_000, memoryLimitBytes };
+  if (cell.kind === 'logs')
+    return { verdict: checkHistory(table, { ...limits, model: 'log' }).kind, deciders: ['log'], heldBytes: null };
   if (cell.kind === 'transactions') {
     const { workload, consistency } = cell;
     const { kind } = checkTransactions(table, { ...limits, workload, consistency });
