@@ -20,6 +20,7 @@ describe.skipIf(isSupervisorAbsent)('a simulated node for Maelstrom', () => {
   test.each([
     ['unique-ids --availability total', 'alone', 'Duplicate'],
     ['pn-counter --nemesis partition', 'alone', 'counter: Final reads returned'],
+    ['kafka', 'alone', 'Two messages at one offset'],
     ['lin-kv', 'local-reads', 'Stale read'],
     ['txn-list-append', 'alone', ''],
   ])('passes -w %s, and fails it with the flaw %s', async (options, flaw, anomaly) => {

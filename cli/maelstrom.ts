@@ -27,7 +27,7 @@ const flagsHeading = 'As in Maelstrom:';
 /** Their defaults are only shown, so that the `Reproduce:` line has what was typed. */
 const nodeFlags = {
   '-w, --workload <name>':
-    'echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append or txn-rw-register (default: lin-kv)',
+    'echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv, txn-list-append or txn-rw-register (default: lin-kv)',
   '--node-count <n>': 'number of nodes, named n0, n1, … (default: 5)',
   '--nodes <names>': 'names of the nodes, with commas; --node-count overrides it',
   '--rate <per second>': 'total operations per second (default: 5)',

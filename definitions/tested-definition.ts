@@ -269,6 +269,7 @@ function planned(
     },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
+    ...(definition.delivery !== undefined && { delivery: definition.delivery }),
     actions: actionTargets(definition),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
     portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),
@@ -281,7 +282,7 @@ function planned(
     ...(zones !== undefined && { zones }),
     workloads: Object.keys(workloads),
     noClientAdvice: (workload) =>
-      `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`,
+      `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program${workload === 'log' ? ', or requests under "log"' : ''}.`,
     workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
     without,
   };

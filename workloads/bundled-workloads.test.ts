@@ -7,7 +7,10 @@ import { drive, usualOptions } from './testing/drive.ts';
 
 const runs = bundledWorkloads.map((workload) => {
   const options = { processes: 4, rng: seededRng(1), opTimeNs: 1e8, opsMax: 300 };
-  const ops = drive(workload.generator(usualOptions), { ...options, outcome: () => ({ type: 'ok', value: 1 }) });
+  const ops = drive(workload.generator(usualOptions), {
+    ...options,
+    outcome: ({ f }) => ({ type: 'ok', value: f === 'poll' ? [[1, 1]] : 1 }),
+  });
   return { name: workload.name, workload, ops };
 });
 

@@ -4,6 +4,7 @@ import { counter } from './counter.ts';
 import { keyedLock } from './keyed-lock.ts';
 import { keyedQueue } from './keyed-queue.ts';
 import { keyedSet } from './keyed-set.ts';
+import { log } from './log.ts';
 import { maelstromWorkloads } from './maelstrom-workloads.ts';
 import { monotonic } from './monotonic.ts';
 import { registers } from './register.ts';
@@ -31,6 +32,7 @@ export const bundledWorkloads: readonly Workload[] = [
   uniqueIds,
   monotonic,
   watch,
+  log,
 ];
 
 /** Short names, and the workloads that they stand for unless a system has its own table. */

@@ -2,6 +2,7 @@ import { append } from './append.ts';
 import { echo } from './echo.ts';
 import { eventualCounter } from './eventual-counter.ts';
 import { eventualSet } from './eventual-set.ts';
+import { kafka } from './kafka.ts';
 import { registerOps, registers } from './register.ts';
 import { rwRegister } from './rw-register.ts';
 import type { Workload } from './workload.ts';
@@ -13,6 +14,7 @@ export const maelstromWorkloads: readonly Workload[] = [
   eventualSet('g-set'),
   eventualCounter('g-counter', 0),
   eventualCounter('pn-counter', -5),
+  kafka,
   {
     ...withoutFinalReads(registers),
     name: 'lin-kv',

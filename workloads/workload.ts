@@ -32,6 +32,8 @@ export type Workload = Readonly<{
   checker?: string;
   /** Functions that plant a violation which the check must find, by name. */
   plantings: Readonly<Record<string, (ops: readonly Op[], choose: Choice) => Planting>>;
+  /** What replaces these two if the system promises only at-least-once delivery (default: nothing). */
+  atLeastOnce?: Pick<Workload, 'check' | 'plantings'>;
   /** The plantings that only consistency models with real-time order forbid. Present if `--consistency` applies. */
   realTimePlantings?: readonly string[];
   /** An operation that writes `value`. `systems check` cuts its connection (default: that is not tried). */
@@ -53,6 +55,8 @@ export type WorkloadOptions = Readonly<{
   keepsState?: boolean;
   /** Whether registers, lists, sets and queues also get the value 0 (default: false). */
   usesZero?: boolean;
+  /** Whether the clients of logs commit offsets (default: true). */
+  hasCommits?: boolean;
 }>;
 
 export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;

@@ -14,7 +14,7 @@ import { protocols } from './requests.ts';
 /** No fault of links, disks or connections can reach these nodes. */
 const capabilities: readonly Capability[] = ['process', 'simulation', 'clock', 'clock-rate', 'cues'];
 /** These wait for the nodes to agree, and then read through each. */
-const eventual: readonly string[] = ['broadcast', 'g-set', 'g-counter', 'pn-counter'];
+const eventual: readonly string[] = ['broadcast', 'g-set', 'g-counter', 'pn-counter', 'kafka'];
 const agreeMs = 10_000;
 /** As in Maelstrom, both directions of a link are cut, and no client is. */
 const partitions = ['isolate', 'halves', 'random-halves', 'ring'];

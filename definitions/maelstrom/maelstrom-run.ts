@@ -23,8 +23,6 @@ export function maelstromRun(options: MaelstromOptions, args: readonly string[])
   const { workload: _workload, bin: _bin, ...flags } = options;
   const texts = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, String(value)]));
   const { workload = 'lin-kv', bin = '', rate, concurrency, nemesis = '', 'node-count': nodeCount } = texts;
-  if (workload === 'kafka')
-    throw new UsageError(`the workload kafka is not supported; there are ${Object.keys(protocols).join(', ')}.`);
   oneOf('--workload', workload, Object.keys(protocols));
   const program = programToStart(bin);
   const set = Object.fromEntries(

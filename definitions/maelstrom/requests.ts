@@ -1,3 +1,5 @@
+import { messagesOf } from '#checker';
+import { isObject } from '#foundation';
 import { DefiniteFailure } from '../definition.ts';
 import { canonicalText, printExactly } from './exact-json.ts';
 import { type Body, quoted } from './message.ts';
@@ -18,6 +20,7 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   'g-set': (f, element) => (f === 'add' ? { body: { type: 'add', element } } : readList('value')),
   'g-counter': counter,
   'pn-counter': counter,
+  kafka: (f, value, name) => log(f, value, name.slice('log'.length)),
   'lin-kv': (f, value, name) => {
     const key = keyNumber(name);
     if (f === 'read') return { body: { type: f, key }, result: (reply) => reply['value'] };
@@ -55,7 +58,25 @@ function readList(field: string): Exchange {
 
 function counter(f: string, delta: number): Exchange {
   if (f === 'add') return { body: { type: f, delta } };
-  return { body: { type: f }, result: ({ value }) => (Number.isInteger(value) ? value : undefined) };
+  return { body: { type: f }, result: ({ value }) => integer(value) };
+}
+
+/** Its keys are numbers in strings, and each request has one. */
+function log(f: string, value: unknown, key: string): Exchange {
+  if (f === 'send') return { body: { type: f, key, msg: value }, result: ({ offset }) => integer(offset) };
+  if (f === 'commit') return { body: { type: 'commit_offsets', offsets: { [key]: value } } };
+  // A node may leave out a key, and Go prints an empty map as null.
+  const entryOf = (map: unknown): unknown => (map === null ? null : isObject(map) ? (map[key] ?? null) : undefined);
+  if (f === 'committed') {
+    const result = ({ offsets }: Body): unknown => (entryOf(offsets) === null ? null : integer(entryOf(offsets)));
+    return { body: { type: 'list_committed_offsets', keys: [key] }, result };
+  }
+  const from = isObject(value) ? value['from'] : 0;
+  return { body: { type: f, offsets: { [key]: from } }, result: ({ msgs }) => messagesOf(entryOf(msgs)) ?? undefined };
+}
+
+function integer(value: unknown): unknown {
+  return Number.isInteger(value) ? value : undefined;
 }
 
 function transaction(_f: string, micros: readonly Micro[]): Exchange {

@@ -137,7 +137,8 @@ export const dataKeys: is.Shape = {
     }),
     'The default load. The command line overrides it.',
   ),
-  without: optional(list(word('cas', 'zero')), 'What the workloads omit: `cas`, or `zero`, the value 0.'),
+  without: optional(list(word('cas', 'commit', 'zero')), 'What the workloads omit: `cas`, `commit`, or `zero` (0).'),
+  delivery: optional(word('exactly-once', 'at-least-once'), 'Whether logs may have duplicates.'),
   promisesRecovery: optional(
     flag,
     'The system serves clients again within 20 seconds after the last heal.',

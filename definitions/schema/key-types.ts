@@ -96,8 +96,10 @@ export type DefinitionData = Readonly<{
       keys?: 'even' | 'skewed';
     }>;
   }>;
-  /** What the workloads omit: `cas`, or `zero`, the value 0. */
+  /** What the workloads omit: `cas`, `commit`, or `zero` (0). */
   without?: readonly string[];
+  /** Whether logs may have duplicates. */
+  delivery?: 'exactly-once' | 'at-least-once';
   /**
    * The system serves clients again within 20 seconds after the last heal. A run that does not recover is `invalid` if this is set,
    * and `unknown` otherwise.
@@ -152,6 +154,15 @@ export type YamlDefinition = DefinitionData &
       cas?: YamlRequest;
       version?: string;
       revision?: string;
+    }>;
+    log?: Readonly<{
+      send: YamlRequest;
+      poll: YamlRequest;
+      offset?: string;
+      value?: string;
+      start?: string;
+      commit?: YamlRequest;
+      committed?: YamlRequest;
     }>;
     ready?: YamlRequest;
     leader?: YamlRequest;

@@ -76,6 +76,16 @@ const memberKeys = {
   ...memberData,
 };
 
+const logKeys = {
+  send: required(request, 'Appends `{value}`; returns its offset.'),
+  poll: required(request, 'Lists messages from `{from}`.'),
+  offset: optional(text, 'Its part in a message (default: `0`).'),
+  value: optional(text, 'Likewise (default: `1`).'),
+  start: optional(text, "A poll's part with the oldest offset."),
+  commit: optional(request, 'Commits `{offset}`.'),
+  committed: optional(request, 'Returns it.'),
+};
+
 /** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
 export const yamlKeys: is.Shape = {
   port: optional(port, 'The client port of a container; required with an image.'),
@@ -115,8 +125,9 @@ export const yamlKeys: is.Shape = {
       version: optional(text, "The part of a read's answer that `cas` gets as `{version}`."),
       revision: optional(text, 'The part of answers with a revision, which never goes back.'),
     }),
-    'The HTTP requests of the clients. Required, unless there is a `client`.',
+    'The HTTP requests of the clients. Required without `client` or `log`.',
   ),
+  log: optional(fields(logKeys, unknownKey(logKeys)), 'The HTTP requests of logs.'),
   ready: optional(request, 'Succeeds when a node serves clients (default: a read).'),
   leader: optional(request, 'Tells whether a node leads: `GET /status -> leader`.'),
   term: optional(text, 'The part of that answer with the term, which only one node may lead.'),

@@ -6,6 +6,7 @@ import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts
 import { DefiniteFailure, type Settings } from '../definition.ts';
 import { excerpt } from '../nodes/secrets.ts';
 import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
+import { type HttpLog, type LogRequests, performOnLog } from './http-log.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
 import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
@@ -31,6 +32,8 @@ export type HttpRegister = HttpRules &
     /** The requests for a node's own state; null or absent: there is none. */
     digest?: Readonly<{ line: RequestLine; applied: AnswerPart; hash: AnswerPart }> | null;
     localRead?: RequestLine | null;
+    /** Null or absent: the system has no logs. */
+    log?: HttpLog | null;
   }>;
 
 /** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
@@ -51,7 +54,7 @@ const refusals: readonly number[] = [404, 409, 412];
 /** The server has taken the request, and may or may not perform it. */
 const acceptedOnly = 202;
 
-/** A client of a register behind HTTP. */
+/** A client of registers and logs behind HTTP. */
 export class HttpSession implements WitnessedSession {
   readonly isWitnessed = true;
   /** The beginning of the last answer, for error messages. */
@@ -106,7 +109,7 @@ export class HttpSession implements WitnessedSession {
     { id }: Readonly<{ id: number }> = { id: newRequestId() },
   ): Promise<unknown> {
     const requestId = String(id);
-    const { read, write, cas } = this.#parts.register;
+    const { read, write, cas, log = null } = this.#parts.register;
     this.#sender.sent = [];
     this.#saidFalse = false;
     if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);
@@ -114,6 +117,7 @@ export class HttpSession implements WitnessedSession {
       this.#confirm(await this.#send(write, { key, requestId, value: JSON.stringify(value) }, 'write'), write);
       return value;
     }
+    if (f !== 'cas' && log !== null) return this.#onLog(log, f, value, { key, requestId });
     if (f !== 'cas' || cas === null || !Array.isArray(value)) throw new DefiniteFailure(`there is no ${f}`);
     const [from, to] = value as readonly unknown[];
     return this.#compareAndSet(cas, { key, requestId, from, to });
@@ -124,7 +128,7 @@ export class HttpSession implements WitnessedSession {
     const { register, cluster } = this.#parts;
     const { ready } = register;
     if (ready !== null) return this.#confirm(await this.#send(ready, {}, 'ready'), ready);
-    await this.#read({ key: 'ready' }, 'ready').catch((error: unknown) => {
+    await this.#read({ key: 'ready', from: '0' }, 'ready').catch((error: unknown) => {
       if (!this.wasAnswered || cluster.usualTraits !== null) throw error;
       throw new Error(`${errorMessage(error)}. ${missingAdvice} If the system needs a first step, add "prepare"`);
     });
@@ -180,6 +184,25 @@ export class HttpSession implements WitnessedSession {
     const trait = `missing: ${wordingOf(answer, key)}`;
     this.readTraits.add(trait);
     return cluster.usualTraits?.has(trait) !== false;
+  }
+
+  #onLog(
+    log: HttpLog,
+    f: string,
+    value: unknown,
+    common: Readonly<{ key: string; requestId: string }>,
+  ): Promise<unknown> {
+    const ask = (line: RequestLine, values: Settings, kind: RequestKind): Promise<HttpAnswer> =>
+      this.#send(line, { ...common, ...values }, kind);
+    const requests: LogRequests = {
+      read: async (line, values) => {
+        const answer = await ask(line, values, 'read');
+        return this.#isMissing(answer, common.key) ? { ...answer, body: '' } : this.#accepted(answer, line);
+      },
+      write: async (line, values) => this.#accepted(await ask(line, values, 'write'), line),
+      confirm: async (line, values) => this.#confirm(await ask(line, values, 'write'), line),
+    };
+    return performOnLog(log, requests, f, value);
   }
 
   async #compareAndSet(

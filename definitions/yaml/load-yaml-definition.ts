@@ -20,7 +20,7 @@ import { namesFile } from './template.ts';
  */
 export function loadYamlDefinition(path: string): SystemDefinition {
   const file = YamlValue.read(path);
-  if (file.hasMap('services') && !file.hasMap('register'))
+  if (file.hasMap('services') && !file.hasMap('register') && !file.hasMap('log'))
     throw file.error(
       `this is a Compose file. Write a definition beside it, with "compose: ./${basename(path)}" and the requests of the clients.`,
     );
@@ -47,7 +47,7 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     if (name !== undefined) throw file.at(name).error(`"${name}" has no effect ${why}`);
   };
   if (keys.client === undefined) refuse(keysOfProgram, 'without "client"; add it, or remove this key.');
-  else refuse(['register', ...keysOfRegister], 'with "client"; remove one of them.');
+  else refuse(['register', 'log', ...keysOfRegister], 'with "client"; remove one of them.');
   if (isExternal(keys)) {
     const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
     refuse(keysOfStart, 'on nodes that are defined elsewhere; remove it.');

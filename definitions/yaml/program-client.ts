@@ -10,6 +10,7 @@ import { namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
 import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { filled } from './template.ts';
+import { tryLog } from './try-log.ts';
 import { tryRegister } from './try-register.ts';
 
 type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'workloads'>;
@@ -53,6 +54,8 @@ export function programClient({ keys, file, folder }: YamlSource, template: stri
       return true;
     },
     prepare: async (at, s) => {
+      const ofLog = names.includes('log') ? await tryLog(() => open('log', at, s), !without.includes('commit')) : null;
+      if (ofLog !== null) throw client.error(`${ofLog.what}. Correct the client program.`);
       if (!names.includes('register')) return;
       const failed = await tryRegister({ open: () => open('register', at, s), hasCas: !without.includes('cas') });
       if (failed !== null) throw client.error(`${failed.what}. Correct the client program.`);

@@ -7,12 +7,14 @@ import { warnOnce } from '../schema/warn-once.ts';
 import { type AnswerPart, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
+import type { HttpLog } from './http-log.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { type HttpCluster, type HttpRegister, HttpSession } from './http-session.ts';
 import { missingAdvice, missingAnswer } from './missing-answer.ts';
 import { namesIn, type YamlSource } from './node-fields.ts';
 import { parseRequestLine, type RequestLine } from './request-line.ts';
 import { tlsFields } from './tls-fields.ts';
+import { tryLog } from './try-log.ts';
 import { tryRegister } from './try-register.ts';
 
 type ClientPart = Pick<
@@ -24,12 +26,13 @@ type ClientPart = Pick<
 export function registerClient(source: YamlSource): ClientPart {
   const { keys, file } = source;
   const register = readRegister(source);
-  const updates = [register.write, register.cas].filter((line) => line !== null);
+  const { log } = register;
+  const updates = [register.write, register.cas, log?.send ?? null].filter((line) => line !== null);
   if (keys.deduplicates === true && updates.some((line) => !JSON.stringify(line).includes('{requestId'))) {
     throw file
       .at('deduplicates')
       .error(
-        '"deduplicates" needs {requestId} in "write" and "cas", or in "headers"; without it a node cannot recognize a request that is sent again.',
+        `"deduplicates" needs {requestId} in ${log === null ? '"write" and "cas"' : '"write", "cas" and "send"'}, or in "headers"; without it a node cannot recognize a request that is sent again.`,
       );
   }
   const cluster: HttpCluster = { routes: new HttpRoutes(), usualTraits: null };
@@ -64,6 +67,14 @@ export function registerClient(source: YamlSource): ClientPart {
         return session;
       };
       cluster.usualTraits = null;
+      const ofLog = log === null ? null : await tryLog(openNext, log.commits !== null);
+      if (ofLog !== null) {
+        const remedy = 'Correct the request, or the parts that name what it returns.';
+        throw file
+          .at('log', ofLog.f)
+          .error(`${ofLog.what}. The last answer was "${sessions.at(-1)?.lastAnswer}". ${remedy}`);
+      }
+      if (keys.register === undefined) return;
       const failed = await tryRegister({ open: openNext, hasCas: register.cas !== null });
       const last = sessions.at(-1);
       cluster.usualTraits = last?.readTraits ?? null;
@@ -81,8 +92,12 @@ export function registerClient(source: YamlSource): ClientPart {
       throw file.at('register', failed.f).error(`${failed.what}. The last answer was "${last?.lastAnswer}". ${advice}`);
     },
     failStatuses: register.fail,
-    without: [...(register.cas === null ? ['cas'] : []), ...(mayOmitZero(register.read) ? ['zero'] : [])],
-    workloads: { register: open },
+    without: [
+      ...(register.cas === null ? ['cas'] : []),
+      ...(mayOmitZero(register.read) ? ['zero'] : []),
+      ...(log?.commits === null ? ['commit'] : []),
+    ],
+    workloads: { ...(keys.register !== undefined && { register: open }), ...(log !== null && { log: open }) },
   };
 }
 
@@ -94,12 +109,9 @@ function mayOmitZero({ part }: HttpRegister['read']): boolean {
 function readRegister(source: YamlSource): Required<HttpRegister> {
   const { keys, file, folder } = source;
   const { register, headers = {}, port = null, fail = [], notLeader = [], tls } = keys;
-  if (register === undefined) {
-    throw file.error('"register" is missing: the requests of the clients, such as "read: GET /kv/{key}".');
-  }
   const at = (key: string): YamlValue => file.at('register', key);
-  const version = register.version === undefined ? null : parseAnswerPart(register.version);
-  if (register.version !== undefined && version === null) {
+  const version = register?.version === undefined ? null : parseAnswerPart(register.version);
+  if (register?.version !== undefined && version === null) {
     throw at('version').error(
       '"version" has to name a part of the answer to a read, such as "0.ModifyIndex" or "header ETag".',
     );
@@ -113,10 +125,14 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
     if (typeof line === 'string') throw place.at('request').error(line);
     return line;
   };
-  const read = request(register.read, at('read'), ['key']);
+  const log = readLog(source, request);
+  // Without registers, a poll shows that a node is ready.
+  const read = register === undefined ? log?.poll : request(register.read, at('read'), ['key']);
+  if (read === undefined)
+    throw file.error('"register" is missing: the requests of the clients, such as "read: GET /kv/{key}".');
   if (read.expected !== null) throw at('read').error('a read returns its part, so "==" has no effect here; remove it.');
   const ofCas = ['key', 'from', 'to', ...(version === null ? [] : ['version'])];
-  const cas = register.cas === undefined ? null : request(register.cas, at('cas'), ofCas);
+  const cas = register?.cas === undefined ? null : request(register.cas, at('cas'), ofCas);
   if (version !== null && !JSON.stringify(cas).includes('{version')) {
     warnOnce(
       at('version').place,
@@ -135,7 +151,11 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
     port,
     ready: keys.ready === undefined ? null : request(keys.ready, file.at('ready')),
     read,
-    write: request(register.write, at('write'), ['key', 'value']),
+    write:
+      register === undefined
+        ? { ...(log?.send ?? read), part: null }
+        : request(register.write, at('write'), ['key', 'value']),
+    log,
     cas,
     version,
     fail,
@@ -143,7 +163,7 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
     missing: missingAnswer(source),
     leader: keys.leader === undefined ? null : request(keys.leader, file.at('leader')),
     term: term === undefined ? null : partAt(file.at('term'), term),
-    revision: register.revision === undefined ? null : partAt(at('revision'), register.revision),
+    revision: register?.revision === undefined ? null : partAt(at('revision'), register.revision),
     localRead: localRead === undefined ? null : plain(localRead, file.at('localRead'), ['key']),
     digest:
       digest === undefined
@@ -154,6 +174,36 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
             hash: partAt(file.at('digest', 'hash'), digest.hash),
           },
     tls: tls === undefined ? null : tlsFields(tls, file.at('tls'), folder),
+  };
+}
+
+/** Null: the definition has no logs. @throws UsageError */
+function readLog(
+  { keys: { log }, file }: YamlSource,
+  request: (given: YamlRequest, place: YamlValue, known: readonly string[]) => RequestLine,
+): HttpLog | null {
+  if (log === undefined) return null;
+  const line = (name: string, given: YamlRequest, needed: readonly string[]): RequestLine => {
+    const place = file.at('log', name);
+    const parsed = request(given, place, needed);
+    const missing = needed.find((placeholder) => !JSON.stringify(parsed).includes(`{${placeholder}`));
+    if (missing !== undefined) throw place.error(`"${name}" needs the placeholder {${missing}}; add it.`);
+    if (parsed.expected !== null && name !== 'commit') throw place.error('"==" has no effect here; remove it.');
+    return parsed;
+  };
+  const { commit, committed, offset = '0', value = '1', start } = log;
+  if ((commit === undefined) !== (committed === undefined))
+    throw file.at('log').error('"commit" and "committed" belong together; give both, or neither.');
+  return {
+    send: line('send', log.send, ['key', 'value']),
+    poll: line('poll', log.poll, ['key', 'from']),
+    commits:
+      commit === undefined || committed === undefined
+        ? null
+        : { commit: line('commit', commit, ['key', 'offset']), committed: line('committed', committed, ['key']) },
+    offset: partAt(file.at('log', 'offset'), offset),
+    value: partAt(file.at('log', 'value'), value),
+    start: start === undefined ? null : partAt(file.at('log', 'start'), start),
   };
 }
 

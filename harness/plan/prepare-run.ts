@@ -53,6 +53,8 @@ export function prepareRun<Asked, Own extends object>(
     ...plan,
     readsBack: true,
     ...(system.usesZero === true && { usesZero: true }),
+    ...(system.delivery !== undefined && { delivery: system.delivery }),
+    ...(system.without?.includes('commit') === true && { hasCommits: false }),
     ...(system.triesClients === true && { endsAtLostNode: true }),
     ...(warmsUp && { warmUpMs }),
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),

@@ -1,3 +1,4 @@
+import type { Delivery } from '#checker';
 import type { AppendOptions } from '#interfaces';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
@@ -30,6 +31,9 @@ export type RunPlan = Readonly<
     endsAtLostNode?: boolean;
     /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
     usesZero?: boolean;
+    /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */
+    delivery?: Delivery;
+    hasCommits?: boolean;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }

@@ -1,3 +1,4 @@
+import type { Delivery } from '#checker';
 import type {
   AppendOptions,
   AskedPaths,
@@ -97,6 +98,8 @@ export type SystemPlan<Own> = Readonly<{
   append?: AppendOptions;
   /** The consistency model that the system promises for transactions; absent: strict-serializable. */
   consistency?: string;
+  /** What its logs promise (default: `exactly-once`). */
+  delivery?: Delivery;
   /** The most nodes that the environment can run; absent: no limit of its own. */
   nodesMax?: number;
   /** Its zones, or their names and sizes as in `--zones`. */

@@ -34,7 +34,7 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
-  Partial<Pick<RunPlan, 'concurrency' | 'readsBack' | 'when'> & Pick<SystemProfile, 'workloadAliases'>>;
+  Partial<Pick<RunPlan, 'concurrency' | 'readsBack' | 'when' | 'delivery'> & Pick<SystemProfile, 'workloadAliases'>>;
 
 /** Enough reads to use most of the time for final reads. */
 const finalReadsMax = 12_000;
@@ -109,15 +109,16 @@ export function workloadOf(
   };
 }
 
-/** Its transactions are checked against the consistency model of the plan. */
+/** Its transactions are checked against the consistency model of the plan, and its logs against its delivery. */
 function partNamed(
   name: string,
-  { consistency, workloadAliases }: PlannedWorkload,
+  { consistency, delivery, workloadAliases }: PlannedWorkload,
   custom: WorkloadDefinition | undefined,
 ): Workload {
   const workload = custom === undefined ? bundledWorkload(name, workloadAliases) : customWorkload(name, custom);
   if (workload === undefined) throw new UsageError(`the workload ${name} is not defined.`);
-  const { check, plantings, realTimePlantings } = workload;
+  const { check, plantings, realTimePlantings, atLeastOnce } = workload;
+  if (delivery === 'at-least-once' && atLeastOnce !== undefined) return { ...workload, ...atLeastOnce };
   if (consistency === undefined || realTimePlantings === undefined || typeof check === 'function') return workload;
   const hasRealTime = anomaliesForbiddenBy([consistency]).has('G-single-realtime');
   const forbidden = Object.entries(plantings).filter(

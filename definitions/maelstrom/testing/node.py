@@ -57,6 +57,19 @@ def use_key(body, reply):
         send('lin-kv', body, pass_on)
 
 
+def use_log(body, reply):
+    """It commits nothing, which Maelstrom does not notice."""
+    if body['type'] == 'send':
+        transact([['r', body['key'], None], ['append', body['key'], body['msg']]],
+                 lambda txn=None, **error: reply(**error or {'offset': len(txn[0][2] or [])}))
+    elif body['type'] == 'poll':
+        transact([['r', key, None] for key in body['offsets']],
+                 lambda txn=None, **error: reply(**error or {
+                     'msgs': {key: list(enumerate(log or []))[body['offsets'][key]:] for _, key, log in txn}}))
+    else:
+        reply(offsets={})
+
+
 def handle(src, body):
     global me, peers
     kind = body['type']
@@ -85,6 +98,8 @@ def handle(src, body):
         reply(id=count if 'alone' in flaws else [me, count])
     elif kind == 'txn':
         transact(body['txn'], reply)
+    elif kind in ('send', 'poll', 'commit_offsets', 'list_committed_offsets'):
+        use_log(body, reply)
     elif 'key' in body:
         use_key(body, reply)
     elif kind == 'read':

@@ -113,7 +113,7 @@ function troubleOf(
   if (unstarted !== null) return unstarted;
   // The names are enough to find the time, because the judge has already decided that writes failed.
   const isWrite = ({ f, final, process }: Op): boolean =>
-    process !== 'nemesis' && final !== true && !/read|get|poll|watch/.test(f);
+    process !== 'nemesis' && final !== true && !/read|get|poll|watch|committed/.test(f);
   const { withoutWrites = null, stop, silentNodes: [silent] = [] } = outages ?? {};
   if (withoutWrites !== null && hasRow('no write after')) {
     const what = `the cluster took no write for ${Math.floor(withoutWrites.forMs / 1000)} s after all faults had ended`;

@@ -1,0 +1,27 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
+import { startBallotproof } from './testing/start-ballotproof.ts';
+
+const system = join(import.meta.dirname, 'testing/log-store.yaml');
+const store = mkdtempSync(join(tmpdir(), 'ballotproof-logs-'));
+afterAll(() => rmSync(store, { recursive: true }));
+
+describe.skipIf(isSupervisorAbsent)('the simulated log store', () => {
+  test.each([
+    ['none', 'VALID: all guarantees held'],
+    ['lost', 'INVALID: Lost message'],
+    ['unseen', 'INVALID: Unseen message'],
+    ['duplicate', 'INVALID: Duplicate message'],
+    ['skipped', 'INVALID: Skipped message'],
+    ['reordered', 'INVALID: Reordered messages'],
+    ['offset-conflict', 'INVALID: Two messages at one offset'],
+    ['commit-regression', 'INVALID: Committed offset went back'],
+  ])('with the bug %s is %s', async (bug, start) => {
+    const line = `run log --environment sim --seed 1 --time-limit 2 --nemesis kill --nemesis-interval 2 --rate 60 --set bug=${bug}`;
+    const { stdout } = await startBallotproof(...line.split(' '), '--system', system, '--store', store).ended;
+    expect(stdout.slice(0, start.length)).toBe(start);
+  });
+});
