@@ -12,6 +12,7 @@ import { scriptQuoted } from '#foundation';
 import type { ClusterNode, LocalNode } from '#interfaces';
 import { JetStream } from './jet-stream.ts';
 import { NatsClient } from './nats-client.ts';
+import { StreamLogs } from './stream-logs.ts';
 
 const directory = '/data';
 const server = ['nats-server', '-c', '/etc/nats.conf'];
@@ -80,6 +81,18 @@ export const nats: SystemDefinition = defineSystem({
           if (deletes === 'yes' && Number(value) % addsPerDelete === 0) await stream.leaveGap();
           await stream.publish(String(value));
           return value;
+        },
+      };
+    },
+    log: async (at, { deletes }) => {
+      const client = await NatsClient.connect(at.address, at.port);
+      const logs = new StreamLogs(client);
+      return {
+        close: () => client.close(),
+        perform: async (f, value, key = '') => {
+          if (deletes === 'yes' && f === 'send' && Number(value) % addsPerDelete === 0)
+            await new JetStream(client).leaveGap();
+          return logs.perform(f, value, key);
         },
       };
     },

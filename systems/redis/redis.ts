@@ -14,6 +14,7 @@ import { PrimaryClient } from './primary-client.ts';
 import { RedisClient } from './redis-client.ts';
 import type { Reply } from './reply.ts';
 import { clientPort, pollOften, ports, primaryName, sentinelLines, serverLines } from './sentinel.ts';
+import { performOnStream } from './streams.ts';
 
 const directory = '/data';
 const templates = '/etc/redis-templates';
@@ -105,6 +106,21 @@ export function withSentinels(family: 'redis' | 'valkey'): SystemDefinition {
             await primary.ask('SADD', 'set', value);
             await acknowledged(primary, Number(wait));
             return value;
+          },
+        };
+      },
+      log: (at, { wait = '0' }) => {
+        const client = new PrimaryClient(at);
+        return {
+          get answeredBy() {
+            return client.address;
+          },
+          close: () => client.close(),
+          perform: async (f, value, key = '') => {
+            const primary = await client.primary();
+            const result = await performOnStream(primary, f, value, key);
+            if (f === 'send' || f === 'commit') await acknowledged(primary, Number(wait));
+            return result;
           },
         };
       },
