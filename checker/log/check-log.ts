@@ -103,7 +103,7 @@ function missingEvidence(counts: Counts, firstUnpolled: string): string | null {
 
 function summary({ logs, acknowledged, deleted, polled, commits, commitReads }: Counts): readonly string[] {
   return [
-    `Logs: ${logs}; acknowledged messages: ${acknowledged}; messages in polls: ${polled}; commits: ${commits}; reads of commits: ${commitReads}.`,
+    `Logs: ${logs}; acknowledged messages: ${acknowledged}; messages in polls: ${polled}${commits + commitReads === 0 ? '' : `; commits: ${commits}; reads of commits: ${commitReads}`}.`,
     ...(deleted === 0
       ? []
       : [`${deleted} of the messages were deleted before a poll returned them, and are not checked.`]),
