@@ -160,7 +160,8 @@ function checkDespiteDoubts(
 function checkReading(table: OperationTable, options: HistoryCheckOptions): HistoryVerdict {
   const verdict = checkTable(table, options);
   if (verdict.kind === 'invalid') {
-    const hint = mixedTypeHint(table);
+    // The hint takes longer than the check of a log, where a value of another type shows as a conflict.
+    const hint = verdict.model === 'log' && verdict.code !== 'offset-conflict' ? null : mixedTypeHint(table);
     return hint === null ? verdict : { ...verdict, evidence: [...verdict.evidence, hint] };
   }
   if (table.type.includes(endings.indexOf('ok'))) {

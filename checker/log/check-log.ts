@@ -36,7 +36,7 @@ export function checkLog(
   const logs = isJepsenLog(table) ? jepsenLogs(table) : logHistory(table);
   const findings = new LogFindings(table);
   const allowsDuplicates = delivery === 'at-least-once';
-  const counts = { logs: logs.length, acknowledged: 0, deleted: 0, unpolled: 0, polled: 0, commits: 0, commitReads: 0 };
+  const counts = { logs: 0, acknowledged: 0, deleted: 0, unpolled: 0, polled: 0, commits: 0, commitReads: 0 };
   let firstUnpolled = '';
   for (const log of logs) {
     const contents = new LogContents(log, findings, allowsDuplicates);
@@ -47,6 +47,7 @@ export function checkLog(
     findMissingMessages({ log, contents, findings }, due);
     findCommitAnomalies(log, findings);
     if (due[0] !== undefined) firstUnpolled ||= `${valueText(due[0].value)} in ${objectName(log.key, 'log')}`;
+    counts.logs += 1;
     counts.acknowledged += log.sends.filter(({ row }) => table.type[row] === ok).length;
     counts.deleted += unpolled.length - due.length;
     counts.unpolled += due.length;

@@ -1,6 +1,7 @@
 import { isObject } from '#foundation';
 import { endings, type OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
+import { partitions } from '../linearizability/partitions.ts';
 import { refused } from '../models/model.ts';
 import { type Offset, offsetOf } from './offset.ts';
 import { type PollAnswer, pollAnswer } from './poll-answer.ts';
@@ -30,18 +31,20 @@ const expected: ReadonlyMap<string | undefined, string> = new Map([
   ['committed', 'committed to return an offset or null'],
 ]);
 
-/** The logs of a history of `send`, `poll`, `commit` and `committed`. @throws ModelError for an operation that cannot be checked */
-export function logHistory(table: OperationTable): readonly Log[] {
-  const logs = new Map<number, Log>();
-  for (let row = 0; row < table.size; row += 1) {
-    const place = table.key[row] ?? -1;
-    const log = logs.get(place) ?? { key: table.keys[place] ?? null, sends: [], polls: [], commits: [] };
-    logs.set(place, log);
-    if (addTo(log, table, row)) continue;
-    const operation = operationOfRow(table, row);
-    throw refused('log', operation, expected.get(operation.f) ?? 'send, poll, commit or committed');
+/**
+ * The logs of a history of `send`, `poll`, `commit` and `committed`, one at a time to save memory.
+ * @throws ModelError for an operation that cannot be checked
+ */
+export function* logHistory(table: OperationTable): Generator<Log> {
+  for (const { key, rows } of partitions(table)) {
+    const log: Log = { key, sends: [], polls: [], commits: [] };
+    for (const row of rows) {
+      if (addTo(log, table, row)) continue;
+      const operation = operationOfRow(table, row);
+      throw refused('log', operation, expected.get(operation.f) ?? 'send, poll, commit or committed');
+    }
+    yield log;
   }
-  return [...logs.values()];
 }
 
 /** False: the operation is malformed. */
