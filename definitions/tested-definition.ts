@@ -15,7 +15,7 @@ import {
 import type { Capability, HuntOffer } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { nodeNames, type QuorumSystem, quorumFamily, systemJson } from '#quorums';
-import { usualAliases } from '#workloads';
+import { systemWorkloads, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
 import { customFaultsOf } from './custom-faults.ts';
 import { actionTargets } from './defined-actions.ts';
@@ -80,11 +80,16 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
   if (loaded.adapted !== undefined) return loaded.adapted(loaded);
   const { name, definition } = loaded;
   const custom = customWorkloadsOf(definition);
+  const ofSystems = systemWorkloads.map((workload) => workload.name).filter((each) => each in definition.workloads);
   const certificatesOf = certificateFinder(loaded.source);
   return {
     name,
     options: definitionOptions,
-    presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
+    presets: [...ofSystems, ...Object.keys(custom)].map((workload) => ({
+      name: workload,
+      description: '',
+      options: { workload },
+    })),
     hunt: huntOffer(definition),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
@@ -285,7 +290,21 @@ function planned(
       `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program${workload === 'log' ? ', or requests under "log"' : ''}.`,
     workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
     without,
+    revised: (plan) => {
+      if (plan.clock !== null) refuseWrongClocks(plan.workload.split(',').filter((part) => !custom.includes(part)));
+      return plan;
+    },
   };
+}
+
+function refuseWrongClocks(workloads: readonly string[]): void {
+  const timed = systemWorkloads.find(
+    ({ name, needsTrueClocks }) => needsTrueClocks === true && workloads.includes(name),
+  );
+  if (timed === undefined) return;
+  throw new UsageError(
+    `--nemesis clock does not work with the workload ${timed.name}: its check relies on the clocks of the nodes. Leave out one of them.`,
+  );
 }
 
 /** A window has two rolling restarts, so it is long. With other faults, the usual number of windows is needed for all of them. */

@@ -11,6 +11,7 @@ const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 /** `file` is where Debian installs the system. Each keeps its guarantees with these settings and faults. */
 const systems = [
   { system: 'etcd', file: '/usr/bin/etcd', options: 'register', faults: 'partition,kill' },
+  { system: 'etcd', file: '/usr/bin/etcd', options: 'ranges,leases', faults: 'partition,kill' },
   // A primary that is cut off serves reads of writes that it then loses.
   { system: 'redis', file: '/usr/bin/redis-server', options: 'set --set appendonly=yes --set wait=2', faults: 'kill' },
   {

@@ -4,9 +4,11 @@ import { counter } from './counter.ts';
 import { keyedLock } from './keyed-lock.ts';
 import { keyedQueue } from './keyed-queue.ts';
 import { keyedSet } from './keyed-set.ts';
+import { leases } from './leases/leases.ts';
 import { log } from './log.ts';
 import { maelstromWorkloads } from './maelstrom-workloads.ts';
 import { monotonic } from './monotonic.ts';
+import { ranges } from './ranges/ranges.ts';
 import { registers } from './register.ts';
 import { rwRegister } from './rw-register.ts';
 import { singleLock } from './single-lock.ts';
@@ -35,6 +37,9 @@ export const bundledWorkloads: readonly Workload[] = [
   log,
 ];
 
+/** The workloads that only bundled systems have clients for. Their pages describe them. */
+export const systemWorkloads: readonly Workload[] = [ranges, leases];
+
 /** Short names, and the workloads that they stand for unless a system has its own table. */
 export const usualAliases: Readonly<Record<string, string>> = {
   set: 'single-set',
@@ -47,7 +52,7 @@ export function bundledWorkload(
   name: string,
   aliases: Readonly<Record<string, string>> = usualAliases,
 ): Workload | undefined {
-  return [...bundledWorkloads, ...maelstromWorkloads].find(
+  return [...bundledWorkloads, ...systemWorkloads, ...maelstromWorkloads].find(
     (workload) => workload.name === name || workload.name === aliases[name],
   );
 }

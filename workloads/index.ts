@@ -8,7 +8,7 @@
 
 export { keysOfTransaction } from './append.ts';
 export { openingBalance } from './bank.ts';
-export { bundledWorkload, bundledWorkloads, usualAliases } from './bundled-workloads.ts';
+export { bundledWorkload, bundledWorkloads, systemWorkloads, usualAliases } from './bundled-workloads.ts';
 export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
 export { Bursts } from './generator/bursts.ts';
@@ -21,7 +21,9 @@ export { retirement } from './generator/retirement.ts';
 export { stagger } from './generator/stagger.ts';
 export { until } from './generator/until.ts';
 export { untilOk } from './generator/until-ok.ts';
+export type { HeldKeys, LeaseAnswer, LeaseRequest } from './leases/lease-call.ts';
 export { accessOf } from './operation-rules.ts';
+export type { RangeAnswer, RangeRequest } from './ranges/range-call.ts';
 export type { RegisterOptions } from './register.ts';
 export { type PlannedAttempt, planAttempts } from './resend.ts';
 export type { HistoryLimits, Workload } from './workload.ts';

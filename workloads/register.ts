@@ -16,6 +16,7 @@ export const registers: Workload = {
     write: { ...write, takesValueSize: true },
     cas: { ...cas, takesValueSize: true },
   },
+  optional: ['cas'],
   // One register has to stay in use when a fault retires another, because a node that is cut off may have cached only the old ones.
   generator: ({ register, nodes, keepsState = false, usesZero = false }) =>
     registerOps({

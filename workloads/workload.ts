@@ -12,6 +12,8 @@ export type Workload = Readonly<{
   description: string;
   /** The operations that a client has to implement, by name. */
   operations: Readonly<Record<string, OperationRules>>;
+  /** The operations that `--omit` may name. The check can still convict without them (default: none). */
+  optional?: readonly string[];
   /** Endless: the run limits the time. Its keys need a prefix that no other workload has, because workloads can share a cluster. */
   generator(options: WorkloadOptions): Generator;
   /** Whether the generator reads, so that reads have to succeed during faults. Every generator writes. */
@@ -40,6 +42,8 @@ export type Workload = Readonly<{
   writeOf?(value: number): Intent;
   /** Whether a client holds something from one operation to the next, such as a lock (default: false). */
   holdsLocks?: boolean;
+  /** Whether its check relies on the clocks of the nodes, so that they may have no faults (default: false). */
+  needsTrueClocks?: boolean;
   /** Whether a definition has added it, so that nothing is known about the reasons why its operations fail (default: false). */
   isCustom?: boolean;
   /** Whether the judge counts the appends that other transactions have read (default: false). */
@@ -51,6 +55,8 @@ export type WorkloadOptions = Readonly<{
   nodes: readonly string[];
   register: RegisterOptions;
   append: AppendOptions;
+  /** The kinds of operation to leave out (default: none). */
+  omitted?: readonly string[];
   /** Whether the run keeps state from before its faults (default: false). */
   keepsState?: boolean;
   /** Whether registers, lists, sets and queues also get the value 0 (default: false). */

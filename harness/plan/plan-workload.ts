@@ -56,3 +56,11 @@ export function requireRegisters(option: string, workload: string): void {
   if (workload.split(',').includes('register')) return;
   throw new UsageError(`${option} applies only to registers, not to the workload ${workload}.`);
 }
+
+/** The value of `--omit`. @throws UsageError unless `workload` can do without each */
+export function omittedOperations(text: string, workload: string): readonly string[] {
+  const optional = workload.split(',').flatMap((name) => bundledWorkload(name)?.optional ?? []);
+  if (optional.length === 0)
+    throw new UsageError(`--omit: the workload ${workload} needs all its operations; remove the option.`);
+  return text.split(',').map((name) => oneOf('--omit', name, optional));
+}

@@ -7,7 +7,7 @@ import { requireCapabilities } from './capabilities.ts';
 import { readDelayTable } from './delay-table-file.ts';
 import { environmentNames, traitsOf } from './environment-traits.ts';
 import { planFaults } from './plan-faults.ts';
-import { consistencyOf, refuseWithLocks, requireRegisters, workloadNamed } from './plan-workload.ts';
+import { consistencyOf, omittedOperations, refuseWithLocks, requireRegisters, workloadNamed } from './plan-workload.ts';
 import { appendDefaults, type RunPlan } from './run-plan.ts';
 import { askedStartDate, usualStartDate } from './start-date.ts';
 import type { OptionHelp, SystemPlan } from './tested-system.ts';
@@ -21,6 +21,8 @@ export type OptionFields = Readonly<{
   keys: object;
   /** The size of the values of registers. Absent: they are numbers. */
   valueSize: { valueBytes?: number };
+  /** The kinds of operation that clients leave out. Absent: none. */
+  omit: { omitted?: readonly string[] };
   /** The consistency model that transactions have to satisfy. Absent: strict-serializable. */
   consistency: { consistency?: string };
   /** The share of operations that are sent more than once, 0 to 1. */
@@ -118,12 +120,13 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       if (read('workload').workload === 'append' && text !== 'unique') {
         throw new UsageError('--values applies only to registers; appended values are always unique.');
       }
+      const lacksCas = [...(system.without ?? []), ...(read('omit').omitted ?? [])].includes('cas');
       const register = {
         keysInUse: Math.max(1, Math.floor(read('concurrency').concurrency / clientsPerKey)),
         opsPerKey,
         values: oneOf('--values', text, ['unique', 'repeated']),
         ...(request.keys === 'skewed' && ({ keys: 'skewed' } as const)),
-        ...(system.without?.includes('cas') === true && { hasCas: false }),
+        ...(lacksCas && { hasCas: false }),
       };
       return { register };
     },
@@ -151,6 +154,14 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       return { valueBytes: sizeBytes('--value-size', text, range) };
     },
     print: ({ valueBytes }) => valueBytes ?? null,
+  },
+  omit: {
+    group: 'Clients',
+    flag: '--omit <operations>',
+    help: 'kinds of operation that clients leave out, with commas, such as cas (default: none)',
+    parse: (text, { request, read }) =>
+      request.omit === undefined ? {} : { omitted: omittedOperations(text, read('workload').workload) },
+    print: ({ omitted }) => omitted?.join(',') ?? null,
   },
   consistency: {
     group: 'Clients',

@@ -1,4 +1,5 @@
 import { HttpConnection } from '#definitions';
+import { isObject, itemsOf } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 
 /** The response of etcd's gateway, which takes JSON over HTTP. 64-bit numbers are strings. */
@@ -22,8 +23,45 @@ export async function askEtcd(at: ClusterNode, path: string, body: object, timeo
   const answer = await connection.send(request, { isSent: false, from: null, status: null }, timeoutMs);
   connections.push(connection);
   const said = JSON.parse(answer.body) as Answer;
-  if (answer.status !== 200) throw new Error(`${String(said['code'])} ${String(said['message'] ?? said['error'])}`);
+  if (answer.status !== 200) throw new EtcdError(said);
   return said;
+}
+
+/** The codes of gRPC for a request that etcd has not applied: a lease is unknown, or a revision is not kept. */
+const refusals = { notFound: 5, outOfRange: 11 } as const;
+
+class EtcdError extends Error {
+  readonly code: unknown;
+
+  constructor({ code, message, error }: Answer) {
+    super(`${String(code)} ${String(message ?? error)}`);
+    this.code = code;
+  }
+}
+
+export function isRefusal(error: unknown, why: keyof typeof refusals): error is Error {
+  return error instanceof EtcdError && error.code === refusals[why];
+}
+
+/** A part of an answer. The gateway leaves out empty ones. */
+export function fieldsOf(part: unknown): Answer {
+  return isObject(part) ? part : {};
+}
+
+export function headerOf({ header }: Answer): Readonly<{ revision: number; term: number }> {
+  const { revision, raft_term: term } = fieldsOf(header);
+  return { revision: Number(revision), term: Number(term) };
+}
+
+/** A list of keys in an answer. `revision`: of their last change. */
+export function keysIn(kvs: unknown): readonly Readonly<{ key: unknown; value: unknown; revision: number }>[] {
+  return itemsOf(kvs)
+    .map(fieldsOf)
+    .map(({ key, value, mod_revision: revision }) => ({
+      key: decoded(String(key)),
+      value: decoded(String(value)),
+      revision: Number(revision),
+    }));
 }
 
 /** For an answer that is a stream. */

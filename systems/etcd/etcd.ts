@@ -11,7 +11,9 @@ import type { LocalNode } from '#interfaces';
 import { askEtcd, encoded } from './ask-etcd.ts';
 import { etcdActions } from './etcd-actions.ts';
 import { etcdMembers } from './etcd-members.ts';
+import { leaseSession } from './lease-session.ts';
 import { lockSession } from './lock-session.ts';
+import { rangeSession } from './range-session.ts';
 import { registerSession } from './register-session.ts';
 import { stateHash } from './state-hash.ts';
 import { watchClient } from './watch-client.ts';
@@ -27,6 +29,7 @@ export const etcd: SystemDefinition = defineSystem({
   // `renewal=no`: clients do not renew their leases, as if they were paused.
   // `snapshot-count`: the entries between two snapshots, after which a leader drops all but the last 5,000.
   // `deletes=yes`: the workload `watch` publishes every second value as a delete. `progress=yes`: its streams ask for notices of progress.
+  // `old-reads=yes`: the transactions of `ranges` also read old revisions. `ballast`: the megabytes that its clients add to the log.
   settings: {
     reads: 'linearizable',
     lease: '2',
@@ -35,13 +38,28 @@ export const etcd: SystemDefinition = defineSystem({
     'snapshot-count': '100000',
     deletes: 'no',
     progress: 'no',
+    'old-reads': 'no',
+    ballast: '0',
   },
-  choices: { 'snapshot-count': 'number', deletes: ['yes', 'no'], progress: ['yes', 'no'] },
+  choices: {
+    'snapshot-count': 'number',
+    deletes: ['yes', 'no'],
+    progress: ['yes', 'no'],
+    'old-reads': ['yes', 'no'],
+    ballast: 'number',
+  },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
   hunt: {
     faults: ['power', 'error'],
     without: ['lock'],
-    settings: { 'snapshot-count': ['10', '100'], deletes: ['yes'], progress: ['no', 'yes'] },
+    settings: {
+      'snapshot-count': ['10', '100'],
+      deletes: ['yes'],
+      progress: ['no', 'yes'],
+      'old-reads': ['no', 'yes'],
+      // etcd begins a new file of its log after 64 MB, which takes long to write.
+      ballast: ['0', '0', '0', '0', '0', '66'],
+    },
     nodes: [3, 3, 3, 1],
   },
   command: ({ name, all, hasShell }, { 'snapshot-count': snapshots, 'cluster-state': state }, occasion) => {
@@ -73,7 +91,13 @@ export const etcd: SystemDefinition = defineSystem({
   needs: 'majority',
   actions: etcdActions,
   members: etcdMembers,
-  workloads: { register: registerSession, lock: lockSession, watch: watchClient },
+  workloads: {
+    register: registerSession,
+    lock: lockSession,
+    watch: watchClient,
+    ranges: rangeSession,
+    leases: leaseSession,
+  },
 });
 
 /** The shell command that runs a member as a local process. */

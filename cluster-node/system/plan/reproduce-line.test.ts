@@ -30,7 +30,7 @@ test.each<Partial<AskedPaxosRun>>([
   { nemesis: 'clock:strobe@n2', linkDelay: '5' },
   { quorums: { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } },
   { quorums: { kind: 'weighted', nodes: ['a', 'b'], weights: [2, 1], phase1: 2, classic: 2, fast: null } },
-  { rate: 'max', keys: 'skewed', valueSize: '1k', concurrency: '3', pipeline: '4' },
+  { rate: 'max', keys: 'skewed', valueSize: '1k', omit: 'cas', concurrency: '3', pipeline: '4' },
   { rate: '0.5', concurrency: '3', opTimeout: '1', timeLimit: '30', resend: '0' },
 ])('the reproduce command recreates the same plan: %o', (options) => {
   const plan = preparePaxosRun('register', { seed: '7', ...options });

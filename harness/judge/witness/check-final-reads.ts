@@ -40,7 +40,16 @@ const withoutReads: readonly string[] = [
   'txn-list-append',
   'txn-rw-register',
 ];
-const ofOneObject: readonly string[] = ['single-set', 'single-queue', 'broadcast', 'g-set', 'g-counter', 'pn-counter'];
+const ofOneObject: readonly string[] = [
+  'single-set',
+  'single-queue',
+  'broadcast',
+  'g-set',
+  'g-counter',
+  'pn-counter',
+  'ranges',
+  'leases',
+];
 
 /** Null: a custom workload. Clients are divided among several workloads by their process numbers. */
 function neededThroughEachNode(ops: readonly Op[], { workload, concurrency }: FinalPlan): number | null {

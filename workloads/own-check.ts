@@ -1,0 +1,65 @@
+import type { HistoryVerdict, Op, Operation, Planting } from '#checker';
+import { itemsOf } from '#foundation';
+
+/** `code`: the name of the anomaly. `how`: the rest of its sentence. */
+export type Violation = Readonly<{ code: string; how: string }>;
+
+/** `unseen`: reasons why the history could not have shown a violation. */
+export type Findings = Readonly<{ violations: readonly Violation[]; unseen: readonly string[]; evidence: string }>;
+
+const shownMax = 5;
+
+/** The verdict of a workload that checks its history itself. */
+export function ownVerdict(model: string, { violations, unseen, evidence }: Findings): HistoryVerdict {
+  const sentences = violations.slice(0, shownMax).map(({ code, how }) => `${code}: ${how}.`);
+  const [first] = violations;
+  if (first !== undefined)
+    return { kind: 'invalid', model, code: first.code, anomaly: sentences[0] ?? '', evidence: sentences };
+  if (unseen.length > 0) return { kind: 'unknown', model, code: 'saw-nothing', reasons: unseen };
+  return { kind: 'valid', model, evidence: [evidence] };
+}
+
+/** A sentence for each kind of operation that was tried and never `worked`. */
+export function neverWorked(operations: readonly Operation[], worked: (one: Operation) => boolean): readonly string[] {
+  return [...Map.groupBy(operations, ({ f }) => f)].flatMap(([f, tries]) =>
+    tries.some(worked) ? [] : `no "${f}" succeeded in ${tries.length} tries`,
+  );
+}
+
+/** Such as `the read on n1 (line 7)`. */
+export function operationText({ f, node, invokeIndex, completeIndex }: Operation): string {
+  return `the ${f}${node === null ? '' : ` on ${node}`} (line ${(completeIndex ?? invokeIndex) + 1})`;
+}
+
+export function numbersOf(value: unknown): readonly number[] {
+  return itemsOf(value).map(Number);
+}
+
+/** A copy of the history in which an operation has another answer. */
+export function withAnswer(
+  ops: readonly Op[],
+  { completeIndex }: Operation,
+  value: unknown,
+  sentence: string,
+): Planting {
+  const changed = ops.map((op) => (op.index === completeIndex ? { ...op, value } : op));
+  return { kind: 'planted', ops: changed, sentence, key: null, changedIndices: [completeIndex ?? 0] };
+}
+
+/** A copy of the history with more successful operations at its end. */
+export function withMore(
+  ops: readonly Op[],
+  more: readonly (readonly [f: string, input: unknown, output: unknown])[],
+  sentence: string,
+): Planting {
+  const { index = 0, timeNs = 0 } = ops.at(-1) ?? {};
+  // In a run of several workloads, the process says whose operations they are.
+  const lastLines = [...new Map(ops.map((op) => [op.process, op])).values()];
+  const process = lastLines.find(({ type }) => type === 'ok' || type === 'fail')?.process;
+  if (process === undefined) return { kind: 'no-place', reason: 'no client was idle at the end' };
+  const lines = more.flatMap(([f, input, output], place): readonly Op[] => [
+    { index: index + 2 * place + 1, timeNs, process, type: 'invoke', f, value: input },
+    { index: index + 2 * place + 2, timeNs, process, type: 'ok', f, value: output },
+  ]);
+  return { kind: 'planted', ops: [...ops, ...lines], sentence, key: null, changedIndices: [] };
+}
