@@ -12,8 +12,7 @@ export async function registerSession({ address, port }: ClusterNode, { sync, de
       const register = { client, path, copy: deletes === 'yes' ? `${path}/copy` : null };
       if (f === 'read') {
         if (sync === 'yes') await client.sync(path);
-        // Unlike `sync`, a write needs a quorum, so a leader that was replaced cannot confirm it.
-        if (sync === 'write' && !(await client.set('/', ''))) throw new Error('the root does not exist');
+        if (sync === 'write') await client.catchUp();
         return valueOf(await client.get(register.copy ?? path));
       }
       if (f === 'write') return write(register, JSON.stringify(value));

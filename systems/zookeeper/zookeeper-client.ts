@@ -1,19 +1,31 @@
-import { type Answer, TcpConnection } from '#definitions';
+import { type Answer, DefiniteFailure, TcpConnection } from '#definitions';
 
 /** A node of the tree: its data, and the number of changes so far. */
 export type FoundNode = Readonly<{ data: Buffer; version: number }>;
 
 /** One write. Without `version`, it takes any version of the node. */
 export type Change = Readonly<
-  | { kind: 'create'; path: string; data: string }
+  | { kind: 'create'; path: string; data: string; isEphemeral?: boolean; isSequential?: boolean }
   | { kind: 'setData'; path: string; data: string; version?: number | undefined }
   | { kind: 'delete'; path: string }
 >;
 
+/** `ticket`: of the session to resume (default: a new one begins). */
+type SessionOptions = Readonly<{ timeoutMs?: number; ticket?: string }>;
+
 const clientPort = 2181;
 /** The session expires after this time. It is long enough that idle clients need no heartbeats. */
 const sessionTimeoutMs = 600_000;
-const operations = { create: 1, delete: 2, getData: 4, setData: 5, sync: 9, multi: 14 } as const;
+const operations = {
+  create: 1,
+  delete: 2,
+  getData: 4,
+  setData: 5,
+  getChildren: 8,
+  sync: 9,
+  multi: 14,
+  closeSession: -11,
+} as const;
 const errors = { noNode: -101, badVersion: -103, nodeExists: -110 } as const;
 /** The errors with which a server refuses a change because of the state of its node. */
 const refusals: readonly number[] = Object.values(errors);
@@ -21,19 +33,32 @@ const anyVersion = -1;
 /** In the header of a part of `multi`: an error or the end instead of an operation, and no error code. */
 const none = -1;
 const partHeaderBytes = 9;
+const flags = { ephemeral: 1, sequential: 2 } as const;
+/** An id of 8 bytes, and a password of 16 with its length. */
+const noTicket = Buffer.concat([Buffer.alloc(8), bytes(Buffer.alloc(16))]).toString('hex');
 /** An ACL that gives everyone all permissions on a new node. */
 const openToAll = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);
 
 /** The few requests that a test needs, in ZooKeeper's binary protocol. */
 export class ZooKeeperClient {
   readonly #connection: TcpConnection<Buffer>;
+  /** The id and the password of the session. */
+  readonly ticket: string;
+  /** The number of the leader, as of the last answer. */
+  epoch = 0;
   #requests = 0;
 
-  private constructor(connection: TcpConnection<Buffer>) {
+  private constructor(connection: TcpConnection<Buffer>, ticket: string) {
     this.#connection = connection;
+    this.ticket = ticket;
   }
 
-  static async connect(address: string, port: number = clientPort): Promise<ZooKeeperClient> {
+  /** @throws DefiniteFailure if there is no connection, or the session to resume has ended */
+  static async connect(
+    address: string,
+    port: number = clientPort,
+    { timeoutMs = sessionTimeoutMs, ticket = noTicket }: SessionOptions = {},
+  ): Promise<ZooKeeperClient> {
     let isGreeted = false;
     const connection = await TcpConnection.open<Buffer>(address, port, (received): Answer<Buffer> | null => {
       const packet = packetIn(received);
@@ -43,11 +68,15 @@ export class ZooKeeperClient {
       isGreeted = true;
       return { id, answer: packet, bytes: 4 + packet.length };
     });
-    const noSession = Buffer.alloc(8);
     const newestSeen = Buffer.alloc(8);
-    const greeting = [int(0), newestSeen, int(sessionTimeoutMs), noSession, bytes(Buffer.alloc(16)), Buffer.alloc(1)];
-    await connection.ask('greeting', bytes(Buffer.concat(greeting)));
-    return new ZooKeeperClient(connection);
+    const greeting = [int(0), newestSeen, int(timeoutMs), Buffer.from(ticket, 'hex'), Buffer.alloc(1)];
+    const answer = await connection.ask('greeting', bytes(Buffer.concat(greeting)));
+    const grantedMs = answer.readInt32BE(4);
+    // Only a lease needs exactly its time.
+    if (timeoutMs === sessionTimeoutMs || grantedMs === timeoutMs)
+      return new ZooKeeperClient(connection, answer.toString('hex', 8, 8 + noTicket.length / 2));
+    connection.close();
+    throw new DefiniteFailure(grantedMs <= 0 ? 'the session has ended' : `the session would last ${grantedMs} ms`);
   }
 
   /** Null: there is no such node. */
@@ -71,6 +100,25 @@ export class ZooKeeperClient {
     return (await this.#ask(operations.create, request, [errors.nodeExists])) !== null;
   }
 
+  /** Creates a node whose path is `prefix` and the next number of its parent. Null: there is no such parent. */
+  async createNext(prefix: string): Promise<string | null> {
+    const request = fieldsOf({ kind: 'create', path: prefix, data: '', isSequential: true });
+    return (await this.#ask(operations.create, request, [errors.noNode]))?.toString('utf8', 4) ?? null;
+  }
+
+  /** Their names; none if there is no such node. */
+  async children(path: string): Promise<readonly string[]> {
+    const answer = await this.#ask(operations.getChildren, [text(path), Buffer.alloc(1)], [errors.noNode]);
+    const names: string[] = [];
+    for (let rest = answer?.subarray(4); rest !== undefined && rest.length > 0; ) {
+      const name = packetIn(rest);
+      if (name === null) throw new Error('the list of children is incomplete');
+      names.push(name.toString());
+      rest = rest.subarray(4 + name.length);
+    }
+    return names;
+  }
+
   /** Makes all changes or none. False: the first one was refused, as in `set` and `create`. */
   async multi(changes: readonly Change[]): Promise<boolean> {
     const parts = changes.flatMap((change) => [partHeader(operations[change.kind]), ...fieldsOf(change)]);
@@ -87,6 +135,17 @@ export class ZooKeeperClient {
     await this.#ask(operations.sync, [text(path)], []);
   }
 
+  /** Like `sync`, but with a write. That needs a quorum, so a leader that was replaced cannot confirm it. */
+  async catchUp(): Promise<void> {
+    if (!(await this.set('/', ''))) throw new Error('the root does not exist');
+  }
+
+  /** Deletes the session and its ephemeral nodes. */
+  async endSession(): Promise<void> {
+    await this.#ask(operations.closeSession, [], []);
+  }
+
+  /** The session lives on until it expires. */
   close(): void {
     this.#connection.close();
   }
@@ -95,6 +154,7 @@ export class ZooKeeperClient {
   async #ask(operation: number, request: readonly Buffer[], expected: readonly number[]): Promise<Buffer | null> {
     const id = ++this.#requests;
     const answer = await this.#connection.ask(id, bytes(Buffer.concat([int(id), int(operation), ...request])));
+    this.epoch = answer.readInt32BE(4);
     const error = answer.readInt32BE(12);
     if (error === 0) return answer.subarray(16);
     if (expected.includes(error)) return null;
@@ -117,8 +177,11 @@ export async function askServer(address: string, port: number = clientPort): Pro
 
 function fieldsOf(change: Change): readonly Buffer[] {
   if (change.kind === 'delete') return [text(change.path), int(anyVersion)];
-  const last = change.kind === 'create' ? [openToAll, int(0)] : [int(change.version ?? anyVersion)];
-  return [text(change.path), text(change.data), ...last];
+  const first = [text(change.path), text(change.data)];
+  if (change.kind === 'setData') return [...first, int(change.version ?? anyVersion)];
+  const mode =
+    (change.isEphemeral === true ? flags.ephemeral : 0) + (change.isSequential === true ? flags.sequential : 0);
+  return [...first, openToAll, int(mode)];
 }
 
 function partHeader(operation: number): Buffer {

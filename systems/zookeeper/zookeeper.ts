@@ -1,6 +1,8 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import { commonLines, mainClass, snapshotLines } from './configuration.ts';
+import { idSession } from './id-session.ts';
+import { leaseSession } from './lease-session.ts';
 import { registerSession } from './register-session.ts';
 import { askServer } from './zookeeper-client.ts';
 import { zookeeperProcess } from './zookeeper-process.ts';
@@ -52,5 +54,5 @@ export const zookeeper: SystemDefinition = defineSystem({
   needs: 'majority',
   // The servers lag only briefly, so clients must read and write often to see it.
   load: { concurrency: '4n', rate: '2000' },
-  workloads: { register: registerSession },
+  workloads: { register: registerSession, leases: leaseSession, 'unique-ids': idSession },
 });
