@@ -1,6 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from '../check-history.ts';
 import type { Op, OpType } from '../history/op.ts';
+import { readTable } from '../history/read-table.ts';
 import { logPlantings } from '../self-test/plant-log-violation.ts';
 
 type Step = readonly [f: string, request: unknown, response: unknown, type?: OpType, process?: number];
@@ -205,6 +209,23 @@ describe('a history of Jepsen', () => {
   ])('is %s with %s', (expected, _what, steps) => {
     const { kind, code = kind, model } = check([...sends, ...steps]);
     expect({ code, model }).toEqual({ code: expected, model: 'log' });
+  });
+
+  test('is read from EDN, with its further fields', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const lines = [
+      [':send', '[[:send 900 1]]', '[[:send 900 [0 1]]]'],
+      [':send', '[[:send 900 2]]', '[[:send 900 [3 2]]]'],
+      [':assign', '(900) :seek-to-beginning? true', '(900) :rebalance-log [{:keys [900]}]'],
+      [':poll', '[[:poll]] :poll-ms 1000', '[[:poll {900 [[3 2]], 1 []}]]'],
+    ].map(
+      ([f, asked, answer]) =>
+        `{:process 0 :type :invoke :f ${f} :value ${asked}}\n{:process 0 :type :ok :f ${f} :value ${answer}}\n`,
+    );
+    writeFileSync(join(folder, 'history.edn'), lines.join(''));
+    const { table } = await readTable(join(folder, 'history.edn'), { byKey: 'auto' });
+    expect(checkHistory(table)).toMatchObject({ code: 'lost', details: { anomalies: [{ key: 900, ops: [0, 6] }] } });
   });
 
   test('is refused if it has a transaction', () => {

@@ -4,6 +4,7 @@ import { EndOfFile, MalformedForm, type Parsed, TextEnds } from './form-scanner.
 import { printed } from './printed.ts';
 
 const depthMax = 100;
+const denseKeysMax = 8;
 
 /**
  * Parses the first EDN form at or after `from` into JSON values. nil becomes null. Keywords, symbols and characters
@@ -106,11 +107,12 @@ class EdnParser {
     this.form();
   }
 
-  #sequence(opener: string): unknown[] {
+  #sequence(opener: string): readonly unknown[] {
     const closer = closers[opener] ?? ']';
     const elements: unknown[] = [];
     this.at += 1;
     while (!this.#closes(closer)) elements.push(this.form());
+    if (elements.length === 2) return sharedPair(elements[0], elements[1]);
     return elements.slice(); // a grown array has capacity 17, which doubles the memory for a million pairs
   }
 
@@ -124,7 +126,9 @@ class EdnParser {
       const name = typeof key === 'string' ? key : printed(key);
       if (Object.hasOwn(map, name)) throw new MalformedForm(keyAt, 'each key of a map once', `${name} again`);
       const value = this.form();
-      if (name === '__proto__') Object.defineProperty(map, name, { value, enumerable: true });
+      // An assignment to the key 900 would make room for all numbers below it.
+      if (name === '__proto__' || (typeof key === 'number' && key >= denseKeysMax))
+        Object.defineProperty(map, name, { value, enumerable: true });
       else map[name] = value;
     }
     return map;
@@ -223,7 +227,7 @@ class EdnParser {
     if (beginsNumber.test(word)) return numberOf(word);
     if (!word.startsWith(':')) return detached(word);
     if (word.length < 2) throw new MalformedForm(start, 'the name of a keyword', word);
-    return detached(word.slice(1));
+    return sharedKeyword(word);
   }
 
   /** Reads up to the next whitespace or bracket. */
@@ -245,6 +249,28 @@ class EdnParser {
   #ended(expected: string): Error {
     return this.#isComplete ? new EndOfFile(this.#text.length, expected) : new TextEnds();
   }
+}
+
+/** Long histories repeat their keywords, and polls of logs their pairs of numbers. Sharing the recent ones saves a third of the memory. */
+const sharedMax = 4096;
+const keywords = new Map<string, string>();
+const pairs = Array.from<readonly unknown[] | undefined>({ length: sharedMax });
+
+function sharedKeyword(word: string): string {
+  const known = keywords.get(word);
+  if (known !== undefined) return known;
+  const name = detached(word.slice(1));
+  if (keywords.size < sharedMax && word.length <= 100) keywords.set(detached(word), name);
+  return name;
+}
+
+function sharedPair(first: unknown, second: unknown): readonly unknown[] {
+  if (typeof first !== 'number' || typeof second !== 'number') return [first, second];
+  const slot = (31 * first + second) & (sharedMax - 1);
+  const known = pairs[slot];
+  return Object.is(known?.[0], first) && Object.is(known?.[1], second) && known
+    ? known
+    : (pairs[slot] = [first, second]);
 }
 
 function numberOf(word: string): number | bigint | InexactNumber {
