@@ -153,6 +153,13 @@ test.each<readonly [string, readonly Step[]]>([
   });
 });
 
+test('a loss comes before the skips of a log that has split in two', () => {
+  const split = [poll(0, [a, c]), poll(0, [a, b], 1), poll(0, [c])];
+  expect(verdictOf([send('x', 0), ...sent, ...split])).toMatchObject({
+    details: { anomalies: [{ code: 'lost' }, { code: 'skipped' }] },
+  });
+});
+
 test('at-least-once allows duplicates, and nothing else', () => {
   const kindOf = (...steps: readonly Step[]): string =>
     verdictOf([...sent, ...steps], { delivery: 'at-least-once' }).kind;

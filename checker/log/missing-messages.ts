@@ -23,7 +23,7 @@ export function findMissingMessages(subject: Subject, unpolled: readonly Send[])
 }
 
 /**
- * A message that a poll passes over is lost if no poll has returned it, or if several have passed over it since the last one did.
+ * A message that a poll passes over is lost if no poll has returned it, or if several have passed over it, all after the last one did.
  * Otherwise it is skipped. Adds the rows of the sends to `accused`.
  */
 function findPassedOver({ log, contents, findings }: Subject, accused: Set<number>): void {
@@ -41,9 +41,9 @@ function findPassedOver({ log, contents, findings }: Subject, accused: Set<numbe
     });
     accused.add(sentBy);
     if (polledBy < 0) findings.add('lost', log, () => example(last, '; no poll returned it'));
-    else if (polledBy > first.poll.row)
-      findings.add('skipped', log, () => example(first, '; a later poll returned it'));
-    else if (first === last) findings.add('skipped-once', log, () => example(first, '; an earlier poll returned it'));
+    else if (polledBy > last.poll.row) findings.add('skipped', log, () => example(first, '; a later poll returned it'));
+    else if (first === last || polledBy > first.poll.row)
+      findings.add('skipped-once', log, () => example(last, '; an earlier poll returned it'));
     else {
       findings.add('lost', log, () => {
         const { rows, how } = example(last, '; only earlier polls returned it');
