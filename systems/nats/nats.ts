@@ -68,6 +68,8 @@ export const nats: SystemDefinition = defineSystem({
     },
   },
   needs: 'majority',
+  // Without the header `Nats-Msg-Id`, a message that also reaches a former leader may be stored twice.
+  delivery: 'at-least-once',
   // The first fault starts immediately, and needs messages that it can lose.
   load: { concurrency: '4n', rate: '2000' },
   workloads: {

@@ -14,7 +14,7 @@ type Stored = Readonly<{ seq: number; text: string }>;
 /** The workload `log`. Each log is a subject of one stream, and offsets are its sequence numbers. Commits are messages of another subject. */
 export class StreamLogs {
   readonly #client: Pick<NatsClient, 'ask'>;
-  /** For each log, how far this client has read its commits, and the last one. */
+  /** For each log, how far this client has read its commits, and the highest one. */
   readonly #commits = new Map<string, Readonly<{ seq: number; offset: number | null }>>();
 
   constructor(client: Pick<NatsClient, 'ask'>) {
@@ -46,7 +46,7 @@ export class StreamLogs {
       const stored = await this.#next(`commit.${key}`, seq + 1);
       if (stored === null) throw new Error('the server that answers is behind');
       seq = stored.seq;
-      if (stored.text !== '') offset = Number(stored.text);
+      if (stored.text !== '') offset = Math.max(offset ?? 0, Number(stored.text)); // a copy of an old commit may come late
     }
     this.#commits.set(key, { seq, offset });
     return offset;
