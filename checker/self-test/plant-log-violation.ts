@@ -13,13 +13,13 @@ const poll = (from: Offset, ...messages: readonly (readonly [Offset, string])[])
 
 /** By the code of the anomaly. */
 const scripts: Readonly<Record<string, readonly [name: string, script: Script]>> = {
-  'offset-conflict': ['two messages at one offset', (a) => [send(one, a), send(other, a)]],
+  'offset-conflict': ['shared offset', (a) => [send(one, a), send(other, a)]],
   'failed-send': ['message of a failed send', (a) => [['send', one, one, 'fail'], poll(a, [a, one])]],
   duplicate: ['duplicate message', (a, b) => [send(one, a), poll(a, [a, one], [b, one])]],
-  reordered: ['reordered messages', (a, b) => [send(one, a), send(other, b), poll(a, [b, other], [a, one])]],
+  reordered: ['reordered poll', (a, b) => [send(one, a), send(other, b), poll(a, [b, other], [a, one])]],
   skipped: ['skipped message', (a, b) => [send(one, a), send(other, b), poll(a, [b, other]), poll(a, [a, one])]],
   lost: ['lost message', (a, b) => [send(one, a), send(other, b), poll(a, [b, other])]],
-  unseen: ['unseen message', (a) => [send(one, a), ['poll', { from: a, final: true }, []]]],
+  unseen: ['message that never arrives', (a) => [send(one, a), ['poll', { from: a, final: true }, []]]],
   'commit-regression': [
     'commit that goes back',
     (a, b) => [
