@@ -38,10 +38,12 @@ export class NatsClient {
   }
 
   /** Sends a message and returns the text of its answer. @throws DefiniteFailure when `subject` has no subscriber */
-  async ask(subject: string, text: string): Promise<string> {
+  async ask(subject: string, text: string, headers: readonly string[] = []): Promise<string> {
     this.#asked += 1;
     const reply = `${this.#inbox}.${this.#asked}`;
-    const message = [`PUB ${subject} ${reply} ${Buffer.byteLength(text)}`, text, ''].join(newline);
+    const head = headers.length === 0 ? '' : ['NATS/1.0', ...headers, '', ''].join(newline);
+    const start = head === '' ? `PUB ${subject} ${reply}` : `HPUB ${subject} ${reply} ${head.length}`;
+    const message = [`${start} ${Buffer.byteLength(head + text)}`, head + text, ''].join(newline);
     const answer = await this.#connection.ask(reply, message);
     if (answer.startsWith('NATS/1.0 503')) throw new DefiniteFailure(`no responders for ${subject}`);
     return answer;

@@ -13,6 +13,7 @@ import type { ClusterNode, LocalNode } from '#interfaces';
 import { JetStream } from './jet-stream.ts';
 import { NatsClient } from './nats-client.ts';
 import { StreamLogs } from './stream-logs.ts';
+import { StreamRegisters } from './stream-registers.ts';
 
 const directory = '/data';
 const server = ['nats-server', '-c', '/etc/nats.conf'];
@@ -97,6 +98,11 @@ export const nats: SystemDefinition = defineSystem({
           return logs.perform(f, value, key);
         },
       };
+    },
+    register: async (at) => {
+      const client = await NatsClient.connect(at.address, at.port);
+      const registers = new StreamRegisters(client);
+      return { close: () => client.close(), perform: (f, value, key = '') => registers.perform(f, value, key) };
     },
   },
 });
