@@ -51,6 +51,7 @@ const quietShare = 1 / 4;
 /** Some definitions have a high default rate for real nodes. A simulation at that rate would take minutes. */
 const simulatedRateMax = 200;
 const busyChance = 1 / 4;
+const calm = { nemesis: 'none', timeLimit: '3', rate: '40' } as const;
 
 /** The combinations of workloads, settings, faults and timing that a system has to survive in an environment. Starts nothing. */
 export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
@@ -193,6 +194,12 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const plan = prepareRun(undefined, this.#request(one), this.#system);
     this.#check?.(plan);
     return plan;
+  }
+
+  /** A short run of the same clients, without faults. @throws UsageError */
+  calmPlan(one: Combination): RunPlan {
+    const { when: _when, episodes: _episodes, omit: _omit, ...request }: RunRequest = this.#request(one);
+    return prepareRun(undefined, { ...request, ...calm, seed: String(one.seed) }, this.#system);
   }
 
   /** The options of `run` that were drawn, without the long list of episodes. */

@@ -20,6 +20,7 @@ import { HuntLearning, type MemoryPlace, type Told } from './memory/hunt-learnin
 import { MergedRuns } from './merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
 import type { OfferedFaults } from './unproved.ts';
+import { type Trial, UsableValues } from './varied-clients.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -81,6 +82,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     // With another setting, the system may not have to survive the same faults.
     return isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
   };
+  const values = new UsableValues(say);
   const sum = new MergedRuns(firstSeed, runsMax);
   const reportNow = (): HuntedSystem => {
     const durationMs = Math.round(performance.now() - startMs);
@@ -105,7 +107,13 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
           isSimulated
             ? runs.twice(combinations.plan(one), (ended) => runsTwice(number, ended), unwanted)
             : runs.once(combinations.plan(one), unwanted);
-        return draws?.withUsableSize(drawn, run) ?? run(drawn);
+        const tryCalmly = async (one: Combination): Promise<Trial> => {
+          const ended = await runs.once(combinations.calmPlan(one), unwanted);
+          runs.settle(ended?.directory ?? null, false);
+          return ended;
+        };
+        const usable = await values.checked(drawn, tryCalmly);
+        return draws?.withUsableSize(usable, run) ?? run(usable);
       },
     },
     {
@@ -162,7 +170,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, place:
   say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
   if (combinations.lacksPower(first)) say(withoutPower);
-  if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
+  if (combinations.settings.length > 0) say(`settings: ${[...new Set(combinations.settings.flat())].join(', ')}`);
   // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
   const offered = (system.hunt?.faults ?? []).filter((entry) => !(isSimulated && familyOf(entry) === 'clock'));
   return { combinations, kinds, named: fixed.nemesis?.split(',') ?? offered, isSimulated, title };

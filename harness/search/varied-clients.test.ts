@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { testedDefinition } from '../../definitions/tested-definition.ts';
+import { prepareRun } from '../plan/prepare-run.ts';
+import { type Combination, Combinations } from './combinations.ts';
+import { HuntDraws } from './hunt-draws.ts';
+import { HuntMemory } from './memory/hunt-memory.ts';
+import { type Trial, UsableValues } from './varied-clients.ts';
+
+const client = () => ({ perform: async () => null });
+const system = testedDefinition({
+  name: 'kv',
+  source: 'kv',
+  definition: {
+    process: () => 'exec store',
+    nodes: 3,
+    ready: async () => true,
+    workloads: { register: client, leases: client, set: client },
+  },
+});
+
+test('later runs of a hunt vary their clients, and keep the faults of their seeds', () => {
+  const fixed = { environment: 'sim', workload: 'register' };
+  const combinations = new Combinations(system, fixed, null);
+  const draws = new HuntDraws(combinations, {
+    fixed,
+    memory: new HuntMemory(),
+    sizes: [],
+    untriedFaults: () => [],
+    say: () => {},
+  });
+  const drawn = Array.from({ length: 50 }, (_, seed) => draws.draw(seed));
+  const varied = drawn.filter(({ dense }) => (dense?.valueSize ?? dense?.omit) !== undefined);
+  expect(drawn.findIndex((one) => varied.includes(one))).toBeGreaterThanOrEqual(20);
+  const plans = varied.map((one) => combinations.plan(one));
+  expect(plans.some(({ valueBytes }) => valueBytes !== undefined)).toBe(true);
+  expect(plans.some(({ register }) => register.hasCas === false)).toBe(true);
+  for (const one of varied) {
+    const { valueSize: _size, omit: _omit, ...dense } = one.dense ?? {};
+    expect(combinations.plan(one).schedule).toEqual(combinations.plan({ ...one, dense }).schedule);
+    expect(combinations.calmPlan(one).schedule).toEqual([]);
+  }
+});
+
+test.each<[Trial, boolean]>([
+  [{ verdict: 'valid', sentence: '' }, true],
+  [{ verdict: 'invalid', sentence: 'damaged' }, false],
+  [{ verdict: 'unknown', sentence: 'no write succeeded' }, false],
+  [{ verdict: 'valid', sentence: '', owed: [{ subject: 'check:compare-and-set', why: '414' }] }, false],
+])('a size is tried once without faults: %j', async (trial, isUsable) => {
+  const one: Combination = {
+    workload: 'register',
+    set: [],
+    faults: [],
+    intervalS: 1,
+    seed: 1,
+    dense: { valueSize: '600' },
+  };
+  const said: string[] = [];
+  const values = new UsableValues((line) => said.push(line));
+  await values.checked(one, async () => trial);
+  const { dense } = await values.checked(one, () => Promise.reject(new Error('tried again')));
+  expect([dense, said.length]).toEqual(isUsable ? [one.dense, 0] : [{}, 1]);
+});
+
+test.each([
+  [{ workload: 'register', omit: 'read' }, '--omit "read" is unknown'],
+  [{ workload: 'set', omit: 'add' }, 'needs all its operations'],
+  [{ workload: 'leases', nemesis: 'clock' }, 'relies on the clocks'],
+])('%j is refused', (options, message) => {
+  expect(() => prepareRun(undefined, { environment: 'sim', seed: '1', ...options }, system)).toThrow(message);
+});

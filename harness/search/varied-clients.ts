@@ -1,0 +1,55 @@
+import { seededRng } from '#foundation';
+import { bundledWorkload } from '#workloads';
+import { checkSubject } from '../judge/proofs.ts';
+import type { Combination } from './combinations.ts';
+import type { PlanAttempt } from './hunt-runs.ts';
+
+/** Values across sectors, and across pages. */
+const valueSizes = ['600', '5000'];
+const shares = { large: 1 / 5, omitting: 1 / 4 } as const;
+
+/** What a run without faults has shown. Null: the hunt is over. */
+export type Trial = Pick<PlanAttempt, 'verdict' | 'sentence' | 'owed'> | null;
+
+/**
+ * A dense run, by chance with large values or without some kinds of operation. One kind can hide the bugs of another: a delete keeps the
+ * store small, and a renewal keeps a lease from expiring. The rest of the run stays as its seed has drawn it.
+ */
+export function withVariedClients(one: Combination): Combination {
+  const rng = seededRng(one.seed).fork('clients');
+  const isLarge = rng.fraction() < shares.large && one.workload === 'register';
+  const valueSize = rng.pick(valueSizes);
+  const optional = rng.shuffled(bundledWorkload(one.workload)?.optional ?? []);
+  const omits = optional.length > 0 && rng.fraction() < shares.omitting;
+  const omit = omits ? optional.slice(0, rng.int(1, optional.length)).toSorted().join(',') : null;
+  return { ...one, dense: { ...one.dense, ...(isLarge && { valueSize }), ...(omit !== null && { omit }) } };
+}
+
+/** The sizes of values that a system takes. It promises nothing about others, so each size has to pass a run without faults first. */
+export class UsableValues {
+  readonly #say: (line: string) => void;
+  readonly #tried = new Map<string, Promise<boolean>>();
+
+  constructor(say: (line: string) => void) {
+    this.#say = say;
+  }
+
+  /** `one`, with numbers as its values unless its size is usable. */
+  async checked(one: Combination, tryCalmly: (one: Combination) => Promise<Trial>): Promise<Combination> {
+    const { valueSize, ...usual } = one.dense ?? {};
+    if (valueSize === undefined) return one;
+    const tried = this.#tried.get(valueSize) ?? tryCalmly(one).then((trial) => this.#hasPassed(valueSize, trial));
+    this.#tried.set(valueSize, tried);
+    return (await tried) ? one : { ...one, dense: usual };
+  }
+
+  #hasPassed(size: string, trial: Trial): boolean {
+    if (trial === null) return false;
+    const lack = trial.owed?.find(({ subject }) => subject === checkSubject('compare-and-set'))?.why;
+    if (trial.verdict === 'valid' && lack === undefined) return true;
+    this.#say(
+      `values of ${size} bytes do not work without faults, so runs get numbers instead: ${lack ?? trial.sentence}`,
+    );
+    return false;
+  }
+}
