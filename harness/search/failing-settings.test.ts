@@ -11,3 +11,11 @@ test('a value is avoided once a workload has failed twice with it and never pass
   expect(failing.avoided(drawn)).toEqual(['a=2', 'b=1', 'c=1']);
   expect(failing.avoided({ ...drawn, workload: 'register' })).toEqual(drawn.set);
 });
+
+test('a rare value does not replace the usual one', () => {
+  const failing = new FailingSettings([['size=0', 'size=0', 'size=9']]);
+  const drawn = { workload: 'register', set: ['size=0'] };
+  failing.learn(drawn, 'invalid');
+  failing.learn(drawn, 'invalid');
+  expect(failing.avoided(drawn)).toEqual(['size=0']);
+});

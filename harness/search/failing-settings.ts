@@ -23,11 +23,13 @@ export class FailingSettings {
     }
   }
 
-  /** The values of `set`, with another one in the place of each that has always failed. */
+  /** The values of `set`, with another one in the place of each that has always failed. A rare value stays rare, because it may be costly. */
   avoided({ workload, set }: Drawn): readonly string[] {
     const fails = (value: string): boolean => (this.#failures.get(`${workload} ${value}`) ?? 0) >= failuresMin;
-    return set.map((value, place) =>
-      fails(value) ? (this.#settings[place]?.find((other) => !fails(other)) ?? value) : value,
-    );
+    return set.map((value, place) => {
+      const values = this.#settings[place] ?? [];
+      const weight = (one: string): number => values.filter((each) => each === one).length;
+      return fails(value) ? (values.find((other) => !fails(other) && weight(other) >= weight(value)) ?? value) : value;
+    });
   }
 }
