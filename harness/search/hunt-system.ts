@@ -98,8 +98,8 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   };
   await huntCases<Combination, PlanAttempt>(
     {
-      draw: (seed) => avoiding((draws ?? combinations).draw(seed)),
-      vary: (one, seed) => avoiding((draws ?? combinations).vary(one, seed)),
+      draw: (seed) => values.withoutRefused(avoiding((draws ?? combinations).draw(seed))),
+      vary: (one, seed) => values.withoutRefused(avoiding((draws ?? combinations).vary(one, seed))),
       run: async (drawn, { number, unwanted }) => {
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
         if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));

@@ -42,10 +42,10 @@ test('later runs of a hunt vary their clients, and keep the faults of their seed
 });
 
 test.each<[Trial, boolean]>([
-  [{ verdict: 'valid', sentence: '' }, true],
-  [{ verdict: 'invalid', sentence: 'damaged' }, false],
-  [{ verdict: 'unknown', sentence: 'no write succeeded' }, false],
-  [{ verdict: 'valid', sentence: '', owed: [{ subject: 'check:compare-and-set', why: '414' }] }, false],
+  [{ verdict: 'valid' }, true],
+  [{ verdict: 'invalid' }, false],
+  [{ verdict: 'unknown' }, false],
+  [{ verdict: 'valid', owed: [{ subject: 'check:compare-and-set', why: '414' }] }, false],
 ])('a size is tried once without faults: %j', async (trial, isUsable) => {
   const one: Combination = {
     workload: 'register',

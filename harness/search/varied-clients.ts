@@ -9,7 +9,7 @@ const valueSizes = ['600', '5000'];
 const shares = { large: 1 / 5, omitting: 1 / 4 } as const;
 
 /** What a run without faults has shown. Null: the hunt is over. */
-export type Trial = Pick<PlanAttempt, 'verdict' | 'sentence' | 'owed'> | null;
+export type Trial = Pick<PlanAttempt, 'verdict' | 'owed'> | null;
 
 /**
  * A dense run, by chance with large values or without some kinds of operation. One kind can hide the bugs of another: a delete keeps the
@@ -28,28 +28,33 @@ export function withVariedClients(one: Combination): Combination {
 /** The sizes of values that a system takes. It promises nothing about others, so each size has to pass a run without faults first. */
 export class UsableValues {
   readonly #say: (line: string) => void;
-  readonly #tried = new Map<string, Promise<boolean>>();
+  readonly #tried = new Map<string, Promise<void>>();
+  readonly #refused = new Set<string>();
 
   constructor(say: (line: string) => void) {
     this.#say = say;
   }
 
-  /** `one`, with numbers as its values unless its size is usable. */
-  async checked(one: Combination, tryCalmly: (one: Combination) => Promise<Trial>): Promise<Combination> {
-    const { valueSize, ...usual } = one.dense ?? {};
-    if (valueSize === undefined) return one;
-    const tried = this.#tried.get(valueSize) ?? tryCalmly(one).then((trial) => this.#hasPassed(valueSize, trial));
-    this.#tried.set(valueSize, tried);
-    return (await tried) ? one : { ...one, dense: usual };
+  /** `one`, with numbers as its values if its size has failed the trial. */
+  withoutRefused(one: Combination): Combination {
+    const { valueSize = '', ...usual } = one.dense ?? {};
+    return this.#refused.has(valueSize) ? { ...one, dense: usual } : one;
   }
 
-  #hasPassed(size: string, trial: Trial): boolean {
-    if (trial === null) return false;
-    const lack = trial.owed?.find(({ subject }) => subject === checkSubject('compare-and-set'))?.why;
-    if (trial.verdict === 'valid' && lack === undefined) return true;
-    this.#say(
-      `values of ${size} bytes do not work without faults, so runs get numbers instead: ${lack ?? trial.sentence}`,
-    );
-    return false;
+  /** The same, after the trial. */
+  async checked(one: Combination, tryCalmly: (one: Combination) => Promise<Trial>): Promise<Combination> {
+    const size = one.dense?.valueSize;
+    if (size === undefined) return one;
+    const tried = this.#tried.get(size) ?? tryCalmly(one).then((trial) => this.#learn(size, trial));
+    this.#tried.set(size, tried);
+    await tried;
+    return this.withoutRefused(one);
+  }
+
+  #learn(size: string, trial: Trial): void {
+    const lacksCas = trial?.owed?.some(({ subject }) => subject === checkSubject('compare-and-set')) === true;
+    if (trial?.verdict === 'valid' && !lacksCas) return;
+    this.#refused.add(size);
+    if (trial !== null) this.#say(`a run with "--value-size ${size} --nemesis none" does not pass, so the hunt leaves out that size`);
   }
 }
