@@ -55,6 +55,7 @@ export class UsableValues {
     const lacksCas = trial?.owed?.some(({ subject }) => subject === checkSubject('compare-and-set')) === true;
     if (trial?.verdict === 'valid' && !lacksCas) return;
     this.#refused.add(size);
-    if (trial !== null) this.#say(`a run with "--value-size ${size} --nemesis none" does not pass, so the hunt leaves out that size`);
+    if (trial !== null)
+      this.#say(`a run with "--value-size ${size} --nemesis none" does not pass, so the hunt leaves out that size`);
   }
 }
