@@ -1,9 +1,14 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { DefiniteFailure, type Session } from '#definitions';
 import type { ClusterNode } from '#interfaces';
-import type { HeldKeys, LeaseRequest } from '#workloads';
+import type { HeldKeys, LeaseAnswer, LeaseRequest } from '#workloads';
 import { type Change, ZooKeeperClient } from './zookeeper-client.ts';
 
 const parent = '/held';
+const turnMsMax = 500;
+
+/** The end of the last operation on each lease, among all clients. */
+const turns = new Map<number, Promise<unknown>>();
 
 /**
  * The workload `leases`. A lease is a session, and its keys are ephemeral znodes named `ITEM-ID-TTL`. A znode has the password of each
@@ -21,23 +26,37 @@ export async function leaseSession({ address, port }: ClusterNode): Promise<Sess
     return ZooKeeperClient.connect(address, port, { timeoutMs, ticket: found.data.toString() });
   };
 
+  const use = async (f: string, request: LeaseRequest): Promise<LeaseAnswer> => {
+    const own = await open(f, request);
+    resumed = own;
+    try {
+      await change(own, f, request);
+      return { lease: request.lease, isGone: false };
+    } finally {
+      own.close();
+    }
+  };
+
   return {
     close: () => {
       client.close();
       resumed?.close();
     },
-    perform: async (f, request: LeaseRequest) => {
-      if (f === 'read') return heldKeys(client);
-      const own = await open(f, request);
-      resumed = own;
-      try {
-        await change(own, f, request);
-        return { lease: request.lease, isGone: false };
-      } finally {
-        own.close();
-      }
-    },
+    perform: (f, request: LeaseRequest) =>
+      f === 'read' ? heldKeys(client) : inTurn(request.lease, () => use(f, request)),
   };
+}
+
+/** A session that moves loses its connection, and the outcome of its request. So a client waits for the others, unless they are stuck. */
+function inTurn<T>(lease: number, act: () => Promise<T>): Promise<T> {
+  const earlier = turns.get(lease);
+  const result =
+    earlier === undefined ? act() : Promise.race([earlier, sleep(turnMsMax, null, { ref: false })]).then(act);
+  const end: Promise<unknown> = Promise.allSettled([result]).then(
+    () => turns.get(lease) === end && turns.delete(lease),
+  );
+  turns.set(lease, end);
+  return result;
 }
 
 async function change(own: ZooKeeperClient, f: string, { lease, ttl, item, id }: LeaseRequest): Promise<void> {
