@@ -44,3 +44,16 @@ test('removed runs are omitted, and a rechecked run shows its latest verdict', (
   add('one', { verdict: 'unknown' });
   expect(page()).toContain('0 invalid, 1 unknown, 0 valid.');
 });
+
+test('many valid runs neither fill the page nor push an old failure out of it', () => {
+  add('old', { verdict: 'invalid' });
+  for (let seed = 0; seed < 1000; seed++) {
+    mkdirSync(join(store, 'register', `${seed}`));
+    writeFileSync(join(store, 'register', `${seed}`, 'report.html'), '');
+    const run = { directory: `register/${seed}`, verdict: 'valid', sentence: '', what: '', seed, commit: null };
+    appendFileSync(join(store, 'index.jsonl'), `${JSON.stringify(run)}\n`);
+  }
+  add('new', {});
+  expect(page()).toContain('1 invalid, 0 unknown, 1001 valid. These are the latest 400');
+  expect([page().includes('register/old/'), page().includes('register/5/')]).toEqual([true, false]);
+});

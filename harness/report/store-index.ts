@@ -41,6 +41,8 @@ export type IndexedJob = Readonly<{
 }>;
 
 const listedName = 'listed.json';
+/** Of each verdict. A browser needs seconds for 10,000 rows. */
+const runsShownMax = 400;
 
 /** Lists the hunt or night that has this folder, and rewrites the index page if that changes it. */
 export function listInIndex(store: string, directory: string, job: IndexedJob): void {
@@ -106,11 +108,16 @@ function indexedRuns(store: string): readonly IndexedRun[] {
 
 /** All hunts, nights and runs of a store as one page. Only the search needs a script. */
 function indexPage(runs: readonly IndexedRun[], jobs: readonly IndexedJob[]): string {
-  const rows = runs.map(({ directory, verdict, sentence, what, seed, commit }) => {
-    const link = pageLink(`${directory}/report.html`, directory);
-    return htmlRow([markup`<strong>${verdict.toUpperCase()}</strong>`, link, what, seed, sentence, commit], verdict);
-  });
-  const count = (verdict: VerdictKind): number => runs.filter((run) => run.verdict === verdict).length;
+  const byVerdict = Map.groupBy(runs, ({ verdict }) => verdict);
+  const shown = new Set([...byVerdict.values()].flatMap((some) => some.slice(0, runsShownMax)));
+  const more = shown.size < runs.length && ` These are the latest ${runsShownMax} of each; index.jsonl has all.`;
+  const rows = runs
+    .filter((run) => shown.has(run))
+    .map(({ directory, verdict, sentence, what, seed, commit }) => {
+      const link = pageLink(`${directory}/report.html`, directory);
+      return htmlRow([markup`<strong>${verdict.toUpperCase()}</strong>`, link, what, seed, sentence, commit], verdict);
+    });
+  const count = (verdict: VerdictKind): number => byVerdict.get(verdict)?.length ?? 0;
   return htmlPage(
     { title: 'Results', style: styleOf('hunt') },
     markup`<h1>Results</h1>
@@ -119,7 +126,7 @@ ${jobsSection(jobs)}
 ${
   runs.length > 0 &&
   markup`<h2>Runs</h2>
-<p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.</p>
+<p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.${more}</p>
 <div class="scroll">${htmlTable(['Verdict', 'Run', 'What', 'Seed', 'Result', 'Ballotproof commit'], rows)}</div>`
 }
 <script>
