@@ -66,6 +66,13 @@ export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
   'yaml register.read': { bug: 'reads', part: 'read', yaml: {}, sample: 'late' },
   'yaml register.write': { bug: 'reads', part: 'write', yaml: {}, sample: 'late' },
   'yaml register.cas': { bug: 'cas', part: 'cas', yaml: cas, sample: 'late' },
+  'yaml log': {
+    bug: 'gap',
+    part: 'poll',
+    yaml: { log: { send: 'POST /send/{key}/{value}', poll: 'GET /poll/{key}/{from}' } },
+    workload: 'log',
+    sample: 'late',
+  },
   'yaml actions': { ...wipe, yaml: { actions: { wipe: operate } }, sample: 'other' },
   'yaml members': { ...replace, yaml: { members: { remove: operate }, nodes: 3 }, sample: 'silent' },
   'yaml claims': { bug: 'votes', part: 'claims', yaml: { claims: 'log', needs: 'majority' }, sample: 'late' },
@@ -143,7 +150,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'agreeSeconds',
     'deduplicates',
   ],
-  'excuses findings of another check': ['allowedAlarms', 'allowedAssertions'],
+  'excuses findings of another check': ['allowedAlarms', 'allowedAssertions', 'delivery'],
   'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
 };
 

@@ -10,6 +10,7 @@ BUG, from the entry BUG_FROM on:
   votes     n2 votes for other values than n1
   reads     a read gives the first value of its key
   cas       a cas does not write
+  gap       polls leave out every fifth entry
   alarm     n2 logs that it is damaged
   operator  a request of an operator erases all values
 
@@ -108,6 +109,12 @@ def serve(method, route, key="", value="", expected=""):
         if done is True and bug == "operator":
             values.clear()
         return 200, {"done": done}
+    if route == "send":
+        write(key, int(value))
+        return 200, len(log)
+    if route == "poll":
+        entries = [[at, one] for at, (name, one) in enumerate(log, 1) if name == key and at >= int(value)]
+        return 200, shown("poll", [entry for entry in entries if not (has("gap") and entry[0] % 5 == 0)], [], "nothing")
     if method == "GET":
         return 200, shown("read", (first_values if has("reads") else values).get(key), 1, "nothing")
     part = "cas" if expected else "write"
@@ -130,7 +137,7 @@ def ask_first(request):
 def answer(request):
     method, target = request.decode().split()[:2]
     route, *parts = target.split("/")[1:]
-    if node != "n1" and route in ("kv", "operate"):
+    if node != "n1" and route in ("kv", "operate", "send", "poll"):
         return ask_first(request)
     with lock:
         try:
