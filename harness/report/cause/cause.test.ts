@@ -186,9 +186,9 @@ test('a crash names the function of its stack', () => {
     [2.2, 'example.org/kv/store.(*Disk).reload(0xc0, {0x0})'],
     [2.2, 'main.main()'],
   ] as const;
-  expect(causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') }).errors.at(-1)).toBe(
-    'The innermost function in the stack of n1 is example.org/kv/store.(*Disk).reload.',
-  );
+  const cause = causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') });
+  expect(cause.crashedIn).toBe('example.org/kv/store.(*Disk).reload');
+  expect(cause.errors.at(-1)).toBe('The innermost function in the stack of n1 is example.org/kv/store.(*Disk).reload.');
 });
 
 test('an element that never came out may have been lost by any later fault', () => {

@@ -9,7 +9,7 @@ import { faultContext, faultsAround, mayHaveHit } from './fault-context.ts';
 import { faultPhrase, gravityOf } from './fault-phrase.ts';
 import { loggedMoment, violationMoment } from './moment.ts';
 import { type Course, exitTrouble, silenceTrouble, startTrouble, type Trouble, writeTrouble } from './node-causes.ts';
-import { quoted, serverErrors } from './server-errors.ts';
+import { crashFunction, quoted, serverErrors } from './server-errors.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
 /** Why a run has its verdict, for the first screen of its report. */
@@ -19,6 +19,8 @@ export type Cause = Readonly<{
   /** The faults at that time, and what the servers said, in sentences. */
   faults: readonly string[];
   errors: readonly string[];
+  /** The function in which the node has crashed; absent: none is known. */
+  crashedIn?: string;
   /** The findings that only follow from it. */
   consequences: readonly RuleResult[];
 }>;
@@ -59,6 +61,7 @@ export function causeOf(
   const { what, detail = null, quote = '', moment, namesFault = false, isLasting = false } = trouble;
   const fault = namesFault ? null : faultClause(trouble, judgement, { ...course, needed });
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
+  const crashedIn = moment && crashFunction(moment, logs);
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
   const isStop = first?.row !== 'a checker objects';
   const since = isLasting && moment !== null && fault !== null ? `it began ${fault}` : fault;
@@ -77,6 +80,7 @@ export function causeOf(
           : `${head}.`
         : `${head}: ${quoted(quote, Math.max(quoteMin, sentenceLength - head.length))}`,
     faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
+    ...(crashedIn !== null && { crashedIn }),
     errors: moment === null ? [] : serverErrors(moment, logs),
     consequences: findings.filter(
       (one) =>

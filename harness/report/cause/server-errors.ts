@@ -22,7 +22,12 @@ export function serverErrors(moment: Moment, logs: PageLogs | null): readonly st
           `${f}${input === null ? '' : ` ${quoted(JSON.stringify(input), 40)}`}${answeredBy === null ? '' : ` on ${answeredBy}`} ended with: ${quoted(error, quoteMax)}`,
         ],
   );
-  return [...answers, ...(logs === null ? [] : [...loggedErrors(moment, logs), ...crashPlace(moment, logs)])];
+  const crashedIn = crashFunction(moment, logs);
+  const stack =
+    crashedIn === null
+      ? []
+      : [`The innermost function in the stack of ${moment.node} is ${quoted(crashedIn, quoteMax)}.`];
+  return [...answers, ...(logs === null ? [] : loggedErrors(moment, logs)), ...stack];
 }
 
 function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs): readonly string[] {
@@ -46,7 +51,8 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
 }
 
 /** The innermost function of a stack trace in Go or Java that the node has logged at that moment, apart from those that only report it. */
-function crashPlace({ toMs, node }: Moment, { nodes, rows }: PageLogs): readonly string[] {
+export function crashFunction({ toMs, node }: Moment, logs: PageLogs | null): string | null {
+  const { nodes = [], rows = [] } = logs ?? {};
   const frames = rows
     .filter(([atMs, place]) => nodes[place] === node && atMs !== null && Math.abs(atMs - toMs) <= marginMs.after)
     .flatMap(
@@ -55,7 +61,7 @@ function crashPlace({ toMs, node }: Moment, { nodes, rows }: PageLogs): readonly
   const own = frames.find(
     (frame) => !/^(runtime|java|jdk|sun)\.|log|zap|panic/i.test(frame.replace(/^.*\//, '').replace(/\.[^.]*$/, '.')),
   );
-  return own === undefined ? [] : [`The innermost function in the stack of ${node} is ${quoted(own, quoteMax)}.`];
+  return own ?? null;
 }
 
 /** A log line without its time stamp; of a line in JSON, the message and the error. */
