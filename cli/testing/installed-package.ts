@@ -50,7 +50,7 @@ async function expectSimulation(project: string): Promise<void> {
   const args = ['ballotproof', 'run', 'register', '--system', system, '--nemesis', 'none', '--time-limit', '2'];
   const simulated = [...args, '--environment', 'sim'];
   if (!isSupervisorAbsent) {
-    expect(await run('npx', simulated, project)).toMatch(/^VALID[^]*Hash of \d+ system calls/);
+    expect(wholeSummary(await run('npx', simulated, project))).toMatch(/^VALID[^]*Hash of \d+ system calls/);
     expect(await run('npx', ['ballotproof', 'replay', 'store/latest'], project)).toContain('the same run');
   }
   rmSync(join(project, 'node_modules/@koromix'), { recursive: true, force: true });
@@ -83,6 +83,7 @@ export async function expectYarnInstall(): Promise<void> {
 const vitestFile = `
 import { expect, test } from 'vitest';
 import { torture } from 'ballotproof/vitest';
+import { wholeSummary } from './whole-summary.ts';
 
 const run = 'bank --environment sim --nemesis none --time-limit 5 --seed 3';
 torture('a correct node', run);
