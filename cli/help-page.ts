@@ -64,9 +64,10 @@ function helpText(command: Command, page: HelpPage, help: Help): string {
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
 
-/** A subcommand also takes the options of its parent. Only the help of the program lists those of the program. */
+/** A command lists its own options. If its parent takes options too, it also lists all that it inherits. */
 function entriesOf(command: Command, help: Help): readonly Entry[] {
-  const inherited = command.parent?.parent ? command.parent.options : [];
+  const { parent } = command;
+  const inherited = parent?.parent && parent.options.length > 0 ? [...parent.options, ...parent.parent.options] : [];
   return [
     ...help.visibleArguments(command).map((argument) => ({
       heading: 'Arguments:',

@@ -25,6 +25,11 @@ describe.each(helps)('the help of $name', ({ name, command, short, full }) => {
   });
 });
 
+test('--help-all of a subcommand has the options that it inherits', () => {
+  const { full } = helps.find(({ name }) => name === 'nightly merge') ?? {};
+  for (const option of ['--shard', '--namespace', '--version']) expect(full).toContain(`\n  ${option} `);
+});
+
 test('a wide terminal gets lines of at most 100 columns', async () => {
   const lines = (await allHelps(200, ['run'])).flatMap(({ full }) => linesOf(full));
   expect(Math.max(...lines.map(({ length }) => length))).toBe(100);
