@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
+import { wholeSummary } from './whole-summary.ts';
 
 // Installs the package into user projects with each package manager, and runs it on the system's Node. Needs the npm registry. All
 // installed and cached files are in one temporary directory.
@@ -83,7 +84,6 @@ export async function expectYarnInstall(): Promise<void> {
 const vitestFile = `
 import { expect, test } from 'vitest';
 import { torture } from 'ballotproof/vitest';
-import { wholeSummary } from './whole-summary.ts';
 
 const run = 'bank --environment sim --nemesis none --time-limit 5 --seed 3';
 torture('a correct node', run);
