@@ -79,11 +79,11 @@ const memberKeys = {
 const logKeys = {
   send: required(request, 'Appends `{value}`; returns its offset.'),
   poll: required(request, 'Lists messages from `{from}`.'),
-  offset: optional(text, 'Its part in a message (default: `0`).'),
-  value: optional(text, 'Likewise (default: `1`).'),
-  start: optional(text, "A poll's part with the oldest offset."),
+  offset: optional(text, 'The part of a message with its offset (default: `0`).'),
+  value: optional(text, 'The part of a message with its value (default: `1`).'),
+  start: optional(text, 'The part of an answer with the oldest offset.'),
   commit: optional(request, 'Commits `{offset}`.'),
-  committed: optional(request, 'Returns it.'),
+  committed: optional(request, 'Returns the committed offset.'),
 };
 
 /** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
