@@ -42,7 +42,9 @@ def has(name):
 def shown(part, true, same, other):
     """`silent`: no answer. `late`: none after the first entries. `same`: always one answer. `other`: one that the definition does not expect."""
     how = hiding.removeprefix(f"{part}:")
-    if how == "silent" or (how == "late" and len(log) >= EARLY):
+    # The first sends may outrun the first poll of a node, and a run refuses a client that never works.
+    early = BUG_FROM if part == "poll" else EARLY
+    if how == "silent" or (how == "late" and len(log) >= early):
         raise Silent
     return {"same": same, "other": other}.get(how, true)
 
