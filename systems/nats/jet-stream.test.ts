@@ -6,9 +6,9 @@ import { JetStream } from './jet-stream.ts';
 import { NatsClient } from './nats-client.ts';
 
 /** A consumer: its node, its number of messages, and how many of them it delivers before the connection ends (default: all). */
-type Consumer = Readonly<{ node: string; count: number; delivered?: number }>;
+type Consumer = Readonly<{ node: string; count: number; delivered?: number; distinct?: number }>;
 
-/** A stream that `leader` leads. The server creates these consumers in turn. Their messages are 0, 1, 2 and so on. */
+/** A stream that `leader` leads. The server creates these consumers in turn. Their messages count from 0, and start over at `distinct`. */
 async function streamWith(
   consumers: readonly Consumer[],
   leader: string | null = 'n1',
@@ -31,7 +31,8 @@ async function streamWith(
         );
       }
       if (verb === 'SUB' && subject.startsWith('_DELIVER')) {
-        for (let at = 0; at < (consumer?.delivered ?? consumer?.count ?? 0); at++) send('set', String(at));
+        for (let at = 0; at < (consumer?.delivered ?? consumer?.count ?? 0); at++)
+          send('set', String(at % (consumer?.distinct ?? Infinity)));
         socket.end();
       }
     });
@@ -50,6 +51,14 @@ test('a long stream is read with two requests', async () => {
   const { stream, asked } = await streamWith([{ node: 'n1', count: 5000 }]);
   expect(await stream.texts()).toEqual(Array.from({ length: 5000 }, (_, at) => String(at)));
   expect(asked).toHaveLength(2);
+});
+
+test.each([
+  [true, ['0', '1', '0']],
+  [false, ['0', '1']],
+])('a message that is stored twice counts only if it has an id: %s', async (hasIds, elements) => {
+  const { stream } = await streamWith([{ node: 'n1', count: 3, distinct: 2 }]);
+  expect(await stream.elements(hasIds)).toEqual(elements);
 });
 
 test('an empty stream has no messages', async () => {

@@ -9,6 +9,8 @@ const consumersMax = 40;
 /** After a restart of all nodes, the cluster may need a moment to find its streams. */
 const searchMs = 3_000;
 const searchAgainAfterMs = 250;
+/** How long the stream remembers the id of a message: longer than any run. */
+const idsKeptNs = 30 * 86_400e9;
 const errors = { noStream: 10_059 } as const;
 
 type ApiError = Readonly<{ err_code: number; description: string }>;
@@ -30,7 +32,7 @@ export class JetStream {
     this.#client = client;
   }
 
-  async create(replicas: number): Promise<void> {
+  async create(replicas: number, hasIds: boolean): Promise<void> {
     accepted(
       await this.#ask('STREAM.CREATE', {
         name,
@@ -38,6 +40,7 @@ export class JetStream {
         storage: 'file',
         retention: 'limits',
         num_replicas: replicas,
+        ...(hasIds && { duplicate_window: idsKeptNs }),
       }),
     );
   }
@@ -63,8 +66,14 @@ export class JetStream {
   }
 
   /** Resolves when the stream has stored the message. */
-  async publish(text: string): Promise<void> {
-    await this.#store(name, text);
+  async publish(text: string, hasId: boolean): Promise<void> {
+    await this.#store(name, text, hasId ? [`Nats-Msg-Id: ${text}`] : []);
+  }
+
+  /** The messages. NATS promises to store one only once if it has an id, so without ids its copies are left out. */
+  async elements(hasIds: boolean): Promise<readonly string[]> {
+    const texts = await this.texts();
+    return hasIds ? texts : [...new Set(texts)];
   }
 
   /** Stores a message that `texts` leaves out, and deletes it. That leaves a gap in the stream. */
@@ -106,8 +115,8 @@ export class JetStream {
     throw new Error(`none of ${consumersMax} consumers is on ${leader}, which leads the stream`);
   }
 
-  async #store(subject: string, text: string): Promise<Answer> {
-    return accepted(JSON.parse(await this.#client.ask(subject, text)) as Answer);
+  async #store(subject: string, text: string, headers: readonly string[] = []): Promise<Answer> {
+    return accepted(JSON.parse(await this.#client.ask(subject, text, headers)) as Answer);
   }
 
   async #search(): Promise<Answer> {

@@ -30,11 +30,11 @@ export const nats: SystemDefinition = defineSystem({
   versions: { debian: ['nats-server'] },
   nodes: 3,
   // `always`, from version 2.10 on: a server syncs each message before it acknowledges it.
-  // `deletes=yes`: clients also store other messages and delete them.
-  settings: { sync: 'default', deletes: 'no' },
-  choices: { sync: ['default', 'always'], deletes: ['yes', 'no'] },
+  // `deletes=yes`: clients also store other messages and delete them. `ids=yes`: the messages of `set` have a `Nats-Msg-Id`.
+  settings: { sync: 'default', deletes: 'no', ids: 'no' },
+  choices: { sync: ['default', 'always'], deletes: ['yes', 'no'], ids: ['yes', 'no'] },
   // Neither `power` nor `error`: it acknowledges a message before it has synced it, and 2.9 loses its stream after failed writes.
-  hunt: { settings: { deletes: ['yes', 'no'] } },
+  hunt: { settings: { deletes: ['yes', 'no'], ids: ['yes', 'no'] } },
   files: ({ name, all }, settings) => ({
     '/etc/nats.conf': [
       `server_name: ${name}`,
@@ -48,12 +48,12 @@ export const nats: SystemDefinition = defineSystem({
   ports: { route: 6222 },
   data: [directory],
   ready: (at) => withStream(at, (stream) => stream.isReady()),
-  prepare: (at) =>
+  prepare: (at, { ids }) =>
     withStream(at, async (stream) => {
       // The cluster refuses this until it has elected a leader.
       for (let attempt = 1; ; attempt++) {
         try {
-          return await stream.create(at.all.length);
+          return await stream.create(at.all.length, ids === 'yes');
         } catch (error) {
           if (attempt === createAttemptsMax) throw error;
           await sleep(createAgainAfterMs);
@@ -74,15 +74,16 @@ export const nats: SystemDefinition = defineSystem({
   // The first fault starts immediately, and needs messages that it can lose.
   load: { concurrency: '4n', rate: '2000' },
   workloads: {
-    set: async (at, { deletes }) => {
+    set: async (at, { deletes, ids }) => {
       const client = await NatsClient.connect(at.address, at.port);
       const stream = new JetStream(client);
+      const hasIds = ids === 'yes';
       return {
         close: () => client.close(),
         perform: async (f, value) => {
-          if (f === 'read') return (await stream.texts()).map(Number);
+          if (f === 'read') return (await stream.elements(hasIds)).map(Number);
           if (deletes === 'yes' && Number(value) % addsPerDelete === 0) await stream.leaveGap();
-          await stream.publish(String(value));
+          await stream.publish(String(value), hasIds);
           return value;
         },
       };
