@@ -81,7 +81,7 @@ class EdnParser {
       case '}':
         throw new MalformedForm(this.at, 'a value', first);
       default:
-        return this.#atom();
+        return this.#smallNumber() ?? this.#atom();
     }
   }
 
@@ -123,7 +123,7 @@ class EdnParser {
       const keyAt = this.at;
       const key = this.form();
       if (this.#closes('}')) throw new MalformedForm(keyAt, 'a value for each key of a map', 'the end of the map');
-      const name = typeof key === 'string' ? key : printed(key);
+      const name = typeof key === 'string' || typeof key === 'number' ? String(key) : printed(key);
       if (Object.hasOwn(map, name)) throw new MalformedForm(keyAt, 'each key of a map once', `${name} again`);
       const value = this.form();
       // An assignment to the key 900 would make room for all numbers below it.
@@ -219,6 +219,20 @@ class EdnParser {
     return new InexactNumber(this.#text.slice(start, this.at));
   }
 
+  /** Most forms of a long history are such numbers, which need no substring. Null: another form comes next. */
+  #smallNumber(): number | null {
+    const text = this.#text;
+    const start = this.at;
+    let value = 0;
+    let end = start;
+    let code = text.charCodeAt(end);
+    for (; code >= zero && code <= zero + 9; code = text.charCodeAt(++end)) value = 10 * value + (code - zero);
+    const digits = end - start;
+    if (digits === 0 || digits > 15 || (digits > 1 && text[start] === '0') || !endsWord(code)) return null;
+    this.at = end;
+    return value;
+  }
+
   #atom(): unknown {
     const start = this.at;
     const word = this.#word();
@@ -285,6 +299,7 @@ function fromHexadecimal(word: string): number | bigint {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
+const zero = 0x30;
 const comma = 0x2c;
 const semicolon = 0x3b;
 const hash = 0x23;
