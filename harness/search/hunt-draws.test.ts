@@ -54,6 +54,11 @@ test('the hunt slows down if no new leader came in time', () => {
   expect(plansAfter([null]).dense[0]?.nemesisIntervalMs).toBe(3000);
 });
 
+test('a window outlasts a slow change of leader', () => {
+  const windows = plansAfter([13_000]).plans.filter(({ when }) => when === undefined);
+  expect(windows.map(({ nemesisIntervalMs }) => nemesisIntervalMs)).toEqual([26_000, 26_000]);
+});
+
 test('the first run with windows has the faults that dense runs lack', () => {
   expect(plansAfter([200]).plans.find(({ when }) => when === undefined)?.nemesis).toMatch(/^starve:cpu/);
 });
