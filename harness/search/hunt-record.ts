@@ -2,6 +2,7 @@ import type { Combination } from './combinations.ts';
 import type { HuntedCases } from './hunt-cases.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
+import { RunsByKind } from './runs-by-kind.ts';
 import type { Attempt } from './search.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 import { type OfferedFaults, Unproved } from './unproved.ts';
@@ -16,20 +17,16 @@ type Offer = OfferedFaults &
 type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
   Readonly<{ store: string; runsMax: number | null }>;
 
-/** The first runs that ended `unknown` are kept, so that the user can see why. */
-const unknownKeptMax = 3;
-/** A hunt that continues keeps the first run of so many kinds of failure. */
-const failuresKeptMax = 20;
-/** Failures that look alike may have different causes. So the commands of this many later ones are kept, without their files. */
-const laterMax = 5;
+/** A hunt keeps the first run of so many kinds of failure, and of so many reasons for `unknown`. */
+const kindsMax = { invalid: 20, unknown: 10 } as const;
 
 /** What a hunt remembers of its runs, wherever they ran. Pure. */
 export class HuntRecord {
   readonly #name: string;
   readonly #offer: Offer;
   readonly #finished: FinishedRun[] = [];
-  readonly #unknown: HuntedPlan[] = [];
-  readonly #failures = new Map<string, { first: HuntedPlan; count: number; later: HuntedPlan[] }>();
+  readonly #unknown = new RunsByKind('unknown', kindsMax.unknown);
+  readonly #failures = new RunsByKind('invalid', kindsMax.invalid);
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   readonly #unproved: Unproved;
   #tried = nothingTried;
@@ -54,8 +51,7 @@ export class HuntRecord {
   }
 
   isNewFailure(ended: Attempt): boolean {
-    const failures = this.#failures;
-    return ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(keyOf(ended));
+    return this.#failures.isNew(ended);
   }
 
   /** The directories that the report will name if this run is added next. */
@@ -63,12 +59,13 @@ export class HuntRecord {
     const { directory, second } = ended;
     if (directory === null) return [];
     if (second?.difference && this.#repeats.first === null) return [directory, second.directory];
-    return this.isNewFailure(ended) || this.#isEarlyUnknown(ended) ? [directory] : [];
+    return this.isNewFailure(ended) || this.#unknown.isNew(ended) ? [directory] : [];
   }
 
   add(ended: HuntedPlan): void {
-    const { number, verdict, freshCount, second, one, injected, tried = nothingTried } = ended;
-    if (this.#isEarlyUnknown(ended)) this.#unknown.push(ended);
+    const { number, freshCount, second, one, injected, tried = nothingTried } = ended;
+    this.#failures.add(ended);
+    this.#unknown.add(ended);
     this.#finished.push({ faults: one.faults, workload: one.workload, injected });
     this.#unproved.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
@@ -78,16 +75,12 @@ export class HuntRecord {
       this.#repeats.different += 1;
       this.#repeats.first ??= ended;
     }
-    if (this.isNewFailure(ended)) this.#failures.set(keyOf(ended), { first: ended, count: 0, later: [] });
-    const known = verdict === 'invalid' ? this.#failures.get(keyOf(ended)) : undefined;
-    if (known === undefined) return;
-    if (++known.count > 1 && known.later.length < laterMax) known.later.push(ended);
   }
 
   report(hunted: HuntedCases<Combination, PlanAttempt>, { runsMax, ...ending }: Ending): HuntedSystem {
     return huntedSystem(hunted, {
-      failures: [...this.#failures.values()],
-      unknown: this.#unknown,
+      failures: this.#failures.all,
+      unknown: this.#unknown.all,
       tried: this.#tried,
       lastNewsRun: this.#lastNewsRun,
       untried: this.untried,
@@ -102,12 +95,4 @@ export class HuntRecord {
       ...ending,
     });
   }
-
-  #isEarlyUnknown({ verdict }: Attempt): boolean {
-    return verdict === 'unknown' && this.#unknown.length < unknownKeptMax;
-  }
-}
-
-function keyOf({ fingerprint, kind = '' }: Attempt): string {
-  return `${fingerprint} ${kind}`;
 }

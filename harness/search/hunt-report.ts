@@ -9,6 +9,7 @@ import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import { huntedProperties } from './hunted-properties.ts';
 import type { MemoryReport } from './memory/memory-report.ts';
+import type { RunsOfKind } from './runs-by-kind.ts';
 import type { Attempt } from './search.ts';
 import type { Tried } from './tried.ts';
 import type { Owed } from './unproved.ts';
@@ -16,17 +17,17 @@ import type { Untried } from './untried.ts';
 
 export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
 
-type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'> & Readonly<{ run: number; seed: number }>;
-
-/** `count`: the runs that failed in this way. `later`: the next of them, whose files are gone. */
-export type ReportedFailure = ReportedRun &
+/** The first run of a kind. `count`: all runs of that kind. `later`: the next of them, whose files are gone. */
+export type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'> &
   Readonly<{
+    run: number;
+    seed: number;
     count: number;
     reproduce?: string;
-    replay: string;
-    shrink: string;
     later: readonly Readonly<{ run: number; sentence: string; reproduce?: string }>[];
   }>;
+
+export type ReportedFailure = ReportedRun & Readonly<{ replay: string; shrink: string }>;
 
 /** The result of a hunt. */
 export type HuntedSystem = Readonly<{
@@ -53,7 +54,7 @@ export type HuntedSystem = Readonly<{
   unproved: readonly Owed[];
   /** The first run of each kind of failure, with the commands for it. */
   failures: readonly ReportedFailure[];
-  /** The first runs that ended `unknown`. */
+  /** The first run of each reason for `unknown`. */
   unknown: readonly ReportedRun[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
   repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
@@ -84,8 +85,8 @@ type Circumstances = Pick<
     hasAllRuns: boolean;
     /** The untried faults without which the hunt is not `valid`. */
     missedFaults: readonly string[];
-    failures: readonly Readonly<{ first: HuntedPlan; count: number; later: readonly HuntedPlan[] }>[];
-    unknown: readonly HuntedPlan[];
+    failures: readonly RunsOfKind[];
+    unknown: readonly RunsOfKind[];
     /** Null: the nodes were real. `name`: of the system. */
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
     store: string;
@@ -123,10 +124,15 @@ export function huntedSystem(
   const open = doubt ?? openSentence(hunted, rest.isInterrupted);
   const seeded = ({ reproduce, second }: HuntedPlan) =>
     reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
-  const commands = (run: HuntedPlan) => ({
-    ...seeded(run),
-    replay: command('replay', run),
-    shrink: command('shrink', run),
+  const reported = ({ first, count: runs, later }: RunsOfKind): ReportedRun => ({
+    run: first.number,
+    seed: first.one.seed,
+    sentence: first.sentence,
+    fingerprint: first.fingerprint,
+    directory: first.directory,
+    count: runs,
+    ...seeded(first),
+    later: later.map((run) => ({ run: run.number, sentence: run.sentence, ...seeded(run) })),
   });
   return {
     version: 1,
@@ -137,11 +143,10 @@ export function huntedSystem(
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
     ...(properties.length > 0 && { properties }),
-    failures: failures.map(({ first, count, later }) => ({
-      ...reported(first),
-      count,
-      ...commands(first),
-      later: later.map((run) => ({ run: run.number, sentence: run.sentence, ...seeded(run) })),
+    failures: failures.map((kind) => ({
+      ...reported(kind),
+      replay: command('replay', kind.first),
+      shrink: command('shrink', kind.first),
     })),
     unknown: unknown.map(reported),
     ...(repeats !== null && {
@@ -165,8 +170,4 @@ function openSentence({ verdict, counts }: HuntedCases<Combination, PlanAttempt>
   if (unknown > 0)
     return `${unknown} of ${counted(valid + unknown, 'run')} ended unknown, so the hunt proves too little.`;
   return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
-}
-
-function reported({ number, one, sentence, fingerprint, directory }: HuntedPlan): ReportedRun {
-  return { run: number, seed: one.seed, sentence, fingerprint, directory };
 }

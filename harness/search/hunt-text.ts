@@ -35,8 +35,8 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
     ...(typeof coverage?.lcov === 'string' ? [`All lines: ${coverage.lcov}`] : []),
     ...repeatLines(hunted),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
-    ...unknown.flatMap(({ run, sentence: why, directory }) => [
-      `Run ${run} ended unknown: ${why}`,
+    ...unknown.flatMap(({ run, count, sentence: why, directory }) => [
+      `Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it,`} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
     ]),
     ...(isWhole && outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),

@@ -68,3 +68,20 @@ test('findings of several parts are merged by their kind, and only the first of 
     ],
   });
 });
+
+test('each reason for unknown keeps its first run, however often another reason came before', () => {
+  const merged = new MergedRuns(1, null);
+  const record = new HuntRecord('kv', { combinations: { workloads: [] }, kinds: [], named: [], isSimulated: true });
+  const copied = ['slow', 'slow', 'slow', 'slow', 'stuck'].flatMap((kind, seed) => {
+    const ended = { ...run('unknown', seed), kind, reproduce: `run --seed ${seed}` };
+    const kept = record.keptDirectories(ended);
+    record.add(merged.add(merged.join(), ended, []));
+    return kept;
+  });
+  expect(copied).toEqual(['run-0', 'run-4']);
+  const ending = { store: 'store', firstSeed: 1, runsMax: null, durationMs: 1, isInterrupted: false };
+  expect(record.report(merged.hunted, ending).unknown).toMatchObject([
+    { run: 1, count: 4, later: [1, 2, 3].map((seed) => ({ reproduce: `run --seed ${seed}` })) },
+    { run: 5, count: 1, later: [] },
+  ]);
+});

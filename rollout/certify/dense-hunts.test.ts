@@ -8,7 +8,15 @@ const enough = {
   unknown: [],
   unproved: [],
 };
-const stuck = { run: 2, seed: 2, sentence: 'n1 is stuck.', fingerprint: null, directory: 'store/tries/2' };
+const stuck = {
+  run: 2,
+  seed: 2,
+  sentence: 'n1 is stuck.',
+  fingerprint: null,
+  directory: 'store/tries/2',
+  count: 2,
+  later: [],
+};
 
 test.each([
   [{}, null],

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanText, styleOf } from '#foundation';
 import { pageLink } from '../../report/store-index.ts';
-import type { ReportedFailure } from '../hunt-report.ts';
+import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
 import { doubtLines, reachedLine, runsLine } from '../hunt-text.ts';
 import { triedLines } from '../tried.ts';
 import type { WatchedHunt } from './hunt-watch.ts';
@@ -20,7 +20,7 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
       : pageLink(`${relative(directory, resolve(run.directory))}/report.html`, `Run ${run.run}`);
   const isOpen = running !== null && failures.length === 0;
   const word = isOpen ? 'RUNNING' : verdict.toUpperCase();
-  const doubts = [...doubtLines(hunt), ...unknown.map((run) => markup`${link(run)} ended unknown: ${run.sentence}`)];
+  const doubts = doubtLines(hunt);
   return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt') }, [
     markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${isOpen ? 'No violation so far.' : sentence}</h1>
 <p class="faint">Hunt of ${title}. ${runsLine(hunt)} <a href="../../index.html">All hunts and runs</a></p></header>`,
@@ -28,6 +28,10 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
     failures.length > 0 && [
       markup`<h2>${counted(failures.length, 'finding')}</h2>`,
       failures.map((failure) => findingSection(failure, link(failure))),
+    ],
+    unknown.length > 0 && [
+      markup`<h2>Runs that ended unknown</h2>`,
+      unknown.map((run) => unknownSection(run, link(run))),
     ],
     markup`<h2>Is another hour worth it?</h2><p id="outlook">${outlook.sentence}</p>
 <div class="charts">${timelineCharts(timeline)}</div>
@@ -40,14 +44,29 @@ ${timeline.length > 1 && markup`<p class="faint">What the runs have reached over
   ]);
 }
 
-function findingSection({ sentence, count, shrink, replay, reproduce, later }: ReportedFailure, link: Content): Markup {
-  const command = (label: string, text: string | undefined): Content =>
-    text !== undefined && markup`<p class="command"><span>${label}</span><code>${text}</code></p>`;
+function findingSection(failure: ReportedFailure, link: Content): Markup {
+  const { sentence, count, shrink, replay } = failure;
   return markup`<section class="finding"><p><b>${sentence}</b></p>
 <p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
 ${command('Next, make it small:', shrink)}
-<details><summary>Repeat it</summary>${command('From its files:', replay)}${command('From its seed:', reproduce)}
-${later.map((one) => [markup`<p>Run ${one.run}: ${one.sentence}</p>`, command('From its seed:', one.reproduce)])}</details></section>`;
+<details><summary>Repeat it</summary>${command('From its files:', replay)}${seededCommands(failure)}</details></section>`;
+}
+
+function unknownSection(run: ReportedRun, link: Content): Markup {
+  const { sentence, count, reproduce } = run;
+  return markup`<p>${link}${count > 1 && `, and ${count - 1} more like it`}: ${sentence}</p>
+${reproduce !== undefined && markup`<details><summary>Repeat it</summary>${seededCommands(run)}</details>`}`;
+}
+
+function seededCommands({ reproduce, later }: ReportedRun): Content {
+  return [
+    command('From its seed:', reproduce),
+    later.map((one) => [markup`<p>Run ${one.run}: ${one.sentence}</p>`, command('From its seed:', one.reproduce)]),
+  ];
+}
+
+function command(label: string, text: string | undefined): Content {
+  return text !== undefined && markup`<p class="command"><span>${label}</span><code>${text}</code></p>`;
 }
 
 /** A killed hunt cannot say that it has ended, so the page tells that by its age. It waits while the reader has opened or selected something. */

@@ -39,7 +39,7 @@ export function longHunt(runs: number, text: string): WatchedHunt {
     idleFaults: [],
     unproved: [{ subject: `check:${text}`, why: text }],
     failures: Array.from({ length: 20 }, () => ({ ...run, ...commands, count: 2 })),
-    unknown: [run],
+    unknown: [{ ...run, ...commands, count: 2 }],
     memory: {
       earlierRuns: 0,
       pairs: { 'pause>down': { tries: 2, effective: 1, news: 0 } },
