@@ -81,7 +81,7 @@ const logKeys = {
   poll: required(request, 'Lists messages from `{from}`.'),
   offset: optional(text, 'The part of a message with its offset (default: `0`).'),
   value: optional(text, 'The part of a message with its value (default: `1`).'),
-  start: optional(text, 'The part of an answer with the oldest offset.'),
+  start: optional(text, 'The part of an answer with the oldest offset, if the server deletes old messages.'),
   commit: optional(request, 'Commits `{offset}`.'),
   committed: optional(request, 'Returns the committed offset.'),
 };
