@@ -1,10 +1,9 @@
-import { goLibrary, type ProgramFunction, type Sections } from '#simulator';
+import { goCodeStart, goLibrary, type ProgramFunction, type Sections } from '#simulator';
 import { LineRows, NotCoverable } from './blocks.ts';
 
-/** The offsets in Go's `pcHeader`, `_func` and `moduledata`, since Go 1.18. No tool reads them without Go itself. */
-const pcHeader = { nfunc: 8, textStart: 24, funcname: 32, cu: 40, filetab: 48, pctab: 56, pcln: 64 } as const;
+/** The offsets in Go's `pcHeader` and `_func`, since Go 1.18. No tool reads them without Go itself. */
+const pcHeader = { nfunc: 8, funcname: 32, cu: 40, filetab: 48, pctab: 56, pcln: 64 } as const;
 const goFunc = { entryOff: 0, nameOff: 4, pcfile: 20, pcln: 24, cuOffset: 32 } as const;
-const moduledata = { text: 176 } as const;
 const functab = { funcoff: 4, sizeof: 8 } as const;
 const magics: readonly number[] = [0xfffffff0, 0xfffffff1];
 /** `goLibrary` lacks these packages. */
@@ -27,8 +26,9 @@ export function goLines(
   if (table === undefined) throw new NotCoverable('is written in Go, but has no section .gopclntab');
   if (!magics.includes(table.readUInt32LE(0)))
     throw new NotCoverable('has the line table of a Go that is older than 1.18, or too new');
-  const [count = 0, textStart = 0, namesAt = 0, unitsAt = 0, filesAt = 0, valuesAt = 0, functionsAt = 0] =
-    Object.values(pcHeader).map((at) => Number(table.readBigUInt64LE(at)));
+  const [count = 0, namesAt = 0, unitsAt = 0, filesAt = 0, valuesAt = 0, functionsAt = 0] = Object.values(pcHeader).map(
+    (at) => Number(table.readBigUInt64LE(at)),
+  );
   const text = (at: number): string => table.toString('utf8', at, table.indexOf(0, at));
   const all = Array.from({ length: count }, (_, place) => {
     const row = functionsAt + functab.sizeof * place;
@@ -38,7 +38,7 @@ export function goLines(
     return { name: text(namesAt + field('nameOff')), offset: field('entryOff'), size, field };
   });
   const named = (name: string) => all.find((one) => one.name === name);
-  const codeStart = textStart || Number(sections.get('.go.module')?.bytes().readBigUInt64LE(moduledata.text) ?? 0);
+  const codeStart = goCodeStart(sections, table);
   if (main === undefined && codeStart === 0)
     throw new NotCoverable('is stripped, and does not say where its Go code begins');
   const codeAt = main === undefined ? codeStart - entry : main - (named('main.main')?.offset ?? 0);

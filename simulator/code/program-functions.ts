@@ -18,10 +18,11 @@ export type ProgramFunctions = Readonly<{
 type Section = Readonly<{ address: number; at: number; size: number; isCode: boolean; bytes: () => Buffer }>;
 export type Sections = ReadonlyMap<string, Section>;
 
-/** The offsets in Go's `pcHeader`, `functab` and `_func`, and in the header of the table for unwinding. No C header has them. */
+/** The offsets in Go's `pcHeader`, `functab`, `_func` and `moduledata`, and in the header of the table for unwinding. No C header has them. */
 const pcHeader = { magic: 0, nfunc: 8, textStart: 24, funcnameOffset: 32, pclnOffset: 64 } as const;
 const functab = { entryoff: 0, funcoff: 4, sizeof: 8 } as const;
 const goFunc = { nameOff: 4 } as const;
+const moduledata = { text: 176 } as const;
 const ehFrameHdr = { fde_count: 8, table: 12, rowBytes: 8, fdeInRow: 4, rangeInFde: 12 } as const;
 /** The tables of Go 1.18 and of Go 1.20 and later. */
 const goMagics: readonly number[] = [0xfffffff0, 0xfffffff1];
@@ -146,15 +147,22 @@ function symbols(sections: Sections, tableName: string, namesName: string): read
     }));
 }
 
+/** The address from which the `table` of a Go program counts; 0: the program does not tell. */
+export function goCodeStart(sections: Sections, table: Buffer): number {
+  // Since Go 1.26, only the module has it.
+  const module = sections.get('.go.module')?.bytes();
+  const told = word(table, pcHeader.textStart) || (module === undefined ? 0 : word(module, moduledata.text));
+  // Without code in C, which brings the table for unwinding, it is the start of the section.
+  return told || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
+}
+
 function goFunctions(sections: Sections): readonly ProgramFunction[] {
   const table = (sections.get('.gopclntab') ?? sections.get('.data.rel.ro.gopclntab'))?.bytes();
   if (table === undefined || !goMagics.includes(table.readUInt32LE(pcHeader.magic))) return [];
   const count = word(table, pcHeader.nfunc);
   const namesAt = word(table, pcHeader.funcnameOffset);
   const functionsAt = word(table, pcHeader.pclnOffset);
-  // The table may leave out where the code begins. Without code in C, which brings the table for unwinding, that is the section's start.
-  const codeAt =
-    word(table, pcHeader.textStart) || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
+  const codeAt = goCodeStart(sections, table);
   if (codeAt === 0) return [];
   return rows(table.subarray(functionsAt, functionsAt + functab.sizeof * count), functab.sizeof).map((row, place) => ({
     name: text(table, namesAt + table.readUInt32LE(functionsAt + row.readUInt32LE(functab.funcoff) + goFunc.nameOff)),
