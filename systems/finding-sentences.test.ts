@@ -72,9 +72,11 @@ const shapes: Readonly<Record<string, Shape>> = {
 };
 
 /** In these findings a node exits or logs a runtime error, and the history is correct. */
-const exits = new Set(['zookeeper-power', 'zookeeper-sync-thread']);
+const exits = new Set(['zookeeper-power', 'zookeeper-sync-thread', 'etcd-defragment-panic']);
+/** These workloads have their own checks, whose tests name the anomalies. */
+const withoutModel = new Set(['ranges', 'leases']);
 
-test.each(findings.filter(({ name }) => !exits.has(name)))(
+test.each(findings.filter(({ name, workload }) => !exits.has(name) && !withoutModel.has(workload)))(
   'the first sentence of $name names its anomaly',
   ({ name, workload }) => {
     const check = bundledWorkload(workload)?.check;

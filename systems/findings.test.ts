@@ -8,12 +8,13 @@ import type { PublishedBug } from './published-bug.ts';
 
 const page = ['../docs/track-record.md', 'README.md']
   .map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
-  .join('');
+  .join('')
+  .replaceAll(/ ?\| ?/g, '|');
 
 /** The expected table row of a finding. The page adds how often it was seen. */
 function row({ name, sentence, published, kind, version, fixed }: PublishedBug): string {
-  const versions = fixed === undefined ? `${kind}, ${version}` : `${version} | ${fixed}`;
-  return `| \`${name}\` | ${sentence} | [${published.title}](${published.url}) | ${versions} |`;
+  const versions = kind === 'real bug' ? `${version}|${fixed ?? 'no package'}` : `${kind}, ${version}`;
+  return `|\`${name}\`|${sentence}|[${published.title}](${published.url})|${versions}|`;
 }
 
 function command(finding: PublishedBug, isControl: boolean): string {

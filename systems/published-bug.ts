@@ -9,13 +9,13 @@ export type PublishedBug = Readonly<{
   /** The original publication. */
   published: Readonly<{ title: string; url: string }>;
   /**
-   * `real bug`: a later release fixed it, and is the control; `same version`: as in the report; `same mechanism`: the same problem in
+   * `real bug`: its makers have fixed it; `same version`: as in the report; `same mechanism`: the same problem in
    * another version; `documented`: the vendor's documentation admits it.
    */
   kind: 'real bug' | 'same version' | 'same mechanism' | 'documented';
   /** The program and the version that shows the problem. */
   version: string;
-  /** For a real bug, the version of the control. */
+  /** For a real bug, the version of the control; absent: no release with the fix can be installed. */
   fixed?: string;
   workload: string;
   options: FindingOptions;

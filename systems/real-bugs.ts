@@ -1,8 +1,13 @@
 import { jepsen, type PublishedBug } from './published-bug.ts';
 
-/** A bug that a later release fixed. `published` is the upstream report. Both versions run with the same `options`. */
+/** A bug that its makers have fixed. `published` is the upstream report. Both versions run with the same `options`. */
 type RealBug = Pick<PublishedBug, 'name' | 'sentence' | 'published' | 'workload' | 'options'> &
-  Readonly<{ program: string; broken: string; fixed: string }>;
+  Readonly<{
+    program: string;
+    broken: string;
+    /** A release with the fix. If none can be installed: the settings of a control that avoids the bug. */
+    fixed: string | Readonly<{ set: readonly string[]; sentence: string }>;
+  }>;
 
 const pairs: readonly RealBug[] = [
   {
@@ -89,6 +94,83 @@ const pairs: readonly RealBug[] = [
     },
   },
   {
+    name: 'etcd-defragment-panic',
+    sentence: 'A member dereferences a nil transaction after its disk was full in a defragmentation.',
+    published: { title: 'etcd #18810', url: 'https://github.com/etcd-io/etcd/issues/18810' },
+    program: 'etcd',
+    broken: '3.4.23',
+    fixed: '3.5.30',
+    workload: 'register',
+    options: {
+      system: 'etcd',
+      environment: 'sim',
+      nodes: '1',
+      nemesis: 'error:write-enospc,defragment',
+      when: 'function=defragdb',
+      rate: '10',
+      'time-limit': '10',
+    },
+  },
+  {
+    name: 'etcd-repeated-revision',
+    sentence: 'A revision is given out again after a crash in a compaction that ends at a delete.',
+    published: { title: 'etcd #17780', url: 'https://github.com/etcd-io/etcd/issues/17780' },
+    program: 'etcd',
+    broken: '3.4.23',
+    fixed: '3.5.16',
+    workload: 'ranges',
+    options: {
+      system: 'etcd',
+      set: ['compaction-batch=1'],
+      environment: 'sim',
+      nodes: '1',
+      nemesis: 'crash:after-sync,compact',
+      when: 'function=scheduleCompaction',
+      // The action has compacted all revisions that a client could ask for.
+      omit: 'compact',
+      // No write may come between the delete and the crash.
+      rate: '2',
+      'time-limit': '180',
+    },
+  },
+  {
+    name: 'etcd-early-expiry',
+    sentence: 'A leader that is stuck in a sync revokes leases which its successor has renewed.',
+    published: { title: 'etcd #15247', url: 'https://github.com/etcd-io/etcd/issues/15247' },
+    program: 'etcd',
+    broken: '3.4.23',
+    fixed: '3.5.16',
+    workload: 'leases',
+    options: {
+      system: 'etcd',
+      environment: 'sim',
+      nemesis: 'stall:sync@leader',
+      'nemesis-interval': '20',
+      rate: '10',
+      'time-limit': '40',
+    },
+  },
+  {
+    name: 'etcd-refused-write',
+    sentence: 'A transaction that reads a compacted revision is refused, but the other members apply its writes.',
+    published: { title: 'etcd #18667', url: 'https://github.com/etcd-io/etcd/issues/18667' },
+    program: 'etcd',
+    broken: '3.5.30',
+    fixed: {
+      set: ['version=3.5.30', 'old-reads=no'],
+      sentence: 'No package has the fix, so the control reads no old revision in a transaction that writes.',
+    },
+    workload: 'ranges',
+    options: {
+      system: 'etcd',
+      set: ['old-reads=yes'],
+      environment: 'sim',
+      nemesis: 'none',
+      rate: '30',
+      'time-limit': '10',
+    },
+  },
+  {
     name: 'mongodb-aborted-commits',
     sentence: 'A transaction over two shards is reported as aborted, although it has committed (G1a).',
     published: { title: 'SERVER-48307', url: 'https://jira.mongodb.org/browse/SERVER-48307' },
@@ -143,7 +225,7 @@ const pairs: readonly RealBug[] = [
   },
 ];
 
-/** The bugs of the track record that a later release fixed. */
+/** The bugs of the track record that their makers have fixed. */
 export const realBugs: readonly PublishedBug[] = pairs.map(findingOf);
 
 function findingOf({
@@ -158,9 +240,9 @@ function findingOf({
     ...bug,
     kind: 'real bug',
     version: `${program} ${broken}`,
-    fixed,
     options: { system, set: withVersion(broken), ...others },
-    control: { set: withVersion(fixed) },
-    controlSentence: `${program} ${fixed} has the fix.`,
+    ...(typeof fixed === 'string'
+      ? { fixed, control: { set: withVersion(fixed) }, controlSentence: `${program} ${fixed} has the fix.` }
+      : { control: { set: fixed.set }, controlSentence: fixed.sentence }),
   };
 }

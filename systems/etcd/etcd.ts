@@ -30,6 +30,7 @@ export const etcd: SystemDefinition = defineSystem({
   // `snapshot-count`: the entries between two snapshots, after which a leader drops all but the last 5,000.
   // `deletes=yes`: the workload `watch` publishes every second value as a delete. `progress=yes`: its streams ask for notices of progress.
   // `old-reads=yes`: the transactions of `ranges` also read old revisions. `ballast`: the megabytes that its clients add to the log.
+  // `compaction-batch`: the revisions that a compaction removes in one transaction; 0: as etcd likes.
   settings: {
     reads: 'linearizable',
     lease: '2',
@@ -40,6 +41,7 @@ export const etcd: SystemDefinition = defineSystem({
     progress: 'no',
     'old-reads': 'no',
     ballast: '0',
+    'compaction-batch': '0',
   },
   choices: {
     'snapshot-count': 'number',
@@ -47,6 +49,7 @@ export const etcd: SystemDefinition = defineSystem({
     progress: ['yes', 'no'],
     'old-reads': ['yes', 'no'],
     ballast: 'number',
+    'compaction-batch': 'number',
   },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
   hunt: {
@@ -54,6 +57,7 @@ export const etcd: SystemDefinition = defineSystem({
     without: ['lock'],
     settings: {
       'snapshot-count': ['10', '100'],
+      'compaction-batch': ['0', '1'],
       deletes: ['yes'],
       progress: ['no', 'yes'],
       'old-reads': ['no', 'yes'],
@@ -78,6 +82,9 @@ export const etcd: SystemDefinition = defineSystem({
     return `exec ${command}`;
   },
   process: etcdProcess,
+  // Versions before 3.4 would refuse the option, but only warn of the variable.
+  environment: ({ 'compaction-batch': batch = '0' }) =>
+    batch === '0' ? {} : { ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT: batch },
   ports: { peer: 2380 },
   data: ['/var/lib/etcd'],
   ready: (at) => askEtcd(at, 'kv/range', { key: encoded('ready') }),
