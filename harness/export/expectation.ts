@@ -1,6 +1,10 @@
 import type { Judgement } from '../judge/judge-run.ts';
 import { isCrash } from '../judge/node-exits.ts';
 
+type Judged = Pick<Judgement, 'verdict' | 'findings' | 'facts'> &
+  Readonly<{ plan: Pick<Judgement['plan'], 'workload' | 'consistency'> }>;
+
+const noReport = 'No node reports a crash, a failed assertion or damaged data.';
 const sameData = 'Nodes that have applied the same changes hold the same data.';
 
 /** The promise behind each check, by its name in the summary. */
@@ -16,6 +20,9 @@ const promises: Readonly<Record<string, string>> = {
   sessions: 'A client never sees an older value than it has seen or written before.',
   watch:
     'A subscriber gets every change once and in order. It is told that it has all changes up to a revision only after it has got them.',
+  ranges:
+    'Each change has its own revision, in the order of real time. A read is the snapshot of its revision, and a refused transaction has no effect.',
+  leases: 'A key stays until its lease is revoked, or its time has passed since the last renewal. Then it goes.',
   'unique-ids': 'No identifier is issued twice.',
   'one leader a term': 'At most one node leads in each term.',
   'replica hashes': sameData,
@@ -24,7 +31,7 @@ const promises: Readonly<Record<string, string>> = {
 };
 
 /** What a correct system would have done in a run, in words. */
-export function expectation({ verdict, facts, plan }: Pick<Judgement, 'verdict' | 'facts' | 'plan'>): string {
+export function expectation({ verdict, findings, facts, plan }: Judged): string {
   if (verdict !== 'invalid') return 'The system keeps its promises, and the run can show that.';
   const checker = facts.verdicts.find((one) => one.verdict.kind === 'invalid')?.checker;
   if (checker === 'transactions')
@@ -34,8 +41,10 @@ export function expectation({ verdict, facts, plan }: Pick<Judgement, 'verdict' 
     const known = names.flatMap((name) => promises[name === 'register' ? 'linearizability' : name] ?? []);
     return known.length === names.length ? known.join(' ') : `The check "${checker}" finds no violation.`;
   }
-  if (facts.alarms.length > 0) return 'No node reports a crash, a failed assertion or damaged data.';
+  if (facts.alarms.length > 0) return noReport;
   if (facts.unexpectedExits.some((exit) => isCrash(exit, facts)))
     return 'No node ends by itself, and a node starts again after a fault.';
-  return 'The cluster serves clients when enough of its nodes are up and connected.';
+  return findings.some(({ row }) => row.endsWith(' in a log'))
+    ? noReport
+    : 'The cluster serves clients when enough of its nodes are up and connected.';
 }

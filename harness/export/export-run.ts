@@ -179,7 +179,7 @@ function versionLine(files: RunFiles, [node = '']: readonly string[]): string | 
   return line === undefined
     ? null
     : line.startsWith('{')
-      ? (pattern.exec(line)?.[0] ?? null)
+      ? (pattern.exec(line)?.[0].replace(/"\s*:\s*"/, ' ') ?? null)
       : quoted(gistOfLine(line), 160);
 }
 

@@ -183,6 +183,7 @@ test('a crash names the function of its stack', () => {
   const log = [
     [2.2, 'panic: nil map'],
     [2.2, 'log.Panicf({0x1, 0x2})'],
+    [2.2, 'internal/sync.(*Mutex).Lock(...)'],
     [2.2, 'example.org/kv/store.(*Disk).reload(0xc0, {0x0})'],
     [2.2, 'main.main()'],
   ] as const;

@@ -8,6 +8,8 @@ const isError =
 const isOfNetwork =
   /connect|time.?out|timed out|deadline|\bEOF\b|broken pipe|unreachable|no route|\bdial\b|socket|closed|cancel|heartbeat/i;
 const isLowLevel = /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DEBUG|INF|DBG)\]|\s(INFO|DEBUG)\s/;
+/** The packages that only report a crash, or that crash for their caller. */
+const isForeignFrame = /^(runtime|sync|atomic|reflect|bytes|strings|slices|maps|java|jdk|sun)\.|log|zap|panic/i;
 const linesMax = 3;
 const quoteMax = 160;
 /** A cause may be logged a little before its effect, and the report of an error after it. */
@@ -50,7 +52,7 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
     });
 }
 
-/** The innermost function of a stack trace in Go or Java that the node has logged at that moment, apart from those that only report it. */
+/** The innermost function of a stack trace in Go or Java that the node has logged at that moment, apart from foreign ones. */
 export function crashFunction({ toMs, node }: Moment, logs: PageLogs | null): string | null {
   const { nodes = [], rows = [] } = logs ?? {};
   const frames = rows
@@ -58,9 +60,7 @@ export function crashFunction({ toMs, node }: Moment, logs: PageLogs | null): st
     .flatMap(
       ([, , , text]) => /^(?:\s+at )?([\w.$/-]+\.(?:\(\*?\w+\)\.)?[\w.$]+)\(.*\)$/.exec(text.trimEnd())?.[1] ?? [],
     );
-  const own = frames.find(
-    (frame) => !/^(runtime|java|jdk|sun)\.|log|zap|panic/i.test(frame.replace(/^.*\//, '').replace(/\.[^.]*$/, '.')),
-  );
+  const own = frames.find((frame) => !isForeignFrame.test(frame.replace(/^.*\//, '').replace(/\.[^.]*$/, '.')));
   return own ?? null;
 }
 
