@@ -87,14 +87,14 @@ function hasSentences(list: unknown): boolean {
   return Array.isArray(list) && list.every((error) => isObject(error) && 'sentence' in error && 'type' in error);
 }
 
-/** A sentence about lost acknowledged elements, which is more informative than the counts. */
+/** A sentence about lost elements, which is more informative than the counts. */
 function lossIn(result: PlainResult<object>): readonly string[] {
   const { lost } = result as Readonly<{ lost?: unknown }>;
   if (!Array.isArray(lost) || lost.length === 0) return [];
   const examples = lost.slice(0, examplesMax).map((element) => JSON.stringify(element));
   const more = lost.length > examplesMax ? ', …' : '';
   return [
-    `${lost.length} ${lost.length === 1 ? 'element that was acknowledged is' : 'elements that were acknowledged are'} lost: ${examples.join(', ')}${more}.`,
+    `${lost.length} ${lost.length === 1 ? 'element that was acknowledged or read is' : 'elements that were acknowledged or read are'} lost: ${examples.join(', ')}${more}.`,
   ];
 }
 
