@@ -80,6 +80,8 @@ export type HistoryVerdict = Verdict &
     explanations?: readonly Explanation[];
     /** One sentence that names the violation, such as `Stale read …`. Present only if `explain` was set and a name was found. */
     anomaly?: string;
+    /** When the violation came about, if there are no `explanations` to tell. */
+    spanMs?: readonly [number, number];
   }>;
 
 /**

@@ -1,8 +1,8 @@
 import type { HistoryVerdict, Op, Operation, Planting } from '#checker';
 import { itemsOf } from '#foundation';
 
-/** `code`: the name of the anomaly. `how`: the rest of its sentence. */
-export type Violation = Readonly<{ code: string; how: string }>;
+/** `code`: the name of the anomaly. `how`: the rest of its sentence. `ops`: the operations that show it. */
+export type Violation = Readonly<{ code: string; how: string; ops: readonly Operation[] }>;
 
 /** `unseen`: reasons why the history could not have shown a violation. */
 export type Findings = Readonly<{ violations: readonly Violation[]; unseen: readonly string[]; evidence: string }>;
@@ -13,8 +13,11 @@ const shownMax = 5;
 export function ownVerdict(model: string, { violations, unseen, evidence }: Findings): HistoryVerdict {
   const sentences = violations.slice(0, shownMax).map(({ code, how }) => `${code}: ${how}.`);
   const [first] = violations;
-  if (first !== undefined)
-    return { kind: 'invalid', model, code: first.code, anomaly: sentences[0] ?? '', evidence: sentences };
+  if (first !== undefined) {
+    const timesMs = first.ops.flatMap(({ invokeNs, completeNs }) => [invokeNs / 1e6, (completeNs ?? invokeNs) / 1e6]);
+    const spanMs = [Math.min(...timesMs), Math.max(...timesMs)] as const;
+    return { kind: 'invalid', model, code: first.code, anomaly: sentences[0] ?? '', evidence: sentences, spanMs };
+  }
   if (unseen.length > 0) return { kind: 'unknown', model, code: 'saw-nothing', reasons: unseen };
   return { kind: 'valid', model, evidence: [evidence] };
 }

@@ -92,6 +92,7 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
     leaders: readObservations(files)?.leaders ?? [],
     needed: neededWindows(files) ?? [],
     blamed: blamedOperations(results),
+    failed: cause.failed,
   });
   const { parts } = await workloadOfRun(run.plan, (await run.open(run.plan)).profile);
   const page = issuePage({

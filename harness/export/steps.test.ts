@@ -33,3 +33,11 @@ test('of a hundred faults it shows the needed ones, and those before the violati
   expect(lines.at(-1)).toBe('!  50.700 s  n2 ends by itself (status 2)');
   expect(omitted).toBe('The run has 90 more faults.');
 });
+
+test('a crash that only the log shows ends the steps', () => {
+  const windows = Array.from({ length: 100 }, (_, at) => kill(at + 1));
+  const facts = { windows, verdicts: [], alarms: [], unexpectedExits: [] };
+  const failed = { node: 'n2', atMs: 50_700 };
+  const { lines } = stepsOf({ facts, ops: [], leaders: [], needed: [], blamed: new Set(), failed });
+  expect(lines.slice(-2)).toEqual(['   50.000 s  fault 50, until 50.500 s: kill n1', '!  50.700 s  n2 fails']);
+});

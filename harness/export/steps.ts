@@ -2,6 +2,7 @@ import { type Op, type Operation, pairOps } from '#checker';
 import { counted } from '#foundation';
 import { faultWindows } from '../judge/fault-windows.ts';
 import type { RunFacts, WindowFacts } from '../judge/run-facts.ts';
+import type { Cause } from '../report/cause/cause.ts';
 import { faultsAround, mayHaveHit } from '../report/cause/fault-context.ts';
 import { faultPhrase } from '../report/cause/fault-phrase.ts';
 import { type Moment, momentAt, violationMoment } from '../report/cause/moment.ts';
@@ -17,6 +18,7 @@ export type StepSources = Readonly<{
   leaders: readonly LeaderSpan[];
   needed: readonly number[];
   blamed: ReadonlySet<number>;
+  failed?: Cause['failed'];
 }>;
 
 /** `omitted`: a sentence about the other steps; null: there are none. */
@@ -28,10 +30,15 @@ const shownMax = { allOperations: 20, operations: 12, faults: 10, leaders: 4, ex
 const valueMax = 60;
 
 /** What happened in a run, by time. Of a long run it has the operations of the violation, and the faults that led up to it. */
-export function stepsOf({ facts, ops, leaders, needed, blamed }: StepSources): Steps {
-  const exits = facts.unexpectedExits.flatMap(({ node, status, atNs }): Step[] =>
+export function stepsOf({ facts, ops, leaders, needed, blamed, failed }: StepSources): Steps {
+  const ends = facts.unexpectedExits.flatMap(({ node, status, atNs }): Step[] =>
     atNs === undefined ? [] : [{ atMs: atNs / 1e6, text: `${node} ends by itself (${status})`, isWrong: true }],
   );
+  // A fault may excuse the exit after a crash.
+  const exits =
+    ends.length > 0 || failed === undefined
+      ? ends
+      : [{ atMs: failed.atMs, text: `${failed.node} fails`, isWrong: true }];
   const moment = violationMoment(facts, ops) ?? momentAt(exits[0]?.atMs);
   const all = pairOps(ops);
   const operations = all.length <= shownMax.allOperations ? all : chosenOperations(moment, blamed);

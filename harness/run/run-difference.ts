@@ -35,13 +35,13 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
   const before = recordOf(one);
   const now = recordOf(other);
   const results = readJson(one.results);
-  const storedCommit = isObject(results) ? String(results['commit']) : String(commit);
+  const storedCommit = isObject(results) ? results['commit'] : commit;
   const versions = [
     ['the kernel', before.machine.kernel, now.machine.kernel],
     ['the processor', before.machine.processor, now.machine.processor],
     ['the list of low hard limits', ...[before, now].map(({ machine }) => machine.lowLimits?.join(' ') || 'empty')],
     ['Node', before.machine.node, now.machine.node],
-    ["Ballotproof's commit", storedCommit, String(commit)],
+    ["Ballotproof's commit", ...[storedCommit, commit].map((one) => (typeof one === 'string' ? one : 'unknown'))],
   ];
   const model = modelOf(before);
   const otherModel = modelOf(now);

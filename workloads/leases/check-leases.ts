@@ -76,11 +76,13 @@ function surveyOf(ops: readonly Op[]): Survey {
       if (key === undefined)
         strays.push({
           code: 'Unwritten key',
+          ops: [op],
           how: `${operationText(op)} found ${id}, which was refused or never sent`,
         });
       else if (newer !== undefined)
         strays.push({
           code: 'Stale key',
+          ops: [newer.op, op],
           how: `${operationText(op)} found ${id}, which ${operationText(newer.op)} had replaced`,
         });
       else sightings.push({ op, lease: key.lease, isAlive: true, key });
@@ -120,7 +122,7 @@ function earlyEnd(sighting: Sighting, survey: Survey): Violation | null {
   if (last === undefined || ageNs > last.ttl * 1e9 - driftNs || mayBeRevoked(sighting, survey)) return null;
   const what = key === undefined ? `lease ${lease}` : `key ${key.item} of lease ${lease}`;
   const when = `${(ageNs / 1e9).toFixed(1)} s after ${operationText(last.op)} for ${last.ttl} s`;
-  return { code: 'Lease ended early', how: `${what} was gone for ${operationText(op)}, ${when}` };
+  return { code: 'Lease ended early', ops: [last.op, op], how: `${what} was gone for ${operationText(op)}, ${when}` };
 }
 
 /** The sightings of one lease. A read that has only some of its keys counts too, because they are deleted at once. */
@@ -134,7 +136,7 @@ function afterEnd(sightings: readonly Sighting[]): Violation | null {
     const what = key === undefined ? 'wrote a key' : `found key ${key.item}`;
     const ended = end.key === undefined ? 'had shown its end' : `lacked its key ${end.key.item}`;
     const how = `${operationText(op)} ${what} of lease ${lease}, although ${operationText(end.op)} ${ended}`;
-    return { code: 'Key outlived its lease', how };
+    return { code: 'Key outlived its lease', ops: [end.op, op], how };
   }
   return null;
 }
@@ -152,7 +154,7 @@ function neverExpired({ calls, sightings }: Survey): readonly Violation[] {
   if (late === undefined) return [];
   const when = `${Math.round(waitedNs(late.op) / 1e9)} s without a fault, a renewal or a new leader`;
   const how = `${operationText(late.op)} found a key of lease ${late.lease} for ${late.key?.ttl} s, after ${when}`;
-  return [{ code: 'Lease never expired', how }];
+  return [{ code: 'Lease never expired', ops: [first, late.op], how }];
 }
 
 const noPlace: Planting = { kind: 'no-place', reason: 'no read found a key of a lease that had to be alive' };

@@ -57,15 +57,17 @@ function revisionsOf(calls: readonly RangeCall[]): Readonly<{ revisions: Revisio
       const writer = writers.get(id);
       const seen = (): string => `${operationText(call.op)} found ${id} in key ${key}, from revision ${revision}`;
       if (writer === undefined || !writer.put.includes(key))
-        strays.push({ code: 'Unwritten value', how: `${seen()}, but no client wrote that` });
+        strays.push({ code: 'Unwritten value', ops: [call.op], how: `${seen()}, but no client wrote that` });
       else if (writer.isRefused)
         strays.push({
           code: 'Refused write took effect',
+          ops: [writer.op, call.op],
           how: `${seen()}, although ${operationText(writer.op)} was refused`,
         });
       else if ((revisions.get(writer) ?? revision) !== revision)
         strays.push({
           code: 'Write with two revisions',
+          ops: [writer.op, call.op],
           how: `${seen()}, but that write has revision ${revisions.get(writer)}`,
         });
       else revisions.set(writer, revision);
@@ -74,7 +76,7 @@ function revisionsOf(calls: readonly RangeCall[]): Readonly<{ revisions: Revisio
   for (const [revision, [one, other]] of Map.groupBy(revisions.keys(), (call) => revisions.get(call))) {
     if (one === undefined || other === undefined) continue;
     const how = `${operationText(one.op)} and ${operationText(other.op)} both have revision ${revision}`;
-    strays.push({ code: 'Revision given twice', how });
+    strays.push({ code: 'Revision given twice', ops: [one.op, other.op], how });
   }
   return { revisions, strays };
 }
@@ -93,11 +95,11 @@ function againstTime(calls: readonly RangeCall[]): readonly Violation[] {
     }
     if (newest !== undefined && revisionBefore(call) < (newest.revision ?? 0)) {
       const how = `${operationText(op)} got revision ${revision}, after ${operationText(newest.op)} had got ${newest.revision}`;
-      found.push({ code: 'Revision went back', how });
+      found.push({ code: 'Revision went back', ops: [newest.op, op], how });
     }
     if (compaction !== undefined && op.f !== 'compact' && at !== null && at < (compaction.at ?? 0)) {
       const how = `${operationText(op)} read revision ${at}, after ${operationText(compaction.op)} had removed all before ${compaction.at}`;
-      found.push({ code: 'Read of a compacted revision', how });
+      found.push({ code: 'Read of a compacted revision', ops: [compaction.op, op], how });
     }
   }
   return found;
@@ -113,6 +115,7 @@ function wrongGuards(calls: readonly RangeCall[]): readonly Violation[] {
     const outcome = isRefused ? 'was refused, although no' : 'wrote, although a';
     return {
       code: 'Wrong comparison',
+      ops: [op],
       how: `${operationText(op)} ${outcome} key that it read was newer than revision ${since}`,
     };
   });
@@ -136,6 +139,7 @@ function wrongStates(calls: readonly RangeCall[], revisions: Revisions): readonl
     if (byKey.size < entries.length || entries.some(([key]) => !isIn(key, range)))
       found.push({
         code: 'Wrong range',
+        ops: [call.op],
         how: `${operationText(call.op)} returned a key twice, or one outside its range`,
       });
     for (const key of keysIn(range)) facts[key]?.push({ revision, entry: byKey.get(key), call, isWritten: false });
@@ -163,7 +167,11 @@ function wrongChange(key: number, facts: readonly Fact[], mayBeDeleted: boolean)
             ? 'Key from another revision'
             : 'Value from another revision';
       const earlier = before === undefined ? 'it was written later' : `it ${factText(before)}`;
-      return { code, how: `key ${key} ${factText(fact)}, but ${earlier}` };
+      return {
+        code,
+        ops: [(before ?? fact).call.op, fact.call.op],
+        how: `key ${key} ${factText(fact)}, but ${earlier}`,
+      };
     }
     before = fact;
   }

@@ -21,6 +21,8 @@ export type Cause = Readonly<{
   errors: readonly string[];
   /** The function in which the node has crashed; absent: none is known. */
   crashedIn?: string;
+  /** The node that has failed, and when; absent: the cause is no single node, or has no time. */
+  failed?: Readonly<{ node: string; atMs: number }>;
   /** The findings that only follow from it. */
   consequences: readonly RuleResult[];
 }>;
@@ -81,6 +83,7 @@ export function causeOf(
         : `${head}: ${quoted(quote, Math.max(quoteMin, sentenceLength - head.length))}`,
     faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
     ...(crashedIn !== null && { crashedIn }),
+    ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
     errors: moment === null ? [] : serverErrors(moment, logs),
     consequences: findings.filter(
       (one) =>
