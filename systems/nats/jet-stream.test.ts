@@ -8,7 +8,7 @@ import { NatsClient } from './nats-client.ts';
 /** A consumer: its node, its number of messages, and how many of them it delivers before the connection ends (default: all). */
 type Consumer = Readonly<{ node: string; count: number; delivered?: number; distinct?: number }>;
 
-/** A stream that `leader` leads. The server creates these consumers in turn. Their messages count from 0, and start over at `distinct`. */
+/** A stream that `leader` leads. The server creates these consumers in turn. Their messages count from 0, and start over at `distinct`. The message 1 has a header. */
 async function streamWith(
   consumers: readonly Consumer[],
   leader: string | null = 'n1',
@@ -17,6 +17,11 @@ async function streamWith(
   const server = createServer((socket) => {
     const send = (subject: string, text: string): boolean =>
       socket.write(`MSG ${subject} 1 ${text.length}\r\n${text}\r\n`);
+    const deliver = (text: string): boolean => {
+      const head = `NATS/1.0\r\nNats-Msg-Id: ${text}\r\n\r\n`;
+      const sizes = `${head.length} ${head.length + text.length}`;
+      return text === '1' ? socket.write(`HMSG set 1 ${sizes}\r\n${head}${text}\r\n`) : send('set', text);
+    };
     let consumer: Consumer | undefined;
     const lines = createInterface({ input: socket }).on('error', () => undefined);
     lines.on('line', (line) => {
@@ -32,7 +37,7 @@ async function streamWith(
       }
       if (verb === 'SUB' && subject.startsWith('_DELIVER')) {
         for (let at = 0; at < (consumer?.delivered ?? consumer?.count ?? 0); at++)
-          send('set', String(at % (consumer?.distinct ?? Infinity)));
+          deliver(String(at % (consumer?.distinct ?? Infinity)));
         socket.end();
       }
     });

@@ -15,3 +15,7 @@ export function messageIn(received: Buffer): Answer<string> | null {
   if (received.length < end + newline.length) return null;
   return { id: subject, answer: received.toString('utf8', start, end), bytes: end + newline.length };
 }
+
+export function withoutHeaders(text: string): string {
+  return text.replace(/^NATS\/1\.0.*?\r\n\r\n/s, '');
+}

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { DefiniteFailure, TcpConnection } from '#definitions';
-import { messageIn, newline } from './message.ts';
+import { messageIn, newline, withoutHeaders } from './message.ts';
 
 const clientPort = 4222;
 
@@ -29,7 +29,7 @@ export class NatsClient {
       const delivery = found === null ? undefined : deliveries.get(found.id);
       if (found === null || delivery === undefined) return found;
       // Only the last message ends the wait.
-      return delivery.texts.push(found.answer) < delivery.count ? { ...found, id: 'more' } : found;
+      return delivery.texts.push(withoutHeaders(found.answer)) < delivery.count ? { ...found, id: 'more' } : found;
     });
     const client = new NatsClient(connection, deliveries);
     const options = JSON.stringify({ verbose: false, pedantic: false, headers: true, no_responders: true });
