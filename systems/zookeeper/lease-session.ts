@@ -26,9 +26,10 @@ export async function leaseSession({ address, port }: ClusterNode): Promise<Sess
     return ZooKeeperClient.connect(address, port, { timeoutMs, ticket: found.data.toString() });
   };
 
-  const use = async (f: string, request: LeaseRequest): Promise<LeaseAnswer> => {
+  const use = async (f: string, request: LeaseRequest, operation: number): Promise<LeaseAnswer> => {
     const own = await open(f, request);
     resumed = own;
+    own.numberRequestsFor(operation);
     try {
       await change(own, f, request);
       return { lease: request.lease, isGone: false };
@@ -42,8 +43,8 @@ export async function leaseSession({ address, port }: ClusterNode): Promise<Sess
       client.close();
       resumed?.close();
     },
-    perform: (f, request: LeaseRequest) =>
-      f === 'read' ? heldKeys(client) : inTurn(request.lease, () => use(f, request)),
+    perform: (f, request: LeaseRequest, _key, { id } = { id: 0 }) =>
+      f === 'read' ? heldKeys(client) : inTurn(request.lease, () => use(f, request, id)),
   };
 }
 
