@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeWhole } from './write-whole.mjs';
 
 // Bundles the sources into `dist`, for the package and for the command in a checkout. Plain JavaScript, because it runs on
 // whatever Node installs the package.
@@ -164,8 +165,13 @@ export async function makeBundles() {
   removeOldChunks(current);
   writeWhole(join(dist, '.npmignore'), staleBundles(current).join('\n'));
   writeWhole(join(dist, 'third-party-licenses.txt'), licensesOf(Array.from(packages, String).toSorted()));
-  writeWhole(join(dist, 'commit.json'), `${JSON.stringify({ commit: commit() })}\n`);
+  recordCommit();
   writeWhole(recordFile, JSON.stringify(changeTimes(sources, startedMs)));
+}
+
+/** Records the commit of the checkout. It can change while the sources stay the same. */
+export function recordCommit() {
+  writeWhole(join(dist, 'commit.json'), `${JSON.stringify({ commit: commit() })}\n`);
 }
 
 /** The licenses of the npm packages in the bundles. */
@@ -198,14 +204,6 @@ function changeTimes(sources, startedMs) {
       return [path, ctimeMs > startedMs - clockTickMs ? 0 : ctimeMs];
     }),
   );
-}
-
-/** Writes atomically: readers see the old or the new file, never a partial one. */
-function writeWhole(path, contents) {
-  mkdirSync(dirname(path), { recursive: true });
-  const partial = `${path}.${process.pid}`;
-  writeFileSync(partial, contents);
-  renameSync(partial, path);
 }
 
 function removeOldChunks(current) {

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensureInstalled } from './ensure-installed.mjs';
@@ -13,8 +13,6 @@ if (out === null) {
   process.exit(254);
 }
 await ensureInstalled();
-// `prepare` then builds anew. `dist` stays, because commands of this checkout may be running.
-rmSync(join(projectRoot, 'dist/sources.json'), { force: true });
 const status = await runProgram('npm', ['pack', '--loglevel=error', '--pack-destination', out]);
 const { name, version } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'));
 if (status === 0) console.log(join(out, `${name}-${version}.tgz`));

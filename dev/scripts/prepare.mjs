@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { areBundlesFresh, makeBundles } from './bundle.mjs';
+import { areBundlesFresh, makeBundles, recordCommit } from './bundle.mjs';
 import { makeDeclarations } from './declarations.mjs';
 import { projectRoot } from './run-program.mjs';
 
@@ -8,6 +8,7 @@ import { projectRoot } from './run-program.mjs';
 // git URL. An installation without development packages lacks the build tools.
 
 if (existsSync(join(projectRoot, 'node_modules', 'rolldown'))) {
-  if (!areBundlesFresh()) await makeBundles();
+  if (areBundlesFresh()) recordCommit();
+  else await makeBundles();
   makeDeclarations();
 }

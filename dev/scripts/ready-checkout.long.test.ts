@@ -1,6 +1,16 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
@@ -40,6 +50,23 @@ test('a command runs the current sources, and rebuilds bundles only when a sourc
   expect(await run('use.mjs')).toContain('The library in dist is older than the sources of this checkout.');
   expect(await run('bin/ballotproof.mjs', 'list')).toMatch(/^edited /);
   expect(await run('use.mjs')).toBe('function');
+});
+
+test('packing leaves `dist` alone, which other commands are reading, and drops the types of removed sources', async () => {
+  const dist = join(checkout, 'dist');
+  const changeTimes = (): ReadonlyMap<string, number> => {
+    const names = ['.', ...readdirSync(dist, { recursive: true, encoding: 'utf8' })];
+    return new Map(names.map((name) => [name, statSync(join(dist, name)).ctimeMs]));
+  };
+  const removed = join(dist, 'types/removed.d.ts');
+  mkdirSync(dirname(removed), { recursive: true });
+  writeFileSync(removed, '');
+  await run('dev/scripts/prepare.mjs');
+  const before = changeTimes();
+  expect(before.has('types/checker/index.d.ts')).toBe(true);
+  expect(before.has('types/removed.d.ts')).toBe(false);
+  expect(await run('dev/scripts/pack.mjs')).toMatch(/\.tgz$/);
+  expect(changeTimes()).toEqual(before);
 });
 
 /** Runs a program of the checkout and returns its output. */
