@@ -154,6 +154,19 @@ export const deposed: Episode = (dealer, top) => {
 export const blackout: Episode = (dealer) =>
   dealer.has('power') ? [{ plan: dealer.fault('power', dealer.nodes), healAfterMs: dealer.ms(1 / 20, 1 / 2) }] : null;
 
+/**
+ * All nodes crash while they store a write, so none can repair another. They recover, take some writes and crash again, because a
+ * recovery that has left a file damaged shows only at the next one.
+ */
+export const outages: Episode = (dealer) => {
+  if (!dealer.has('crash')) return null;
+  const downMs = dealer.ms(1 / 4, 1 / 2);
+  return Array.from({ length: dealer.rng.int(2, 4) }, (_, round): Move => {
+    const plan = dealer.fault(dealer.has('store') && dealer.chance(3 / 4) ? 'store' : 'crash', dealer.nodes);
+    return { plan, healAfterMs: downMs, ...(round > 0 && { gapMs: downMs, cue: dealer.cue(['write']) }) };
+  });
+};
+
 /** A node crashes while it stores a write, and comes back at once. */
 export const relapse: Episode = (dealer, top) => {
   if (!dealer.has('crash')) return null;

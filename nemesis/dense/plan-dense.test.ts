@@ -96,6 +96,16 @@ test('the clock of a leader that is away goes back, and stays wrong for longer t
     expect([away?.aim, (away?.untilWrites ?? 0) < (clock.untilWrites ?? 0)]).toEqual(['leader', true]);
 });
 
+test('all nodes crash several times in a row, and take a write in between', () => {
+  const steps = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => planned('partition,crash', 'any', { seed }));
+  const rounds = steps.flatMap((step, at) => (step.episode === 'outages' ? [steps.slice(at, at + 2)] : []));
+  expect(rounds.length).toBeGreaterThan(3);
+  for (const both of rounds) {
+    expect(both.map((step) => victimsOf(step).length)).toEqual([3, 3]);
+    expect([both[1]?.cue?.on, both[1]?.isOpening]).toEqual(['write', undefined]);
+  }
+});
+
 test('where power may fail, it also fails on all nodes at once, just after a write', () => {
   const isBlackout = (step: FaultStep): boolean =>
     step.isOpening === true && step.cue?.on === 'write' && victimsOf(step).length === 5;

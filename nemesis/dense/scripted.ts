@@ -6,6 +6,7 @@ import {
   type Episode,
   episodes,
   operate,
+  outages,
   relapse,
   reshuffle,
   straggler,
@@ -28,6 +29,7 @@ const scripted: Readonly<Record<string, Scripted>> = {
   reshuffle: { draw: reshuffle, shares: [2, 0], needs: 'members' },
   deposed: { draw: deposed, shares: [3, 0], needs: 'clock' },
   blackout: { draw: blackout, shares: [2, 2], needs: 'power' },
+  outages: { draw: outages, shares: [2, 0], needs: 'crash' },
   straggler: { draw: straggler, shares: [1, 1], needs: 'hold' },
   stutter: { draw: stutter, shares: [1, 1], needs: 'stall' },
 };
