@@ -2,8 +2,8 @@ import type { ResourceLimits } from 'node:worker_threads';
 
 const oldMinMb = 32;
 const youngMinMb = 16;
-/** Node's default for the young generation of a thread, independent of the old one. */
-const youngMaxMb = 192;
+/** A quarter of Node's default, which would add 200 MB to the peak of a long history. */
+const youngMaxMb = 48;
 
 /**
  * The limits of a thread with a heap of about `heapLimitBytes`: all of it for the old generation, and half as much for the young one.

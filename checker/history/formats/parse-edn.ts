@@ -2,6 +2,7 @@ import { InexactNumber } from '../inexact-number.ts';
 import { exactNumber } from './exact-number.ts';
 import { EndOfFile, MalformedForm, type Parsed, TextEnds } from './form-scanner.ts';
 import { printed } from './printed.ts';
+import { sharedPair } from './shared-pair.ts';
 
 const depthMax = 100;
 const denseKeysMax = 8;
@@ -70,6 +71,8 @@ class EdnParser {
         return this.#sequence(first);
       case '{':
         return this.#map();
+      case ':':
+        return this.#keyword();
       case '"':
         return this.#string();
       case '\\':
@@ -233,15 +236,27 @@ class EdnParser {
     return value;
   }
 
+  #keyword(): string {
+    const text = this.#text;
+    const start = this.at + 1;
+    let end = start;
+    let slot = 0;
+    for (; end < text.length && !endsWord(text.charCodeAt(end)); end += 1)
+      slot = (31 * slot + text.charCodeAt(end)) & (keywords.length - 1);
+    if (end === text.length && !this.#isComplete) throw new TextEnds();
+    if (end === start) throw new MalformedForm(this.at, 'the name of a keyword', ':');
+    this.at = end;
+    const known = keywords[slot] ?? '';
+    let same = 0;
+    while (same < known.length && known.charCodeAt(same) === text.charCodeAt(start + same)) same += 1;
+    return same === known.length && same === end - start ? known : (keywords[slot] = detached(text.slice(start, end)));
+  }
+
   #atom(): unknown {
-    const start = this.at;
     const word = this.#word();
     if (word === 'nil') return null;
     if (word === 'true' || word === 'false') return word === 'true';
-    if (beginsNumber.test(word)) return numberOf(word);
-    if (!word.startsWith(':')) return detached(word);
-    if (word.length < 2) throw new MalformedForm(start, 'the name of a keyword', word);
-    return sharedKeyword(word);
+    return beginsNumber.test(word) ? numberOf(word) : detached(word);
   }
 
   /** Reads up to the next whitespace or bracket. */
@@ -265,27 +280,8 @@ class EdnParser {
   }
 }
 
-/** Long histories repeat their keywords, and polls of logs their pairs of numbers. Sharing the recent ones saves a third of the memory. */
-const sharedMax = 4096;
-const keywords = new Map<string, string>();
-const pairs = Array.from<readonly unknown[] | undefined>({ length: sharedMax });
-
-function sharedKeyword(word: string): string {
-  const known = keywords.get(word);
-  if (known !== undefined) return known;
-  const name = detached(word.slice(1));
-  if (keywords.size < sharedMax && word.length <= 100) keywords.set(detached(word), name);
-  return name;
-}
-
-function sharedPair(first: unknown, second: unknown): readonly unknown[] {
-  if (typeof first !== 'number' || typeof second !== 'number') return [first, second];
-  const slot = (31 * first + second) & (sharedMax - 1);
-  const known = pairs[slot];
-  return Object.is(known?.[0], first) && Object.is(known?.[1], second) && known
-    ? known
-    : (pairs[slot] = [first, second]);
-}
+/** Long histories repeat a few keywords. These are the names of the recent ones, by a hash. */
+const keywords = Array.from({ length: 1024 }, () => '');
 
 function numberOf(word: string): number | bigint | InexactNumber {
   if (shortInteger.test(word)) return Number(word);

@@ -1,3 +1,5 @@
+import { sharedPair } from './shared-pair.ts';
+
 /** Deeper lists are left to `parseExactJson`. A transaction that reads a list has three levels. */
 const depthMax = 4;
 /** Whole numbers of this length are exact. */
@@ -119,7 +121,7 @@ export class PlainJsonScanner {
       : JSON.parse(this.#text.slice(start - 1, end + 1));
   }
 
-  #list(depth: number, used: number): unknown[] | undefined {
+  #list(depth: number, used: number): readonly unknown[] | undefined {
     const elements = this.#elements;
     this.at += 1;
     if (this.#skipCode(closeBracket)) return [];
@@ -127,7 +129,8 @@ export class PlainJsonScanner {
       const element = this.#value(depth, end);
       if (element === undefined) return undefined;
       elements[end++] = element;
-      if (this.#skipCode(closeBracket)) return end === used + 2 ? [elements[used], element] : elements.slice(used, end);
+      if (this.#skipCode(closeBracket))
+        return end === used + 2 ? sharedPair(elements[used], element) : elements.slice(used, end);
       if (!this.#skipCode(comma)) return undefined;
     }
   }
