@@ -150,7 +150,6 @@ export class ZooKeeperClient {
     this.#connection.close();
   }
 
-  /** The body of the answer; null: one of the `expected` errors, after which nothing has changed. */
   /**
    * Numbers the next requests apart from those of other operations. A server tells requests apart only by session and number, so it could
    * answer with the result of another connection of the session.
@@ -159,6 +158,7 @@ export class ZooKeeperClient {
     this.#requests = (operation % 2 ** 26) * 16;
   }
 
+  /** The body of the answer; null: one of the `expected` errors, after which nothing has changed. */
   async #ask(operation: number, request: readonly Buffer[], expected: readonly number[]): Promise<Buffer | null> {
     const id = ++this.#requests;
     const answer = await this.#connection.ask(id, bytes(Buffer.concat([int(id), int(operation), ...request])));
