@@ -33,6 +33,14 @@ test('the last episode runs alone, at the start, with many seeds', () => {
   expect(new Set(alone.map(({ one }) => one.seed)).size).toBeGreaterThan(20);
 });
 
+test('single faults are dropped before the seeds of the last episode are used up', () => {
+  const changes = [...smallerDense(plan, [14])].map(({ change }) => change);
+  const first = changes.findIndex((change) => change.startsWith('without'));
+  expect(changes[first]).toBe('without fault 15 of 15, kill n1');
+  expect(changes.slice(first).filter((change) => change.startsWith('only the last 3 ')).length).toBeGreaterThan(30);
+  expect(new Set(changes).size).toBe(changes.length);
+});
+
 test('without one fault, the others keep their anchors and their ends', () => {
   expect(withoutWindow(plan, 0).schedule[0]).toMatchObject({
     atMs: 100,

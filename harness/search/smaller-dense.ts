@@ -7,10 +7,12 @@ type Plans = Iterable<Smaller<RunPlan>>;
 
 /** An episode alone is a different run, and often fails only with some seeds. Each try is short. */
 const seeds = { ofEpisode: 40, ofTwo: 12, ofHalf: 3, ofStep: 4 } as const;
+/** The start and the final checks of a run take about as long as this many faults. */
+const startInFaults = 5;
 
 /**
- * Dense plans with fewer faults. First the run ends after the episode that caused the violation, which changes nothing before it. Then that
- * episode runs alone, and then it loses single faults. `blamed`: the places in the schedule of the faults that were the latest when an
+ * Dense plans with fewer faults. First the run ends after the episode that caused the violation, which changes nothing before it. Then, by
+ * turns, its last episodes run alone and it loses single faults. `blamed`: the places in the schedule of the faults that were the latest when an
  * operation of the violation ended.
  */
 export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
@@ -28,13 +30,39 @@ export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
     [starts.at(-2), seeds.ofTwo],
     [starts[Math.floor(starts.length / 2)], seeds.ofHalf],
   ] as const;
-  for (const [start = 0, tries] of tails) {
-    if (start > 0)
-      yield* withSeeds(`only the last ${count - start} of ${count} faults`, alone(plan, schedule.slice(start)), tries);
+  const ofTails = tails
+    .filter(([start = 0], place) => start > 0 && tails.findIndex(([other]) => other === start) === place)
+    .map(([start = 0, tries]) =>
+      withSeeds(`only the last ${count - start} of ${count} faults`, alone(plan, schedule.slice(start)), tries),
+    );
+  yield* takingTurns([...ofTails, withoutEach(plan)]);
+}
+
+/** The last faults come first, and with the same seed, because the run stays the same up to the missing one. */
+function* withoutEach(plan: RunPlan): Plans {
+  const { schedule } = plan;
+  for (let more = 0; more < (schedule.length === 1 ? 1 : seeds.ofStep); more++) {
+    for (const [place, step] of [...schedule.entries()].toReversed()) {
+      const change = `without fault ${place + 1} of ${schedule.length}, ${faultText(step.plan)}`;
+      yield withSeed(change, withoutWindow(plan, place), more);
+    }
   }
-  for (const [place, step] of [...schedule.entries()].toReversed()) {
-    const change = `without fault ${place + 1} of ${count}, ${faultText(step.plan)}`;
-    yield* withSeeds(change, withoutWindow(plan, place), count === 1 ? 1 : seeds.ofStep);
+}
+
+/** Gives each way about the same time, because only a try shows which one keeps the failure. */
+function* takingTurns(ways: readonly Plans[]): Plans {
+  const advance = (plans: Iterator<Smaller<RunPlan>, unknown>, spent: number) => {
+    const next = plans.next();
+    return next.done === true
+      ? []
+      : [{ plans, next: next.value, spent: spent + next.value.one.schedule.length + startInFaults }];
+  };
+  let waiting = ways.flatMap((way) => advance(way[Symbol.iterator](), 0));
+  for (;;) {
+    const [least, ...others] = waiting.toSorted((one, other) => one.spent - other.spent);
+    if (least === undefined) return;
+    yield least.next;
+    waiting = [...others, ...advance(least.plans, least.spent)];
   }
 }
 
@@ -54,7 +82,10 @@ function alone(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
 }
 
 function* withSeeds(change: string, plan: RunPlan, count: number): Plans {
-  yield { change, one: plan };
-  for (let seed = plan.seed + 1; seed < plan.seed + count; seed++)
-    yield { change: `${change}, with seed ${seed}`, one: { ...plan, seed } };
+  for (let more = 0; more < count; more++) yield withSeed(change, plan, more);
+}
+
+function withSeed(change: string, plan: RunPlan, more: number): Smaller<RunPlan> {
+  const seed = plan.seed + more;
+  return { change: more === 0 ? change : `${change}, with seed ${seed}`, one: { ...plan, seed } };
 }
