@@ -1,5 +1,6 @@
 /** The words with which runtimes end a program, and then the words that programs also log while they keep running. */
 const signs = [
+  /panicked at /,
   /\b(panic(ked)?|fatal|uncaught|unhandled|assert(ion)?|abort(ed)?|segmentation fault|sigsegv)\b/i,
   /^[\w.$]*(Error|Exception)(:| in thread)/,
   /error\b|exception\b/i,
@@ -12,4 +13,11 @@ const context = /^\s|^throw /;
 export function firstErrorLine(lines: readonly string[]): number {
   const found = signs.map((sign) => lines.findIndex((line) => sign.test(line) && !context.test(line)));
   return found.find((at) => at >= 0) ?? -1;
+}
+
+/** That line. One that ends in a colon, as those of Rust do, comes with the next, which has the message. */
+export function firstError(lines: readonly string[]): string | undefined {
+  const at = firstErrorLine(lines);
+  const line = lines[at];
+  return line?.endsWith(':') === true ? `${line} ${lines[at + 1]?.trim() ?? ''}`.trimEnd() : line;
 }

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { nemesisEvent } from './fault-windows.ts';
-import { firstErrorLine } from './first-error-line.ts';
+import { firstError } from './first-error-line.ts';
 import type { RunFacts } from './run-facts.ts';
 
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
@@ -47,8 +47,7 @@ function isStart(op: Op, node: string): boolean {
 }
 
 export function exitSentence({ node, status, logTail, startsAfter, hasFailedRead }: UnexpectedExit): string {
-  const lines = logTail.split('\n');
-  const error = lines[firstErrorLine(lines)];
+  const error = firstError(logTail.split('\n'));
   const quoted = error === undefined ? `last log line: ${lastLine(logTail)}` : `first error line: ${error}`;
   const excuse = hasFailedRead === true ? ', perhaps because it gave up a file that it could not read earlier' : '';
   return `${node} ${startsAfter === undefined ? 'ended by itself' : `cannot start after ${startsAfter}`} (${status})${excuse}; ${quoted}`;

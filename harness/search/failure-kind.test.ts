@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
-import { failureKind } from './failure-kind.ts';
+import { failureKind, unknownKind } from './failure-kind.ts';
 
 function crash(node: string, logTail: string): string {
   const unexpectedExits = [{ node, status: 'exited with status 2', exit: { code: 2 }, logTail }];
@@ -24,4 +24,13 @@ test('crashes are told apart by the words of their error line', () => {
   expect(crash('n1', '{"level":"panic","msg":"no snapshot"}')).not.toBe(
     crash('n1', '{"level":"panic","msg":"short log"}'),
   );
+});
+
+test('an unknown run is named by the first rule that no other run can make up for', () => {
+  const finding = { verdict: 'unknown', sentence: '', exitStatus: 2 } as const;
+  const idle = { ...finding, row: 'an action that never succeeded', subject: 'fault:transfer' };
+  expect(unknownKind({ findings: [idle, { ...finding, row: 'a log was not searched' }] })).toBe(
+    'a log was not searched',
+  );
+  expect(unknownKind({ findings: [idle] })).toBe('');
 });

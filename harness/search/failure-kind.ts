@@ -1,4 +1,4 @@
-import { firstErrorLine } from '../judge/first-error-line.ts';
+import { firstError } from '../judge/first-error-line.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { isCrash } from '../judge/node-exits.ts';
 
@@ -10,7 +10,7 @@ export function failureKind({ facts }: Pick<Judgement, 'facts'>): string {
   if (facts.verdicts.some(({ verdict }) => verdict.kind === 'invalid')) return anomalyName({ facts }) ?? '';
   const lines = facts.unexpectedExits.find((exit) => isCrash(exit, facts))?.logTail.split('\n') ?? [];
   // Lines of logs have times, ids and addresses, often between quotes or brackets.
-  const words = facts.alarms.length > 0 ? null : lines[firstErrorLine(lines)]?.match(/\b[a-z]+\b/gi);
+  const words = facts.alarms.length > 0 ? null : firstError(lines)?.match(/\b[a-z]+\b/gi);
   return (words ?? []).filter((word) => !/^[a-f]+$/i.test(word)).join(' ');
 }
 

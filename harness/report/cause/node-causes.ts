@@ -2,7 +2,7 @@
 import type { Op } from '#checker';
 import type { Fault } from '#interfaces';
 import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
-import { firstErrorLine } from '../../judge/first-error-line.ts';
+import { firstError } from '../../judge/first-error-line.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
 import { gravityOf, nodeNoun } from './fault-phrase.ts';
 import { type Moment, momentAt } from './moment.ts';
@@ -43,7 +43,7 @@ const isUsualError =
 export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: Course): Trouble {
   const { node, status, logTail, atNs, startsAfter } = exit;
   const lines = logTail.trim().split('\n');
-  const quote = gistOfLine(lines[firstErrorLine(lines)] ?? lines.at(-1) ?? '');
+  const quote = gistOfLine(firstError(lines) ?? lines.at(-1) ?? '');
   const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
   if (startsAfter !== undefined)
     return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment, namesFault: true };
