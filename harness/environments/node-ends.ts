@@ -5,10 +5,10 @@ import type { NodeLog } from './node-log.ts';
 
 export type End = Pick<UnexpectedExit, 'exit' | 'status'>;
 
-/** One start of a node. `end` is null while it runs. `recovery`, until it is ready: what it recovers from, and where its log begins. */
+/** One start of a node. `end` is null while it runs. `recovery`, until it is ready: what it recovers from. */
 export type Incarnation = {
   askedEnd: AskedEnd;
-  recovery: Readonly<{ from: string; logBytes: number }> | null;
+  recovery: string | null;
   end: End | null;
   /** The report of the first crash of another process than the main one. */
   crash?: Promise<void>;
@@ -59,7 +59,7 @@ export class NodeEnds {
 
   async report(end: End, recovery: Incarnation['recovery']): Promise<void> {
     const { node, log } = this.#parts;
-    const logTail = await log.tail(recovery?.logBytes);
-    this.#parts.onUnexpectedExit({ node, ...end, ...(recovery !== null && { startsAfter: recovery.from }), logTail });
+    const logTail = await log.tail();
+    this.#parts.onUnexpectedExit({ node, ...end, ...(recovery !== null && { startsAfter: recovery }), logTail });
   }
 }

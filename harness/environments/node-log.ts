@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { NodeOutput, System } from '#interfaces';
 import type { NodeDriver } from './drivers.ts';
@@ -13,6 +14,7 @@ export class NodeLog {
   readonly #driver: NodeDriver;
   readonly #system: Pick<System, 'claims'>;
   readonly #output = new OutputByLife();
+  #startBytes = 0;
 
   constructor(driver: NodeDriver, system: Pick<System, 'claims'>) {
     this.#driver = driver;
@@ -23,7 +25,15 @@ export class NodeLog {
     return this.#output.lives;
   }
 
-  tail(fromBytes = 0): Promise<string> {
+  /** Call it just before the node starts. */
+  noteStart(): void {
+    this.isSaved = false;
+    this.#startBytes = statSync(this.#driver.files.log, { throwIfNoEntry: false })?.size ?? 0;
+  }
+
+  /** Saves the log, and returns its last lines. Those that were saved before the latest start do not explain its end, and are left out. */
+  tail(): Promise<string> {
+    const fromBytes = this.#startBytes;
     const tail = this.reading.then(() => savedLogTail(this.#driver, fromBytes));
     this.reading = tail;
     return tail;

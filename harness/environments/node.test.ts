@@ -21,7 +21,7 @@ const never = new AbortController().signal;
 /** Ends a node under a full disk with `exit`, and lets it recover. Returns the unexpected exits. */
 async function exitsAfter(
   exit: Exit,
-  { startsAgain }: Readonly<{ startsAgain: boolean }>,
+  { startsAgain, recovers = true }: Readonly<{ startsAgain: boolean; recovers?: boolean }>,
 ): Promise<readonly unknown[]> {
   const directory = mkdtempSync(join(tmpdir(), 'node-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -44,8 +44,14 @@ async function exitsAfter(
   node.expectEnd(fault, true);
   first.resolve(exit);
   await expect.poll(() => node.isRunning).toBe(false);
-  await node.recover({ fault, from: 'a full disk', timeoutMs: 1000 }, never).catch(() => undefined);
+  const started = recovers ? node.recover({ fault, from: 'a full disk', timeoutMs: 1000 }, never) : restart(node);
+  await started.catch(() => undefined);
   return exits;
+}
+
+function restart(node: Node): Promise<void> {
+  node.expectEnd(fault, false);
+  return node.start(1000, never);
 }
 
 test('a fault excuses an error, but no segmentation fault', async () => {
@@ -56,5 +62,11 @@ test('a fault excuses an error, but no segmentation fault', async () => {
 test('a fault does not excuse the start after it, whose own log is quoted', async () => {
   expect(await exitsAfter({ code: 1 }, { startsAgain: false })).toMatchObject([
     { exit: { code: 3 }, startsAfter: 'a full disk', logTail: '1 starts are left' },
+  ]);
+});
+
+test('the end of any other start is not explained by the lines of the one before', async () => {
+  expect(await exitsAfter({ code: 1 }, { startsAgain: false, recovers: false })).toMatchObject([
+    { exit: { code: 3 }, logTail: '1 starts are left' },
   ]);
 });

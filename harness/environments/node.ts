@@ -21,7 +21,6 @@ import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from '../inj
 import { Upkeep } from '../injectors/upkeep.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { exitText, isMissingProgram } from './exit.ts';
-import { logSizeBytes } from './log-file.ts';
 import { type End, type Incarnation, NodeEnds } from './node-ends.ts';
 import { NodeLog } from './node-log.ts';
 
@@ -207,7 +206,7 @@ export class Node implements FaultyNode, StatedNode {
       this.expectEnd(fault, false);
     }
     await this.#log.tail();
-    this.#recovery = { from, logBytes: await logSizeBytes(this.driver.files.log).catch(() => 0) };
+    this.#recovery = from;
     try {
       await this.start(timeoutMs, signal);
     } finally {
@@ -353,7 +352,7 @@ export class Node implements FaultyNode, StatedNode {
     await this.#waitForEnd(endTimeoutMs);
     await this.disk?.requireMounted?.();
     if (this.hasStarted) await this.#log.saveOutput(as === 'restart' ? as : 'replacement');
-    this.#log.isSaved = false;
+    this.#log.noteStart();
     const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     this.upkeep.noteStart();
@@ -379,7 +378,7 @@ export class Node implements FaultyNode, StatedNode {
     current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;
     const { recovery } = current;
     if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))
-      this.#parts.onDeviation(`the shell of ${this.node} could not run its program after ${recovery.from}`);
+      this.#parts.onDeviation(`the shell of ${this.node} could not run its program after ${recovery}`);
     await this.#ends.report(end, recovery);
     const { restartTimeoutMs } = this.driver;
     if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
