@@ -18,7 +18,7 @@ type Scripted = Readonly<{ draw: Episode; shares: readonly [number, number]; nee
 
 /** The episodes that were written by hand. Those with the most ways to go come more often. */
 const scripted: Readonly<Record<string, Scripted>> = {
-  chase: { draw: episodes.chase, shares: [2, 0] },
+  chase: { draw: episodes.chase, shares: [4, 0] },
   witness: { draw: episodes.witness, shares: [4, 0] },
   laggard: { draw: episodes.laggard, shares: [1, 0] },
   flicker: { draw: episodes.flicker, shares: [1, 0] },
