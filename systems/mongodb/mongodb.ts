@@ -30,6 +30,7 @@ export const mongodbBasics: Omit<SystemDefinition, 'ready' | 'workloads'> = {
 export const mongodb: SystemDefinition = defineSystem({
   ...mongodbBasics,
   nodes: 3,
+  hunt: { faults: ['power', 'error'] },
   command: (at) => memberCommand(setOf(at)),
   ready: (at) => joinSet(at, setOf(at)),
   prepare: createCollections,

@@ -44,7 +44,11 @@ export function serverCommand(options: readonly string[] = []): string {
     'deadlock_timeout=10ms',
     ...options,
   ];
-  return `exec $as postgres -D ${dataDirectory} ${settings.map((each) => `-c "${each}"`).join(' ')}`;
+  return [
+    // After a crash during its start the lock file may be empty, and the server leaves its removal to the operator.
+    `rm -f ${dataDirectory}/postmaster.pid`,
+    `exec $as postgres -D ${dataDirectory} ${settings.map((each) => `-c "${each}"`).join(' ')}`,
+  ].join('\n');
 }
 
 /** Accepts every client in the run's network. */
@@ -58,7 +62,8 @@ export const postgres: SystemDefinition = defineSystem({
   nodes: 1,
   settings: { isolation: 'serializable' },
   choices: { isolation: Object.keys(isolationLevels) },
-  hunt: { settings: { isolation: Object.keys(isolationLevels) } }, // each is held to its own promise
+  // Each level is held to its own promise.
+  hunt: { faults: ['power', 'error'], settings: { isolation: Object.keys(isolationLevels) } },
   promises: ({ isolation = '' }) => isolationLevels[isolation] ?? 'serializable',
   // A transaction takes about a millisecond. At a lower rate, few of them overlap on an idle machine.
   load: { concurrency: '20', rate: '1000', lists: { keysInUse: 3, appendsPerKey: 64, microsMax: 4 } },
