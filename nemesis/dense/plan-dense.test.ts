@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { cardinalityFamily } from '#quorums';
-import { plannedWords } from '../fault-plan.ts';
+import { plannedKind, plannedWords } from '../fault-plan.ts';
 import { parseFaultSpecs } from '../fault-spec.ts';
 import { type FaultStep, planSchedule } from '../schedule.ts';
 import { parseWhen } from './cue.ts';
@@ -104,6 +104,12 @@ test('all nodes crash several times in a row, and take a write in between', () =
     expect(both.map((step) => victimsOf(step).length)).toEqual([3, 3]);
     expect([both[1]?.cue?.on, both[1]?.isOpening]).toEqual(['write', undefined]);
   }
+});
+
+test('a fault of connections is followed by writes, so that it has data to hold', () => {
+  const steps = planned('partition,connection', 'any').filter(({ plan }) => plannedKind(plan) === 'connection');
+  expect(steps.length).toBeGreaterThan(10);
+  for (const { burst } of steps) expect(burst).toEqual({ writes: expect.any(Number) });
 });
 
 test('where power may fail, it also fails on all nodes at once, just after a write', () => {
