@@ -15,7 +15,7 @@ export function firstErrorLine(lines: readonly string[]): number {
   return found.find((at) => at >= 0) ?? -1;
 }
 
-/** That line. One that ends in a colon, as those of Rust do, comes with the next, which has the message. */
+/** Returns the text of that line. If it ends in a colon, as in Rust, the next line has the message and is added. */
 export function firstError(lines: readonly string[]): string | undefined {
   const at = firstErrorLine(lines);
   const line = lines[at];
