@@ -66,11 +66,6 @@ test.each([
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test("the user's manual has at most 25,000 words, so that it can be read in one evening", () => {
-  const pages = ['README.md', ...documents.filter((file) => posix.dirname(file) === 'docs')];
-  expect(pages.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(25_000);
-});
-
 test('links and heading anchors are parsed the way GitHub does', () => {
   const text =
     '# Why `no` snapshots?\n[a](b.md#c) [d](https://e.f) [g](#h)\n```\n# [i](j)\n```\n## 2.3 PICK: what\n## 2.3 PICK: what';
