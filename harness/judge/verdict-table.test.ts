@@ -197,7 +197,7 @@ const cases: readonly Case[] = [
     { alarms: [{ node: 'n2', message: 'two values may have been chosen in instance 7' }] },
     'invalid',
     1,
-    'n2 raised an alarm and stopped: two values may have been chosen in instance 7',
+    'n2 raised an alarm: two values may have been chosen in instance 7',
   ],
   [
     'crash of a node',

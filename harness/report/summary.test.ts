@@ -51,7 +51,7 @@ test('link delays are reported', () => {
 
 test('a violation comes first, even if evidence is missing', () => {
   const convicted = text({ final: null, alarms: [{ node: 'n2', message: 'two values' }] });
-  expect(convicted).toMatch(/^INVALID: n2 raised an alarm and stopped: two values\n/);
+  expect(convicted).toMatch(/^INVALID: n2 raised an alarm: two values\n/);
   expect(convicted).toContain('Consequences\n  - the run ended before the final reads');
 });
 

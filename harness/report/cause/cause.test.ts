@@ -132,6 +132,22 @@ test('a cluster that takes no write is placed at its last one, with the error th
   );
 });
 
+test('a quorum that takes no write is quoted with its own error, not with that of a node that is cut off', () => {
+  const stop = { forMs: 20_000, attempts: 2, nodes: ['n2', 'n3'], lastError: '', faults: [], doubt: null };
+  const { sentence } = causeIn({
+    answers: [
+      [1, 'n2'],
+      [5, 'n3', 'waiting for the primary'],
+      [20, 'n2', 'waiting for the primary'],
+      [21, 'n1', 'too few replicas'],
+      [22, 'n1', 'too few replicas'],
+      [23, 'n1', 'too few replicas'],
+    ],
+    outages: { stop, withoutWrites: null, silentNodes: [], isSimulated: true },
+  });
+  expect(sentence).toMatch(/^n2, n3 took no write for 20 s.*: waiting for the primary$/);
+});
+
 test('a violation names the gravest fault of its time, and the rare errors in the logs', () => {
   const verdict = { kind: 'invalid', evidence: ['x'], anomaly: 'Replicas differ: x.', spanMs: [4000, 8000] } as const;
   const cause = causeIn({

@@ -130,7 +130,11 @@ function troubleOf(
   if (stop !== undefined && hasRow('no write during')) {
     const stopped = course.ops.findIndex(({ f }) => f === 'progress');
     const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up and connected, and should suffice`;
-    const trouble = writeTrouble(what, { ...course, ops: course.ops.slice(0, stopped) }, isWrite);
+    // A node that is cut off is right to refuse writes, so its errors explain nothing.
+    const ops = course.ops
+      .slice(0, stopped)
+      .filter(({ type, node = '', answeredBy = node }) => type === 'ok' || stop.nodes.includes(answeredBy));
+    const trouble = writeTrouble(what, { ...course, ops }, isWrite);
     const toMs = (course.ops[stopped]?.timeNs ?? 0) / 1e6;
     return {
       ...trouble,
