@@ -98,6 +98,12 @@ test('a crash shows its first error line, and not an earlier error or one of the
   expect(logs?.openAtMs).toBe(5000);
 });
 
+test('a panic in Rust is quoted with its message, which is on the next line', () => {
+  const node = logged('n1', [[5010, "thread 'main' panicked at src/log.rs:7:9:\nthe index is behind\n"]]);
+  const exits = [{ node: 'n1', atNs: 5e9, status: 'exited with status 101', logTail: '' }];
+  expect(pageLogs([node], { events: [], exits })?.crashes[0]).toMatch(/src\/log.rs:7:9: the index is behind$/);
+});
+
 test.each([
   [['throw new Error("x");', '^', 'Error: x', '    at main'], 2],
   [['Traceback (most recent call last):', '  raise ValueError()', 'ValueError: x'], 2],

@@ -1,6 +1,6 @@
 import { orElse } from '#foundation';
 import type { CollectedNode, UnexpectedExit } from '#interfaces';
-import { firstErrorLine } from '../../judge/first-error-line.ts';
+import { firstError, firstErrorLine } from '../../judge/first-error-line.ts';
 import type { LogEvent } from './log-events.ts';
 import { LogLines, lineBytesMax } from './log-lines.ts';
 
@@ -148,7 +148,7 @@ function crashOf({ node, status, atNs, logTail }: Crash, log: LogLines | null): 
     : logTail.trimEnd().split('\n');
   const error = firstErrorLine(lines);
   if (error >= 0)
-    return { atMs, line: isTimed ? from + error : end, text: `${what} First error line: ${lines[error]}` };
+    return { atMs, line: isTimed ? from + error : end, text: `${what} First error line: ${firstError(lines)}` };
   const last = logTail.trimEnd().split('\n').at(-1) ?? '';
   return { atMs, line: end, text: `${what} ${last === '' ? 'It logged nothing.' : `Last log line: ${last}`}` };
 }
