@@ -45,7 +45,7 @@ export { highestOffset, messagesOf, offsetAfter, pollAnswer } from './log/poll-a
 export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
-export { assertionGoals, isFailedAssertion } from './oracles/assertions-hold.ts';
+export { assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
 export type {
   AssertionGap,

@@ -1,5 +1,6 @@
 export { loadSetUp, plannedSetUp, type SetUpOptions, setUpOptions, workOfSetUp } from './antithesis/set-up-system.ts';
 export { type CheckedClaims, checkRunClaims } from './audit/check-run-claims.ts';
+export { logPattern } from './audit/log-pattern.ts';
 export { checkClaims } from './claims/check-claims.ts';
 export type { ClaimFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';

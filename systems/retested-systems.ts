@@ -1,12 +1,15 @@
 import { realpathSync } from 'node:fs';
+import { isFailedAssertion } from '#checker';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
-import { runFiles } from '#harness/run';
+import type { Judgement } from '#harness/judge';
+import { type RunFiles, readJson, readObservations, runFiles } from '#harness/run';
 import { isSupervised } from '#harness/runner';
 import type { ChangedSystem, RepeatableRun } from '#harness/search';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { readRun } from './read-run.ts';
 import { repeatableDefinedRun } from './repeatable-runs.ts';
+import { retestedPlan, type StoredFailure } from './retested-plan.ts';
 
 /** The options that name a new program. `set`: `key=value` each. */
 export type SystemChange = Readonly<{ system?: string; set?: readonly string[]; image?: string }>;
@@ -26,12 +29,10 @@ export async function retestedSystems(
   const oldSource = given === undefined ? find() : orElse(find, given);
   const source = given ?? oldSource;
   const asked = { environment: plan.environment, set, ...(image !== undefined && { image }) };
-  const named = (await plannedSystem(plan, source)).plan(asked, plan.scenario).own.system;
-  const fields = {
-    name: named.name,
-    set: { ...plan.system.set, ...named.set },
-    image: named.image ?? plan.system.image,
-  };
+  const { own, consistency, delivery } = (await plannedSystem(plan, source)).plan(asked, plan.scenario);
+  const named = own.system;
+  const now = { system: named, consistency, delivery };
+  const failure = storedFailure(stored.files);
   const repeatable = (from: string): RepeatableRun => repeatableDefinedRun({ ...stored, plan }, from);
   const { open } = repeatable(source);
   const changes = [
@@ -43,8 +44,18 @@ export async function retestedSystems(
   return {
     run: repeatable(oldSource),
     changed: {
-      open: (one) => open({ ...one, system: { ...(one as DefinedRunPlan).system, ...fields } } as DefinedRunPlan),
+      open: (one) => open(retestedPlan(one as DefinedRunPlan, now, failure)),
       changes,
     },
+  };
+}
+
+function storedFailure(files: RunFiles): StoredFailure {
+  const { alarms = [], verdicts = [] } = (readJson(files.results) as Partial<Judgement> | undefined)?.facts ?? {};
+  const assertions = readObservations(files)?.records?.assertions ?? [];
+  return {
+    alarms,
+    assertions: assertions.filter(isFailedAssertion).map(({ message }) => message),
+    isOfHistory: verdicts[0]?.verdict.kind === 'invalid',
   };
 }

@@ -1,6 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
 
@@ -17,3 +20,21 @@ test.each([
   );
   expect([status, stdout, stderr.trimEnd().split('\n')]).toEqual([254, '', [expect.stringMatching(line)]]);
 });
+
+test('an alarm that a node raises only after a restart is shown', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'check-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const server = join(examples, 'my-kv/server.py');
+  const definition = [
+    `process: test -e {data}/old && echo "torn page"; touch {data}/old; exec python3 ${server} {node} {port} {nodes} {data}`,
+    'nodes: 1',
+    'alarms: [torn page]',
+    'register:',
+    '  read: GET /kv/{key}',
+    '  write: PUT /kv/{key} {value}',
+  ];
+  writeFileSync(join(folder, 'kv.yaml'), definition.join('\n'));
+  const options = ['--environment', 'process', '--store', folder];
+  const { status, stdout } = await startBallotproof('systems', 'check', join(folder, 'kv.yaml'), ...options).ended;
+  expect([status, stdout]).toEqual([1, expect.stringContaining('INVALID  n1 raised an alarm: torn page')]);
+}, 120_000);

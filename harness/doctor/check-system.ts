@@ -11,6 +11,7 @@ import { WarmUp } from '../run/warm-up.ts';
 import type { RunWorkload } from '../run/workloads.ts';
 import { type CheckFinding, cutFinding, operationFindings } from './check-findings.ts';
 import { cutRequest } from './cut-request.ts';
+import { nodeFailures } from './node-failures.ts';
 
 export type SystemCheck = Readonly<{
   test: PlannedTest;
@@ -34,7 +35,14 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   await using cluster = await environment.start(test.system, { runId, directory, seed: test.plan.seed }, signal);
   const { lost = new AbortController().signal } = cluster;
   const tell: SystemCheck['tell'] = (finding) => void (lost.aborted || check.tell(finding));
-  await checkCluster({ ...check, tell }, cluster, AbortSignal.any([signal, lost])).finally(() => lost.throwIfAborted());
+  const either = AbortSignal.any([signal, lost]);
+  try {
+    await checkCluster({ ...check, tell }, cluster, either);
+    for (const failure of await nodeFailures(cluster, { profile: test.profile, directory }, either))
+      tell({ kind: 'violation', text: `${failure} (while the nodes were killed one at a time)` });
+  } finally {
+    lost.throwIfAborted();
+  }
 }
 
 async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortSignal): Promise<void> {

@@ -11,5 +11,6 @@ export type { CheckFinding } from './check-findings.ts';
 export { checkMachine } from './check-machine.ts';
 export { checkSimulation, simulationCheckOptions } from './check-simulation.ts';
 export { checkSystem } from './check-system.ts';
+export { nodeFailures } from './node-failures.ts';
 export { SteadyLoad } from './steady-load.ts';
 export { TrialRuns } from './trial-runs.ts';

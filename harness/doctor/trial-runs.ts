@@ -14,6 +14,7 @@ export class TrialRuns {
   readonly #unproved = new Unproved({ kinds: [], named: [] });
   /** The first evidence of each oracle that has held, by its subject. */
   readonly #held = new Map<string, string>();
+  readonly #violations = new Set<string>();
   #count = 0;
 
   /** `directory` gets all runs. */
@@ -23,23 +24,24 @@ export class TrialRuns {
     this.#runner = runner;
   }
 
-  /** A run that neither proves nor reports anything. @throws like `runAndReport` */
-  execute(test: PlannedTest): Promise<ReportedRun> {
+  /** A run that proves nothing. Its violation is shown, unless an earlier run had the same. @throws like `runAndReport` */
+  async execute(test: PlannedTest): Promise<ReportedRun> {
     const store = join(this.#directory, `run-${++this.#count}`);
     const { workload, nemesis } = test.plan;
     this.#runner.show?.({ doing: `trying the workload ${workload}, faults: ${nemesis}` });
-    return this.#runner.run(test, { store, abandon: this.#runner.stop });
+    const run = await this.#runner.run(test, { store, abandon: this.#runner.stop });
+    const head = `${run.results.sentence} (workload ${workload}, faults: ${nemesis}`;
+    if (run.judgement.verdict === 'invalid' && !this.#violations.has(head)) {
+      this.#violations.add(head);
+      this.tell({ kind: 'violation', text: `${head}; see ${run.files.report.html})` });
+    }
+    return run;
   }
 
   /** `fault`: the name of one that has to take effect. @throws like `runAndReport` */
   async run(test: PlannedTest, fault?: string): Promise<ReportedRun> {
     const run = await this.execute(test);
-    const { verdict, findings, proved, facts } = run.judgement;
-    if (verdict === 'invalid') {
-      const { workload, nemesis } = test.plan;
-      const text = `${run.results.sentence} (workload ${workload}, faults: ${nemesis}; see ${run.files.report.html})`;
-      this.tell({ kind: 'violation', text });
-    }
+    const { findings, proved, facts } = run.judgement;
     const owed = findings.flatMap(({ subject, demand, sentence: why }) =>
       subject !== undefined && (demand === 'declarations' || subject === faultSubject(fault ?? ''))
         ? { subject, why }

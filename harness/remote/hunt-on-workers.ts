@@ -69,13 +69,19 @@ export async function huntOnWorkers(
   };
   const fetched = async (worker: WorkerPod, run: HuntedPlan): Promise<HuntedPlan> => {
     const kept = record.keptDirectories(run);
-    if (run.directory === null || kept.length === 0) return { ...run, directory: null };
+    const moved = (pathOf: (directory: string) => string | null): HuntedPlan => {
+      const here = (directory: string | null): string | null =>
+        directory !== null && kept.includes(directory) ? pathOf(directory) : null;
+      const aside = run.aside?.map((one) => ({ ...one, directory: here(one.directory) }));
+      return { ...run, directory: here(run.directory), ...(aside !== undefined && { aside }) };
+    };
     try {
-      await worker.fetch(kept);
-      return { ...run, directory: worker.pathOf(run.directory) };
+      if (kept.length > 0) await worker.fetch(kept);
+      return moved((directory) => worker.pathOf(directory));
     } catch (error) {
       say(errorLine(error));
-      return { ...run, directory: run.verdict === 'invalid' ? await repeatHere(run).catch(() => null) : null };
+      const directory = run.verdict === 'invalid' ? await repeatHere(run).catch(() => null) : null;
+      return { ...moved(() => null), directory };
     }
   };
   const take = async (worker: WorkerPod, part: number, message: RunMessage): Promise<void> => {

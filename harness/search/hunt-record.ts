@@ -4,6 +4,7 @@ import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.
 import type { PlanAttempt } from './hunt-runs.ts';
 import { RunsByKind } from './runs-by-kind.ts';
 import type { Attempt } from './search.ts';
+import { type SideFailure, SideFailures } from './side-failures.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 import { type OfferedFaults, Unproved } from './unproved.ts';
 import { type FinishedRun, type Untried, untried } from './untried.ts';
@@ -27,6 +28,7 @@ export class HuntRecord {
   readonly #finished: FinishedRun[] = [];
   readonly #unknown = new RunsByKind('unknown', kindsMax.unknown);
   readonly #failures = new RunsByKind('invalid', kindsMax.invalid);
+  readonly #aside = new SideFailures();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   readonly #unproved: Unproved;
   #tried = nothingTried;
@@ -56,6 +58,16 @@ export class HuntRecord {
 
   /** The directories that the report will name if this run is added next. */
   keptDirectories(ended: HuntedPlan): readonly string[] {
+    const aside = (ended.aside ?? []).flatMap((one) => (this.#aside.isNew(one) ? (one.directory ?? []) : []));
+    return [...this.#ownDirectories(ended), ...aside];
+  }
+
+  /** True: the report will name it. */
+  setAside(failure: SideFailure): boolean {
+    return this.#aside.add(failure);
+  }
+
+  #ownDirectories(ended: HuntedPlan): readonly string[] {
     const { directory, second } = ended;
     if (directory === null) return [];
     if (second?.difference && this.#repeats.first === null) return [directory, second.directory];
@@ -66,6 +78,7 @@ export class HuntRecord {
     const { number, freshCount, second, one, injected, tried = nothingTried } = ended;
     this.#failures.add(ended);
     this.#unknown.add(ended);
+    for (const failure of ended.aside ?? []) this.#aside.add(failure);
     this.#finished.push({ faults: one.faults, workload: one.workload, injected });
     this.#unproved.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
@@ -81,6 +94,7 @@ export class HuntRecord {
     return huntedSystem(hunted, {
       failures: this.#failures.all,
       unknown: this.#unknown.all,
+      ...(this.#aside.all.length > 0 && { otherFailures: this.#aside.all }),
       tried: this.#tried,
       lastNewsRun: this.#lastNewsRun,
       untried: this.untried,

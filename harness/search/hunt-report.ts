@@ -11,6 +11,7 @@ import { huntedProperties } from './hunted-properties.ts';
 import type { MemoryReport } from './memory/memory-report.ts';
 import type { RunsOfKind } from './runs-by-kind.ts';
 import type { Attempt } from './search.ts';
+import type { SideFailure } from './side-failures.ts';
 import type { Tried } from './tried.ts';
 import type { Owed } from './unproved.ts';
 import type { Untried } from './untried.ts';
@@ -56,6 +57,8 @@ export type HuntedSystem = Readonly<{
   failures: readonly ReportedFailure[];
   /** The first run of each reason for `unknown`. */
   unknown: readonly ReportedRun[];
+  /** The runs that failed and are no findings, each with the reason. Absent: none. */
+  otherFailures?: readonly SideFailure[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
   repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
   /** Only with dense runs: the pairs and the places that were tried. */
@@ -78,7 +81,15 @@ type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly
 
 type Circumstances = Pick<
   HuntedSystem,
-  'firstSeed' | 'durationMs' | 'isInterrupted' | 'tried' | 'lastNewsRun' | 'untried' | 'idleFaults' | 'unproved'
+  | 'firstSeed'
+  | 'durationMs'
+  | 'isInterrupted'
+  | 'tried'
+  | 'lastNewsRun'
+  | 'untried'
+  | 'idleFaults'
+  | 'unproved'
+  | 'otherFailures'
 > &
   Readonly<{
     /** Whether the number of runs was given, and all have ended. */

@@ -3,6 +3,7 @@ import { counted, visibleText } from '#foundation';
 import { familyOf } from '#nemesis';
 import { subjectText } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
@@ -19,8 +20,9 @@ import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
 import { HuntLearning, type MemoryPlace, type Told } from './memory/hunt-learning.ts';
 import { MergedRuns } from './merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
+import { sideFailure } from './side-failures.ts';
 import type { OfferedFaults } from './unproved.ts';
-import { type Trial, UsableValues } from './varied-clients.ts';
+import { UsableValues } from './varied-clients.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -96,6 +98,8 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     watch.suspect(number, ended.sentence);
     return true;
   };
+  /** The runs that have ended before their turn. */
+  const uncounted = new Map<number, PlanAttempt>();
   await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) => values.withoutRefused(avoiding((draws ?? combinations).draw(seed))),
@@ -103,17 +107,23 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       run: async (drawn, { number, unwanted }) => {
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
         if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));
+        const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
+          isSimulated ? runs.twice(plan, matters, unwanted) : runs.once(plan, unwanted);
         const run = (one: Combination): Promise<PlanAttempt | null> =>
-          isSimulated
-            ? runs.twice(combinations.plan(one), (ended) => runsTwice(number, ended), unwanted)
-            : runs.once(combinations.plan(one), unwanted);
-        const tryCalmly = async (one: Combination): Promise<Trial> => {
-          const ended = await runs.once(combinations.calmPlan(one), unwanted);
-          runs.settle(ended?.directory ?? null, false);
-          return ended;
-        };
-        const usable = await values.checked(drawn, tryCalmly);
-        return draws?.withUsableSize(usable, run) ?? run(usable);
+          perform(combinations.plan(one), (ended) => runsTwice(number, ended));
+        const ended = await values.run(drawn, {
+          calmly: async (one) => {
+            const trial = await perform(
+              combinations.calmPlan(one),
+              (first) => first.isShownByNode === true && runsTwice(number, first),
+            );
+            if (trial?.verdict !== 'invalid') runs.settle(trial?.directory ?? null, false);
+            return trial;
+          },
+          asDrawn: (one) => draws?.withUsableSize(one, run) ?? run(one),
+        });
+        if (ended !== null) uncounted.set(number, ended);
+        return ended;
       },
     },
     {
@@ -130,6 +140,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       },
       onEnd: (ended, fresh) => {
         const { number, verdict, sentence, directory, second } = ended;
+        uncounted.delete(number);
         const differs = second !== undefined && second.difference !== null;
         const again = second === undefined ? '' : ` (a second run ${differs ? 'differed' : 'was the same'})`;
         const owed = (ended.owed ?? []).map(({ subject }) => subjectText(subject));
@@ -145,12 +156,23 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         record.add(ended);
         sum.add(firstSeed, ended, fresh);
         watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
-        for (const one of [directory, second?.directory ?? null]) runs.settle(one, one !== null && kept.includes(one));
+        for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((run) => run?.directory ?? []))
+          runs.settle(one, kept.includes(one));
         if (isFinding && directory !== null) pointLatest(store, directory);
-        whole?.tell(kept.length === 0 ? { ...ended, directory: null } : ended, fresh, learning.told(lesson));
+        const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
+        const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
+        whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.told(lesson));
       },
     },
   );
+  for (const ended of uncounted.values()) {
+    const own = sideFailure(
+      ended,
+      'It is not counted, because it ended when the hunt had stopped at its first finding.',
+    );
+    for (const failure of [...(record.isNewFailure(ended) ? [own] : []), ...(ended.aside ?? [])])
+      runs.settle(failure.directory, record.setAside(failure));
+  }
   return watch.finish(reportNow());
 }
 

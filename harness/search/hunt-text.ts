@@ -8,6 +8,7 @@ import type { HuntedSystem, WorkerCounts } from './hunt-report.ts';
 import { propertyLines } from './hunted-properties.ts';
 import { memoryLines } from './memory/memory-report.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
+import { sideFailureLines } from './side-failures.ts';
 import { triedLines } from './tried.ts';
 
 const lostShownMax = 10;
@@ -39,6 +40,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
       `Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it,`} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
     ]),
+    ...sideFailureLines(hunted.otherFailures),
     ...(isWhole && outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
     ...(page === null ? [] : [`Page: ${page}`]),
     ...failures.flatMap(({ run, count, sentence: what, directory, reproduce, replay, shrink }) => [

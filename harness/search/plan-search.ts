@@ -12,6 +12,7 @@ import { type RunFiles, readJson } from '../run/run-store.ts';
 import { removeAllLeftOvers } from '../runner/remove-all-left-overs.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { fingerprintOfSentence } from '../subcommand/fingerprint.ts';
+import { kindOfFailure } from './failure-kind.ts';
 import { removeRun } from './remove-run.ts';
 import type { Attempt, Search } from './search.ts';
 import { type Resize, smallerPlans } from './smaller-plans.ts';
@@ -46,11 +47,12 @@ export function planSearch(
     if (!hasRun) await removeAllLeftOvers({ store, environment: plan.environment, say: runner.say });
     try {
       const place = { store: join(store, triesFolder), abandon, observe };
-      const { judgement, results, files } = await runner.run(await open(plan), place);
+      const { judgement, results, cause, files } = await runner.run(await open(plan), place);
       hasRun = true;
       const { sentence } = results;
       const verdict = plan.operations === undefined ? results.verdict : verdictOfShortRun(judgement.findings);
-      return { verdict, sentence, fingerprint: fingerprintOf(judgement), directory: files.directory };
+      const kind = kindOfFailure({ judgement, cause });
+      return { verdict, sentence, fingerprint: fingerprintOf(judgement), kind, directory: files.directory };
     } catch (error) {
       // A system may refuse a smaller plan. But if it refuses the first one, it cannot run here at all.
       const isFatal =

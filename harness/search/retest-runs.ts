@@ -6,9 +6,11 @@ import { verdictOfShortRun } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readObservations } from '../run/stored-run.ts';
+import { kindOfFailure } from './failure-kind.ts';
 import { fingerprintOf, type SearchPlace } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
-import { struckPlaces } from './retest-places.ts';
+import { metDemands } from './retest-demands.ts';
 import type { ServedAttempt } from './retest-verdict.ts';
 
 /** `cost`: grows with the CPU time of the run, but is the same on every machine. */
@@ -40,7 +42,7 @@ export class RetestRuns implements Disposable {
       if (event.kind === 'opened') this.#owned.add(event.directory);
     };
     try {
-      const { judgement, results, files } = await runner.run(test, {
+      const { judgement, results, cause, files } = await runner.run(test, {
         store: join(store, triesFolder),
         abandon,
         observe,
@@ -54,10 +56,11 @@ export class RetestRuns implements Disposable {
         proved: judgement.proved,
         sentence: results.sentence,
         fingerprint: fingerprintOf(judgement),
+        kind: kindOfFailure({ judgement, cause }),
         directory: files.directory,
         tookMs: performance.now() - startMs,
         served,
-        struck: [...struckPlaces(ops).keys()],
+        met: metDemands({ ops, assertions: readObservations(files)?.records?.assertions ?? [] }),
         cost: callsOfStart + (readSimulationRecord(files)?.calls ?? 0),
       };
     } catch (error) {

@@ -63,7 +63,7 @@ test('the stored seed can refute a fix, but is not counted', () => {
 test('the new program has to reach each place that the failing run has struck', () => {
   const places = new Map([['key', 'the entry of save']]);
   expect(retestVerdict(passed, cured, 'stale', places)).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
-  expect(retestVerdict({ ...passed, struck: ['key'] }, cured, 'stale', places).outcome).toBe('fixed');
+  expect(retestVerdict({ ...passed, met: ['key'] }, cured, 'stale', places).outcome).toBe('fixed');
 });
 
 test('a lost fault is named before the check that depends on it', () => {

@@ -4,9 +4,9 @@ import { faultSubject, subjectText } from '../judge/proofs.ts';
 import type { Attempt } from './search.ts';
 import { outcomeOf, type Tally, tallyOf } from './tally.ts';
 
-/** `served`: the operations that succeeded, by function. `proved`: the subjects that were seen at work. `struck`: the keys of the places that faults have met (default: none). */
+/** `served`: the operations that succeeded, by function. `proved`: the subjects that were seen at work. `met`: the keys of `metDemands` (default: none). */
 export type ServedAttempt = Attempt &
-  Readonly<{ served: Readonly<Record<string, number>>; proved: readonly string[]; struck?: readonly string[] }>;
+  Readonly<{ served: Readonly<Record<string, number>>; proved: readonly string[]; met?: readonly string[] }>;
 
 /** The runs of one seed on the old and the new program. */
 export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;
@@ -27,14 +27,14 @@ const curedMin = 7;
 const fewSeeds = 20;
 
 /**
- * Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. `places`: those
- * that the failing run has struck, in words by key.
+ * Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. `demands`: the
+ * `retestDemands` of the failing run.
  */
 export function retestVerdict(
-  first: (Attempt & Pick<ServedAttempt, 'struck'>) | null,
+  first: (Attempt & Pick<ServedAttempt, 'met'>) | null,
   pairs: readonly Pair[],
   fingerprint: string,
-  places: ReadonlyMap<string, string> = new Map(),
+  demands: ReadonlyMap<string, string> = new Map(),
 ): RetestVerdict {
   const before = tallyOf(
     pairs.map((pair) => pair.before),
@@ -66,14 +66,9 @@ export function retestVerdict(
       'fails-otherwise',
       `the new program fails in another way${pairs.length === 0 ? '' : `; in the stored way it ${counts}`}`,
     );
-  const struck = new Set([first, ...pairs.map((pair) => pair.now)].flatMap((attempt) => attempt?.struck ?? []));
-  const [, missed] = [...places].find(([key]) => !struck.has(key)) ?? [];
-  if (missed !== undefined)
-    return ended(
-      'unknown',
-      'proves-less',
-      `${counts}, but the new program never reached ${missed}, where a fault struck before. If the code has moved, aim at it again`,
-    );
+  const met = new Set([first, ...pairs.map((pair) => pair.now)].flatMap((attempt) => attempt?.met ?? []));
+  const [, missed] = [...demands].find(([key]) => !met.has(key)) ?? [];
+  if (missed !== undefined) return ended('unknown', 'proves-less', `${counts}, but ${missed}`);
   const loss = lostService(pairs, before, now);
   if (loss !== null) return ended('unknown', 'serves-less', `${counts}, but ${loss}`);
   const passing = pairs.filter(

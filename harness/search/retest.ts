@@ -21,14 +21,15 @@ import { keptProgram, programsOf } from '../run/kept-programs.ts';
 import { changedPrograms } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
-import { readPlan } from '../run/stored-run.ts';
+import { readObservations, readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
-import { struckPlaces } from './retest-places.ts';
+import { retestDemands } from './retest-demands.ts';
 import { type NamedPlan, retestPlans } from './retest-plans.ts';
 import { type RetestAttempt, RetestRuns } from './retest-runs.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
 import type { ShrunkPlan } from './shrink-plan.ts';
+import { failureKey, type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
 import { attemptText, outcomeOf } from './tally.ts';
 
 /** The system after a change. `changes`: what the user has named, such as a setting, in words. */
@@ -55,6 +56,8 @@ export type Retested = RetestVerdict &
     isCutShort: boolean;
     /** The run of the new program that explains the verdict; null: there is none. */
     kept: Readonly<{ sentence: string; directory: string }> | null;
+    /** The first run of each other kind of failure, of either program. Absent: none. */
+    otherFailures?: readonly SideFailure[];
   }>;
 
 export const usualSeeds = 100;
@@ -64,8 +67,18 @@ const failuresEnough = 20;
 const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
 const changesShownMax = 5;
 
+/** `settleOld` removes a run of the old program, unless it has failed in a new way. */
 type Retest = RetestPlace &
-  Readonly<{ runs: RetestRuns; fingerprint: string; old: RepeatableRun['open']; say: (line: string) => void }>;
+  Readonly<{
+    runs: RetestRuns;
+    fingerprint: string;
+    old: RepeatableRun['open'];
+    settleOld: (attempt: RetestAttempt) => void;
+    say: (line: string) => void;
+  }>;
+
+const whyOfOld = 'It does not count against the change, because it ran the old program. It may be another bug.';
+const whyOfNew = 'It ran the new program, and is another kind of failure than the one above.';
 
 /** Runs the plan of a failing simulated run under other seeds, on the program that it had and on the changed one. @throws UsageError */
 export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, place: RetestPlace): Promise<Retested> {
@@ -75,8 +88,13 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
   const record = readSimulationRecord(files);
   if (fingerprint === null || record === null)
     throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
-  const places = struckPlaces((await readHistory(files.history)).ops);
-  const earlierFiles = await earlierProgram(files, record, (await run.open(plan)).profile);
+  const { profile } = await run.open(plan);
+  const demands = retestDemands({
+    ops: (await readHistory(files.history)).ops,
+    assertions: readObservations(files)?.records?.assertions ?? [],
+    allowed: profile.oracles?.allowedAssertions ?? [],
+  });
+  const earlierFiles = await earlierProgram(files, record, profile);
   const old = async (one: RunPlan): Promise<PlannedTest> => simulatedWith(await run.open(one), { earlierFiles });
   const current = async (one: RunPlan): Promise<PlannedTest> =>
     simulatedWith(await changedSystem.open(one), { hasNewImages: true });
@@ -87,7 +105,12 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
   });
   const say = (line: string): void => runner.say(visibleText(line));
   runner.show?.({ timeLimitMs, doing: 'the stored seed on the new program' });
-  const context: Retest = { ...place, runs, fingerprint, old, say };
+  const [ofOld, ofNew] = [new SideFailures(), new SideFailures()];
+  const isNewKind = (attempt: RetestAttempt, kinds: SideFailures, why: string): boolean =>
+    outcomeOf(attempt, fingerprint) === 'other' && kinds.add(sideFailure(attempt, why));
+  const settleOld = (attempt: RetestAttempt): void =>
+    runs.settle(attempt.directory, isNewKind(attempt, ofOld, whyOfOld));
+  const context: Retest = { ...place, runs, fingerprint, old, settleOld, say };
 
   // Only a run tells which files and images the new program has.
   const first = await runs.once(await current(plan), runner.stop, true);
@@ -104,12 +127,13 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
 
   const pairs: Pair[] = [];
   const hasAnswer = (): boolean => {
-    const { outcome, before } = retestVerdict(first, pairs, fingerprint, places);
+    const { outcome, before } = retestVerdict(first, pairs, fingerprint, demands);
     const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
     return seeds === null ? outcome === 'still-fails' || (isEnough && outcome !== 'too-rare') : pairs.length >= seeds;
   };
   // Of each outcome, the first run of the new program stays until the end.
   const examples = new Map(first === null ? [] : [[outcomeOf(first, fingerprint), first]]);
+  if (first !== null && isNewKind(first, ofNew, whyOfNew)) runs.settle(first.directory, true);
   const chosen =
     hasAnswer() || runs.isOver ? null : await likeliestPlan(retestPlans(plan, planBeforeShrinking(files)), context);
   function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
@@ -126,7 +150,8 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
     if (before === null || now === null) break;
     pairs.push({ before, now });
     const outcome = outcomeOf(now, fingerprint);
-    runs.settle(before.directory, false);
+    settleOld(before);
+    if (isNewKind(now, ofNew, whyOfNew)) runs.settle(now.directory, true);
     if (examples.has(outcome)) runs.settle(now.directory, false);
     else examples.set(outcome, now);
     const failed = (side: keyof Pair): number =>
@@ -138,7 +163,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
     if (hasAnswer()) break;
   }
 
-  const verdict = retestVerdict(first, pairs, fingerprint, places);
+  const verdict = retestVerdict(first, pairs, fingerprint, demands);
   const shown =
     examples.get('same') ??
     examples.get('other') ??
@@ -146,7 +171,16 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
   const { directory = null, sentence = '' } = shown ?? {};
   runs.settle(directory, true);
   const kept = directory === null ? null : { sentence, directory };
-  return { version: 1, ...verdict, changed, plan: chosen?.name ?? null, isCutShort: !hasAnswer(), kept };
+  const others = [...ofNew.all.filter((one) => !shown || failureKey(one) !== failureKey(shown)), ...ofOld.all];
+  return {
+    version: 1,
+    ...verdict,
+    changed,
+    plan: chosen?.name ?? null,
+    isCutShort: !hasAnswer(),
+    kept,
+    ...(others.length > 0 && { otherFailures: others }),
+  };
 }
 
 /**
@@ -155,7 +189,7 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
  */
 async function likeliestPlan(
   plans: readonly NamedPlan[],
-  { runs, old, fingerprint, workers, timeLimitMs, seeds, say, runner }: Retest,
+  { runs, old, settleOld, fingerprint, workers, timeLimitMs, seeds, say, runner }: Retest,
 ): Promise<NamedPlan | null> {
   const scores = plans.map((named) => ({ named, begun: 0, ended: 0, failed: 0, cost: 0 }));
   type Score = (typeof scores)[number];
@@ -179,7 +213,7 @@ async function likeliestPlan(
   runner.show?.({ doing });
   for await (const [score, attempt] of inOrder(jobs(), workers)) {
     if (attempt === null) return null;
-    runs.settle(attempt.directory, false);
+    settleOld(attempt);
     score.ended += 1;
     score.cost += attempt.cost;
     if (outcomeOf(attempt, fingerprint) === 'same') score.failed += 1;
@@ -211,6 +245,7 @@ export function retestedText({
   plan,
   isCutShort,
   kept,
+  otherFailures,
 }: Retested): string {
   const more = changed.length - changesShownMax;
   const apart = (what: string, count: 'other' | 'unknown'): readonly string[] =>
@@ -226,6 +261,7 @@ export function retestedText({
     ...(plan === null ? [] : [`Plan: ${plan}.`]),
     ...(isCutShort ? [`Stopped early, after ${counted(now.tries, 'seed')}.`] : []),
     ...(outcome === 'too-rare' ? [`Raise ${isCutShort ? '--time-limit' : '--seeds'}, or use "hunt".`] : []),
+    ...sideFailureLines(otherFailures),
     ...(kept === null
       ? []
       : [`Files: ${kept.directory}`, `Repeat: npx ballotproof replay ${shellQuoted(kept.directory)}`]),

@@ -1,5 +1,6 @@
 import type { HuntedPlan } from './hunt-report.ts';
 import type { Attempt } from './search.ts';
+import { failureKey } from './side-failures.ts';
 
 /** The first run of a kind, the number of all its runs, and the next few of them. */
 export type RunsOfKind = Readonly<{ first: HuntedPlan; count: number; later: readonly HuntedPlan[] }>;
@@ -24,18 +25,14 @@ export class RunsByKind {
 
   /** Whether the run would be the first of its kind. */
   isNew(ended: Attempt): boolean {
-    return ended.verdict === this.#verdict && this.#kinds.size < this.#kindsMax && !this.#kinds.has(keyOf(ended));
+    return ended.verdict === this.#verdict && this.#kinds.size < this.#kindsMax && !this.#kinds.has(failureKey(ended));
   }
 
   add(ended: HuntedPlan): void {
-    const key = keyOf(ended);
+    const key = failureKey(ended);
     const known = ended.verdict === this.#verdict ? this.#kinds.get(key) : undefined;
     if (known !== undefined)
       this.#kinds.set(key, { ...known, count: known.count + 1, later: [...known.later, ended].slice(0, laterMax) });
     else if (this.isNew(ended)) this.#kinds.set(key, { first: ended, count: 1, later: [] });
   }
-}
-
-function keyOf({ fingerprint, kind = '' }: Attempt): string {
-  return `${fingerprint} ${kind}`;
 }

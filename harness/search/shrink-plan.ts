@@ -12,7 +12,8 @@ import { removeRun } from './remove-run.ts';
 import { addMessages, type MessageFiles, messageLines } from './replay-messages.ts';
 import { shrinkCase } from './shrink-case.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
-import { type Tally, tallyText } from './tally.ts';
+import { type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
+import { outcomeOf, type Tally, tallyText } from './tally.ts';
 import { Trials } from './trials.ts';
 
 /** The content of `shrink.json` in the directory of a shrunk run, and the output of `--json`. */
@@ -34,6 +35,8 @@ export type ShrunkPlan = Readonly<{
   tally: Tally;
   /** A failing run of the smallest plan; null: there was none. */
   shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+  /** The first run of each other kind of failure that a smaller plan had. Absent: none. */
+  otherFailures?: readonly SideFailure[];
   /** Only in the output, for a simulated run without secrets. */
   messages?: MessageFiles;
 }>;
@@ -85,6 +88,10 @@ export async function shrinkPlan(
   pointTo(directory, link);
   const faults =
     directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
+  const aside = new SideFailures();
+  const why = 'Shrinking did not follow it, because another check failed. It may be another bug.';
+  for (const attempt of trials.all)
+    if (outcomeOf(attempt, fingerprint) === 'other') aside.add(sideFailure(attempt, why));
   const result: ShrunkPlan = {
     version: 1,
     from: run.files.directory,
@@ -96,9 +103,11 @@ export async function shrinkPlan(
     runs: trials.count,
     tally,
     shrunk: directory === null ? null : { directory, sentence, command, faults },
+    ...(aside.all.length > 0 && { otherFailures: aside.all }),
   };
-  // Any simulation can be run again, so only the result is kept.
-  const others = run.isSupervised ? trials.all.filter((attempt) => attempt.directory !== directory) : [];
+  // Any simulation can be run again, so only the runs that the result names are kept.
+  const kept = [directory, ...aside.all.map((failure) => failure.directory)];
+  const others = run.isSupervised ? trials.all.filter((attempt) => !kept.includes(attempt.directory)) : [];
   for (const other of others) removeRun(other.directory, runner.say);
   if (directory === null) return result;
   const files = runFiles(directory);
@@ -159,13 +168,14 @@ function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
 }
 
 export function shrunkPlanText(
-  { fromSentence, anomalies, before, after, isComplete, runs, tally, shrunk, messages }: ShrunkPlan,
+  { fromSentence, anomalies, before, after, isComplete, runs, tally, shrunk, otherFailures, messages }: ShrunkPlan,
   isExact = false,
 ): string {
   if (shrunk === null) {
     const remedy = isExact ? '"replay" shows what has changed' : 'raise --tries';
     const advice = isComplete ? `The stored plan ${tallyText(tally)}; ${remedy}` : 'Raise --time-limit';
-    return `UNKNOWN: the violation did not come back in ${counted(runs, 'run')}. ${advice}.\n`;
+    const head = `UNKNOWN: the violation did not come back in ${counted(runs, 'run')}. ${advice}.`;
+    return visibleText(`${[head, ...sideFailureLines(otherFailures)].join('\n')}\n`);
   }
   const { sentence, faults, directory, command } = shrunk;
   const lines = [
@@ -180,6 +190,7 @@ export function shrunkPlanText(
     '',
     ...(faults.length === 0 ? ['Faults: no fault is needed.'] : ['Faults:', ...faults.map(faultLine)]),
     `Failure rate: ${tallyText(tally)}.`,
+    ...sideFailureLines(otherFailures),
     `Files: ${directory}`,
     ...(messages === undefined ? [] : messageLines(messages)),
     `Repeat: ${command}`,

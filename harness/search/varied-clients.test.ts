@@ -3,8 +3,9 @@ import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import { type Combination, Combinations } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
+import type { PlanAttempt } from './hunt-runs.ts';
 import { HuntMemory } from './memory/hunt-memory.ts';
-import { type Trial, UsableValues } from './varied-clients.ts';
+import { UsableValues } from './varied-clients.ts';
 
 const client = () => ({ perform: async () => null });
 const system = testedDefinition({
@@ -18,48 +19,75 @@ const system = testedDefinition({
   },
 });
 
-test('later runs of a hunt vary their clients, and keep the faults of their seeds', () => {
-  const fixed = { environment: 'sim', workload: 'register' };
-  const combinations = new Combinations(system, fixed, null);
-  const draws = new HuntDraws(combinations, {
-    fixed,
-    memory: new HuntMemory(),
-    sizes: [],
-    untriedFaults: () => [],
-    say: () => {},
-  });
-  const drawn = Array.from({ length: 50 }, (_, seed) => draws.draw(seed));
-  const varied = drawn.filter(({ dense }) => (dense?.valueSize ?? dense?.omit) !== undefined);
-  expect(drawn.findIndex((one) => varied.includes(one))).toBeGreaterThanOrEqual(20);
-  const plans = varied.map((one) => combinations.plan(one));
-  expect(plans.some(({ valueBytes }) => valueBytes !== undefined)).toBe(true);
-  expect(plans.some(({ register }) => register.hasCas === false)).toBe(true);
-  for (const one of varied) {
-    const { valueSize: _size, omit: _omit, ...dense } = one.dense ?? {};
-    expect(combinations.plan(one).schedule).toEqual(combinations.plan({ ...one, dense }).schedule);
-    expect(combinations.calmPlan(one).schedule).toEqual([]);
-  }
-});
+test.each([{}, { nemesis: 'pause' }])(
+  'later runs of a hunt with %j vary their clients, and keep the faults of their seeds',
+  (given) => {
+    const fixed = { environment: 'sim', workload: 'register', ...given };
+    const combinations = new Combinations(system, fixed, null);
+    const draws = new HuntDraws(combinations, {
+      fixed,
+      memory: new HuntMemory(),
+      sizes: [],
+      untriedFaults: () => [],
+      say: () => {},
+    });
+    const drawn = Array.from({ length: 50 }, (_, seed) => draws.draw(seed));
+    const varied = drawn.filter(({ dense }) => (dense?.valueSize ?? dense?.omit) !== undefined);
+    expect(drawn.findIndex((one) => varied.includes(one))).toBeGreaterThanOrEqual(20);
+    const plans = varied.map((one) => combinations.plan(one));
+    expect(plans.some(({ valueBytes }) => valueBytes !== undefined)).toBe(true);
+    expect(plans.some(({ register }) => register.hasCas === false)).toBe(true);
+    for (const one of varied) {
+      const { valueSize: _size, omit: _omit, ...dense } = one.dense ?? {};
+      expect(combinations.plan(one).schedule).toEqual(combinations.plan({ ...one, dense }).schedule);
+      expect(combinations.calmPlan(one).schedule).toEqual([]);
+    }
+  },
+);
 
-test.each<[Trial, boolean]>([
+const large: Combination = {
+  workload: 'register',
+  set: [],
+  faults: [],
+  intervalS: 1,
+  seed: 1,
+  dense: { valueSize: '600' },
+};
+const attempt = (fields: Partial<PlanAttempt>): PlanAttempt => ({
+  verdict: 'valid',
+  sentence: 'the trial',
+  fingerprint: null,
+  directory: null,
+  tookMs: 1,
+  reached: [],
+  ...fields,
+});
+const asDrawn = async ({ dense }: Combination): Promise<PlanAttempt> =>
+  attempt({ sentence: dense?.valueSize ?? 'numbers' });
+
+test.each<[Partial<PlanAttempt>, boolean]>([
   [{ verdict: 'valid' }, true],
   [{ verdict: 'invalid' }, false],
   [{ verdict: 'unknown' }, false],
   [{ verdict: 'valid', owed: [{ subject: 'check:compare-and-set', why: '414' }] }, false],
 ])('a size is tried once without faults: %j', async (trial, isUsable) => {
-  const one: Combination = {
-    workload: 'register',
-    set: [],
-    faults: [],
-    intervalS: 1,
-    seed: 1,
-    dense: { valueSize: '600' },
-  };
   const said: string[] = [];
   const values = new UsableValues((line) => said.push(line));
-  await values.checked(one, async () => trial);
-  const { dense } = await values.checked(one, () => Promise.reject(new Error('tried again')));
-  expect([dense, said.length]).toEqual(isUsable ? [one.dense, 0] : [{}, 1]);
+  await values.run(large, { calmly: async () => attempt(trial), asDrawn });
+  const later = await values.run(large, { calmly: () => Promise.reject(new Error('tried again')), asDrawn });
+  expect([later?.sentence, later?.aside, said.length]).toEqual(
+    isUsable ? ['600', undefined, 0] : ['numbers', undefined, 1],
+  );
+});
+
+test('a crash in the trial of a size is a finding, and a wrong answer is shown beside the run', async () => {
+  const after = (trial: Partial<PlanAttempt>) =>
+    new UsableValues(() => {}).run(large, { calmly: async () => attempt({ verdict: 'invalid', ...trial }), asDrawn });
+  expect(await after({ isShownByNode: true })).toMatchObject({ verdict: 'invalid', sentence: 'the trial' });
+  expect(await after({})).toMatchObject({
+    verdict: 'valid',
+    aside: [{ sentence: 'the trial', why: expect.stringContaining('600 bytes') }],
+  });
 });
 
 test.each([

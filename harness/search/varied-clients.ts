@@ -3,13 +3,14 @@ import { bundledWorkload } from '#workloads';
 import { checkSubject } from '../judge/proofs.ts';
 import type { Combination } from './combinations.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
+import { sideFailure } from './side-failures.ts';
 
 /** Values across sectors, and across pages. */
 const valueSizes = ['600', '5000'];
 const shares = { large: 1 / 5, omitting: 1 / 4 } as const;
 
 /** What a run without faults has shown. Null: the hunt is over. */
-export type Trial = Pick<PlanAttempt, 'verdict' | 'owed'> | null;
+export type Trial = PlanAttempt | null;
 
 /**
  * A dense run, by chance with large values or without some kinds of operation. One kind can hide the bugs of another: a delete keeps the
@@ -28,7 +29,7 @@ export function withVariedClients(one: Combination): Combination {
 /** The sizes of values that a system takes. It promises nothing about others, so each size has to pass a run without faults first. */
 export class UsableValues {
   readonly #say: (line: string) => void;
-  readonly #tried = new Map<string, Promise<void>>();
+  readonly #tried = new Map<string, Promise<Trial>>();
   readonly #refused = new Set<string>();
 
   constructor(say: (line: string) => void) {
@@ -41,21 +42,34 @@ export class UsableValues {
     return this.#refused.has(valueSize) ? { ...one, dense: usual } : one;
   }
 
-  /** The same, after the trial. */
-  async checked(one: Combination, tryCalmly: (one: Combination) => Promise<Trial>): Promise<Combination> {
+  /**
+   * Runs `one`, after the trial of its size. A trial in which a node crashes is a finding, and takes the place of the run. Wrong answers
+   * are only shown, because the store may have cut or converted the values.
+   */
+  async run(
+    one: Combination,
+    ways: Readonly<Record<'calmly' | 'asDrawn', (one: Combination) => Promise<Trial>>>,
+  ): Promise<PlanAttempt | null> {
     const size = one.dense?.valueSize;
-    if (size === undefined) return one;
-    const tried = this.#tried.get(size) ?? tryCalmly(one).then((trial) => this.#learn(size, trial));
+    if (size === undefined) return ways.asDrawn(one);
+    const earlier = this.#tried.get(size);
+    const tried = earlier ?? ways.calmly(one).then((trial) => this.#learn(size, trial));
     this.#tried.set(size, tried);
-    await tried;
-    return this.withoutRefused(one);
+    const trial = await tried;
+    const failed = earlier === undefined && trial?.verdict === 'invalid' ? trial : null;
+    if (failed?.isShownByNode === true) return failed;
+    const ended = await ways.asDrawn(this.withoutRefused(one));
+    if (ended === null || failed === null) return ended;
+    const why = `It is no finding, because it tried values of ${size} bytes without faults, and a store may refuse, cut or convert those.`;
+    return { ...ended, aside: [sideFailure(failed, why), ...(ended.aside ?? [])] };
   }
 
-  #learn(size: string, trial: Trial): void {
+  #learn(size: string, trial: Trial): Trial {
     const lacksCas = trial?.owed?.some(({ subject }) => subject === checkSubject('compare-and-set')) === true;
-    if (trial?.verdict === 'valid' && !lacksCas) return;
+    if (trial?.verdict === 'valid' && !lacksCas) return trial;
     this.#refused.add(size);
     if (trial !== null)
       this.#say(`a run with "--value-size ${size} --nemesis none" does not pass, so the hunt leaves out that size`);
+    return trial;
   }
 }

@@ -112,9 +112,15 @@ function controlsSection({ controls, controlsIntro }: Certificate): Content {
     const isRare = convicted > 0 && convicted < seeds * rareFraction;
     return [what, `${convicted} of ${seeds} clusters${isRare ? ': rarely, so longer tests would help' : ''}`, sentence];
   });
+  const others = controls.flatMap(({ what, otherFailure }) =>
+    otherFailure === undefined
+      ? []
+      : `Another run of ${what} failed: ${otherFailure}. It does not count against your quorums, because its own were unsafe.`,
+  );
   return markup`<h2>Would these tests detect a bug?</h2>
 <p>${controlsIntro}</p>
-${table([['Deliberate bug', 'Detected in', ''], ...rows], 'Not tried.')}`;
+${table([['Deliberate bug', 'Detected in', ''], ...rows], 'Not tried.')}
+${htmlList(others)}`;
 }
 
 function zonesSection({ zones, comparison }: Certificate): Content {

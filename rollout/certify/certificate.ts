@@ -27,6 +27,8 @@ export type Control = Readonly<{
   convicted: number;
   /** The violation that convicted it, or else how its last run ended. Absent: not recorded. */
   sentence?: string;
+  /** Another run that failed without convicting it, for example by a crash. Absent: there was none. */
+  otherFailure?: string;
 }>;
 
 /** Whether the nodes made progress on one path exactly as the quorums predict. */
@@ -34,6 +36,8 @@ export type PathResult = Readonly<{
   path: string;
   outcome: 'agrees' | 'contradicted' | 'unmeasured';
   sentence: string;
+  /** A crash, an alarm or a failed assertion during the measurement, with the command that repeats it. Absent: there was none. */
+  violation?: Pick<Trial, 'sentence' | 'command'>;
 }>;
 
 /** What the dense hunts have tried together. `lines`: the same in sentences, of which the first two sum it up. */

@@ -101,8 +101,18 @@ export class DefinitionRuns {
   async measure(): Promise<readonly PathResult[] | null> {
     const { candidate, store, startedAt, signal, say } = this.#request;
     if (this.#leftMs() < measurementMinMs) return null;
+    const seed = this.#nextSeed();
+    const [, , ...options] = runArguments(this.#target, candidate);
+    // `quorum measure` takes the quorums as its argument.
+    const command = commandText([
+      'quorum',
+      'measure',
+      ...options.filter((word) => word !== '--quorums'),
+      '--seed',
+      seed,
+    ]);
     const { rows } = await measureNodes({
-      test: planOf(this.#target, candidate, { nemesis: 'none', seed: this.#nextSeed() }),
+      test: planOf(this.#target, candidate, { nemesis: 'none', seed }),
       system: candidate,
       environment: this.#environment,
       storeDirectory: store,
@@ -117,7 +127,9 @@ export class DefinitionRuns {
       const sentences = shown.map(({ killed, predicted, measured }) =>
         killed === null ? measured : `without ${namesInWords(killed)}, ${predicted} was predicted: ${measured}`,
       );
+      const violated = own.find(({ isViolation }) => isViolation === true);
       return {
+        ...(violated !== undefined && { violation: { sentence: violated.measured, command } }),
         path: path === 'leaderChange' ? pathWords[path] : `${pathWords[path]} path`,
         outcome,
         sentence: sentences.join('; '),

@@ -104,11 +104,17 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     measure: () => runs.measure(),
     say: request.say,
   });
+  const ofStoppedHunt = await hunts.stop();
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
     denseHunt: hunts.summary,
-    trials: trialsOf(evidence),
+    trials: [
+      ...trialsOf([...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }]),
+      ...evidence.paths.flatMap(({ path, violation }): Tested['trials'] =>
+        violation === undefined ? [] : [{ what: `the ${path} with nodes down`, verdict: 'invalid', ...violation }],
+      ),
+    ],
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: evidence.paths,
@@ -147,7 +153,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   };
 }
 
-function trialsOf({ tests }: Evidence): Tested['trials'] {
+function trialsOf(tests: Evidence['tests']): Tested['trials'] {
   return tests.flatMap(({ test: { what }, runs }) =>
     runs.map(({ command, verdict, sentence, tight, directory }) => ({
       what,

@@ -69,10 +69,18 @@ export class DenseHunts implements AsyncDisposable {
     return ended.outcome;
   }
 
-  /** Ends a hunt whose turn never came. */
-  async [Symbol.asyncDispose](): Promise<void> {
+  /** Ends a hunt whose turn never came. Null: there is none, or it has found no violation so far. */
+  async stop(): Promise<TrialOutcome | null> {
     this.#unwanted.abort();
-    await this.#beside;
+    const ended = await this.#beside;
+    this.#beside = null;
+    if (ended?.outcome.verdict !== 'invalid') return null;
+    if (ended.hunted !== null) this.#ended.push(ended.hunted);
+    return ended.outcome;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
   }
 
   #hunt(runs: number, leftMs: number, share: number): Promise<Ended> | null {

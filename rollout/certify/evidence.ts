@@ -27,12 +27,14 @@ export function convictionOf({ phase }: Neighbour, { conflict, twoChosen }: Tria
 export function controlOf({ neighbour, runs }: Evidence['controls'][number]): Control {
   const convicting = runs.filter((run) => convictionOf(neighbour, run) !== null);
   const shown = convicting[0] ?? runs.at(-1);
+  const other = runs.find((run) => run.verdict === 'invalid' && run !== shown && !convicting.includes(run));
   return {
     what: nameOf(neighbour),
     command: shown?.command ?? '',
     seeds: runs.length,
     convicted: convicting.length,
     ...(shown !== undefined && { sentence: convictionOf(neighbour, shown) ?? `${shown.verdict}: ${shown.sentence}` }),
+    ...(other !== undefined && { otherFailure: `${other.sentence} (${other.directory ?? other.command})` }),
   };
 }
 

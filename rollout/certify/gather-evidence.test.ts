@@ -201,3 +201,26 @@ test('nodes without data are not killed', () => {
     ),
   ).toEqual([]);
 });
+
+test('a violation counts although the test beside it has ended the certification', async () => {
+  let count = 0;
+  const outcomes = [
+    { verdict: 'invalid', twoChosen: 'two values' },
+    { verdict: 'invalid', sentence: 'a crash' },
+  ] as const;
+  const { verdict, reason } = await certified({
+    lanes: 2,
+    path: 'contradicted',
+    candidate: () => outcomes[count++] ?? {},
+  });
+  expect([verdict, reason]).toEqual(['invalid', expect.stringContaining('a crash')]);
+});
+
+test('a crash with unsafe quorums is shown, although a later run has convicted them', () => {
+  const [neighbour] = unsafeNeighbours(sizes('5/4/2')) as readonly [Neighbour];
+  const runs = [
+    { ...valid, verdict: 'invalid', sentence: 'a crash' },
+    { ...valid, ...convicted },
+  ] as const;
+  expect(controlOf({ neighbour, runs }).otherFailure).toContain('a crash');
+});

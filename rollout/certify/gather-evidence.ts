@@ -53,20 +53,20 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
     );
     for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);
     let hasRun = false;
-    for await (const [one, outcome] of inBatches(due, lanes, ({ test }) => gathering.run(test, null))) {
-      if (outcome === null) continue; // a shorter test may still fit
-      hasRun = true;
-      say(`${one.test.what}: ${outcome.verdict}`);
-      if (outcome.conflict === null && outcome.twoChosen !== null) {
+    for await (const batch of inBatches(due, lanes, ({ test }) => gathering.run(test, null))) {
+      let isOver = false;
+      for (const [one, outcome] of batch) {
+        if (outcome === null) continue; // a shorter test may still fit
+        hasRun = true;
+        say(`${one.test.what}: ${outcome.verdict}`);
+        const isOnlyByVotes = outcome.conflict === null && outcome.twoChosen !== null;
         // Nodes with other quorums overwrite a value that only the declared ones have chosen.
-        evidence.paths = (await gathering.measure()) ?? evidence.paths;
-        one.runs.push(hasOutcome('contradicted') ? withOtherQuorums(outcome) : outcome);
-        return evidence;
+        if (isOnlyByVotes && !isOver) evidence.paths = (await gathering.measure()) ?? evidence.paths;
+        one.runs.push(isOnlyByVotes && hasOutcome('contradicted') ? withOtherQuorums(outcome) : outcome);
+        isOver ||= outcome.verdict === 'invalid' || isOnlyByVotes;
       }
-      one.runs.push(outcome);
-      if (outcome.verdict === 'invalid') return evidence;
       // Twice, because one failed start may be an accident.
-      if (tests.flatMap(({ runs }) => runs).length > 1 && !someRun(evidence, 'hasServed')) return evidence;
+      if (isOver || (tests.flatMap(({ runs }) => runs).length > 1 && !someRun(evidence, 'hasServed'))) return evidence;
     }
     if (due.length > 0 && !hasRun) break;
     if (!someRun(evidence, 'hasLeaderChange')) {
@@ -90,26 +90,27 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
     );
     const tryOn = ({ neighbour }: Evidence['controls'][number]) =>
       gathering.run(controlTest(neighbour, windowSeconds), neighbour);
-    for await (const [control, outcome] of inBatches(open, lanes, tryOn)) {
-      if (outcome === null) return evidence;
-      control.runs.push(outcome);
-      say(`${nameOf(control.neighbour)}: ${controlOf(control).convicted > 0 ? 'convicted' : 'not convicted'}`);
+    for await (const batch of inBatches(open, lanes, tryOn)) {
+      for (const [control, outcome] of batch) {
+        if (outcome === null) continue;
+        control.runs.push(outcome);
+        say(`${nameOf(control.neighbour)}: ${controlOf(control).convicted > 0 ? 'convicted' : 'not convicted'}`);
+      }
+      if (batch.some(([, outcome]) => outcome === null)) return evidence;
     }
     if (!hasRun && open.length === 0 && !hasOutcome('unmeasured')) break; // nothing is left that another round could add
   }
   return evidence;
 }
 
-/** The results in the order of the items. A batch begins only when the results before it were taken. */
+/** The results of each batch, in the order of the items. A batch begins only when the results before it were taken. */
 async function* inBatches<Item, Result>(
   items: readonly Item[],
   size: number,
   perform: (item: Item) => Promise<Result>,
-): AsyncGenerator<readonly [Item, Result]> {
+): AsyncGenerator<readonly (readonly [Item, Result])[]> {
   for (let start = 0; start < items.length; start += size)
-    yield* await Promise.all(
-      items.slice(start, start + size).map(async (item) => [item, await perform(item)] as const),
-    );
+    yield await Promise.all(items.slice(start, start + size).map(async (item) => [item, await perform(item)] as const));
 }
 
 function hasValid(runs: readonly TrialOutcome[]): boolean {

@@ -35,6 +35,7 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
     for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
       say(`${pathWords[path]}${attempt === 1 ? '' : ', second attempt'}`);
       observed = [...(await onNewCluster(request, { observation, seed: test.plan.seed + attempt - 1 }, directories))];
+      if (observed.some(({ isViolation }) => isViolation === true)) break;
       if (observed.every(({ agrees, predicted }) => agrees === true || (agrees === false && predicted !== 'progress')))
         break;
     }

@@ -28,6 +28,8 @@ export type AvailabilityRow = Readonly<{
   measured: string;
   /** Null: the path could not be measured. */
   agrees: boolean | null;
+  /** Whether `measured` tells of a crash, an alarm or a failed assertion (default: false). */
+  isViolation?: boolean;
 }>;
 
 /** `contradicted`: a measurement differs from its prediction; `unmeasured`: none differs, but one is missing. */

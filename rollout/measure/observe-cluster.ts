@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { OperatingError } from '#foundation';
-import { SteadyLoad } from '#harness/doctor';
+import { nodeFailures, SteadyLoad } from '#harness/doctor';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
-import type { Environment } from '#interfaces';
+import type { Cluster, Environment } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
 import { observeFast } from './observe-fast.ts';
 import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';
@@ -29,22 +29,34 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   const { directory } = run.files;
   const quorums = parseQuorumSystem(observation.quorums);
   const workload = await workloadOfRun(plan, profile);
+  const observe = async (cluster: Cluster): Promise<readonly ObservedRow[]> => {
+    await using load = new SteadyLoad(plan, workload, cluster);
+    const observed = new ObservedCluster(cluster, load, signal);
+    return await (observation.path === 'fast'
+      ? observeFast({ system: quorums, predicted: observation.predicted, profile, observed, cluster, load, signal })
+      : { classic: observeClassic, leaderChange: observeLeaderChange }[observation.path](quorums, observed));
+  };
+  const failedRows = (error: unknown): readonly ObservedRow[] => {
+    if (signal.aborted) return [unmeasured('interrupted')];
+    if (!(error instanceof OperatingError)) throw error;
+    return [unmeasured(error.code === 'NODE_EXITED' ? `${error.message}; see ${directory}` : error.message)];
+  };
   let rows: readonly ObservedRow[];
   try {
     await using cluster = await environment.start(system, { runId: run.id, directory, seed: plan.seed }, signal);
-    await using load = new SteadyLoad(plan, workload, cluster);
-    const observed = new ObservedCluster(cluster, load, signal);
-    rows = await (observation.path === 'fast'
-      ? observeFast({ system: quorums, predicted: observation.predicted, profile, observed, cluster, load, signal })
-      : { classic: observeClassic, leaderChange: observeLeaderChange }[observation.path](quorums, observed));
+    rows = await observe(cluster).catch(failedRows);
+    const failures = signal.aborted ? [] : await nodeFailures(cluster, { profile, directory }, signal);
+    rows = [...failures.slice(0, 1).map((failure) => violated(`${failure}; see ${directory}`)), ...rows];
   } catch (error) {
-    if (signal.aborted) rows = [unmeasured('interrupted')];
-    else if (!(error instanceof OperatingError)) throw error;
-    else rows = [unmeasured(error.code === 'NODE_EXITED' ? `${error.message}; see ${directory}` : error.message)];
+    rows = failedRows(error);
   }
   writeJson(rowsFile(run), rows);
 }
 
 export function unmeasured(why: string): ObservedRow {
   return { killed: null, predicted: 'progress', measured: why, agrees: null };
+}
+
+function violated(sentence: string): ObservedRow {
+  return { killed: null, predicted: 'progress', measured: sentence, agrees: false, isViolation: true };
 }

@@ -14,10 +14,10 @@ export type StillRunning = Readonly<{ leftMs: number | null; suspected: readonly
 /** A hunt as one page in `directory`. While it runs, the page loads itself again. */
 export function huntPage(hunt: WatchedHunt, directory: string, running: StillRunning | null): string {
   const { verdict, sentence, failures, unknown, title, outlook, timeline, memory, coverage } = hunt;
-  const link = (run: Readonly<{ run: number; directory: string | null }>): Content =>
-    run.directory === null
-      ? `Run ${run.run}`
-      : pageLink(`${relative(directory, resolve(run.directory))}/report.html`, `Run ${run.run}`);
+  const { otherFailures = [] } = hunt;
+  const linkTo = (run: string | null, text: string): Content =>
+    run === null ? text : pageLink(`${relative(directory, resolve(run))}/report.html`, text);
+  const link = (run: ReportedRun): Content => linkTo(run.directory, `Run ${run.run}`);
   const isOpen = running !== null && failures.length === 0;
   const word = isOpen ? 'RUNNING' : verdict.toUpperCase();
   const doubts = doubtLines(hunt);
@@ -32,6 +32,10 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
     unknown.length > 0 && [
       markup`<h2>Runs that ended unknown</h2>`,
       unknown.map((run) => unknownSection(run, link(run))),
+    ],
+    otherFailures.length > 0 && [
+      markup`<h2>Other runs that failed</h2>`,
+      otherFailures.map((one) => markup`<p>${linkTo(one.directory, 'A run')}: ${one.sentence} ${one.why}</p>`),
     ],
     markup`<h2>Is another hour worth it?</h2><p id="outlook">${outlook.sentence}</p>
 <div class="charts">${timelineCharts(timeline)}</div>
