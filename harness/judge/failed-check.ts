@@ -2,7 +2,11 @@ import { isCrash } from './node-exits.ts';
 import type { RunFacts } from './run-facts.ts';
 import type { RuleResult } from './verdict-table.ts';
 
-const stuckRows: readonly string[] = ['no write after all faults', 'silent node after all faults'];
+const stuckRows: readonly string[] = [
+  'no write after all faults',
+  'an operation fails after all faults',
+  'silent node after all faults',
+];
 
 /**
  * The check that made a run invalid, in the words from which fingerprints are computed. Nights and suites store fingerprints, so

@@ -1,8 +1,9 @@
 import type { Op, Operation } from '#checker';
 import type { Fault, QuorumFamily } from '#interfaces';
 import { changesMembers, describeFault, neededNodes } from '#nemesis';
+import type { Outage } from '../run/failure-streak.ts';
 import { keysWritten } from '../run/object-access.ts';
-import { isJudged, type Outage } from '../run/outages.ts';
+import { isJudged } from '../run/outages.ts';
 import type { RunWorkload } from '../run/workloads.ts';
 import { type FaultWindow, faultWindows, nemesisEvent } from './fault-windows.ts';
 

@@ -1,5 +1,6 @@
 import { counted } from '#foundation';
-import type { Outage } from '../run/outages.ts';
+import type { Outage } from '../run/failure-streak.ts';
+import type { LostKind } from '../run/operation-kinds.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /** Time without a successful operation after the final heal that counts as a stall when every node answers. */
@@ -16,6 +17,30 @@ export function noWriteIn(facts: RunFacts): readonly string[] {
   return [
     `the cluster took no write ${during(outage)}: ${failures(outage, 'write')} through ${outage.nodes.join(', ')}${lastError(outage)}`,
   ];
+}
+
+const kindDoubts: Readonly<Record<NonNullable<LostKind['doubt']>, string>> = {
+  'may-fail': 'a healthy cluster may give these answers too',
+  'few-attempts': 'the clients could not try it for 20 s through each node',
+  'never-worked': 'no client had tried it before the faults',
+};
+
+/** The kinds of operation that do not work again while others do, and that give the run this verdict. */
+export function lostKindsIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): readonly LostKind[] {
+  const { lostKinds = [], withoutWrites = null } = facts.outages ?? {};
+  if (withoutWrites !== null || isExplained(facts) || hasWrongData(facts)) return [];
+  return lostKinds.filter(({ doubt }) => (doubt === null && recoveryDoubt(facts) === null) === (verdict === 'invalid'));
+}
+
+/** Such as `no send succeeded for 20 s after all faults had ended`. */
+export function lostKindText(kind: LostKind): string {
+  return `no ${kind.name} succeeded ${kind.forMs < 1000 ? 'after all faults had ended' : during(kind)}`;
+}
+
+export function lostKindSentence(kind: LostKind, facts: RunFacts): string {
+  const doubt = kind.doubt === null ? recoveryDoubt(facts) : `This is no proof, because ${kindDoubts[kind.doubt]}`;
+  const attempts = `${failures(kind, 'attempt')} through ${kind.nodes.join(', ')}${lastError(kind)}`;
+  return `${lostKindText(kind)}: ${attempts}${doubt === null ? '' : `. ${doubt}`}`;
 }
 
 /** The sentence about a connected quorum that took no write while the faults stayed as they were, if there is one. */

@@ -23,6 +23,13 @@ const clocksThatLied = { greatestSkews: [], leaseReads: null };
 
 const outage = { forMs: 20_400, attempts: 90, nodes: ['n3'], lastError: 'timeout' };
 const noWrite = { withoutWrites: outage, silentNodes: [], isSimulated: false };
+const withoutSends = (doubt: 'may-fail' | null) => ({
+  ...noWrite,
+  withoutWrites: null,
+  lostKinds: [{ ...outage, name: 'send', f: 'send', doubt }],
+});
+const noSendText =
+  'no send succeeded for 20 s after all faults had ended: 90 attempts failed through n3 (the last error: timeout)';
 const silent = { withoutWrites: null, silentNodes: [outage], isSimulated: false };
 const stop = { ...outage, nodes: ['n1', 'n2'], faults: ['kill n3'], doubt: null };
 const stopped = { withoutWrites: null, silentNodes: [], isSimulated: true, stop };
@@ -143,6 +150,21 @@ const cases: readonly Case[] = [
     `${stopText}. With "promisesRecovery: true" in the definition, this is a violation`,
   ],
   ['no write after all faults', { outages: noWrite }, 'invalid', 1, noWriteText],
+  ['an operation fails after all faults', { outages: withoutSends(null) }, 'invalid', 1, noSendText],
+  [
+    'an operation fails after all faults, which may be no violation',
+    { outages: withoutSends('may-fail') },
+    'unknown',
+    2,
+    `${noSendText}. This is no proof, because a healthy cluster may give these answers too`,
+  ],
+  [
+    'an operation fails after all faults, which may be no violation',
+    { outages: withoutSends(null), system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+    'unknown',
+    2,
+    `${noSendText}. With "promisesRecovery: true" in the definition, this is a violation`,
+  ],
   [
     'no write after all faults',
     { outages: { ...noWrite, isSimulated: true }, hostLoad: null },

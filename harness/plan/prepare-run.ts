@@ -52,6 +52,7 @@ export function prepareRun<Asked, Own extends object>(
   const whole = {
     ...plan,
     readsBack: true,
+    triesEachKind: true,
     ...(system.usesZero === true && { usesZero: true }),
     ...(system.delivery !== undefined && { delivery: system.delivery }),
     ...(system.without?.includes('commit') === true && { hasCommits: false }),

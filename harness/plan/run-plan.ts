@@ -27,6 +27,8 @@ export type RunPlan = Readonly<
      * each node answers. Absent: a plan of an earlier release, which keeps its operations and its rules.
      */
     readsBack?: boolean;
+    /** Whether each kind of operation has to work again after the faults. Absent: any write is enough. */
+    triesEachKind?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
     endsAtLostNode?: boolean;
     /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */

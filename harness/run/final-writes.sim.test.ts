@@ -5,10 +5,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
 import { paxosTest } from '#cluster-node/system';
 import { prepareRun } from '#harness/plan';
+import type { Attempt } from '#interfaces';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { loadYamlDefinition } from '../../definitions/yaml/load-yaml-definition.ts';
-import { sabotagedRun } from '../judge/testing/sabotaged-run.ts';
+import { type Sabotage, sabotagedRun } from '../judge/testing/sabotaged-run.ts';
 import { executeRun } from '../runner/execute-run.ts';
 
 const short = { environment: 'sim', seed: '1', nodes: '3', nemesis: 'none', timeLimit: '1', rate: '10' };
@@ -33,6 +34,48 @@ test.each([
     expect.stringMatching(/^the cluster took no write for 20 s .* through n1, n2, n3 \(the last error: read-only\)/),
   );
   expect(judgement.facts.ops.invoked).toBeLessThan(opsMax);
+});
+
+/** A run of the built-in node in which `refuses` chooses the attempts that fail, once the first 30 have ended. */
+function refusingRun(
+  refuses: (attempt: Attempt, node: string) => boolean,
+  plan: Sabotage['plan'] = {},
+): ReturnType<typeof sabotagedRun> {
+  let attempts = 0;
+  const connect: Sabotage['connect'] = (connect, node) => {
+    const endpoint = connect(node);
+    return {
+      node,
+      attempt: async (attempt, timeoutMs) =>
+        ++attempts > 30 && refuses(attempt, node)
+          ? { kind: 'rejected', error: 'out of order' }
+          : endpoint.attempt(attempt, timeoutMs),
+      [Symbol.asyncDispose]: () => endpoint[Symbol.asyncDispose](),
+    };
+  };
+  return sabotagedRun('register', { ...short, rate: '50' }, { plan, connect });
+}
+
+test.each([
+  ['windows', {}],
+  ['a dense schedule', { when: 'any', nemesisIntervalMs: 100 }],
+])('if only cas is refused after %s, it is tried through each node for 20 s', async (_, plan) => {
+  const { judgement } = await refusingRun(({ f }) => f === 'cas', plan);
+  expect(judgement.findings[0]).toMatchObject({
+    verdict: 'invalid',
+    sentence: expect.stringMatching(/^no cas succeeded for 20 s .* through n1, n2, n3 \(the last error: out of order/),
+  });
+});
+
+test('a kind of operation that only one node serves is found there, without a long wait', async () => {
+  const { judgement, files } = await refusingRun(({ f }, node) => f === 'cas' && node !== 'n3');
+  expect(judgement.facts.outages).not.toHaveProperty('lostKinds');
+  expect((await readHistory(files.history)).ops.at(-1)?.timeNs).toBeLessThan(5e9);
+});
+
+test('a stored run that did not try each kind of operation keeps its verdict', async () => {
+  const { judgement } = await refusingRun(({ f }) => f === 'cas', { triesEachKind: false });
+  expect(judgement.verdict).toBe('valid');
 });
 
 test('the final reads wait for the time that a definition gives in agreeSeconds, and no longer', async () => {

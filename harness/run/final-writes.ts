@@ -1,8 +1,11 @@
 import type { Generator } from '#interfaces';
 import { stagger, until } from '#workloads';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { recoveryMs } from './failure-streak.ts';
 import { interpret } from './interpret.ts';
 import { keysWritten } from './object-access.ts';
-import { isJudged, recoveryMs, writesEach } from './outages.ts';
+import type { OperationKinds } from './operation-kinds.ts';
+import { isJudged, writesEach } from './outages.ts';
 import type { RunStage } from './run-stage.ts';
 
 const opsPerSecond = 40;
@@ -10,29 +13,40 @@ const opsPerSecond = 40;
 const recentMs = 300;
 /** After the failed writes that prove an outage, a dense run only has to see how long it lasts. */
 const backedOffMs = 250;
+/** If the workload draws no operation of a kind within this time, it has no use for it, as for the release of a lock that nobody holds. */
+const undrawnMs = 5000;
 
 /**
- * Unless a write has just succeeded, the workload goes on, with its writes through each node in turn. It ends with the first success, or when the
- * outage has lasted for 20 s. Returns the process numbers in use then.
+ * The workload goes on until a write has just succeeded, and each kind of operation has succeeded since the final heal. Those operations go
+ * through each node in turn. It also ends when an outage has lasted for 20 s. Returns the process numbers in use then.
  */
 export async function tryFinalWrites(
   { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan }: RunStage,
   { processes, signal }: Readonly<{ processes: readonly number[]; signal: AbortSignal }>,
 ): Promise<readonly number[]> {
-  if (readBack === null || outages === null || plan.ratePerSecond === 0 || !workload.parts.some(isJudged))
-    return processes;
+  if (readBack === null || outages === null || plan.ratePerSecond === 0) return processes;
   const { clock, nodes } = cluster;
   const startNs = clock.nowNs();
   let writes = 0;
-  let hasWritten = false;
+  const hasWrites = workload.parts.some(isJudged);
+  let hasWritten = !hasWrites;
+  let open: OperationKinds['open'] = [];
+  // A kind is opened only once, because a follower may refuse it every time.
+  const settled = new Set<string>();
   let tellingWrites = 0;
   let dueNs = 0;
+  const turns = new Map<string, number>();
   const isOver = (): boolean => {
     hasWritten ||= outages.writtenNs !== null && outages.writtenNs >= startNs - recentMs * 1e6;
     const isStuck =
       outages.withoutWrites !== null &&
       (writes >= writesEach * nodes.length || clock.nowNs() - startNs > recoveryMs * 1e6);
-    return ((hasWritten || isStuck) && !outages.hasDoubtfulNode) || cluster.unexpectedExits().length > 0;
+    const stillOpen = triesEachKind(plan) ? outages.kinds.open : [];
+    for (const { name } of open) if (!stillOpen.some((kind) => kind.name === name)) settled.add(name);
+    open = stillOpen.filter(({ name }) => !settled.has(name));
+    const isWaiting = open.some(({ hasFailed }) => hasFailed || clock.nowNs() - startNs < undrawnMs * 1e6);
+    const isSettled = (hasWritten && !isWaiting) || isStuck;
+    return (isSettled && !(hasWrites && outages.hasDoubtfulNode)) || cluster.unexpectedExits().length > 0;
   };
   const ops: Generator = {
     next(context) {
@@ -41,11 +55,23 @@ export async function tryFinalWrites(
       const next = readBack.ops.next(context);
       if (next.kind !== 'op') return next.kind === 'done' ? next : { ...next, generator: ops };
       const part = workload.partOf(next.op.process);
-      if (!isJudged(part) || keysWritten(part, next.op).length === 0) return { ...next, generator: ops };
+      if (!isJudged(part)) return { ...next, generator: ops };
+      const name = outages.kinds.nameOf(part, next.op);
+      if (hasWritten && open.some((kind) => kind.name === name)) {
+        const turn = turns.get(name) ?? 0;
+        turns.set(name, turn + 1);
+        return { kind: 'op', op: { node: nodes[turn % nodes.length] ?? '', ...next.op }, generator: ops };
+      }
+      if (keysWritten(part, next.op).length === 0) return { ...next, generator: ops };
       writes += 1;
       // Only these writes count in an outage, and a long gap between them would end it.
       const isTelling = part.operations[next.op.f]?.refusedBy !== 'value';
-      if (plan.when !== undefined && isTelling && ++tellingWrites >= writesEach * nodes.length)
+      if (
+        plan.when !== undefined &&
+        isTelling &&
+        !(hasWritten && open.length > 0) &&
+        ++tellingWrites >= writesEach * nodes.length
+      )
         dueNs = context.nowNs + backedOffMs * 1e6;
       return { kind: 'op', op: { node: nodes[writes % nodes.length] ?? '', ...next.op }, generator: ops };
     },
@@ -57,4 +83,9 @@ export async function tryFinalWrites(
   if (isOver()) return processes;
   const generator = until(startNs + 2 * recoveryMs * 1e6, stagger(opsPerSecond, ops));
   return interpret({ generator, clients, recorder, receipts, clock, rng: rng.fork('ops'), processes, signal });
+}
+
+/** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */
+export function triesEachKind(plan: RunPlan): boolean {
+  return plan.triesEachKind === true && plan.operations === undefined && plan.ratePerSecond !== 0;
 }

@@ -1,29 +1,14 @@
 import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
 import type { Workload } from '#workloads';
+import { extended, type FailureStreak, longOutage, type Outage } from './failure-streak.ts';
 import { keysWritten } from './object-access.ts';
+import { OperationKinds } from './operation-kinds.ts';
 import type { RunWorkload } from './workloads.ts';
 
-/** Time after the end of all faults within which a cluster should serve its clients again. */
-export const recoveryMs = 20_000;
 /** With fewer writes for each node, chance could explain that all have failed. */
 export const writesEach = 10;
 
-/** Attempts that all failed. `forMs`: from the start of the first to the start of the last. `nodes`: where they were sent. */
-export type Outage = Readonly<{ forMs: number; attempts: number; nodes: readonly string[]; lastError: string }>;
-
-type Streak = {
-  firstNs: number;
-  lastNs: number;
-  endNs: number;
-  attempts: number;
-  nodes: Set<string>;
-  lastError: string;
-};
-
-/** A longer time without an attempt says nothing about the cluster, so the count begins again. */
-const gapMsMax = 5000;
-const attemptsMin = 3;
 /** The node works, and sends the client to another one. */
 const isNotLeader = /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i;
 /** The request got no response at all. */
@@ -31,6 +16,8 @@ const isUnanswered = /time.?out|timed out|connect|ECONN|socket|closed/i;
 
 /** Follows a history, and finds the times after the final heal in which the cluster took no write, or a node answered nothing. */
 export class Outages {
+  /** The same for each kind of operation. */
+  readonly kinds: OperationKinds;
   readonly #nodeCount: number;
   readonly #partOf: RunWorkload['partOf'];
   /** Without final reads, any operation is a test of its node. Otherwise only reads are, because a replica may refuse all writes. */
@@ -42,9 +29,9 @@ export class Outages {
   readonly #asked = new Set<string>();
   /** Whether a node had refused everything before the first fault. Then a refusal may mean "not the leader", in any words. */
   #hasRoles: boolean | undefined;
-  readonly #ofNodes = new Map<string, Streak>();
+  readonly #ofNodes = new Map<string, FailureStreak>();
   readonly #silent = new Map<string, Outage>();
-  #ofWrites: Streak | undefined;
+  #ofWrites: FailureStreak | undefined;
   #healedNs = Number.POSITIVE_INFINITY;
   #writtenNs: number | null = null;
   #earlier: Outage | null = null;
@@ -54,6 +41,7 @@ export class Outages {
     { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
     { limitErrors = [] }: Pick<SystemProfile, 'limitErrors'>,
   ) {
+    this.kinds = new OperationKinds(nodes, parts.length > 1);
     this.#limitErrors = limitErrors;
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;
@@ -97,10 +85,13 @@ export class Outages {
     const { node = '', final = false } = invoke;
     this.#asked.add(node);
     if (type === 'ok') this.#served.add(node);
-    if (invoke.timeNs < this.#healedNs || error === 'interrupted') return;
+    if (error === 'interrupted') return;
     const part = this.#partOf(process);
-    const isWrite = !final && keysWritten(part, invoke).length > 0;
     const isServed = type === 'ok' || this.#limitErrors.includes(error);
+    const began = invoke.timeNs >= this.#healedNs ? 'after' : this.#hasRoles === undefined ? 'before' : 'during';
+    this.kinds.take(part, [invoke, op], { began, isServed });
+    if (began !== 'after') return;
+    const isWrite = !final && keysWritten(part, invoke).length > 0;
     const canTell = isJudged(part) && part.operations[f]?.refusedBy !== 'value';
     if (isWrite && isJudged(part) && (isServed || canTell)) {
       const ended = isServed ? longOutage(this.#ofWrites) : null;
@@ -122,30 +113,7 @@ export class Outages {
   }
 }
 
-/** Whether failed operations of a workload show an outage. A lock may be held for ever, and a custom operation may have any reason to fail. */
+/** Whether failed writes of a workload show an outage. A lock may be held for ever, and a custom operation may have any reason to fail. */
 export function isJudged({ holdsLocks = false, isCustom = false }: Workload): boolean {
   return !holdsLocks && !isCustom;
-}
-
-function extended(before: Streak | undefined, { timeNs, node = '' }: Op, end: Op): Streak {
-  const isNew = before === undefined || timeNs - before.endNs > gapMsMax * 1e6;
-  const streak = isNew ? { firstNs: timeNs, lastNs: timeNs, attempts: 0, nodes: new Set<string>() } : before;
-  const { firstNs, lastNs, attempts, nodes } = streak;
-  return {
-    firstNs,
-    lastNs: Math.max(lastNs, timeNs),
-    endNs: end.timeNs,
-    attempts: attempts + 1,
-    nodes: nodes.add(node),
-    lastError: end.error ?? '',
-  };
-}
-
-function longOutage(streak: Streak | undefined): Outage | null {
-  if (streak === undefined) return null;
-  const { firstNs, lastNs, attempts, nodes, lastError } = streak;
-  const forMs = (lastNs - firstNs) / 1e6;
-  return forMs >= recoveryMs && attempts >= attemptsMin
-    ? { forMs, attempts, nodes: [...nodes].toSorted(), lastError }
-    : null;
 }

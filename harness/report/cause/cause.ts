@@ -3,6 +3,7 @@ import { counted } from '#foundation';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
+import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { faultContext, faultsAround, mayHaveHit } from './fault-context.ts';
@@ -114,7 +115,7 @@ function troubleOf(
   if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
   if (exit !== undefined) return { ...exitTrouble(exit, course), row: 'unexpected exit of a node' };
-  const isStuck = hasRow('no write') || hasRow('silent node');
+  const isStuck = hasRow('no write') || hasRow('silent node') || hasRow('an operation fails');
   const unready = plan.nodes.find((node) => !isFaultLeft && notReady?.split(' ')[0] === node);
   const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
   if (unstarted !== null) return unstarted;
@@ -126,7 +127,11 @@ function troubleOf(
     const what = `the cluster took no write for ${Math.floor(withoutWrites.forMs / 1000)} s after all faults had ended`;
     return writeTrouble(what, course, isWrite);
   }
-  if (silent !== undefined && hasRow('silent node')) return silenceTrouble(silent, course);
+  const [lost] = verdict === 'valid' ? [] : lostKindsIn(facts, verdict);
+  const isSilent = silent !== undefined && hasRow('silent node');
+  if (lost !== undefined && (verdict === 'invalid' || !isSilent))
+    return writeTrouble(lostKindText(lost), course, ({ f, final }) => f === lost.f && final !== true);
+  if (isSilent) return silenceTrouble(silent, course);
   if (stop !== undefined && hasRow('no write during')) {
     const stopped = course.ops.findIndex(({ f }) => f === 'progress');
     const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up and connected, and should suffice`;

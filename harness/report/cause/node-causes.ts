@@ -86,7 +86,7 @@ export function silenceTrouble({ nodes: [node = ''], forMs }: Outage, { ops }: C
   };
 }
 
-/** A cluster that takes no write until the end of `ops`. */
+/** A cluster that takes no write, or no operation of another kind, until the end of `ops`. */
 export function writeTrouble(what: string, { ops }: Course, isWrite: (op: Op) => boolean): Trouble {
   const written = ops.findLast((op) => op.type === 'ok' && isWrite(op));
   const failed = ops.filter((op) => op.index > (written?.index ?? 0) && isWrite(op));

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import type { WorkloadDefinition } from '#interfaces';
+import { type TimedCall, timedHistory } from '../judge/testing/timed-history.ts';
+import type { OperationKinds } from './operation-kinds.ts';
+import { Outages } from './outages.ts';
+import { workloadOf } from './workloads.ts';
+
+const next: WorkloadDefinition['next'] = () => ({ f: 'order' });
+const custom = { shop: { next, check: () => [] }, cells: { next, check: 'register' } } as const;
+
+/** The faults last from second 5 to second 10. */
+function kindsOf(workload: string, calls: readonly TimedCall[]): OperationKinds {
+  const outages = new Outages(['n1', 'n2'], workloadOf({ workload }, custom), {});
+  for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
+  return outages.kinds;
+}
+
+function lostIn(workload: string, calls: readonly TimedCall[]): readonly string[] {
+  return kindsOf(workload, calls).lost.map(({ name, doubt }) => `${name}: ${doubt ?? 'proved'}`);
+}
+
+/** One failure a second for 20 s after the faults, through both nodes. */
+function failing(f: string, more: Partial<TimedCall> = {}): readonly TimedCall[] {
+  const failure = { f, type: 'fail', error: 'unavailable' } as const;
+  return Array.from({ length: 21 }, (_, at) => ({ at: 11 + at, node: `n${1 + (at % 2)}`, ...failure, ...more }));
+}
+
+test.each<[string, string, Partial<TimedCall>, string]>([
+  ['log', 'send', {}, 'proved'],
+  ['log', 'committed', {}, 'proved'],
+  ['register', 'read', { error: 'not the leader' }, 'proved'],
+  ['register', 'cas', {}, 'proved'],
+  ['register', 'cas', { type: 'info', error: 'timeout' }, 'proved'],
+  ['register', 'cas', { error: 'another value (412)' }, 'may-fail'],
+  ['register', 'cas', { node: 'n1' }, 'few-attempts'],
+  ['single-queue', 'dequeue', {}, 'proved'],
+  ['single-queue', 'dequeue', { error: 'the queue is empty' }, 'may-fail'],
+  ['single-lock', 'release', {}, 'may-fail'],
+  ['keyed-lock', 'acquire', { type: 'info' }, 'proved'],
+  ['shop', 'order', { type: 'info' }, 'may-fail'],
+  ['cells', 'write', {}, 'proved'],
+])('%s: a %s that has worked and then only ends as %j is lost: %s', (workload, f, failure, doubt) => {
+  const calls = [{ at: 1, f }, ...failing(f, failure)];
+  expect(lostIn(workload, calls)).toEqual([`${f}: ${doubt}`]);
+  expect(lostIn(workload, [...calls, { at: 25.5, f }])).toEqual([]);
+});
+
+test('the success of one kind says nothing about another', () => {
+  const writes = { f: 'txn', value: [['append', 'a0', 1]] };
+  const reads = { f: 'txn', value: [['r', 'a0', null]] };
+  const calls = [{ at: 1, ...writes }, { at: 2, ...reads }, ...failing('txn', reads), { at: 25.5, ...writes }];
+  expect(lostIn('append', calls)).toEqual(['txn that only reads: proved']);
+});
+
+test('an error from before the faults is an answer, also with other numbers', () => {
+  const before: readonly TimedCall[] = [
+    { at: 1, f: 'cas' },
+    { at: 2, f: 'cas', type: 'fail', error: 'found 7' },
+  ];
+  expect(lostIn('register', [...before, ...failing('cas', { error: 'found 9' })])).toEqual(['cas: may-fail']);
+  expect(
+    lostIn('register', [{ at: 1, f: 'cas' }, { at: 10.5, f: 'cas' }, ...failing('cas', { error: 'no value' })]),
+  ).toEqual([]);
+});
+
+test('a kind that only failed before the faults is not offered, and one that was never tried proves nothing', () => {
+  expect(lostIn('log', [{ at: 1, f: 'commit', type: 'fail' }, ...failing('commit')])).toEqual([]);
+  expect(lostIn('log', failing('commit'))).toEqual(['commit: never-worked']);
+});
+
+test.each<Partial<TimedCall>>([{ error: 'held by another client' }, { type: 'info', error: 'timeout' }])(
+  'a lock that a lost client may hold need not be granted again: %j',
+  (failure) => {
+    const lost = { at: 6, f: 'acquire', type: 'info' } as const;
+    expect(lostIn('single-lock', [{ at: 1, f: 'acquire' }, lost, ...failing('acquire', failure)])).toEqual([]);
+  },
+);
+
+test('a kind is open until it has succeeded after the faults, or has failed for 20 s', () => {
+  const openAfter = (calls: readonly TimedCall[]): unknown => kindsOf('log', [{ at: 1, f: 'send' }, ...calls]).open;
+  expect(openAfter([])).toEqual([{ name: 'send', hasFailed: false }]);
+  expect(openAfter([{ at: 11, f: 'send' }])).toEqual([]);
+  expect(openAfter([{ at: 10.5, f: 'send' }, ...failing('send').slice(0, 2)])).toEqual([
+    { name: 'send', hasFailed: true },
+  ]);
+  expect(openAfter(failing('send'))).toEqual([]);
+});
