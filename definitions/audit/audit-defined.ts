@@ -80,10 +80,14 @@ export async function auditDefinedClaims(
   }
   const quorums = asked ?? claimQuorums(plan);
   const names = { zones: Object.entries(zones).map(([name, members]) => ({ name, nodes: members })) };
+  // The other entries may name actions and custom faults, which only the definition knows.
+  const specs = nemesis
+    .split(',')
+    .flatMap((entry) => (/^\s*quorum(?![\w-])/.test(entry) ? parseFaultSpecs(entry, nodes, names) : []));
   return auditClaims(files, {
     quorums,
     later: asked === null ? quorumsOfRun(system).slice(1) : [],
-    tightKinds: tightKinds(parseFaultSpecs(nemesis, nodes, names), nodes, quorumFamily(quorums)),
+    tightKinds: tightKinds(specs, nodes, quorumFamily(quorums)),
     source: file === null ? 'log' : `file ${file}`,
     // Only the last lines of an external container's log are read.
     isLossy: file === null && (system.isForeign === true || files.some(({ log }) => log !== null && isCutLog(log))),
