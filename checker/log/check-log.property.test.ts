@@ -44,7 +44,7 @@ function slowAnomalies(calls: readonly Call[], allowsDuplicates: boolean): Reado
   };
   const lacks = (poll: Call, { offset, by }: (typeof facts)[number]): boolean =>
     offset >= poll.offset &&
-    (poll.messages.length === 0
+    (poll.messages.every(([each]) => each < poll.offset)
       ? poll.isFinal && by.end < poll.start
       : poll.messages.some(([later]) => later > offset) && poll.messages.every(([each]) => each !== offset));
   const found = {

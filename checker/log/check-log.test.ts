@@ -70,6 +70,11 @@ test.each<readonly [string, readonly Step[]]>([
     ],
   ],
   ['offsets of 64 bits', [send('a', '9007199254740993'), poll('7', [['9007199254740993', 'a']])]],
+  [
+    'offsets that are spelled in several ways',
+    [send('a', '01'), send('b', 4), poll('00', [a, ['004', 'b']]), ['commit', '004', '004'], committed(4)],
+  ],
+  ['a message at the start that a poll has named', [send('a', 1), poll(0, [a]), poll(2, { start: 4 }), send('b', 4), poll(4, [b])]],
   ['0 or -1 before the first commit', [...all, committed(0), committed(-1), committed(null)]],
   ['a commit of a lower offset', [...all, commit(9), commit(4), committed(4)]],
   ['a lower commit that is ignored', [...all, commit(9), commit(4), committed(9)]],
@@ -103,6 +108,14 @@ test.each<readonly [string, string, readonly Step[]]>([
     'sent "b" and got offset 4, and then sent "a" and got offset 1',
     [send('b', 4), send('a', 1), poll(0, [a, b])],
   ],
+  ['duplicate', 'one poll returned "a" at offset 01 twice', [send('a', 1), poll(0, [a, ['01', 'a']])]],
+  [
+    'below-start',
+    'a poll said that all messages before offset 9 were deleted, but the message "b" was acknowledged on n1 at offset 4, and its send began later',
+    [send('a', 1), poll(0, [a]), poll(2, { start: 9 }), poll(2, { start: 3 }), send('b', 4)],
+  ],
+  ['below-start', '"b" was polled', [poll(0, { start: 9 }), send('b', null, 'info'), poll(0, [b], 1)]],
+  ['lost', 'from offset 5 returned nothing', [...all, ['poll', { from: 5, final: true }, { start: 5 }]]],
   ['skipped', 'a later poll returned it', [...sent, poll(0, [a, c]), poll(2, [b])]],
   ['skipped', 'an earlier poll returned it', [...all, poll(2, [c])]],
   ['skipped', '"b" was polled', [send('a', 1), send('b', null, 'info'), send('c', 9), poll(0, [a, c]), poll(2, [b])]],
@@ -166,6 +179,9 @@ test('at-least-once allows duplicates, and nothing else', () => {
   expect(kindOf(poll(0, [a, [2, 'a'], b, b]), poll(5, [b, c]))).toBe('valid');
   expect(kindOf(poll(0, [a, c, b]))).toBe('invalid');
   expect(kindOf(poll(0, [a, a, c]))).toBe('invalid');
+  const last = (answer: unknown): Step => ['poll', { from: 5, final: true }, answer];
+  expect(kindOf(poll(0, [a, b, c]), last([b, c]))).toBe('valid');
+  expect(kindOf(poll(0, [a, b, c]), last([b]))).toBe('invalid');
 });
 
 test.each<readonly [string, readonly Step[]]>([

@@ -4,12 +4,12 @@ import { operationOfRow } from '../history/table-rows.ts';
 import { ModelError } from '../models/model.ts';
 import { objectName, valueText } from '../naming/words.ts';
 import { findCommitAnomalies } from './commit-anomalies.ts';
+import { findSendsBelowStart, withoutDeleted } from './deleted-messages.ts';
 import { isJepsenLog, jepsenLogs } from './jepsen-logs.ts';
 import { LogContents } from './log-contents.ts';
 import { type LogAnomaly, LogFindings } from './log-findings.ts';
-import { type Log, logHistory, type Send } from './log-history.ts';
+import { logHistory } from './log-history.ts';
 import { findMissingMessages } from './missing-messages.ts';
-import { compareOffsets, laterOffset, type Offset } from './offset.ts';
 import { findReorderedSends, findStepsBack } from './order-anomalies.ts';
 
 /** What a log may promise. With `at-least-once`, it may store or deliver a message several times. */
@@ -44,6 +44,7 @@ export function checkLog(
     const due = withoutDeleted(unpolled, log);
     findReorderedSends(log, findings);
     findStepsBack(log, findings, allowsDuplicates);
+    findSendsBelowStart(log, contents, findings);
     findMissingMessages({ log, contents, findings }, due);
     findCommitAnomalies(log, findings);
     if (due[0] !== undefined) firstUnpolled ||= `${valueText(due[0].value)} in ${objectName(log.key, 'log')}`;
@@ -61,15 +62,6 @@ export function checkLog(
   return reason === null
     ? { kind: 'valid', model, evidence: summary(counts), details: counts }
     : { kind: 'unknown', model, reasons: [reason, ...summary(counts)], details: counts };
-}
-
-/** Leaves out the sends before the latest start that a poll has reported. */
-function withoutDeleted(sends: readonly Send[], { polls }: Log): readonly Send[] {
-  const start = polls.reduce<Offset | null>(
-    (last, poll) => (poll.start === null ? last : laterOffset(last, poll.start)),
-    null,
-  );
-  return start === null ? sends : sends.filter(({ offset }) => offset === null || compareOffsets(offset, start) >= 0);
 }
 
 function violation(

@@ -1,7 +1,7 @@
 import { endings } from '../history/operation-table.ts';
 import type { LogFindings } from './log-findings.ts';
 import type { Commit, Log } from './log-history.ts';
-import { compareOffsets, type Offset } from './offset.ts';
+import { compareOffsets, type Offset, offsetKey } from './offset.ts';
 
 const ok = endings.indexOf('ok');
 
@@ -15,8 +15,8 @@ export function findCommitAnomalies(log: Log, findings: LogFindings): void {
   /** For each offset, the commits that began first and ended last. */
   const writers = new Map<Offset | null, Readonly<{ first: Commit; last: Commit }>>();
   for (const commit of log.commits.filter(({ isRead }) => !isRead)) {
-    const { first = commit, last = commit } = writers.get(commit.offset) ?? {};
-    writers.set(commit.offset, { first, last: endOf(commit) > endOf(last) ? commit : last });
+    const { first = commit, last = commit } = writers.get(keyOf(commit)) ?? {};
+    writers.set(keyOf(commit), { first, last: endOf(commit) > endOf(last) ? commit : last });
   }
   const ended = log.commits.filter(({ row }) => type[row] === ok).sort((one, other) => endOf(other) - endOf(one));
   let highest: Commit | null = null;
@@ -27,7 +27,7 @@ export function findCommitAnomalies(log: Log, findings: LogFindings): void {
     }
     const floor = highest;
     const { row, offset } = read;
-    const found = writers.get(offset);
+    const found = writers.get(keyOf(read));
     const writer = found === undefined || findings.precedes(row, found.first.row) ? null : found.last;
     const was = `the committed offset was ${offset ?? 'missing'}`;
     if (floor !== null && compare(read, floor) < 0 && (writer === null || findings.precedes(writer.row, floor.row))) {
@@ -38,6 +38,10 @@ export function findCommitAnomalies(log: Log, findings: LogFindings): void {
     } else if (writer === null && compareOffsets(offset ?? 0, 0) > 0)
       findings.add('unsent-commit', log, () => ({ rows: [row], how: `${was}, although no client had committed it` }));
   }
+}
+
+function keyOf({ offset }: Commit): Offset | null {
+  return offset === null ? null : offsetKey(offset);
 }
 
 /** Before the first commit, systems answer null, 0 or -1. */

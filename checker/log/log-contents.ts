@@ -5,7 +5,7 @@ import { ModelError } from '../models/model.ts';
 import { identity, valueText } from '../naming/words.ts';
 import type { LogFindings } from './log-findings.ts';
 import type { Log, Send } from './log-history.ts';
-import { compareOffsets, type Offset } from './offset.ts';
+import { compareOffsets, type Offset, offsetKey } from './offset.ts';
 
 /** An offset that holds a message. The numbers are rows; -1: there is none. */
 export type Entry = {
@@ -50,7 +50,7 @@ export class LogContents {
   /** The rank of the first entry at `offset` or after it. */
   rankFrom(offset: Offset): number {
     const isFrom = (rank: number): boolean => compareOffsets(this.entries[rank]?.offset ?? offset, offset) >= 0;
-    return this.#byOffset.get(offset)?.rank ?? firstWhere(0, this.entries.length, isFrom);
+    return this.#byOffset.get(offsetKey(offset))?.rank ?? firstWhere(0, this.entries.length, isFrom);
   }
 
   /** The acknowledged sends whose message no poll has returned. */
@@ -59,6 +59,11 @@ export class LogContents {
     return this.#log.sends.filter(
       ({ row, value }) => type[row] === ok && this.#messages.get(nameOf(value))?.isPolled !== true,
     );
+  }
+
+  /** The first entry of the message of a send, also if only a poll has shown it; null: there is none, or the send failed. */
+  entryOf({ row, value }: Send): Entry | null {
+    return this.#findings.table.type[row] === fail ? null : (this.#messages.get(nameOf(value))?.entry ?? null);
   }
 
   /** Why an entry is known to exist, as a clause. */
@@ -106,7 +111,7 @@ export class LogContents {
   /** The entry that an operation shows; null: its offset has another message. */
   #entry(row: number, offset: Offset, value: unknown): Entry | null {
     const { ret } = this.#findings.table;
-    const known = this.#byOffset.get(offset);
+    const known = this.#byOffset.get(offsetKey(offset));
     const entry = known ?? { offset, value, rank: 0, shownBy: row, sentBy: -1, polledBy: -1 };
     const report = (kind: 'offset-conflict' | 'duplicate', other: Entry, joint: string): void =>
       this.#findings.add(kind, this.#log, () => {
@@ -115,7 +120,7 @@ export class LogContents {
         const otherRow = other.sentBy >= 0 ? other.sentBy : other.polledBy;
         return { rows: [row, otherRow], how: `${this.describe(other)}, ${joint} ${this.describe(own)}` };
       });
-    if (known === undefined) this.#byOffset.set(offset, entry);
+    if (known === undefined) this.#byOffset.set(offsetKey(offset), entry);
     else if (!areEqual(known.value, value)) {
       report('offset-conflict', known, 'but');
       return null;

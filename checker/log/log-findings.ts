@@ -12,6 +12,7 @@ const names = {
   'failed-send': 'Message of a failed send',
   duplicate: 'Duplicate message',
   reordered: 'Reordered messages',
+  'below-start': 'Message below the start',
   skipped: 'Skipped message',
   lost: 'Lost message',
   'skipped-once': 'Skipped message',

@@ -10,8 +10,8 @@ import { type PollAnswer, pollAnswer } from './poll-answer.ts';
 export type Send = Readonly<{ row: number; value: unknown; offset: Offset | null }>;
 
 /**
- * A poll that succeeded. `from` null: the position of its consumer is not known. `isFinal`: the system had time to settle, so an empty
- * answer means that the log has no more.
+ * A poll that succeeded. `from` null: the position of its consumer is not known. `isFinal`: the system had time to settle, so an answer
+ * without a message from `from` on means that the log has no more.
  */
 export type Poll = PollAnswer & Readonly<{ row: number; from: Offset | null; isFinal: boolean }>;
 

@@ -4,7 +4,7 @@ import type { Example, LogFindings } from './log-findings.ts';
 import type { Log, Poll, Send } from './log-history.ts';
 import { compareOffsets, type Offset } from './offset.ts';
 import { isAscending } from './order-anomalies.ts';
-import { highestOffset } from './poll-answer.ts';
+import { highestOffset, offsetAfter } from './poll-answer.ts';
 
 type Subject = Readonly<{ log: Log; contents: LogContents; findings: LogFindings }>;
 
@@ -83,7 +83,7 @@ function firstCovering(gaps: readonly Gap[], size: number): readonly (Gap | unde
   return covering;
 }
 
-/** A final poll without messages says that the log ends before its offset. Only entries that were known before it began contradict it. */
+/** A final poll that gets no further says that the log ends before its offset. Only entries that were known before it began contradict it. */
 function findBeyondTheEnd({ log, contents, findings }: Subject, accused: Set<number>): void {
   const ends = log.polls.filter(isEnd);
   if (ends.length === 0) return;
@@ -94,14 +94,14 @@ function findBeyondTheEnd({ log, contents, findings }: Subject, accused: Set<num
     const later = oldest[entry.rank + 1];
     if (later !== undefined && (ret[later.shownBy] ?? 0) < (ret[entry.shownBy] ?? 0)) oldest[entry.rank] = later;
   }
-  for (const { row, from } of ends) {
+  for (const { row, from, messages } of ends) {
     const entry = from === null ? undefined : oldest[contents.rankFrom(from)];
     if (entry === undefined || !findings.precedes(entry.shownBy, row)) continue;
     const isPolled = entry.polledBy >= 0;
     accused.add(entry.sentBy);
     findings.add(isPolled ? 'lost' : 'unseen', log, () => ({
       rows: [row, entry.shownBy, ...rowsOf(entry)],
-      how: `the final poll from offset ${from} returned nothing, although ${contents.describe(entry)}; ${isPolled ? `a poll${findings.on(entry.polledBy)}` : 'no poll'} returned it`,
+      how: `the final poll from offset ${from} returned ${messages.length === 0 ? 'nothing' : 'only earlier messages'}, although ${contents.describe(entry)}; ${isPolled ? `a poll${findings.on(entry.polledBy)}` : 'no poll'} returned it`,
     }));
   }
 }
@@ -133,8 +133,11 @@ function findNeverPolled({ log, findings }: Subject, unpolled: readonly Send[]):
   }
 }
 
-function isEnd({ isFinal, messages, start }: Poll): boolean {
-  return isFinal && messages.length === 0 && start === null;
+/** Repeated messages and a start that is not ahead of the consumer bring it no further than an empty answer does. */
+function isEnd(poll: Poll): boolean {
+  if (!poll.isFinal) return false;
+  const after = offsetAfter(poll);
+  return after === null || (poll.from !== null && compareOffsets(after, poll.from) <= 0);
 }
 
 function rowsOf({ sentBy, polledBy }: Entry): readonly number[] {

@@ -1,7 +1,7 @@
 import { valueText } from '../naming/words.ts';
 import type { LogFindings } from './log-findings.ts';
 import type { Log, Poll, Send } from './log-history.ts';
-import { compareOffsets, type Offset } from './offset.ts';
+import { compareOffsets, type Offset, offsetKey } from './offset.ts';
 
 /** Reports clients whose later send got an earlier offset. The sends of different clients need no order, as in Jepsen. */
 export function findReorderedSends(log: Log, findings: LogFindings): void {
@@ -36,7 +36,8 @@ export function findStepsBack(log: Log, findings: LogFindings, allowsDuplicates:
     for (const [offset, value] of messages) {
       const isEarly = from !== null && compareOffsets(offset, from) < 0;
       const isBehind = highest !== null && compareOffsets(offset, highest) <= 0;
-      const repeated = own.has(offset) ? row : isEarly ? earlier.get(offset) : undefined;
+      const key = offsetKey(offset);
+      const repeated = own.has(key) ? row : isEarly ? earlier.get(key) : undefined;
       const returned = (): string => `returned ${valueText(value)} at offset ${offset}`;
       if (repeated !== undefined && !allowsDuplicates) {
         const how = (): string =>
@@ -50,8 +51,8 @@ export function findStepsBack(log: Log, findings: LogFindings, allowsDuplicates:
         findings.add('reordered', log, () => ({ rows: [row], how: how() }));
       }
       if (!isBehind) highest = offset;
-      own.add(offset);
-      if (!earlier.has(offset)) earlier.set(offset, row);
+      own.add(key);
+      if (!earlier.has(key)) earlier.set(key, row);
     }
   }
 }

@@ -19,13 +19,7 @@ export function pollAnswer(result: unknown): PollAnswer | null {
 /** Null: `list` is no list of `[offset, value]`. Go prints an empty list as null. */
 export function messagesOf(list: unknown): readonly Message[] | null {
   if (list === null) return [];
-  if (!Array.isArray(list)) return null;
-  // Long histories have millions of messages, so the usual list is not copied.
-  if (list.every(isMessage)) return list;
-  const spelled: readonly unknown[] = list.map((pair: unknown) =>
-    Array.isArray(pair) ? [offsetOf(pair[0]), ...pair.slice(1)] : null,
-  );
-  return spelled.every(isMessage) ? spelled : null;
+  return Array.isArray(list) && list.every(isMessage) ? list : null;
 }
 
 /** The highest offset among the messages; null: there are none. */
@@ -40,5 +34,5 @@ export function offsetAfter({ messages, start }: PollAnswer): Offset | null {
 }
 
 function isMessage(pair: unknown): pair is Message {
-  return Array.isArray(pair) && pair.length === 2 && pair[0] !== null && offsetOf(pair[0]) === pair[0];
+  return Array.isArray(pair) && pair.length === 2 && offsetOf(pair[0]) !== null;
 }

@@ -12,7 +12,7 @@ import { isObject } from '#foundation';
 import type { Generator, GeneratorContext, Next } from '#interfaces';
 
 export type FinalPollRules = Readonly<{
-  /** After this time of empty answers, a poll is marked `final`, and its answer counts. */
+  /** After this time without a new message, a poll is marked `final`, and its answer counts. */
   patienceMs: number;
   /** Whether each node has to return every message and the committed offset. False: it is enough that any poll returned a message. */
   asksEachNode: boolean;
@@ -28,7 +28,7 @@ type Visit = {
   f: 'poll' | 'committed';
   from: Offset;
   sinceNs: number;
-  /** Whether a poll has returned nothing since then. */
+  /** Whether a poll has returned nothing new since then. */
   isEmpty: boolean;
   dueNs: number;
 };
@@ -135,7 +135,8 @@ class FinalPolls implements Generator {
     if (!isStuck) Object.assign(visit, { from, isEmpty: false, sinceNs: timeNs });
     const isAtEnd = log.end === null || compareOffsets(from, log.end) > 0;
     if (!isAtEnd && !isStuck) return true;
-    if (!isAtEnd && !isFinal && (asksEachNode || log.polled !== log.end))
+    const isPolled = log.polled !== null && compareOffsets(log.polled, log.end ?? 0) >= 0;
+    if (!isAtEnd && !isFinal && (asksEachNode || !isPolled))
       return pause(patienceMs - (timeNs - visit.sinceNs) / 1e6);
     visit.f = 'committed';
     return asksEachNode && log.hasCommit;
