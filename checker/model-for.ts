@@ -14,6 +14,7 @@ const vocabularies: readonly (readonly [model: string, functions: readonly strin
   ['total-queue', ['enqueue', 'dequeue', 'drain']],
   ['bank', ['transfer', 'read']],
   ['unique-ids', ['generate']],
+  ['broadcast', ['broadcast', 'read']],
   ['watch', ['publish', 'watch']],
 ];
 

@@ -12,6 +12,8 @@ const registerNames: Readonly<Record<string, string>> = {
   remove: 'write',
 };
 const storeNames: Readonly<Record<string, string>> = { read: 'get', write: 'put', set: 'put', remove: 'delete' };
+/** The models for which a `broadcast` adds an element. */
+const addingModels: ReadonlySet<string | undefined> = new Set(['set-full', 'set-linearizable', 'jepsen-set']);
 
 /** The functions of registers and of key-value stores, under all their names. */
 export const registerFunctions: readonly string[] = ['read', 'write', 'cas', ...Object.keys(registerNames)];
@@ -23,7 +25,13 @@ export const storeFunctions: readonly string[] = ['get', 'put', 'append', 'delet
  */
 export function withUsualFunctions(table: OperationTable, model?: string): OperationTable {
   const isRegister = model === 'register' || model === 'etcd-cas';
-  const aliases = isRegister ? registerNames : model === 'key-value' ? storeNames : {};
+  const aliases = isRegister
+    ? registerNames
+    : model === 'key-value'
+      ? storeNames
+      : addingModels.has(model)
+        ? { broadcast: 'add' }
+        : {};
   const usual = table.functions.map(usualFunction);
   const names = usual.map((name) => (Object.hasOwn(aliases, name) ? (aliases[name] ?? name) : name));
   if (names.every((name, index) => name === table.functions[index])) return table;

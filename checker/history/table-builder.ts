@@ -4,7 +4,7 @@ import { Float64Column, Int32Column } from './growing-columns.ts';
 import { HistoryError } from './history-error.ts';
 import { endings, neverReturned, type OperationTable } from './operation-table.ts';
 import { type ProcessName, ProcessNumbers } from './process-numbers.ts';
-import { isAnswerTo, isTransaction, withoutAnswers } from './transaction-answer.ts';
+import { hasPolledMessages, isAnswerTo, isTransaction, withoutAnswers } from './transaction-answer.ts';
 import { ValueHolder } from './value-holder.ts';
 import { ValueInterner } from './value-interner.ts';
 
@@ -27,7 +27,7 @@ export type Completion = Readonly<{
   type: (typeof endings)[number];
   f?: string | undefined;
   key?: string | number | null;
-  /** The response; used only for `ok`. */
+  /** The response; used only for `ok`, and for a poll of Jepsen's `kafka` workload that has messages. */
   value: unknown;
   timeNs?: number | null;
   /** The node that answered. It replaces the home node of the invocation. */
@@ -195,10 +195,10 @@ export class TableBuilder {
     const row = process === null ? this.#takeUnnamed(f) : this.#runningRow(this.#processes.numberOf(process));
     this.#assertSame(row, f, key);
     this.#type.set(row, endings.indexOf(type));
-    if (type === 'ok') {
+    if (type === 'ok' || hasPolledMessages(value)) {
       const held = this.#holder.hold(value);
       const output = this.#values.place(held);
-      if (output !== this.#input.at(row)) this.#assertAnswer(row, held);
+      if (type === 'ok' && output !== this.#input.at(row)) this.#assertAnswer(row, held);
       this.#output.set(row, output);
     }
     this.#ret.set(row, this.#position++);

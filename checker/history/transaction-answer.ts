@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import { areEqual } from './value-interner.ts';
 
 type MicroOperation = readonly [f: string, ...rest: unknown[]];
@@ -30,6 +31,11 @@ export function isAnswerTo(asked: unknown, answer: unknown): boolean {
 export function withoutAnswers(answer: unknown): unknown {
   if (!isTransaction(answer)) return answer;
   return answer.map((micro) => (reads.has(micro[0]) ? [micro[0], micro[1], null] : micro));
+}
+
+/** Whether `answer` has the result of a poll of Jepsen's `kafka` workload. That counts even if the operation did not succeed. */
+export function hasPolledMessages(answer: unknown): boolean {
+  return isTransaction(answer) && answer.some(([f, result]) => f === 'poll' && isObject(result));
 }
 
 function isName(value: unknown): value is string {

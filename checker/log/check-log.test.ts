@@ -7,7 +7,7 @@ import type { Op, OpType } from '../history/op.ts';
 import { readTable } from '../history/read-table.ts';
 import { logPlantings } from '../self-test/plant-log-violation.ts';
 
-type Step = readonly [f: string, request: unknown, response: unknown, type?: OpType, process?: number];
+type Step = readonly [f: string, request: unknown, response: unknown, type?: OpType, process?: number, fields?: object];
 
 const send = (value: string, offset: unknown, type: OpType = 'ok', process = 0): Step => [
   'send',
@@ -30,9 +30,9 @@ const all = [...sent, poll(0, [a, b, c])];
 
 function opsOf(steps: readonly Step[]): readonly Op[] {
   return steps
-    .flatMap(([f, request, response, type = 'ok', process = 0]) => [
-      { process, type: 'invoke' as const, f, value: request },
-      { process, type, f, value: type === 'ok' ? response : request },
+    .flatMap(([f, request, response, type = 'ok', process = 0, fields]) => [
+      { process, type: 'invoke' as const, f, value: request, ...fields },
+      { process, type, f, value: type === 'ok' ? response : (response ?? request), ...fields },
     ])
     .map((op, index) => ({ ...op, key: 'k', node: `n${op.process + 1}`, index, timeNs: index }));
 }
@@ -74,7 +74,10 @@ test.each<readonly [string, readonly Step[]]>([
     'offsets that are spelled in several ways',
     [send('a', '01'), send('b', 4), poll('00', [a, ['004', 'b']]), ['commit', '004', '004'], committed(4)],
   ],
-  ['a message at the start that a poll has named', [send('a', 1), poll(0, [a]), poll(2, { start: 4 }), send('b', 4), poll(4, [b])]],
+  [
+    'a message at the start that a poll has named',
+    [send('a', 1), poll(0, [a]), poll(2, { start: 4 }), send('b', 4), poll(4, [b])],
+  ],
   ['0 or -1 before the first commit', [...all, committed(0), committed(-1), committed(null)]],
   ['a commit of a lower offset', [...all, commit(9), commit(4), committed(4)]],
   ['a lower commit that is ignored', [...all, commit(9), commit(4), committed(9)]],
@@ -203,14 +206,19 @@ describe('a history of Jepsen', () => {
   const sends = [a, b, c].map(
     ([offset, value]): Step => ['send', [['send', 7, value]], [['send', 7, [offset, value]]], 'ok', 9],
   );
-  const polled = (messages: readonly unknown[], process = 0): Step => [
+  const polled = (messages: readonly unknown[], process = 0, type: OpType = 'ok', fields = {}): Step => [
     'poll',
     [['poll']],
     [['poll', messages.length === 0 ? {} : { 7: messages }]],
-    'ok',
+    type,
     process,
+    fields,
   ];
-  const assign = (keys: readonly number[] = [7], f = 'assign'): Step => [f, keys, keys];
+  const assign = (keys: readonly unknown[] = [7], f = 'assign'): Step => [f, keys, keys];
+  const seek = (isAsked: boolean): Step => ['assign', [7], [7], 'ok', 0, { 'seek-to-beginning?': isAsked }];
+  const withoutResult: Step = ['poll', [['poll']], [['poll']]];
+  const rebalanced = (key: number): object => ({ 'rebalance-log': [{ type: 'revoked', keys: [key] }] });
+  const sendOfD = (type: OpType): Step => ['send', [['send', 7, 'd']], [['send', 7, 'd']], type, 9];
   const crash: Step = ['crash', null, null, 'info'];
   const check = (steps: readonly Step[]): HistoryVerdict =>
     checkHistory(opsOf(steps).map(({ key: _key, ...op }) => op));
@@ -220,7 +228,24 @@ describe('a history of Jepsen', () => {
     ['valid', 'polls in a row', [assign(), polled([a]), polled([]), polled([b, c])]],
     ['valid', 'a consumer that begins in the middle', [other, assign(), polled([c])]],
     ['valid', 'a new consumer after a crash', [other, polled([a, b]), crash, polled([a])]],
-    ['valid', 'a seek', [other, polled([a, b]), assign(), polled([a])]],
+    ['valid', 'a seek', [other, polled([a, b]), seek(true), polled([a])]],
+    ['duplicate', 'a step back after an assign', [other, polled([a, b]), assign([7, 8]), polled([a])]],
+    ['duplicate', 'a seek that is not asked for', [other, polled([a, b]), seek(false), polled([a])]],
+    ['valid', 'offsets that only the sends have', [polled([[null, 'a'], b]), polled([[null, 'c']])]],
+    ['skipped', 'a jump without offsets', [other, polled([[null, 'a']]), polled([[null, 'c']])]],
+    ['valid', 'an offset that nobody has', [sendOfD('ok'), polled([a, b, c, [null, 'd']])]],
+    ['failed-send', 'a failed send that has no offset', [sendOfD('fail'), polled([a, b, c, [null, 'd']])]],
+    ['reordered', 'an unanswered send that lands before earlier ones', [sendOfD('info'), polled([a, [2, 'd'], b, c])]],
+    ['valid', 'a failed poll that is repeated', [polled([a]), polled([b], 0, 'fail'), polled([b, c])]],
+    ['skipped', 'a jump in a failed poll', [other, polled([a]), polled([c], 0, 'fail')]],
+    ['offset-conflict', 'another message in an unanswered poll', [other, polled([[1, 'b']], 0, 'info')]],
+    ['unknown', 'a message that only a failed poll has', [polled([a, b]), polled([c], 0, 'fail')]],
+    ['valid', 'a jump in a rebalance', [other, polled([a, c], 0, 'ok', rebalanced(7))]],
+    ['skipped', 'a jump in the rebalance of another log', [other, polled([a, c], 0, 'ok', rebalanced(8))]],
+    ['valid', 'a poll without a result between', [other, polled([a]), withoutResult, polled([c])]],
+    ['unknown', 'a final poll without a result', [polled([b], 1), assign(), withoutResult]],
+    ['unknown', 'an empty poll after one without a result', [assign(), withoutResult, polled([])]],
+    ['unknown', 'final polls of a key of another type', [polled([a, b], 1), assign(['7']), polled([])]],
     ['valid', 'a log that is given up between', [other, polled([a]), assign([8]), assign(), polled([c])]],
     ['valid', 'a group that moves the log', [other, assign([7], 'subscribe'), polled([a]), polled([c]), polled([a])]],
     ['skipped', 'a jump', [other, polled([a]), assign(), polled([c])]],
@@ -249,6 +274,30 @@ describe('a history of Jepsen', () => {
     writeFileSync(join(folder, 'history.edn'), lines.join(''));
     const { table } = await readTable(join(folder, 'history.edn'), { byKey: 'auto' });
     expect(checkHistory(table)).toMatchObject({ code: 'lost', details: { anomalies: [{ key: 900, ops: [0, 6] }] } });
+  });
+
+  test("is read from history.txt if Maelstrom's history.edn lacks the results of the final polls", async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const events = (result: string): readonly (readonly string[])[] => [
+      [':invoke', ':send', '[[:send "k" 1]]'],
+      [':ok', ':send', '[[:send "k" [0 1]]]'],
+      [':invoke', ':poll', '[[:poll]]'],
+      [':ok', ':poll', result],
+    ];
+    const edn = events('[[:poll]]').map(
+      ([type, f, value]) => `{:type ${type}, :process 0, :f ${f}, :value ${value}}\n`,
+    );
+    const text = events('[[:poll {"k" [[0 1]]}]]').map((event) => `0\t${event.join('\t')}\n`);
+    const verdict = async (): Promise<HistoryVerdict> => checkHistory((await readTable(folder)).table);
+    writeFileSync(join(folder, 'history.edn'), edn.join(''));
+    expect(await verdict()).toMatchObject({ reasons: [expect.stringContaining('history.txt'), expect.anything()] });
+    writeFileSync(join(folder, 'history.txt'), text.join(''));
+    expect((await verdict()).kind).toBe('valid');
+  });
+
+  test('is refused if two keys differ only in their type', () => {
+    expect(() => check([...sends, ['send', [['send', '7', 'd']], null, 'info']])).toThrow('all keys with one type');
   });
 
   test('is refused if it has a transaction', () => {

@@ -5,10 +5,11 @@ import { ModelError } from '../models/model.ts';
 import { objectName, valueText } from '../naming/words.ts';
 import { findCommitAnomalies } from './commit-anomalies.ts';
 import { findSendsBelowStart, withoutDeleted } from './deleted-messages.ts';
-import { isJepsenLog, jepsenLogs } from './jepsen-logs.ts';
+import { jepsenLogs } from './jepsen-logs.ts';
+import { isJepsenLog } from './jepsen-steps.ts';
 import { LogContents } from './log-contents.ts';
 import { type LogAnomaly, LogFindings } from './log-findings.ts';
-import { logHistory } from './log-history.ts';
+import { type Log, logHistory, type Send } from './log-history.ts';
 import { findMissingMessages } from './missing-messages.ts';
 import { findReorderedSends, findStepsBack } from './order-anomalies.ts';
 
@@ -47,12 +48,15 @@ export function checkLog(
     findSendsBelowStart(log, contents, findings);
     findMissingMessages({ log, contents, findings }, due);
     findCommitAnomalies(log, findings);
-    if (due[0] !== undefined) firstUnpolled ||= `${valueText(due[0].value)} in ${objectName(log.key, 'log')}`;
+    if (due[0] !== undefined) firstUnpolled ||= unpolledText(due[0], log);
     counts.logs += 1;
     counts.acknowledged += log.sends.filter(({ row }) => table.type[row] === ok).length;
     counts.deleted += unpolled.length - due.length;
     counts.unpolled += due.length;
-    counts.polled += log.polls.reduce((sum, { messages }) => sum + messages.length, 0);
+    counts.polled += log.polls.reduce(
+      (sum, { messages, withoutOffset = [] }) => sum + messages.length + withoutOffset.length,
+      0,
+    );
     counts.commits += log.commits.filter(({ row, isRead }) => !isRead && table.type[row] === ok).length;
     counts.commitReads += log.commits.filter(({ isRead }) => isRead).length;
   }
@@ -87,11 +91,20 @@ function violation(
 function missingEvidence(counts: Counts, firstUnpolled: string): string | null {
   const { acknowledged, deleted, unpolled, polled, commits, commitReads } = counts;
   if (unpolled > 0)
-    return `No poll returned ${unpolled} of ${acknowledged} acknowledged messages, such as ${firstUnpolled}. The final polls did not finish, so these may still be there.`;
+    return `No poll returned ${unpolled} of ${acknowledged} acknowledged messages, such as ${firstUnpolled}`;
   if (deleted > deletedShareMax * acknowledged)
     return 'Most messages were deleted before a poll returned them; let the server keep them for longer.';
   if (acknowledged === 0 || polled === 0) return 'No send succeeded, so no message had to arrive.';
   return commits > 0 && commitReads === 0 ? 'Offsets were committed, but no read of them succeeded.' : null;
+}
+
+/** Names a message that no poll returned, and says why that is no proof of a loss. */
+function unpolledText({ value }: Send, { key, unrecordedPoll }: Log): string {
+  const why =
+    unrecordedPoll === undefined
+      ? 'The final polls did not finish, so these may still be there.'
+      : "Some polls succeeded, but the history lacks their results. Maelstrom's history.txt has them; check that file.";
+  return `${valueText(value)} in ${objectName(key, 'log')}. ${why}`;
 }
 
 function summary({ logs, acknowledged, deleted, polled, commits, commitReads }: Counts): readonly string[] {

@@ -1,146 +1,158 @@
-import { isObject } from '#foundation';
-import { endings, type OperationTable } from '../history/operation-table.ts';
-import { operationOfRow } from '../history/table-rows.ts';
-import { isTransaction } from '../history/transaction-answer.ts';
-import { areEqual } from '../history/value-interner.ts';
-import { ModelError, refused } from '../models/model.ts';
-import type { Log } from './log-history.ts';
-import { compareOffsets, type Offset, offsetOf } from './offset.ts';
-import { messagesOf, offsetAfter } from './poll-answer.ts';
+import type { OperationTable } from '../history/operation-table.ts';
+import { ModelError } from '../models/model.ts';
+import { identity } from '../naming/words.ts';
+import {
+  type AssignStep,
+  type JepsenMessage,
+  type JepsenStep,
+  jepsenSteps,
+  type PollStep,
+  type SendStep,
+} from './jepsen-steps.ts';
+import type { Log, Poll } from './log-history.ts';
+import type { Offset } from './offset.ts';
+import { type Message, offsetAfter } from './poll-answer.ts';
 
-/** What is known about the consumer of a process. */
+/** What is known about the consumer of a process. Logs are known by their names. */
 type Consumer = {
-  /** The offset from which it continues in each log. `mayRewind`: an `assign` came between, which may have included a seek. */
-  positions: Map<string, Readonly<{ from: Offset; mayRewind: boolean }>>;
-  /** Its latest `assign`. After a `subscribe`, its logs are not known. */
-  assigned: Readonly<{ row: number; keys: readonly string[] }> | null;
-  /** Its latest poll since then, if that succeeded, and the keys that it returned messages of. */
-  lastPoll: Readonly<{ row: number; keys: readonly string[] }> | null;
+  /** The offset from which it continues in each log. */
+  readonly positions: Map<string, Offset>;
+  /** Its latest `assign` or `subscribe`; null: there was none. */
+  readonly assigned: AssignStep | null;
+  /** The row of its latest poll since then, if that succeeded and had no messages. */
+  emptyPoll: number | null;
 };
 
-const ok = endings.indexOf('ok');
-const fail = endings.indexOf('fail');
-const assigning: readonly string[] = ['assign', 'subscribe'];
-const withoutEffect: readonly string[] = ['crash', 'debug-topic-partitions'];
-
-/** Whether the history is of Jepsen's `kafka` workload, whose sends and polls are lists of micro-operations. */
-export function isJepsenLog({ functions, f, input, values }: OperationTable): boolean {
-  if (functions.some((name) => name === 'txn' || assigning.includes(name))) return true;
-  const first = f.findIndex((place) => !withoutEffect.includes(functions[place] ?? ''));
-  const value = values[input[first] ?? -1];
-  return isTransaction(value) && value.every(([name]) => name === 'send' || name === 'poll');
-}
-
-/** The logs of such a history. Its polls name no offset, so each continues the previous one of its process. @throws ModelError */
+/** The logs of a history of Jepsen's `kafka` workload. Its polls name no offset, so each continues the previous one of its process. @throws ModelError */
 export function jepsenLogs(table: OperationTable): readonly Log[] {
-  const reader = new JepsenReader(table);
-  for (let row = 0; row < table.size; row += 1) {
-    if (reader.add(row)) continue;
-    const expected =
-      'assign or subscribe with keys, [[send KEY VALUE]] or [[poll]], as in the kafka workload of Jepsen';
-    throw refused('log', operationOfRow(table, row), expected);
-  }
-  return reader.logs();
+  return new JepsenReader(table, jepsenSteps(table)).logs();
 }
 
 class JepsenReader {
   readonly #table: OperationTable;
   /** A group may move a log to another consumer between any two polls. */
   readonly #hasGroups: boolean;
+  /** The keys of maps are read as strings, so the name of a log is its key as a string. */
   readonly #logs = new Map<string, Log>();
   readonly #consumers = new Map<number | undefined, Consumer>();
+  /** For each log and value, the first offset that any operation gives it. */
+  readonly #offsets = new Map<string, Map<string, Offset>>();
+  /** For each log, the latest poll without a result that may have returned its messages. */
+  readonly #unrecorded = new Map<string, number>();
   #lastSend = -1;
 
-  constructor(table: OperationTable) {
+  constructor(table: OperationTable, steps: readonly JepsenStep[]) {
     this.#table = table;
-    this.#hasGroups = table.functions.includes('subscribe');
-  }
-
-  /** False: the operation is malformed. @throws ModelError for a transaction */
-  add(row: number): boolean {
-    const { functions, f, type, input, output, values, call } = this.#table;
-    const name = functions[f[row] ?? 0] ?? '';
-    const asked = values[input[row] ?? -1];
-    if (withoutEffect.includes(name)) return true;
-    if (assigning.includes(name)) return type[row] === fail || this.#assign(row, asked ?? [], name === 'assign');
-    if (!isTransaction(asked)) return false;
-    const [micro, ...others] = asked;
-    if (others.length > 0) {
-      throw new ModelError(
-        `op ${call[row]} is a transaction of ${asked.length} sends and polls, and the log model does not check transactions. Record a history without them (:txn? false).`,
-      );
+    this.#hasGroups = steps.some(({ kind }) => kind === 'subscribe');
+    for (const step of steps) {
+      if (step.kind === 'send') this.#learn(String(step.key), [[step.offset, step.value]]);
+      if (step.kind === 'poll') for (const [name, list] of step.lists ?? []) this.#learn(name, list);
     }
-    const answer = type[row] === ok ? values[output[row] ?? -1] : asked;
-    const [answered] = isTransaction(answer) && answer.length === 1 ? answer : [];
-    if (micro === undefined || answered?.[0] !== micro[0]) return false;
-    return micro[0] === 'send' ? this.#send(row, micro, answered) : micro[0] === 'poll' && this.#poll(row, answered[1]);
+    for (const step of steps) if (step.kind === 'send') this.#send(step);
+    for (const step of steps) {
+      if (step.kind === 'poll') this.#poll(step);
+      else if (step.kind !== 'send') this.#assign(step);
+    }
   }
 
   /** The final polls are those of consumers that got their logs after the last send, and found nothing more in the end. */
   logs(): readonly Log[] {
-    for (const { assigned, lastPoll } of this.#consumers.values()) {
-      if (assigned === null || lastPoll === null || assigned.row < this.#lastSend || lastPoll.keys.length > 0) continue;
-      for (const key of assigned.keys)
-        this.#logs.get(key)?.polls.push({ row: lastPoll.row, from: null, isFinal: true, messages: [], start: null });
+    for (const { assigned, emptyPoll: row } of this.#consumers.values()) {
+      if (assigned?.kind !== 'assign' || assigned.row < this.#lastSend || row === null) continue;
+      for (const name of this.#namesOf(assigned))
+        this.#logs.get(name)?.polls.push({ row, from: null, isFinal: true, messages: [], start: null });
     }
-    return [...this.#logs.values()];
+    return [...this.#logs].map(([name, log]) => ({ ...log, unrecordedPoll: this.#unrecorded.get(name) }));
   }
 
-  #assign(row: number, given: unknown, isExact: boolean): boolean {
-    if (!Array.isArray(given)) return false;
-    const consumer = this.#consumer(row);
-    const keys = given.map(String);
-    const kept = keys.flatMap((key) => {
-      const position = consumer.positions.get(key);
-      return position === undefined ? [] : [[key, { ...position, mayRewind: true }] as const];
-    });
-    Object.assign(consumer, { positions: new Map(kept), assigned: isExact ? { row, keys } : null, lastPoll: null });
-    return true;
+  #learn(name: string, messages: readonly JepsenMessage[]): void {
+    const offsets = this.#offsets.get(name) ?? new Map<string, Offset>();
+    this.#offsets.set(name, offsets);
+    for (const [offset, value] of messages)
+      if (offset !== null && !offsets.has(identity(value))) offsets.set(identity(value), offset);
   }
 
-  #send(row: number, [, key, value]: readonly unknown[], [, answeredKey, answer]: readonly unknown[]): boolean {
-    const hasOffset = !areEqual(answer, value);
-    const [given = null, echoed] = hasOffset && Array.isArray(answer) ? answer : [];
-    const offset = offsetOf(given);
+  /** @throws ModelError */
+  #send({ row, key, value, offset }: SendStep): void {
+    const log = this.#log(String(key), key);
+    if (typeof key === 'number' ? log.key !== key : log.key !== String(key)) {
+      throw new ModelError(
+        `op ${this.#table.call[row]} sends to the key ${identity(key)}, and an earlier one to ${identity(log.key)}; record all keys with one type.`,
+      );
+    }
     this.#lastSend = row;
-    this.#log(String(key)).sends.push({ row, value, offset });
-    return key === answeredKey && (!hasOffset || (areEqual(echoed, value) && (offset !== null || given === null)));
+    log.sends.push({ row, value, offset, polledAt: offset === null ? this.#offsetOf(String(key), value) : undefined });
   }
 
-  #poll(row: number, answer: unknown): boolean {
+  /** A consumer keeps its position in the logs that it keeps, unless it seeks. */
+  #assign(step: AssignStep): void {
+    const names = new Set(step.seeks ? [] : this.#namesOf(step));
+    const positions = new Map([...this.#consumer(step.row).positions].filter(([name]) => names.has(name)));
+    this.#consumers.set(this.#table.process[step.row], { positions, assigned: step, emptyPoll: null });
+  }
+
+  /** The number 3 does not name the log `"3"`. */
+  #namesOf({ keys }: AssignStep): readonly string[] {
+    return keys.flatMap((key) => {
+      const log = this.#logs.get(String(key));
+      return log === undefined || log.sends.length === 0 || log.key === key ? String(key) : [];
+    });
+  }
+
+  /** As in Jepsen, the messages of a poll that did not succeed are checked, but its consumer stays where it was. */
+  #poll({ row, isOk, lists, rebalanced }: PollStep): void {
     const consumer = this.#consumer(row);
-    consumer.lastPoll = null;
-    if (this.#table.type[row] !== ok) return true;
-    const lists = answer ?? {};
-    if (!isObject(lists)) return false;
-    const keys: string[] = [];
-    for (const [key, list] of Object.entries(lists)) {
-      const messages = messagesOf(list);
-      if (messages === null) return false;
-      const [first, after] = [messages[0]?.[0], offsetAfter({ messages, start: null })];
-      if (first === undefined || after === null) continue;
-      const known = this.#hasGroups ? undefined : consumer.positions.get(key);
-      const from =
-        known === undefined || (known.mayRewind && compareOffsets(first, known.from) < 0) ? null : known.from;
-      this.#log(key).polls.push({ row, from, isFinal: false, messages, start: null });
-      consumer.positions.set(key, { from: after, mayRewind: false });
-      keys.push(key);
+    const { positions, assigned } = consumer;
+    consumer.emptyPoll = isOk && lists?.length === 0 ? row : null;
+    if (isOk && lists === null) {
+      positions.clear();
+      for (const key of assigned?.keys ?? this.#logs.keys()) this.#unrecorded.set(String(key), row);
     }
-    consumer.lastPoll = { row, keys };
-    return true;
+    for (const [name, list] of lists ?? []) {
+      const mayJump = rebalanced.includes(name);
+      const parts = this.#partsOf(row, name, list, mayJump);
+      const from = this.#hasGroups || mayJump ? null : (positions.get(name) ?? null);
+      const { polls } = this.#log(name, name);
+      for (const [place, part] of parts.entries()) polls.push(place === 0 ? { ...part, from } : part);
+      const after = offsetAfter(parts.at(-1) ?? { messages: [], start: null });
+      if (isOk && after === null) positions.delete(name);
+      if (isOk && after !== null) positions.set(name, after);
+    }
+  }
+
+  /** Cuts a poll wherever the position of its consumer is lost: at a message whose offset nobody knows, and everywhere if it `mayJump`. */
+  #partsOf(row: number, name: string, list: readonly JepsenMessage[], mayJump: boolean): readonly Poll[] {
+    const parts: (Poll & { messages: Message[] })[] = [];
+    const begun = { row, from: null, isFinal: false, start: null };
+    for (const [given, value] of list) {
+      const offset = given ?? this.#offsetOf(name, value);
+      const last = parts.at(-1);
+      if (offset === undefined) parts.push({ ...begun, messages: [], withoutOffset: [value] });
+      else if (last === undefined || last.messages.length === 0 || mayJump)
+        parts.push({ ...begun, messages: [[offset, value]] });
+      else last.messages.push([offset, value]);
+    }
+    return parts;
+  }
+
+  #offsetOf(name: string, value: unknown): Offset | undefined {
+    return this.#offsets.get(name)?.get(identity(value));
   }
 
   #consumer(row: number): Consumer {
     const process = this.#table.process[row];
-    const consumer = this.#consumers.get(process) ?? { positions: new Map(), assigned: null, lastPoll: null };
+    const consumer = this.#consumers.get(process) ?? { positions: new Map(), assigned: null, emptyPoll: null };
     this.#consumers.set(process, consumer);
     return consumer;
   }
 
-  /** The keys of maps are read as strings, so 7 and "7" name one log. */
-  #log(name: string): Log {
-    const key = /^\d{1,15}$/.test(name) ? Number(name) : name;
-    const log = this.#logs.get(name) ?? { key, sends: [], polls: [], commits: [] };
+  #log(name: string, key: unknown): Log {
+    const log = this.#logs.get(name) ?? {
+      key: typeof key === 'number' ? key : name,
+      sends: [],
+      polls: [],
+      commits: [],
+    };
     this.#logs.set(name, log);
     return log;
   }

@@ -41,8 +41,10 @@ export class LogContents {
     this.#findings = findings;
     this.#allowsDuplicates = allowsDuplicates;
     for (const send of log.sends) this.#addSend(send);
-    for (const { row, messages } of log.polls)
+    for (const { row, messages, withoutOffset = [] } of log.polls) {
       for (const [offset, value] of messages) this.#addPolled(row, offset, value);
+      for (const value of withoutOffset) this.#addPolled(row, null, value);
+    }
     this.entries = [...this.#byOffset.values()].sort((one, other) => compareOffsets(one.offset, other.offset));
     for (const [rank, entry] of this.entries.entries()) entry.rank = rank;
   }
@@ -88,23 +90,25 @@ export class LogContents {
     if (entry !== null) entry.sentBy = row;
   }
 
-  #addPolled(row: number, offset: Offset, value: unknown): void {
+  /** A poll that did not succeed shows what an offset holds, but it has not delivered the message. */
+  #addPolled(row: number, offset: Offset | null, value: unknown): void {
     const message = this.#messages.get(nameOf(value)) ?? { send: null, entry: null, isPolled: false };
     if (message.send === null) this.#messages.set(nameOf(value), message);
-    const entry = this.#entry(row, offset, value);
+    const entry = offset === null ? null : this.#entry(row, offset, value);
     if (entry !== null) entry.polledBy = row;
     const { send, isPolled } = message;
-    message.isPolled = true;
     const found = this.#findings;
+    const isDelivered = found.table.type[row] === ok;
+    message.isPolled ||= isDelivered;
     const report = (kind: 'unsent' | 'failed-send', why: string): void =>
       found.add(kind, this.#log, () => ({
         rows: send === null ? [row] : [row, send.row],
-        how: `a poll returned ${valueText(value)} at offset ${offset}, although ${why}`,
+        how: `a poll returned ${valueText(value)}${offset === null ? '' : ` at offset ${offset}`}, although ${why}`,
       }));
     if (send === null) {
       if (!isPolled) report('unsent', 'no client sent it');
     } else if (found.table.type[send.row] === fail) {
-      if (!isPolled) report('failed-send', 'its send failed');
+      if (!isPolled && isDelivered) report('failed-send', 'its send failed');
     } else if (found.precedes(row, send.row)) report('unsent', 'no client had sent it yet');
   }
 

@@ -6,20 +6,31 @@ import { refused } from '../models/model.ts';
 import { type Offset, offsetOf } from './offset.ts';
 import { type PollAnswer, pollAnswer } from './poll-answer.ts';
 
-/** `offset` null: the send was not acknowledged, or its answer had no offset. */
-export type Send = Readonly<{ row: number; value: unknown; offset: Offset | null }>;
+/** `offset` null: the send was not acknowledged, or its answer had no offset. Then `polledAt` may have the one that a poll has shown. */
+export type Send = Readonly<{ row: number; value: unknown; offset: Offset | null; polledAt?: Offset | undefined }>;
 
 /**
- * A poll that succeeded. `from` null: the position of its consumer is not known. `isFinal`: the system had time to settle, so an answer
- * without a message from `from` on means that the log has no more.
+ * A poll with a result. `from` null: the position of its consumer is not known. `isFinal`: the system had time to settle, so an answer
+ * without a message from `from` on means that the log has no more. Only in Jepsen's histories can such a poll have failed, or have values
+ * `withoutOffset`.
  */
-export type Poll = PollAnswer & Readonly<{ row: number; from: Offset | null; isFinal: boolean }>;
+export type Poll = PollAnswer &
+  Readonly<{ row: number; from: Offset | null; isFinal: boolean; withoutOffset?: readonly unknown[] }>;
 
 /** A commit that did not fail, or a successful read of the committed offset. `offset` null: nothing was committed. */
 export type Commit = Readonly<{ row: number; offset: Offset | null; isRead: boolean }>;
 
-/** The operations on one log, each list in the order of the invocations. `row`: the place of an operation in the table. */
-export type Log = Readonly<{ key: string | number | null; sends: Send[]; polls: Poll[]; commits: Commit[] }>;
+/**
+ * The operations on one log, each list in the order of the invocations. `row`: the place of an operation in the table. `unrecordedPoll`:
+ * the row of the latest poll that succeeded, but whose result the history lacks.
+ */
+export type Log = Readonly<{
+  key: string | number | null;
+  sends: Send[];
+  polls: Poll[];
+  commits: Commit[];
+  unrecordedPoll?: number | undefined;
+}>;
 
 const ok = endings.indexOf('ok');
 const fail = endings.indexOf('fail');

@@ -1,3 +1,4 @@
+import { endings } from '../history/operation-table.ts';
 import { valueText } from '../naming/words.ts';
 import type { Entry, LogContents } from './log-contents.ts';
 import type { Example, LogFindings } from './log-findings.ts';
@@ -106,9 +107,14 @@ function findBeyondTheEnd({ log, contents, findings }: Subject, accused: Set<num
   }
 }
 
-/** Jepsen's rules for consumers without a known position: together they have to receive every acknowledged message. */
+/**
+ * Jepsen's rules for consumers without a known position: together they have to receive every acknowledged message. A poll whose result was
+ * not recorded may have returned any message that was sent before it ended.
+ */
 function findNeverPolled({ log, findings }: Subject, unpolled: readonly Send[]): void {
-  const unplaced = log.polls.filter(({ from }) => from === null);
+  const unplaced = log.polls.filter(
+    ({ row, from }) => from === null && findings.table.type[row] === endings.indexOf('ok'),
+  );
   const end = unplaced.findLast(isEnd);
   let furthest: Readonly<{ row: number; offset: Offset }> | null = null;
   for (const { row, messages } of unplaced) {
@@ -117,6 +123,7 @@ function findNeverPolled({ log, findings }: Subject, unpolled: readonly Send[]):
       furthest = { row, offset };
   }
   for (const { row, value, offset } of unpolled) {
+    if (log.unrecordedPoll !== undefined && !findings.precedes(log.unrecordedPoll, row)) continue;
     const never = (): string =>
       `no poll returned the message ${valueText(value)}, which was acknowledged${offset === null ? '' : ` at offset ${offset}`}`;
     const later = furthest;

@@ -1,3 +1,4 @@
+import { endings } from '../history/operation-table.ts';
 import { valueText } from '../naming/words.ts';
 import type { LogFindings } from './log-findings.ts';
 import type { Log, Poll, Send } from './log-history.ts';
@@ -6,8 +7,9 @@ import { compareOffsets, type Offset, offsetKey } from './offset.ts';
 /** Reports clients whose later send got an earlier offset. The sends of different clients need no order, as in Jepsen. */
 export function findReorderedSends(log: Log, findings: LogFindings): void {
   const latest = new Map<number | undefined, Send & Readonly<{ offset: Offset }>>();
-  for (const { row, value, offset } of log.sends) {
-    if (offset === null) continue;
+  for (const { row, value, polledAt = null, offset: acknowledged } of log.sends) {
+    const offset = acknowledged ?? polledAt;
+    if (offset === null || findings.table.type[row] === endings.indexOf('fail')) continue;
     const process = findings.table.process[row];
     const before = latest.get(process);
     latest.set(process, { row, value, offset });

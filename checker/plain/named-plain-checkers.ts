@@ -1,6 +1,7 @@
 import { ModelError } from '../models/model.ts';
 import { checkWatch } from '../watch/check-watch.ts';
 import { bankSentence, checkBank } from './check-bank.ts';
+import { checkBroadcast } from './check-broadcast.ts';
 import { type CommentsError, checkComments } from './check-comments.ts';
 import { type CounterResult, checkCounter } from './check-counter.ts';
 import { checkLongFork } from './check-long-fork.ts';
@@ -24,6 +25,13 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
       (table, initial) => checkBank(table, initial === undefined ? {} : holdings(initial)),
       sameWrongs(({ firstError, total }) => [[firstError?.type, firstError?.index, total]]),
       bankSentence,
+    ),
+  ],
+  [
+    'broadcast',
+    plainChecker(
+      (table) => checkBroadcast(table),
+      sameElements(({ lost }) => lost),
     ),
   ],
   [

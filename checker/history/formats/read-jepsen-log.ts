@@ -61,7 +61,7 @@ function operationIn(text: string): RegExpExecArray | null {
 
 function eventOf([matched, process = '', type = '', f = '']: RegExpExecArray, text: string, place: Place): unknown {
   const at = text.indexOf(matched) + matched.length;
-  const isUsed = process !== ':nemesis' && (type === 'invoke' || type === 'ok');
+  const isUsed = process !== ':nemesis' && (type === 'invoke' || type === 'ok' || text.startsWith('[[:poll {', at));
   return {
     process: process === ':nemesis' ? 'nemesis' : /^\d+$/.test(process) ? exactNumber(process) : process,
     type,

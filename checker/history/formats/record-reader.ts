@@ -17,6 +17,7 @@ import type { OperationTable } from '../operation-table.ts';
 import type { TableBuilder } from '../table-builder.ts';
 import { refuseEtcdWatch } from './etcd-operation.ts';
 import { EventRecords, type PlainEvent, type PlainValues } from './event-records.ts';
+import { JepsenFields } from './jepsen-fields.ts';
 import { OperationRecords } from './operation-records.ts';
 import { malformed, type Place, placeText } from './place.ts';
 import { printed } from './printed.ts';
@@ -30,6 +31,7 @@ export class RecordReader {
   readonly builder: TableBuilder;
   readonly #mapping: Mapping;
   readonly #observed: Observations;
+  readonly #jepsenFields = new JepsenFields();
   #records: Records | null = null;
   #tipocket: TipocketEvents | null = null;
   /** The object around the list of records: the path of the list, and its other fields. */
@@ -174,7 +176,11 @@ export class RecordReader {
     if (this.#records === null && this.#tipocket === null && isTipocketEvent(record)) {
       this.#tipocket = new TipocketEvents((operation, at) => this.#addFields(operation, at));
     }
-    if (this.#tipocket === null) return this.#addFields(record, place);
+    if (this.#tipocket === null) {
+      const moved = this.#jepsenFields.moved(record);
+      const event = this.#addFields(moved, place);
+      return moved === record ? event : null;
+    }
     this.#tipocket.add(record, place);
     return null;
   }
