@@ -21,9 +21,10 @@ export { countTightEvents, type PickClaim, type TimedClaim } from './claims/tigh
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Ballot, NodeBits, VoteIndex } from './claims/vote-index.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';
-export { type ExactCount, exactCount } from './history/exact-count.ts';
+export { countAsGiven, type ExactCount, exactCount } from './history/exact-count.ts';
 export { fieldMeanings, type Mapping } from './history/fields/mapping.ts';
 export { formats } from './history/formats/detect-format.ts';
+export { exactNumber } from './history/formats/exact-number.ts';
 export { readLines } from './history/formats/read-lines.ts';
 export { HistoryError } from './history/history-error.ts';
 export { historyInStore } from './history/jepsen-store.ts';
@@ -41,7 +42,14 @@ export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { type Delivery, deliveries } from './log/check-log.ts';
 export { compareOffsets, laterOffset, nextOffset, type Offset, offsetOf } from './log/offset.ts';
-export { highestOffset, messagesOf, offsetAfter, pollAnswer } from './log/poll-answer.ts';
+export {
+  highestOffset,
+  type Message,
+  messagesOf,
+  offsetAfter,
+  type PollAnswer,
+  pollAnswer,
+} from './log/poll-answer.ts';
 export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';

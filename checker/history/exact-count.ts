@@ -8,6 +8,12 @@ export function exactCount(value: unknown): ExactCount | null {
   return Number.isSafeInteger(Number(value)) ? Number(value) : String(BigInt(value));
 }
 
+/** Like `exactCount`, but a text stays that text: `"007"`. Only `compareCounts` can compare such counts. */
+export function countAsGiven(value: unknown): ExactCount | null {
+  const count = exactCount(value);
+  return count !== null && typeof value === 'string' ? value : count;
+}
+
 /** Negative if `one` is lower, 0 if both are equal. */
 export function compareCounts(one: ExactCount, other: ExactCount): number {
   return typeof one === 'number' && typeof other === 'number' ? one - other : Number(BigInt(one) - BigInt(other));

@@ -24,7 +24,7 @@ export type Op = Readonly<{
   node?: string;
   /** On a completion: the node that answered, if it was not the home node. */
   answeredBy?: string;
-  /** On a completion: the revision that the answer named. From 2^53 on it is its digits. */
+  /** On a completion: the revision that the answer named. It is a text if it came as one, and from 2^53 on. */
   revision?: number | string;
   /** True on the ops of the final generator, which run after everything was healed. */
   final?: boolean;

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { exactCount } from '#checker';
+import { countAsGiven } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
 import type { Attempt, Completion, Endpoint, Receipt } from '#interfaces';
 import type { Session } from '../definition.ts';
@@ -99,7 +99,9 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
       const result = session.perform(f, value, key, { id: requestIdOf(attempt) });
       const returned = await within(result, Math.max(1, Math.ceil(untilMs - performance.now())));
       if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is not a valid value');
-      const revision = Number.isSafeInteger(session.revision) ? Number(session.revision) : exactCount(session.revision);
+      const revision = Number.isSafeInteger(session.revision)
+        ? Number(session.revision)
+        : countAsGiven(session.revision);
       return { kind: 'ok', value: hiddenInValue(returned, this.#secrets), ...(revision !== null && { revision }) };
     } catch (error) {
       if (isNotConnected(error)) return { kind: 'indefinite', error: this.#explain(error), sent: false };

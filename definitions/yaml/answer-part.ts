@@ -1,4 +1,5 @@
 import { orElse } from '#foundation';
+import { jsonWithDigits } from './json-with-digits.ts';
 
 /** The location of a value in a response: a header, the whole body, or a path in the body such as `0.Value`. */
 export type AnswerPart = Readonly<{ header: string } | { path: readonly string[]; isBase64: boolean }>;
@@ -8,9 +9,6 @@ export type HttpAnswer = Readonly<{
   headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   body: string;
 }>;
-
-/** Node 20 does not give a reviver the digits of a number, so they are found in the text. */
-const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 export const wholeBody: AnswerPart = { path: [], isBase64: false };
 
@@ -23,18 +21,21 @@ export function parseAnswerPart(text: string): AnswerPart | null {
   return { path: path.split(/[.[\]]+/).filter((step) => step !== ''), isBase64: base64 !== undefined };
 }
 
-/** The value in this part of an answer; null when there is none. Integer strings become numbers. */
+/** The value in this part of an answer; null when there is none. Clients write values as JSON, so a text is parsed: `"5"` is 5. */
 export function valueIn(answer: HttpAnswer, part: AnswerPart): unknown {
-  if ('header' in part) return answer.headers[part.header] ?? null;
-  const found = part.path.reduce<unknown>(
-    (value, step) => (isObject(value) && Object.hasOwn(value, step) ? value[step] : null),
-    fromText(answer.body),
-  );
-  return part.isBase64 && typeof found === 'string'
-    ? fromText(Buffer.from(found, 'base64').toString())
-    : typeof found === 'string'
-      ? fromText(found, found)
-      : found;
+  const found = foundIn(answer, part);
+  if ('header' in part || typeof found !== 'string') return found;
+  return part.isBase64 ? fromText(decoded(found)) : fromText(found, found);
+}
+
+/** A hash, offset, revision or version in this part of an answer; null when there is none. A text stays that text, also `1e3` and `007`. */
+export function literalIn(answer: HttpAnswer, part: AnswerPart): unknown {
+  const found = foundIn(answer, part);
+  if ('header' in part) return found;
+  if (typeof found === 'string') return part.isBase64 ? decoded(found) : found;
+  // A body need not be JSON, so it is a number only if it is spelled like that number.
+  const text = answer.body.trim();
+  return part.path.length === 0 && typeof found === 'number' && String(found) !== text ? text : found;
 }
 
 /** The fields of a JSON object in the body that have content; none for any other body. */
@@ -44,6 +45,18 @@ export function filledFields({ body }: HttpAnswer): readonly string[] {
   return Object.keys(found).filter((name) => !['null', '""', '[]', '{}'].includes(JSON.stringify(found[name])));
 }
 
+function foundIn(answer: HttpAnswer, part: AnswerPart): unknown {
+  if ('header' in part) return answer.headers[part.header] ?? null;
+  return part.path.reduce<unknown>(
+    (value, step) => (isObject(value) && Object.hasOwn(value, step) ? value[step] : null),
+    fromText(answer.body),
+  );
+}
+
+function decoded(base64: string): string {
+  return Buffer.from(base64, 'base64').toString();
+}
+
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
@@ -51,13 +64,5 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
 function fromText(text: string, otherwise: string = text.replace(/[\r\n]+$/, '')): unknown {
   if (text.trim() === '') return null;
-  return orElse(
-    (): unknown => JSON.parse(/\d{16}/.test(text) ? text.replaceAll(stringOrNumber, withAllDigits) : text),
-    otherwise,
-  );
-}
-
-/** A whole number that a double would round stays a text, as revisions, terms and hashes of 64 bits have to. */
-function withAllDigits(token: string): string {
-  return /^-?[1-9]\d*$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token;
+  return orElse(() => jsonWithDigits(text), otherwise);
 }

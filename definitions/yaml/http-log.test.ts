@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { invariant } from '#foundation';
+import type { ClusterNode } from '#interfaces';
 import { type HttpLog, performOnLog } from './http-log.ts';
 import { parseRequestLine } from './request-line.ts';
 import { loadText, register } from './testing/load-text.ts';
@@ -30,7 +31,10 @@ function perform(f: string, body: string): Promise<unknown> {
 }
 
 test.each([
-  ['send', '{"id":"7"}', 7],
+  ['send', '{"id":"7"}', '7'],
+  ['send', '{"id":"0007"}', '0007'],
+  ['poll', '{"first":"006","list":[]}', { start: '006' }],
+  ['committed', '{"id":"-1"}', -1],
   ['send', '{"id":18446744073709551615}', '18446744073709551615'],
   ['poll', '{"first":5,"list":[{"id":"17-0","text":"3"}]}', [['17-0', 3]]],
   ['poll', '{"first":6,"list":[{"id":6,"text":3}]}', { start: 6 }],
@@ -43,6 +47,7 @@ test.each([
 
 test.each([
   ['send', '{"ok":true}'],
+  ['send', '{"id":"1e3"}'],
   ['poll', '{"list":[{"text":3}]}'],
   ['poll', '{"error":"no leader"}'],
   ['committed', '{"error":"no leader"}'],
@@ -56,6 +61,14 @@ test('a definition has clients for the requests that it lists', () => {
   const alone = loadText(['process: ./kv {port}', logLine()]);
   expect([Object.keys(alone.workloads), alone.without]).toEqual([['log'], expect.arrayContaining(['commit'])]);
   expect(Object.keys(loadText(['process: ./kv {port}', register, logLine()]).workloads)).toEqual(['register', 'log']);
+});
+
+test('the revision of registers does not apply to logs', async () => {
+  const withRevision = 'register: { read: "GET /{key}", write: "PUT /{key} {value}", revision: header Revision }';
+  const { workloads } = loadText(['process: ./kv {port}', withRevision, logLine()]);
+  const at = { name: 'n1', index: 0, address: '127.0.0.1' } as ClusterNode;
+  expect(await workloads['register']?.(at, {})).toMatchObject({ hasRevisions: true });
+  expect(await workloads['log']?.(at, {})).toMatchObject({ hasRevisions: false });
 });
 
 test.each([

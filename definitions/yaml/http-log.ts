@@ -1,6 +1,6 @@
 import { compareOffsets, type Offset, offsetOf } from '#checker';
 import { isObject } from '#foundation';
-import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
+import { type AnswerPart, filledFields, type HttpAnswer, literalIn, valueIn, wholeBody } from './answer-part.ts';
 import type { RequestLine } from './request-line.ts';
 
 /** The requests of the workload `log`, and how their answers are read. */
@@ -36,11 +36,13 @@ export async function performOnLog(log: HttpLog, requests: LogRequests, f: strin
   const { commit, committed } = log.commits;
   if (f === 'commit') return requests.confirm(commit, { offset: String(value) });
   const answer = await requests.read(committed, {});
-  return partOf(answer, committed) === null ? null : offsetIn(answer, committed.part, 'the answer');
+  const found = partOf(answer, committed);
+  // Before the first commit, some systems answer -1, which is no offset as a text.
+  return found === null || found === -1 ? found : offsetIn(answer, committed.part, 'the answer');
 }
 
 function polled(log: HttpLog, answer: HttpAnswer, from: Offset): unknown {
-  const start = log.start === null ? null : offsetOf(valueIn(answer, log.start));
+  const start = log.start === null ? null : offsetOf(literalIn(answer, log.start));
   if (start !== null && compareOffsets(start, from) > 0) return { start };
   const messages = partOf(answer, log.poll) ?? [];
   if (!Array.isArray(messages)) throw new Error('the part after "->" is no list of messages');
@@ -61,7 +63,7 @@ function partOf(answer: HttpAnswer, { part }: RequestLine): unknown {
 }
 
 function offsetIn(answer: HttpAnswer, part: AnswerPart | null, what: string): Offset {
-  const offset = offsetOf(valueIn(answer, part ?? wholeBody));
+  const offset = offsetOf(literalIn(answer, part ?? wholeBody));
   if (offset === null) throw new Error(`${what} has no offset in the part that the definition names`);
   return offset;
 }

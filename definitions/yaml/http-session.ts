@@ -1,11 +1,11 @@
-import { type ExactCount, exactCount } from '#checker';
+import { countAsGiven, type ExactCount, exactCount } from '#checker';
 import { errorMessage, type Secrets } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
 import { excerpt } from '../nodes/secrets.ts';
-import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
+import { type AnswerPart, filledFields, type HttpAnswer, literalIn, valueIn, wholeBody } from './answer-part.ts';
 import { type HttpLog, type LogRequests, performOnLog } from './http-log.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
@@ -142,8 +142,8 @@ export class HttpSession implements WitnessedSession {
     const answer = await this.#send(leader, {}, 'own');
     if (notLeader.includes(answer.status) || (answer.status >= 300 && answer.status < 400)) return false;
     const said = valueOf(this.#accepted(answer, leader), leader);
-    const leads = this.#isYes(said, leader) || (leader.expected === null && said === at.name);
-    return leads && term !== null ? { term: exactCount(valueIn(answer, term)) ?? Number.NaN } : leads;
+    const leads = this.#isYes(answer, leader) || (leader.expected === null && said === at.name);
+    return leads && term !== null ? { term: exactCount(literalIn(answer, term)) ?? Number.NaN } : leads;
   }
 
   /** The answer of the node itself. It has no body if `key` does not exist. */
@@ -219,7 +219,7 @@ export class HttpSession implements WitnessedSession {
     if (missing !== null && missing.text !== null && isMissing(answer, missing)) throw new DefiniteFailure('no value');
     // If the part that confirms a write is false, the cause may be another value, but also an error after the write.
     const success = this.#successIn(this.#accepted(answer, cas));
-    const mayBeError = success !== null && !this.#isYes(success, write);
+    const mayBeError = success !== null && !this.#isYes(answer, write);
     this.#saidFalse = cas.expected === null && valueOf(answer, cas) === false && !mayBeError;
     if (this.#saidFalse) throw new DefiniteFailure('another value');
     this.#confirm(answer, cas.part === null ? { ...cas, part: write.part, expected: write.expected } : cas);
@@ -232,8 +232,9 @@ export class HttpSession implements WitnessedSession {
       throw new DefiniteFailure(`not read: ${errorMessage(error)}`);
     });
     const { read, version } = this.#parts.register;
-    const found = version === null ? null : valueIn(answer, version);
-    if (found === null || valueOf(answer, read) !== expected) throw new DefiniteFailure('another value');
+    const found = version === null ? null : literalIn(answer, version);
+    if (found === null || found === '' || valueOf(answer, read) !== expected)
+      throw new DefiniteFailure('another value');
     return typeof found === 'string' ? found : JSON.stringify(found);
   }
 
@@ -251,7 +252,7 @@ export class HttpSession implements WitnessedSession {
     };
     const answer = await this.#sender.send(request, kind);
     const { revision = null } = this.#parts.register;
-    this.revision = revision === null ? undefined : (exactCount(valueIn(answer, revision)) ?? undefined);
+    this.revision = revision === null ? undefined : (countAsGiven(literalIn(answer, revision)) ?? undefined);
     this.hasSeenRevision ||= this.revision !== undefined;
     this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
     return answer;
@@ -273,7 +274,7 @@ export class HttpSession implements WitnessedSession {
   /** @throws Error unless the status means success, and so does the part that `line` names. Without a part, the body must not be `false`. */
   #confirm(answer: HttpAnswer, line: RequestLine): void {
     const said = valueOf(this.#accepted(answer, line), line);
-    if (line.part === null ? said !== false : this.#isYes(said, line)) return;
+    if (line.part === null ? said !== false : this.#isYes(answer, line)) return;
     const found = excerpt(JSON.stringify(said), this.#parts.secrets);
     throw new Error(
       `${line.method} ${line.target} was answered with ${found} instead of ${line.expected ?? true}: ${this.lastAnswer}`,
@@ -286,9 +287,10 @@ export class HttpSession implements WitnessedSession {
     return part === null || ('path' in part && part.path.length === 0) ? null : valueIn(answer, part);
   }
 
-  #isYes(said: unknown, { expected }: RequestLine): boolean {
-    if (expected === null) return said === true;
-    return (typeof said === 'string' ? said.trim() : JSON.stringify(said)) === filled(expected, this.#values);
+  #isYes(answer: HttpAnswer, line: RequestLine): boolean {
+    if (line.expected === null) return valueOf(answer, line) === true;
+    const said = literalIn(answer, line.part ?? wholeBody);
+    return (typeof said === 'string' ? said.trim() : JSON.stringify(said)) === filled(line.expected, this.#values);
   }
 }
 

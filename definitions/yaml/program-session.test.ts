@@ -36,6 +36,11 @@ test('a program receives operations, and the client returns its results', async 
   await expect(session.perform('cas', [1, 2], 'r0')).rejects.toMatchObject({ name: 'DefiniteFailure', message: 'no' });
 });
 
+test('a result keeps all digits of its numbers, and the spelling of its texts', async () => {
+  using session = sessionOf(`'{"type":"ok","value":[9007199254740993,"0012",12]}'`);
+  expect(await session.perform('read', null, 'r0')).toEqual(['9007199254740993', '0012', 12]);
+});
+
 test('a program learns the workload and the request id, and may get keys as numbers', async () => {
   using session = sessionOf(
     'JSON.stringify({ type: "ok", value: [["r", op.value[0][1], [typeof op.value[0][1], op.workload, op.requestId]]] })',

@@ -1,10 +1,11 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { isObject, jsonOrNull, type Secrets } from '#foundation';
+import { isObject, orElse, type Secrets } from '#foundation';
 import { bundledWorkload, keysOfTransaction } from '#workloads';
 import { newRequestId } from '../clients/request-id.ts';
 import { DefiniteFailure, type Session } from '../definition.ts';
 import { excerpt, secretVariables } from '../nodes/secrets.ts';
+import { jsonWithDigits } from './json-with-digits.ts';
 import { keyNumber } from './key-number.ts';
 
 /** A program that connects to a node. `command` is a shell command. */
@@ -132,7 +133,7 @@ function withKeys(value: unknown, replacements: ReadonlyMap<unknown, unknown>): 
 
 /** @throws NonsenseError */
 function resultOf(line: string, secrets: Secrets): Result {
-  const result = jsonOrNull(line);
+  const result = orElse(() => jsonWithDigits(line), null);
   if (isObject(result)) {
     const { type } = result;
     if (type === 'ok' || type === 'fail' || type === 'info') return { ...result, type };

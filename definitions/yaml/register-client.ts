@@ -4,7 +4,7 @@ import type { Settings, StateHash, SystemDefinition } from '../definition.ts';
 import { secretsAmong } from '../nodes/secrets.ts';
 import type { YamlRequest } from '../schema/key-types.ts';
 import { warnOnce } from '../schema/warn-once.ts';
-import { type AnswerPart, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
+import { type AnswerPart, literalIn, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import type { HttpLog } from './http-log.ts';
@@ -37,8 +37,12 @@ export function registerClient(source: YamlSource): ClientPart {
   }
   const cluster: HttpCluster = { routes: new HttpRoutes(), usualTraits: null };
   const secretsOf = secretsAmong(keys.secrets ?? []);
-  const open = (at: ClusterNode, settings: Settings): HttpSession =>
-    new HttpSession({ register, at, settings, secrets: secretsOf(settings), cluster });
+  const opener =
+    (requests: HttpRegister) =>
+    (at: ClusterNode, settings: Settings): HttpSession =>
+      new HttpSession({ register: requests, at, settings, secrets: secretsOf(settings), cluster });
+  // Polls may lag, so the revisions in their answers may go back.
+  const [open, openLog] = [opener(register), opener({ ...register, revision: null })];
   const { digest, localRead } = register;
   return {
     ready: async (at, s) => {
@@ -50,7 +54,7 @@ export function registerClient(source: YamlSource): ClientPart {
     ...(digest !== null && {
       digest: async (at, s) => {
         const answer = await answersInTime(open(at, s), (session) => session.askOwn(digest.line));
-        return { applied: valueIn(answer, digest.applied), hash: valueIn(answer, digest.hash) } as StateHash;
+        return { applied: literalIn(answer, digest.applied), hash: literalIn(answer, digest.hash) } as StateHash;
       },
     }),
     ...(localRead !== null && {
@@ -61,13 +65,12 @@ export function registerClient(source: YamlSource): ClientPart {
     }),
     prepare: async (at, s) => {
       const sessions: HttpSession[] = [];
-      const openNext = (): HttpSession => {
-        const session = open(at, s);
+      const kept = (session: HttpSession): HttpSession => {
         sessions.push(session);
         return session;
       };
       cluster.usualTraits = null;
-      const ofLog = log === null ? null : await tryLog(openNext, log.commits !== null);
+      const ofLog = log === null ? null : await tryLog(() => kept(openLog(at, s)), log.commits !== null);
       if (ofLog !== null) {
         const remedy = 'Correct the request, or the parts that name what it returns.';
         throw file
@@ -75,7 +78,7 @@ export function registerClient(source: YamlSource): ClientPart {
           .error(`${ofLog.what}. The last answer was "${sessions.at(-1)?.lastAnswer}". ${remedy}`);
       }
       if (keys.register === undefined) return;
-      const failed = await tryRegister({ open: openNext, hasCas: register.cas !== null });
+      const failed = await tryRegister({ open: () => kept(open(at, s)), hasCas: register.cas !== null });
       const last = sessions.at(-1);
       cluster.usualTraits = last?.readTraits ?? null;
       if (failed === null && register.revision !== null && !sessions.some(({ hasSeenRevision }) => hasSeenRevision)) {
@@ -97,7 +100,7 @@ export function registerClient(source: YamlSource): ClientPart {
       ...(mayOmitZero(register.read) ? ['zero'] : []),
       ...(log?.commits === null ? ['commit'] : []),
     ],
-    workloads: { ...(keys.register !== undefined && { register: open }), ...(log !== null && { log: open }) },
+    workloads: { ...(keys.register !== undefined && { register: open }), ...(log !== null && { log: openLog }) },
   };
 }
 

@@ -136,8 +136,7 @@ class FinalPolls implements Generator {
     const isAtEnd = log.end === null || compareOffsets(from, log.end) > 0;
     if (!isAtEnd && !isStuck) return true;
     const isPolled = log.polled !== null && compareOffsets(log.polled, log.end ?? 0) >= 0;
-    if (!isAtEnd && !isFinal && (asksEachNode || !isPolled))
-      return pause(patienceMs - (timeNs - visit.sinceNs) / 1e6);
+    if (!isAtEnd && !isFinal && (asksEachNode || !isPolled)) return pause(patienceMs - (timeNs - visit.sinceNs) / 1e6);
     visit.f = 'committed';
     return asksEachNode && log.hasCommit;
   }
