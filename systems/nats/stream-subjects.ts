@@ -1,10 +1,13 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { DefiniteFailure } from '#definitions';
 import { errorMessage, isObject, itemsOf, jsonOrNull } from '#foundation';
 import type { NatsClient } from './nats-client.ts';
 
 /** All workloads share one stream, so that faults and actions find their leader. */
 const stream = 'set';
-const errors = { noMessage: 10_037, noStream: 10_059, wrongLastSequence: 10_071 } as const;
+const errors = { noMessage: 10_037, noStream: 10_059, wrongLastSequence: 10_071, subjectBusy: 10_164 } as const;
+/** The pauses before a message is sent again to a busy subject. */
+const busyPausesMs = [1, 2, 4, 8, 16, 32, 64, 128, 256];
 
 type Fields = Readonly<Record<string, unknown>>;
 type Stored = Readonly<{ seq: number; text: string }>;
@@ -34,9 +37,22 @@ export class StreamSubjects {
     return Number(accepted(await this.#publish(subject, text))['seq']);
   }
 
-  /** False: a server has answered that the last message of the subject is not `seq`. 0 stands for no message. */
+  /**
+   * False: a server has answered that the last message of the subject is not `seq`. 0 stands for no message.
+   *
+   * From version 2.11 on, a leader refuses a message while it replicates another one of that subject. That says nothing about `seq`,
+   * and the other message may be a copy of this one. So the message is sent again: at most one copy can follow `seq`.
+   */
   async storeAfter(subject: string, text: string, seq: number): Promise<boolean> {
-    const answer = await this.#publish(subject, text, [`Nats-Expected-Last-Subject-Sequence: ${seq}`]);
+    const headers = [`Nats-Expected-Last-Subject-Sequence: ${seq}`];
+    let answer = await this.#publish(subject, text, headers);
+    for (const pauseMs of busyPausesMs) {
+      if (codeOf(answer) !== errors.subjectBusy) break;
+      await sleep(pauseMs);
+      answer = await this.#publish(subject, text, headers).catch((error: unknown) => {
+        throw new Error(errorMessage(error)); // no failure is definite, because an earlier copy may be stored
+      });
+    }
     if (codeOf(answer) === errors.wrongLastSequence) return false;
     accepted(answer);
     return true;
