@@ -32,6 +32,21 @@ test('two values with a quorum each are a violation, reported with instance, rou
   });
 });
 
+test.each([
+  ['b', 'two values are chosen: a by n1, n2 and n3 in classic round 10; b by n3, n4 and n5 in classic round 20.'],
+  ['a', 'two values are chosen: a by n1, n2 and n3 in classic round 10; b by n3, n4 and n5 in classic round 20.'],
+  [
+    'c',
+    'two values are chosen: a by n1, n2 and n3 in classic round 10; b by n3, n4 and n5 in classic round 20. So is c by n1, n2 and n4 in classic round 30.',
+  ],
+])('each chosen value is listed once, if a third round chooses %s', (value, sentence) => {
+  const story = new RunStory()
+    .vote('n1 n2 n3', { value: 'a' })
+    .vote('n3 n4 n5', { round: 20, value: 'b' })
+    .vote('n1 n2 n4', { round: 30, value });
+  expect(checkAgreement(story.run())).toMatchObject({ evidence: [`Instance 1: ${sentence}`] });
+});
+
 test('a fast round needs a fast quorum, a classic round a classic one', () => {
   const beside = new RunStory().vote('n1 n2 n3 n4', { round: 11 });
   expect(checkAgreement(beside.vote('n3 n4 n5', { round: 21, value: 'b' }).run()).kind).toBe('valid');

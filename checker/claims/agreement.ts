@@ -32,7 +32,11 @@ export function checkAgreement(run: ClaimedRun): Verdict {
     const values = new Set(chosen.map(({ value }) => value));
     if (values.size > 0) chosenCount++;
     if (values.size > 1) {
-      const sentence = `Instance ${instance}: two values are chosen: ${chosen.map((ballot) => describe(ballot, votes, run)).join('; ')}.`;
+      // Later rounds often choose a value again, which adds nothing to the violation.
+      const inOrder = chosen.toSorted((one, other) => one.round - other.round);
+      const firsts = inOrder.filter((ballot) => inOrder.find(({ value }) => value === ballot.value) === ballot);
+      const [one, other, ...more] = firsts.map((ballot) => describe(ballot, votes, run));
+      const sentence = `Instance ${instance}: two values are chosen: ${one}; ${other}.${more.map((text) => ` So is ${text}.`).join('')}`;
       findings.violation({ sentence, code: 'two-chosen', instance });
     }
     for (const [one, other] of dividedRounds(ballots)) {
