@@ -32,3 +32,15 @@ test.each(['u:', 'us:', 'use:'])('a secret is hidden in the base64 of a longer t
   const header = Buffer.from(`${user}${token}`).toString('base64');
   expect(hiddenSecrets(header, { TOKEN: token })).toMatch(/^.{1,6}\[TOKEN\].{0,3}$/);
 });
+
+test.each(['k9?', 'k9?x', 'k9?x~', 'k9?x~T', 'k9?x~T2'])(
+  'the short secret %s is hidden in the base64 of user:secret',
+  (PIN) => {
+    for (const user of ['u', 'us', 'use']) {
+      for (const encoding of ['base64', 'base64url'] as const) {
+        const header = Buffer.from(`${user}:${PIN}`).toString(encoding);
+        expect(hiddenSecrets(header, { PIN })).toMatch(/^.{1,6}\[PIN\].{0,3}$/);
+      }
+    }
+  },
+);

@@ -4,6 +4,9 @@ export type Secrets = Readonly<Record<string, string>>;
 /** A part of a secret with this many characters is hidden too, because programs cut and wrap their messages. */
 export const secretPartLength = 8;
 
+/** Fewer characters of base64 are part of too many other texts. */
+const insideLengthMin = 4;
+
 /** The name of the secret for each text to hide, and the lengths of these texts. */
 type Parts = Readonly<{ names: ReadonlyMap<string, string>; lengths: readonly number[] }>;
 
@@ -42,14 +45,23 @@ function partsOf(secrets: Secrets): Parts {
 }
 
 function formsOf(secret: string): readonly string[] {
-  const bytes = Buffer.from(secret);
-  const base64 = [bytes.toString('base64'), ...insideBase64(bytes)];
+  const base64 = base64Forms(secret);
   return [
     JSON.stringify(secret).slice(1, -1),
     secret.replaceAll(/\s+/g, ' '),
-    ...base64.map((form) => form.replaceAll('+', '-').replaceAll('/', '_')),
     ...[secret, ...base64].flatMap((form) => [form, ...urlForms(form)]),
   ];
+}
+
+/** A secret in base64, also in the alphabet for URLs: alone, and inside a longer text. */
+export function base64Forms(secret: string): readonly string[] {
+  const bytes = Buffer.from(secret);
+  // The shortest secrets occur by chance, so they count only as a password after a colon.
+  const inside = insideBase64(bytes.length < insideLengthMin ? Buffer.from(`:${secret}`) : bytes);
+  return [bytes.toString('base64'), ...inside].flatMap((form) => [
+    form,
+    form.replaceAll('+', '-').replaceAll('/', '_'),
+  ]);
 }
 
 /** The characters that `bytes` become inside a longer base64 text, such as `user:password`. They depend on the position. */
@@ -59,7 +71,7 @@ function insideBase64(bytes: Buffer): readonly string[] {
       const text = Buffer.concat([Buffer.alloc(before), bytes]).toString('base64');
       return text.slice(Math.ceil((before * 4) / 3), Math.floor(((before + bytes.length) * 4) / 3));
     })
-    .filter((text) => text.length >= secretPartLength);
+    .filter((text) => text.length >= insideLengthMin);
 }
 
 /** Libraries differ in the characters that they leave alone. */

@@ -35,6 +35,16 @@ test('a log loses the parts of a secret too', () => {
   expect(clean.log('token er-4711/x')).toBe('token [TOKEN]');
 });
 
+test.each([
+  ['PIN', '8642'],
+  ['TOKEN', 'register-4711/x'],
+])('no file keeps %s inside the base64 of user:secret', (name, secret) => {
+  for (const user of ['u', 'us', 'use']) {
+    for (const cleaned of [clean.input, clean.output, clean.log, clean.paths])
+      expect(cleaned(`Basic ${btoa(`${user}:${secret}`)}`)).toMatch(new RegExp(`^Basic .{1,6}\\[${name}\\].{0,3}$`));
+  }
+});
+
 test('the paths of a definition go on working', () => {
   expect(clean.input('"/home/ann/work/my kv/kv" /home/ann/work/lib /home/ann/bin/a /opt/acme/bin/b')).toBe(
     '"../kv" ../../lib /run/ballotproof/home/bin/a b',

@@ -1,5 +1,5 @@
 import { dirname, isAbsolute, relative } from 'node:path';
-import { hiddenSecrets, type Secrets, secretPartLength } from '#foundation';
+import { base64Forms, hiddenSecrets, type Secrets, secretPartLength } from '#foundation';
 import { places } from '#simulator';
 import { type Replacement, type Replacer, replacer } from './replacer.ts';
 
@@ -110,13 +110,16 @@ function isOwn(folder: string): boolean {
   return isAbsolute(folder) && !['/', '/tmp', '/var/tmp'].includes(folder);
 }
 
-/** A short secret may be a part of any word by chance. */
+/** A short secret may be a part of any word by chance. Base64 has no words. */
 function secretReplacements(secrets: Secrets): readonly Replacement[] {
-  return Object.entries(secrets).flatMap(([name, secret]) =>
-    [...secret.split('\n').map((line) => line.trim()), Buffer.from(secret).toString('base64')].map(
-      (text): Replacement => ({ text, by: `[${name}]`, as: text.length < secretPartLength ? 'word' : 'part' }),
-    ),
-  );
+  return Object.entries(secrets).flatMap(([name, secret]) => {
+    const by = `[${name}]`;
+    const lines = secret.split('\n').map((line) => line.trim());
+    return [
+      ...lines.map((text): Replacement => ({ text, by, as: text.length < secretPartLength ? 'word' : 'part' })),
+      ...base64Forms(secret).map((text): Replacement => ({ text, by, as: 'part' })),
+    ];
+  });
 }
 
 function each(folders: readonly string[], by: string): readonly Replacement[] {
