@@ -73,6 +73,7 @@ const runHelp: HelpPage = {
     `Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap.
 ${namedFaults.map(({ word, variants }) => `  ${word.padEnd(14)} ${inLines(variants, 17).trimStart()}`.trimEnd()).join('\n')}`,
     `Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.`,
+    'link:loss, link:duplicate and link:reorder take a rate in percent, such as link:loss=20 (default: a random rate).',
     'delay, crash and error hit system calls. They can be limited to some files, and can end in a kill or a power failure: delay:write=wal+kill.',
     `${clusterHelp}\n${unitsHelp}`,
   ],

@@ -28,7 +28,7 @@ export type FaultNames = Readonly<{
 }>;
 
 /**
- * Parses the value of `--nemesis`: `KIND[:VARIANT][=FILES][@TARGET]`, separated by commas, for example
+ * Parses the value of `--nemesis`: `KIND[:VARIANT][=FILES or =PERCENT][@TARGET]`, separated by commas, for example
  * `partition,kill@majority,partition:isolate@leader`. Faults joined by `+` overlap. `none` is the empty list.
  * @throws FaultPlanError with the entry and the nearest valid word
  */
@@ -94,7 +94,7 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
   const { customFaults = [], actions = {}, zones = [] } = names;
-  const { kindWord, variantWord, targetWord, files } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
+  const { kindWord, variantWord, targetWord, argument } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
   const isAction = Object.hasOwn(actions, kindWord);
   const aim = targetWord ?? (isAction ? actions[kindWord] : null) ?? null;
   const target = aim === null ? null : parseTarget(aim, nodes, zones);
@@ -106,11 +106,8 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   const source = faultSource(kind);
   const variant = variantWord ?? names.usualVariants?.[kind];
   const variants = variant === undefined ? null : parseVariant(variant, { text, kind, name: kindWord });
-  if (files !== undefined && source.isAtCalls !== true) {
-    throw new FaultPlanError(`"${text}": only delay, crash and error take =FILES.`);
-  }
-  if (files === '') throw new FaultPlanError(`"${text}": name the files after "=", such as ${kindWord}=*.log.`);
-  const spec = { text, kind, name: kindWord, variants, target, ...(files !== undefined && { files }) };
+  const plain = { text, kind, name: kindWord, variants, target };
+  const spec = argument === undefined ? plain : { ...plain, ...parseArgument(argument, plain) };
   const objection = source.objection?.(spec, nodes.length) ?? null;
   if (objection !== null) throw new FaultPlanError(`"${text}": ${objection}.`);
   if (target?.kind === 'link' && !source.needs.includes('bad-links')) {
@@ -123,7 +120,8 @@ type FaultWords = Readonly<{
   kindWord: string;
   variantWord?: string | undefined;
   targetWord: string | undefined;
-  files?: string | undefined;
+  /** The text after `=`. */
+  argument?: string | undefined;
 }>;
 
 /** A fault of a named process has `@` in its name, so its target follows a colon: `kill@sentinel:leader`. Null: it is another fault. */
@@ -134,12 +132,39 @@ function partsOfProcessFault(text: string, customFaults: readonly string[]): Fau
 
 function partsOfText(text: string): FaultWords {
   const [head = '', targetWord, ...moreTargets] = text.split('@');
-  const [, name = '', files] = /^([^=]*)(?:=(.*))?$/s.exec(head) ?? [];
+  const [, name = '', argument] = /^([^=]*)(?:=(.*))?$/s.exec(head) ?? [];
   const [kindWord = '', variantWord, ...moreVariants] = name.split(':');
   if (moreTargets.length > 0 || moreVariants.length > 0) {
     throw new FaultPlanError(`"${text}" is not of the form KIND[:VARIANT][@TARGET].`);
   }
-  return { kindWord, variantWord, targetWord, files };
+  return { kindWord, variantWord, targetWord, argument };
+}
+
+/** Below this rate, a fault rarely hits any message before it is healed. */
+const percentMin = 0.1;
+
+function parseArgument(
+  argument: string,
+  { text, kind, name, variants }: SingleSpec,
+): Pick<SingleSpec, 'files' | 'percent'> {
+  const { isAtCalls = false, percentsMax } = faultSource(kind);
+  if (isAtCalls) {
+    if (argument === '') throw new FaultPlanError(`"${text}": name the files after "=", such as ${name}=*.log.`);
+    return { files: argument };
+  }
+  if (percentsMax === undefined)
+    throw new FaultPlanError(`"${text}": only delay, crash and error take =FILES, and only link takes =PERCENT.`);
+  const [variant = ''] = variants ?? [];
+  const percentMax = percentsMax[variant];
+  if (percentMax === undefined) {
+    const known = Object.keys(percentsMax).map((word) => `${name}:${word}`);
+    throw new FaultPlanError(`"${text}": only ${known.join(', ')} take a rate, such as ${known[0]}=20.`);
+  }
+  const percent = /^\d*\.?\d+%?$/.test(argument) ? Number.parseFloat(argument) : Number.NaN;
+  if (percent >= percentMin && percent <= percentMax) return { percent };
+  throw new FaultPlanError(
+    `"${text}": the rate is a percentage from ${percentMin} to ${percentMax}, such as ${name}:${variant}=20.`,
+  );
 }
 
 function parseVariant(word: string, { text, kind, name }: Omit<SingleSpec, 'variants' | 'target'>): readonly string[] {

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { ClockMode } from '#interfaces';
+import { parseWhen } from './dense/cue.ts';
 import { type FaultPlan, faultOnLeader, kindsIn, plannedWords } from './fault-plan.ts';
 import { parseFaultSpecs } from './fault-spec.ts';
 import { type FaultStep, planSchedule } from './schedule.ts';
@@ -156,6 +157,26 @@ test('a plan on the leader becomes a fault on the current leader', () => {
     variant: 'deaf',
     grudge: { n2: ['n1'] },
   });
+});
+
+test.each([
+  ['link:loss=20', { lost: 0.2 }],
+  ['link:duplicate=0.5%@n1>n2', { repeated: 0.005 }],
+  ['link:reorder=100@leader+kill', { reordered: 1 }],
+])('every link fault of %s has the chosen rate, in a dense schedule too', (list, trouble) => {
+  const specs = parseFaultSpecs(list, nodes);
+  const dense = planSchedule({
+    specs,
+    nodes,
+    when: parseWhen('any', {}),
+    timeLimitMs: 60_000,
+    intervalMs: 1000,
+    rng: seededRng(1),
+  });
+  for (const steps of [schedule(list), dense]) {
+    const troubles = JSON.stringify(steps).match(/(?<="trouble":){.*?}/g);
+    expect(new Set(troubles)).toEqual(new Set([JSON.stringify(trouble)]));
+  }
 });
 
 function schedule(list: string, seed = 7, timeLimitMs = 60_000): readonly FaultStep[] {

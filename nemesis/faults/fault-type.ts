@@ -23,6 +23,8 @@ export interface FaultSource<Plan> {
   readonly variants: readonly string[];
   /** Words that stand for several variants. */
   readonly shorthands?: Readonly<Record<string, readonly string[]>>;
+  /** The variants that take `=PERCENT`, each with its highest rate (default: none). */
+  readonly percentsMax?: Readonly<Record<string, number>>;
   /** The capabilities that the system must have. The environment prepares `disks` and `bad-links` only if a fault needs them. */
   readonly needs: readonly Capability[];
   /** Decides overlaps. `links` and `nothing`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
@@ -50,6 +52,8 @@ export type FaultEntry = Readonly<{
   target: Target | LinkTarget | null;
   /** The pattern of `=FILES`. */
   files?: string;
+  /** The rate of `=PERCENT`. */
+  percent?: number;
   ending?: FaultEnding;
 }>;
 

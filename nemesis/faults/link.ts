@@ -18,9 +18,9 @@ const draws = {
     const delayMs = logarithmic(rng, 10, 400);
     return { delayMs, jitterMs: Math.round(delayMs / 2) };
   },
-  loss: (rng: Rng): LinkTrouble => ({ lost: rng.int(5, 60) / 100 }),
-  duplicate: (rng: Rng): LinkTrouble => ({ repeated: rng.int(10, 80) / 100 }),
-  reorder: (rng: Rng): LinkTrouble => ({ reordered: rng.int(10, 80) / 100 }),
+  loss: (rng: Rng, percent = rng.int(5, 60)): LinkTrouble => ({ lost: percent / 100 }),
+  duplicate: (rng: Rng, percent = rng.int(10, 80)): LinkTrouble => ({ repeated: percent / 100 }),
+  reorder: (rng: Rng, percent = rng.int(10, 80)): LinkTrouble => ({ reordered: percent / 100 }),
   slow: (rng: Rng): LinkTrouble => ({ bytesPerSecond: logarithmic(rng, 5_000, 100_000) }),
   flap: (rng: Rng): LinkTrouble => ({ flapMs: logarithmic(rng, 50, 700) }),
 } as const;
@@ -32,6 +32,8 @@ const variants = Object.keys(draws).filter((word): word is Variant => word in dr
 /** Delays, loses, repeats or reorders messages between nodes. It is the only fault that can hit a single link. */
 export const link: FaultType<BadLinks, OnLeader> = {
   variants,
+  // A link that loses everything is a partition.
+  percentsMax: { loss: 99, duplicate: 100, reorder: 100 },
   needs: ['bad-links'],
   hits: 'links',
   isDense: true,
@@ -45,7 +47,7 @@ export const link: FaultType<BadLinks, OnLeader> = {
           target: aim,
           // Bad links have no effect if they are cut or their nodes are dead. So in an overlap, all links are bad.
           draw: (random, isOverlap) =>
-            drawn(variant, isOverlap && entry.target === null ? target('all') : aim, nodes, random),
+            drawn(variant, entry.percent, isOverlap && entry.target === null ? target('all') : aim, nodes, random),
         }),
       ),
     );
@@ -66,9 +68,15 @@ export const link: FaultType<BadLinks, OnLeader> = {
   effect: () => ({ isUnsteady: true }),
 };
 
-function drawn(variant: Variant, aim: Target | LinkTarget, nodes: readonly string[], rng: Rng): Plan {
+function drawn(
+  variant: Variant,
+  percent: number | undefined,
+  aim: Target | LinkTarget,
+  nodes: readonly string[],
+  rng: Rng,
+): Plan {
   const kind = 'link';
-  const trouble = draws[variant](rng);
+  const trouble = draws[variant](rng, percent);
   const onLinks = (links: Grudge): Plan => ({
     on: 'nodes',
     target: printTarget(aim),
@@ -84,7 +92,7 @@ function drawn(variant: Variant, aim: Target | LinkTarget, nodes: readonly strin
 /** For example `120 to 180 ms late` or `30 % lost`. */
 function troubleText(trouble: LinkTrouble): string {
   const { delayMs = 0, jitterMs = 0, lost, repeated, reordered, bytesPerSecond, flapMs } = trouble;
-  const percent = (fraction: number, what: string): string => `${Math.round(fraction * 100)} % ${what}`;
+  const percent = (fraction: number, what: string): string => `${Number((fraction * 100).toFixed(4))} % ${what}`;
   return [
     ...(delayMs > 0 ? [`${delayMs} to ${delayMs + jitterMs} ms late`] : []),
     ...(lost === undefined ? [] : [percent(lost, 'lost')]),

@@ -21,7 +21,9 @@ export type LinkFaultParts = Readonly<{
 
 /** The number of affected messages that proves the fault. */
 const sufferedMin = 3;
-const packetsPerLook = 10;
+const packetsPerLookMin = 10;
+/** At a low rate, a look sends so many packets that this number of them is expected to be affected. */
+const sufferedPerLook = 0.1;
 const proofTimeoutMs = 4_000;
 
 /** Makes links bad. The probe counts the affected messages. */
@@ -68,7 +70,9 @@ export class LinkFault implements PreparedFault {
     const { packets } = this.#parts;
     const [link] = this.#links;
     if (packets === undefined || packets === null || link === undefined) return;
-    await Promise.all(Array.from({ length: packetsPerLook }, () => packets.sendPacket(link)));
+    const { lost, repeated, reordered } = this.fault.trouble;
+    const length = Math.max(packetsPerLookMin, Math.ceil(sufferedPerLook / (lost || repeated || reordered || 1)));
+    await Promise.all(Array.from({ length }, () => packets.sendPacket(link)));
   }
 }
 
