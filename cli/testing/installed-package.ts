@@ -30,8 +30,12 @@ export function usePackage(): void {
 
 export async function expectNpmInstall(): Promise<void> {
   const project = newProject('npm');
-  await run('npm', ['install', tarball], project);
+  await installWithoutWarning(tarball, project);
   expect(readdirSync(join(project, 'node_modules/.bin'))).toEqual(['ballotproof']);
+  // There npx finds the package's own package.json, and links it into its cache.
+  const examples = join(project, 'node_modules/ballotproof/examples/histories');
+  const inPackage = ['--cache', join(directory, 'npx'), 'ballotproof', 'check', 'stale-read.jsonl'];
+  expect(await run('npx', inPackage, examples, 1)).toContain('INVALID as register');
   await expectMainJob('npx', [], project);
   const system = JSON.stringify(join(projectRoot, 'examples/systems/my-kv-process.yaml'));
   writeFileSync(
@@ -61,7 +65,7 @@ async function expectSimulation(project: string): Promise<void> {
 
 export async function expectGitInstall(): Promise<void> {
   const project = newProject('npm-git');
-  await run('npm', ['install', `git+file://${projectRoot}`], project);
+  await installWithoutWarning(`git+file://${projectRoot}`, project);
   await expectMainJob('npx', [], project);
 }
 
@@ -121,6 +125,12 @@ export async function expectInstallBesideVitest(version: string): Promise<void> 
   );
   const compile = '--noEmit --strict --skipLibCheck --module nodenext --types node use.test.mts';
   await run(join(binDirectory, 'tsc'), compile.split(' '), project);
+}
+
+async function installWithoutWarning(source: string, project: string): Promise<void> {
+  expect(await run('sh', ['-c', 'npm install --loglevel=warn "$0" 2>&1', source], project)).not.toMatch(
+    /npm warn.*ballotproof/,
+  );
 }
 
 /** Installs a package manager, and returns its program. */

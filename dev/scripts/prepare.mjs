@@ -6,6 +6,9 @@ import { projectRoot } from './run-program.mjs';
 
 // npm, pnpm and Yarn run this after an installation in a checkout, before packing, and when a project installs Ballotproof from a
 // git URL. An installation without development packages lacks the build tools.
+//
+// package.json must have no script `prepare`. npm warns about it when a project installs the package, and npx runs it in the installed
+// package, which lacks this file.
 
 if (existsSync(join(projectRoot, 'node_modules', 'rolldown'))) {
   if (areBundlesFresh()) recordCommit();

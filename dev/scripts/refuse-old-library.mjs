@@ -12,7 +12,7 @@ if (!isSimulated && existsSync(bundler) && process.features.require_module === t
   const { areBundlesFresh } = createRequire(import.meta.url)(fileURLToPath(bundler));
   if (!areBundlesFresh()) {
     throw new Error(
-      'The library in dist is older than the sources of this checkout. Run "npm run prepare", then try again.',
+      'The library in dist is older than the sources of this checkout. Run "npm run build", then try again.',
     );
   }
 }
