@@ -8,8 +8,8 @@ const ok = endings.indexOf('ok');
 const fail = endings.indexOf('fail');
 
 /**
- * Names a write that ended in `fail`, although its value was read: by `culprit`, or without any other write of that value. Null if
- * there is none. Linear.
+ * Names a write that ended in `fail`, although its value was read and no other write explains that value. Null if there is none. Linear,
+ * because appended texts are searched only in the read `culprit`.
  */
 export function failedWriteHint(table: OperationTable, culprit: Operation | undefined): string | null {
   const { size, type, key, f, input, output, call, ret, values, functions } = table;
@@ -17,14 +17,16 @@ export function failedWriteHint(table: OperationTable, culprit: Operation | unde
   const kinds = functions.map(functionKind);
   const nameOf = (row: number, value: unknown): string => `${key[row]} ${JSON.stringify(value)}`;
   const failed = new Map<string, number[]>();
-  const possible = new Set<string>();
+  const firstCalls = new Map<string, number>(); // of the writes that may have taken effect
   for (let row = 0; row < size; row += 1) {
     const kind = kinds[f[row] ?? 0];
     const given = values[input[row] ?? -1];
-    const written = kind === 'conditional' && Array.isArray(given) ? given[1] : given;
+    const isCas = kind === 'conditional' && Array.isArray(given);
+    const written = isCas ? given[1] : given;
     if (kind === 'read' || kind === 'take' || written === null) continue;
     const name = nameOf(row, written);
-    if (type[row] !== fail) possible.add(name);
+    if (isCas && name === nameOf(row, given[0])) continue; // it changes nothing
+    if (type[row] !== fail) firstCalls.set(name, Math.min(call[row] ?? 0, firstCalls.get(name) ?? Infinity));
     else if (failed.has(name)) failed.get(name)?.push(row);
     else failed.set(name, [row]);
   }
@@ -35,27 +37,37 @@ export function failedWriteHint(table: OperationTable, culprit: Operation | unde
     const given = values[input[row] ?? -1];
     const isCas = kind === 'conditional' && Array.isArray(given);
     if (kind !== 'read' && kind !== 'take' && !isCas) continue;
-    const isCulprit = call[row] === culprit?.invokeIndex;
     const seen: unknown = isCas ? given[0] : values[output[row] ?? -1];
+    const isExplained = (value: unknown): boolean => (firstCalls.get(nameOf(row, value)) ?? Infinity) < (ret[row] ?? 0);
+    if (isExplained(seen)) continue;
     const parts: readonly unknown[] = Array.isArray(seen)
       ? [seen, ...seen]
-      : isAppended && isCulprit
-        ? appended(table, seen)
+      : isAppended && typeof seen === 'string' && call[row] === culprit?.invokeIndex
+        ? unexplainedTexts(seen, values, isExplained)
         : [seen];
-    for (const name of parts.map((part) => nameOf(row, part))) {
-      if (possible.has(name) && (!isCulprit || parts.length > 1)) continue;
-      const write = failed.get(name)?.findLast((each) => (call[each] ?? 0) < (ret[row] ?? 0));
-      if (write !== undefined) return hint(operationOfRow(table, write), operationOfRow(table, row));
+    for (const part of parts) {
+      const write = failed.get(nameOf(row, part))?.findLast((each) => (call[each] ?? 0) < (ret[row] ?? 0));
+      if (write !== undefined && !isExplained(part))
+        return hint(operationOfRow(table, write), operationOfRow(table, row));
     }
   }
   return null;
 }
 
-/** The written texts that occur in `seen`. */
-function appended({ values }: OperationTable, seen: unknown): readonly unknown[] {
-  return typeof seen === 'string'
-    ? values.filter((value) => typeof value === 'string' && value !== '' && seen.includes(value))
-    : [seen];
+/** The texts among `values` that continue `seen` at a place up to which explained texts can form it. */
+function unexplainedTexts(
+  seen: string,
+  values: readonly unknown[],
+  isExplained: (text: string) => boolean,
+): readonly string[] {
+  const texts = values.filter(
+    (value): value is string => typeof value === 'string' && value !== '' && seen.includes(value),
+  );
+  const explained = texts.filter(isExplained);
+  const ends = new Set([0]);
+  for (const end of ends) for (const text of explained) if (seen.startsWith(text, end)) ends.add(end + text.length);
+  if (ends.has(seen.length)) return [];
+  return texts.filter((text) => [...ends].some((end) => seen.startsWith(text, end)));
 }
 
 function hint(write: Operation, read: Operation): string {

@@ -69,6 +69,23 @@ test.each<[string, readonly Done[]]>([
   expect(verdictOf(model, operations)).toMatchObject({ kind: 'invalid', evidence });
 });
 
+test.each<[string, boolean, readonly Done[]]>([
+  ['register', false, [['write', 4], ['write', 5], failed('write', 4), read(4)]],
+  ['register', false, [['write', 4], ['write', 5], failed('cas', [7, 4]), ['cas', [4, 6]]]],
+  ['register', false, [['write', 5], failed('cas', [4, 4]), read(4)]],
+  ['register', true, [['write', 5], failed('write', 4), read(4), ['write', 4]]],
+  ['fifo-queue', false, [['enqueue', 3], ['enqueue', 4], failed('enqueue', 4), ['dequeue', null, 4]]],
+  [
+    'key-value',
+    false,
+    [['append', 'ab'], ['append', 'c'], failed('append', 'b'), ['append', 'd'], ['get', null, 'abc']],
+  ],
+  ['key-value', true, [['append', 'ab'], failed('append', 'b'), ['append', 'c'], ['get', null, 'abbc']]],
+])('%s blames a failed write only if no other write explains the value: %s, %j', (model, isBlamed, operations) => {
+  const verdict = verdictOf(model, operations);
+  expect([verdict.kind, JSON.stringify(verdict).includes('A failed write was read')]).toEqual(['invalid', isBlamed]);
+});
+
 test.each<[string, readonly Done[]]>([
   ['register', [['write', 4], failed('read')]],
   ['key-value', [['put', 'a'], failed('get')]],
