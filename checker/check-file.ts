@@ -2,9 +2,10 @@ import type { HistoryQuestion, HistoryVerdict } from './check-history.ts';
 import type { CheckTask } from './check-task.ts';
 import { checkInThread, type ThreadOptions } from './check-thread.ts';
 import type { HistoryFile, ReadOptions } from './history/read-table.ts';
+import { isModelFile } from './models/model-file.ts';
 import type { Counts } from './statistics/summarize-operations.ts';
 
-export type FileCheckOptions = ReadOptions & Omit<HistoryQuestion, 'hasRealTime'> & ThreadOptions;
+export type FileCheckOptions = Omit<ReadOptions, 'keepsResults'> & Omit<HistoryQuestion, 'hasRealTime'> & ThreadOptions;
 
 /** A summary of the file's contents, and the verdict. */
 export type FileCheck = Readonly<{
@@ -19,7 +20,7 @@ export type FileCheck = Readonly<{
 /**
  * Reads and checks a history in a separate thread with hard limits. If the time or the memory runs out, or `signal`
  * aborts, the verdict is `unknown`. Half of the memory is for the thread's heap. The other half is for the deciders'
- * typed arrays, which thread limits do not count.
+ * typed arrays, which thread limits do not count. `model` may be the path of a module that exports a model by default.
  *
  * ```ts
  * import { checkFile } from 'ballotproof/checker';
@@ -37,5 +38,9 @@ export function checkFile(path: string, options: FileCheckOptions = {}): Promise
 export function fileTask(path: string, options: FileCheckOptions): Pick<CheckTask, 'history' | 'question'> {
   const { timeLimitMs: _time, memoryLimitBytes: _memory, signal: _signal, onProgress: _progress, ...rest } = options;
   const { format = 'auto', byKey = false, fields, outcomes, ignoreFields, order, ...question } = rest;
-  return { history: { path, format, byKey, fields, outcomes, ignoreFields, order }, question };
+  const history = { path, format, byKey, fields, outcomes, ignoreFields, order };
+  // Only the author of a model knows whether its pairs begin with a key, and which operations have a result.
+  return isModelFile(question.model)
+    ? { history: { ...history, byKey: byKey === true, keepsResults: true }, question }
+    : { history, question };
 }

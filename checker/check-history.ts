@@ -130,7 +130,7 @@ export function checkHistory(
     return verdict.kind === 'unknown' ? verdict : { ...verdict, evidence: [...verdict.evidence, said] };
   }
   throw new ModelError(
-    `the ${sentence}, and the verdict could depend on it. Write a model that does (defineModel), or add --ignore-results (ignoreResults).`,
+    `the ${sentence}, and the verdict could depend on it. Write a model that does (defineModel, --model ./my-model.mjs), or add --ignore-results (ignoreResults).`,
   );
 }
 
@@ -144,9 +144,10 @@ function checkDespiteDoubts(
   const model = modelOf(table, options.model);
   const deadlineMs = now() + timeLimitMs;
   const needsValues = typeof model === 'string' && model !== 'mutex';
+  const needsKeys = typeof model === 'string' || model.partition === undefined;
   const verdict = settleDoubts(
     table,
-    doubts.filter(({ about }) => needsValues || about !== 'values'),
+    doubts.filter(({ about }) => (needsValues || about !== 'values') && (needsKeys || about !== 'keys')),
     (reading, isFinal) =>
       checkReading(reading, {
         ...options,

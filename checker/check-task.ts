@@ -5,6 +5,7 @@ import { type ReadOptions, readTable } from './history/read-table.ts';
 import { knownModel } from './known-models.ts';
 import type { Progress } from './linearizability/budget.ts';
 import { modelFor } from './model-for.ts';
+import { isModelFile, modelOfFile } from './models/model-file.ts';
 import type { Counts } from './statistics/summarize-operations.ts';
 
 /** A history or its path, the question and the limits. */
@@ -18,15 +19,26 @@ export type CheckTask = Readonly<{
 /** A history that has been read: its model, and the synchronous rest of the work. */
 export type ReadyCheck = Readonly<{ model: string; run: (onProgress: (progress: Progress) => void) => FileCheck }>;
 
-/** Reads the history of a task. @throws HistoryError, ModelError; `run` also throws TransactionError */
-export async function readyCheck({ history, question, timeLimitMs, memoryLimitBytes }: CheckTask): Promise<ReadyCheck> {
+/**
+ * Reads the history of a task, and then its model if that is a file. `onImport` is called before any code of that file runs.
+ * @throws HistoryError, ModelError; `run` also throws TransactionError
+ */
+export async function readyCheck(
+  { history, question, timeLimitMs, memoryLimitBytes }: CheckTask,
+  onImport?: () => void,
+): Promise<ReadyCheck> {
   const { table, ...read } =
     'path' in history ? await readTable(history.path, { ...history, memoryLimitBytes }) : { table: history };
+  const { model } = question;
+  const isOwn = model !== undefined && isModelFile(model);
+  if (isOwn) onImport?.();
+  const own = isOwn ? await modelOfFile(model) : null;
   return {
-    model: question.model === undefined ? modelFor(table) : knownModel(question.model),
+    model: own?.name ?? (model === undefined ? modelFor(table) : knownModel(model)),
     run: (onProgress) => ({
       verdict: checkHistory(table, {
         ...question,
+        model: own ?? model,
         ...('hasRealTime' in read ? { hasRealTime: read.hasRealTime } : {}),
         timeLimitMs,
         memoryLimitBytes,

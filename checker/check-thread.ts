@@ -8,6 +8,7 @@ import { leastMemory } from './least-memory.ts';
 import { runInWorker, type WorkerOutcome } from './limited-worker.ts';
 import type { Progress } from './linearizability/budget.ts';
 import { ModelError } from './models/model.ts';
+import { ModelFileError } from './models/model-file.ts';
 
 /** The limits of a check in a thread, how to stop it, and a callback for its progress. */
 export type ThreadOptions = Readonly<{
@@ -68,6 +69,8 @@ function checkOf(answer: CheckAnswer): FileCheck {
       throw new HistoryError(answer.code, answer.message, answer.line === null ? {} : { line: answer.line });
     case 'no-model':
       throw new ModelError(answer.message);
+    case 'no-model-file':
+      throw new ModelFileError(answer.message);
   }
 }
 

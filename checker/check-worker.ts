@@ -5,13 +5,14 @@ import { HistoryError } from './history/history-error.ts';
 import type { WorkerMessage } from './limited-worker.ts';
 import type { Progress } from './linearizability/budget.ts';
 import { ModelError } from './models/model.ts';
+import { ModelFileError } from './models/model-file.ts';
 import { TransactionError } from './transactions/transaction-error.ts';
 
 /** The output of the worker. Errors are plain data, because classes do not pass between threads. */
 export type CheckAnswer =
   | Readonly<{ kind: 'checked'; check: FileCheck }>
   | Readonly<{ kind: 'no-history'; code: HistoryError['code']; message: string; line: number | null }>
-  | Readonly<{ kind: 'no-model'; message: string }>;
+  | Readonly<{ kind: 'no-model' | 'no-model-file'; message: string }>;
 
 async function perform(task: CheckTask): Promise<void> {
   const answer = await answerTo(task);
@@ -22,7 +23,7 @@ async function perform(task: CheckTask): Promise<void> {
 async function answerTo(task: CheckTask): Promise<CheckAnswer> {
   const { history } = task;
   try {
-    const { model, run } = await readyCheck(task);
+    const { model, run } = await readyCheck(task, () => tell({ kind: 'started' }));
     tell({ kind: 'started', subject: model });
     return { kind: 'checked', check: run((progress) => tell({ kind: 'progress', progress })) };
   } catch (error) {
@@ -33,6 +34,7 @@ async function answerTo(task: CheckTask): Promise<CheckAnswer> {
     if (error instanceof TransactionError) {
       return { kind: 'no-model', message: 'path' in history ? `${history.path}: ${error.message}` : error.message };
     }
+    if (error instanceof ModelFileError) return { kind: 'no-model-file', message: error.message };
     if (error instanceof ModelError) return { kind: 'no-model', message: error.message };
     throw error;
   }

@@ -37,7 +37,7 @@ export { readTable } from './history/read-table.ts';
 export { TableBuilder } from './history/table-builder.ts';
 export { operationOfRow, opsOfTable } from './history/table-rows.ts';
 export { ednLines, ednOfMinimal, jsonLines } from './history/write-table.ts';
-export { historyModels } from './known-models.ts';
+export { historyModels, knownModel } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { type Delivery, deliveries } from './log/check-log.ts';
@@ -52,6 +52,7 @@ export {
 } from './log/poll-answer.ts';
 export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
+export { isModelFile, ModelFileError } from './models/model-file.ts';
 export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';

@@ -38,5 +38,7 @@ export function knownModel(name: string): string {
   const model = known.get(bare);
   if (model !== undefined) return model;
   const nearest = nearestWord(bare, [...known.keys()]) ?? '';
-  throw new ModelError(`unknown model "${name}"; did you mean "${nearest}"? Known: ${historyModels.join(', ')}.`);
+  throw new ModelError(
+    `unknown model "${name}"; did you mean "${nearest}"? Known: ${historyModels.join(', ')}. Your own model is a file, such as ./my-model.mjs.`,
+  );
 }

@@ -3,7 +3,7 @@ import { heapLimits } from './heap-limits.ts';
 
 /** The limits of a worker, and a signal that stops it. */
 export type WorkerLimits = Readonly<{
-  /** Counted from the message `started`. */
+  /** Counted from the last message `started`. */
   timeLimitMs: number;
   /** For the heap of the thread. Typed arrays are not part of it. */
   heapLimitBytes: number;
@@ -65,6 +65,7 @@ export async function runInWorker<Answer, Progress>(
       resolve({ kind: 'answer', answer: message.answer });
     } else if (message.kind === 'started') {
       subject = message.subject ?? null;
+      clearTimeout(timer);
       timer = setTimeout(() => stop('time'), timeLimitMs + graceMs);
     } else if (message.kind === 'progress') {
       last = message.progress;

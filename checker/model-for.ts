@@ -1,6 +1,6 @@
 import { isObject } from '#foundation';
 import { endings, type OperationTable } from './history/operation-table.ts';
-import { ModelError } from './models/model.ts';
+import { ModelError, ownModelAdvice } from './models/model.ts';
 import { registerFunctions, storeFunctions, withUsualFunctions } from './usual-functions.ts';
 
 /** The functions of each model. The first model that has all functions of a history wins. */
@@ -90,7 +90,9 @@ function spokenFor(known: typeof vocabularies, words: readonly string[]): string
   const found = known.find(([, vocabulary]) => words.every((word) => vocabulary.includes(word)));
   if (found !== undefined) return found[0];
   const isSetOrCounter = words.every((word) => ['add', 'remove', 'read'].includes(word));
-  const meant = isSetOrCounter ? ': set, set-full or jepsen-set for elements, counter or jepsen-counter for sums' : '';
+  const meant = isSetOrCounter
+    ? ': set, set-full or jepsen-set for elements, counter or jepsen-counter for sums'
+    : ` with --model. If no bundled model fits, ${ownModelAdvice}.`;
   throw new ModelError(`cannot infer the model from the functions ${words.join(', ')}; specify one${meant}`);
 }
 

@@ -67,12 +67,10 @@ export async function checkHistoryFile(
   options: HistoryCommandOptions,
   { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
 ): Promise<number> {
-  const asked = { ...fileCheckOptions(options), explain: true, signal, onProgress: showProgress };
+  const asked = fileCheckOptions(options);
   assertWritable(path, options);
-  const { checkSmallFile, explanationForms } = await import('./check-parts.ts');
-  const checked = async (file: string): Promise<FileCheck> =>
-    (await checkSmallFile(file, asked)) ?? checkFile(file, asked);
-  const check = await (isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path));
+  const check = await historyCheck(path, asked, signal);
+  const { explanationForms } = await import('./check-parts.ts');
   const { kind, explanations = [], anomaly } = check.verdict;
   const forms = explanations.length === 0 ? null : explanationForms(explanations, anomaly);
   // The verdict is printed first, so that a full disk cannot hide it.
@@ -80,6 +78,15 @@ export async function checkHistoryFile(
   const written = writeExplanation(forms, kind, options).map((line) => `${line}\n`);
   (isJson ? process.stderr : process.stdout).write(written.join(''));
   return exitStatus[kind];
+}
+
+/** The explained verdict on a history file or on standard input. */
+export async function historyCheck(path: string, options: FileCheckOptions, signal: AbortSignal): Promise<FileCheck> {
+  const asked = { ...options, explain: true, signal, onProgress: showProgress };
+  const { checkSmallFile } = await import('./check-parts.ts');
+  const checked = async (file: string): Promise<FileCheck> =>
+    (await checkSmallFile(file, asked)) ?? checkFile(file, asked);
+  return isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path);
 }
 
 /** @throws UsageError */

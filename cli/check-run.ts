@@ -15,6 +15,17 @@ export async function checkRun(
   options: HistoryCommandOptions,
   { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
 ): Promise<number> {
+  const { results, summaryFor } = await recheckedRun(directory, options, signal);
+  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summaryFor(stdoutReader()));
+  return results.exitStatus;
+}
+
+/** Judges the stored run in `directory` and rewrites its report. @throws UsageError for an option of history files */
+export async function recheckedRun(
+  directory: string,
+  options: HistoryCommandOptions,
+  signal: AbortSignal,
+): ReturnType<typeof writeReport> {
   const misplaced = historyFlags.find(({ name }) => options[name] !== undefined);
   if (misplaced) {
     throw new UsageError(
@@ -23,7 +34,5 @@ export async function checkRun(
   }
   const run = readRun(runFiles(directory));
   const judgement = await judgeRun(run, { timeLimitMs: judgingMs, signal });
-  const { results, summaryFor } = await writeReport(run, judgement, await sourceCommit());
-  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summaryFor(stdoutReader()));
-  return judgement.exitStatus;
+  return writeReport(run, judgement, await sourceCommit());
 }

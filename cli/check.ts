@@ -1,13 +1,12 @@
-import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Command } from 'commander';
-import { fieldMeanings, formats, historyInStore, historyModels } from '#checker';
+import { fieldMeanings, formats, historyModels } from '#checker';
 import { UsageError } from '#foundation';
 import { checkHistoryFile, type HistoryCommandOptions, historyDefaults } from './check-history-file.ts';
 import { isStandardInput } from './check-standard-input.ts';
 import { type HelpPage, withHelp } from './help-page.ts';
 import { collected, exitStatuses, inLines, jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
+import { isRun } from './is-run.ts';
 import { say } from './print.ts';
 
 export type CheckCommandOptions = HistoryCommandOptions &
@@ -16,10 +15,13 @@ export type CheckCommandOptions = HistoryCommandOptions &
 /** Adds options and the action to the `check` command. */
 export function addCheck(check: Command, end: (status: number) => void): void {
   withHelp(check, checkHelp)
-    .argument('[path]', 'directory of a run, history file (- for standard input), or directory of a Jepsen run')
+    .argument('[path...]', 'directories of runs, history files (- for standard input), or directories of Jepsen runs')
     .option('--json', jsonHelp)
     .optionsGroup('History files:')
-    .option('--model <name>', 'data model, see below (default: inferred from the operations)')
+    .option(
+      '--model <name>',
+      'data model, see below, or a module with your own, such as ./my-model.mjs (default: inferred from the operations)',
+    )
     .option('--format <name>', 'file format, see below (default: auto, detected from the first bytes)')
     .option(
       '--fields <meaning=name,...>',
@@ -83,14 +85,14 @@ export function addCheck(check: Command, end: (status: number) => void): void {
       '--quorums <N/L/R/F or file>',
       'the quorums that the claims are checked against (default: those of the run)',
     )
-    .action(async (path: string | undefined, options: CheckCommandOptions) => end(await checkCommand(path, options)));
+    .action(async (paths: readonly string[], options: CheckCommandOptions) => end(await checkCommand(paths, options)));
 }
 
 const checkHelp: HelpPage = {
   usual: {
-    path: 'a run, a history file (- for standard input), or the directory of a Jepsen run',
+    path: 'runs, history files (- for standard input), or directories of Jepsen runs; several get a line each',
     '--json': true,
-    '--model': 'data model (default: inferred)',
+    '--model': 'data model, or ./my-model.mjs (default: inferred)',
     '--format': 'file format (default: detected)',
     '--fields': 'unusual field names, as in outcome=reply.code',
     '--initial': 'initial values, such as {"x": 0}',
@@ -108,8 +110,9 @@ Formats: ${inLines(['auto', ...formats], 9).trimStart()}`,
   example: ['check examples/histories/stale-read.jsonl'],
 };
 
-/** Checks a stored run, a history file or claims. */
-export async function checkCommand(path: string | undefined, options: CheckCommandOptions): Promise<number> {
+/** Checks stored runs, history files or claims. */
+export async function checkCommand(paths: readonly string[], options: CheckCommandOptions): Promise<number> {
+  const [path] = paths;
   const { claims, quorums } = options;
   using interrupts = new Interrupts(say, { stopping: 'stopping the check' });
   const isJson = options.json === true;
@@ -122,18 +125,13 @@ export async function checkCommand(path: string | undefined, options: CheckComma
     throw new UsageError(`--${claims === undefined ? 'quorums' : 'claims'} cannot be combined with ${path}.`);
   }
   // Awaited here, so that interrupts are handled until the check ends.
+  if (paths.length > 1) {
+    const { checkMany } = await import('./check-many.ts');
+    return await checkMany(paths, options, { signal: interrupts.stop, isJson });
+  }
   if (!isStandardInput(path) && isRun(path)) {
     const { checkRun } = await import('./check-run.ts'); // history files do not need the harness
     return await checkRun(path, options, { signal: interrupts.stop, isJson });
   }
   return await checkHistoryFile(path, options, { signal: interrupts.stop, isJson });
-}
-
-/** Whether `path` is the directory of a run, rather than a file or the directory of a Jepsen run. */
-function isRun(path: string): boolean {
-  try {
-    return statSync(path).isDirectory() && (existsSync(join(path, 'plan.json')) || historyInStore(path) === null);
-  } catch {
-    throw new UsageError(`${path} does not exist; specify a run directory or a history file.`);
-  }
 }

@@ -10,9 +10,9 @@ export type Doubt = Readonly<{
   ifInvalid: readonly Reading[];
   /**
    * `outcomes`: the table has `info` for operations that may be `fail`. `values`: values are missing, which matters to most models.
-   * `fields`: anything else.
+   * `keys`: some operations have no key, which matters if each key is checked alone. `fields`: anything else.
    */
-  about: 'outcomes' | 'values' | 'fields';
+  about: 'outcomes' | 'values' | 'keys' | 'fields';
 }>;
 
 /** A change to a table. All columns have one entry per row. */

@@ -26,6 +26,8 @@ export type ReadOptions = Mapping &
      * `auto`: only if every value is such a pair. Default: false.
      */
     byKey?: boolean | 'auto';
+    /** Whether a field such as `result` is the output of every operation, also of a write. Default: false. */
+    keepsResults?: boolean;
     /** Limit for the table's columns while it is built. Default: none. */
     memoryLimitBytes?: number | undefined;
   }>;
@@ -60,7 +62,7 @@ export type HistoryFile = Readonly<{
  */
 export async function readTable(
   given: string,
-  { format = 'auto', byKey = false, memoryLimitBytes, ...mapping }: ReadOptions = {},
+  { format = 'auto', byKey = false, keepsResults = false, memoryLimitBytes, ...mapping }: ReadOptions = {},
 ): Promise<HistoryFile> {
   const stored = historyInStore(given);
   const path = stored ?? given;
@@ -74,7 +76,7 @@ export async function readTable(
       `${path}: --fields, --outcomes, --ignore-fields and --order apply to JSON and EDN, and this is ${found}.`,
     );
   }
-  const records = new RecordReader(builder, mapping);
+  const records = new RecordReader(builder, mapping, keepsResults);
   const tornTail = await readers[found](path, records, { layout });
   records.end();
   const table = builder.build();

@@ -45,6 +45,10 @@ export class ModelError extends Error {
     'MODEL_REFUSES_OPERATION';
 }
 
+/** The end of a sentence about a history that the bundled models cannot check. */
+export const ownModelAdvice =
+  'write your own (defineModel) and pass its file: --model ./my-model.mjs; see "Your own model" in docs/histories.md';
+
 /** The error for an operation that `model` does not have. `expected` describes the operations that it has. */
 export function refused(model: string, operation: Attempt, expected: string): ModelError {
   const { f, input, output, invokeIndex } = operation;

@@ -42,7 +42,8 @@ function* missingKeys(seen: Seen): Generator<Raised> {
   if (first === undefined) return;
   const more = rows.length === 1 ? '' : ` (and ${rows.length - 1} more)`;
   yield {
-    question: `operation ${first + 1}, a ${table.functions[table.f[first] ?? 0]}, has no key${more}, and others have one. The verdict could depend on it. Give each operation a key`,
+    question: `operation ${first + 1}, a ${table.functions[table.f[first] ?? 0]}, has no key${more}, and others have one. The verdict could depend on it. Give each operation a key. If one covers several keys, write your own model with a \`partition\`, such as () => 'all'`,
+    about: 'keys',
     ifValid: untried,
     ifInvalid: rows.every(isRead)
       ? [{ kind: 'outcome', group: seen.marked(rows), groups: [1], type: 'info' }]

@@ -18,6 +18,8 @@ export type Example = Readonly<{ entry: Entry; place: Place }>;
  */
 export class Observations {
   readonly words: OutcomeWords;
+  /** See `ReadOptions.keepsResults`. */
+  readonly keepsResults: boolean;
   readonly basis: RowColumn = new RowColumn();
   readonly columns: Map<Field, FieldColumn> = new Map();
   /**
@@ -51,7 +53,8 @@ export class Observations {
   /** False if each record is a whole operation. */
   isOfEvents = true;
 
-  constructor(words: OutcomeWords) {
+  constructor(words: OutcomeWords, keepsResults: boolean) {
+    this.keepsResults = keepsResults;
     this.words = words;
   }
 

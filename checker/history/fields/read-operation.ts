@@ -68,11 +68,12 @@ type Context = Readonly<{
   /** What the fields that the caller has read say about the outcome. */
   statements: Statement[];
   words: OutcomeWords;
+  keepsResults: boolean;
 }>;
 
 /** Reads the outcome and the output of an operation. A field such as `result` may be either. */
 export function readAnswer(found: Found, context: Context): Answer {
-  const { f, input, isEvent, statements, words } = context;
+  const { f, input, isEvent, statements, words, keepsResults } = context;
   const kind = functionKind(f);
   const others = found.others ?? [];
   for (const entry of found.signs ?? []) {
@@ -91,15 +92,18 @@ export function readAnswer(found: Found, context: Context): Answer {
   const said = reply === undefined ? null : saidByReply(reply, context, kind, value !== undefined);
   if (reply !== undefined && said !== null) statements.push({ entry: reply, said });
   const answer = said === null ? output : undefined;
+  // In a whole operation, `value` is the request, so it cannot stand in for an empty result.
+  const isKept = keepsResults && !isAsking && answer !== undefined && !(isEvent && isEmpty(answer.value));
   const isTelling =
-    kind === 'write' ||
-    kind === 'delete' ||
-    f === 'cas' ||
-    (kind === 'member' && typeof answer?.value !== 'boolean' && f !== 'remove');
+    !isKept &&
+    (kind === 'write' ||
+      kind === 'delete' ||
+      f === 'cas' ||
+      (kind === 'member' && typeof answer?.value !== 'boolean' && f !== 'remove'));
   const isOdd =
     isTelling && answer !== undefined && !isEmpty(answer.value) && answer.value !== 0 && !areEqual(answer.value, input);
   const usable = isTelling ? undefined : answer;
-  const source = usable !== undefined && (value === undefined || !isEmpty(usable.value)) ? usable : value;
+  const source = usable !== undefined && (isKept || value === undefined || !isEmpty(usable.value)) ? usable : value;
   const isFound = !isAsking || taken(found.found, 'output') !== false;
   const reported =
     source === value && !isEvent && !isAsking ? input : taken(source, source === value ? 'value' : 'output');
@@ -117,7 +121,7 @@ export function readAnswer(found: Found, context: Context): Answer {
     basis: ending.basis,
     by: ending.by,
     objections: ending.objections,
-    output: isFound ? (reported ?? (isEvent || isAsking ? null : input)) : null,
+    output: isFound ? (reported ?? (isEvent || isAsking || isKept ? null : input)) : null,
     source: source ?? (isFound ? null : (found.found ?? null)),
     rival:
       source !== value &&

@@ -99,6 +99,7 @@ export class EventRecords {
         isEvent: true,
         statements,
         words: observed.words,
+        keepsResults: observed.keepsResults,
       });
       const row = builder.complete({ process, type: answer.type, f, key, value: answer.output, timeNs, answeredBy });
       observed.end(row, usual, answer, place);

@@ -100,7 +100,8 @@ export class OperationRecords {
     if (isAsking && argument !== undefined && isArgument(argument))
       observed.examples.argument ??= { entry: argument, place };
     const input = isAsking ? null : readInput(found, f);
-    const answer = readAnswer(found, { f, input, isEvent: false, statements, words: observed.words });
+    const { words, keepsResults } = observed;
+    const answer = readAnswer(found, { f, input, isEvent: false, statements, words, keepsResults });
     // An operation without an end is `info`, unless it certainly failed.
     const isLost = isOpen && (answer.type !== 'fail' || answer.basis !== 'stated');
     const type = isLost ? 'info' : answer.type;

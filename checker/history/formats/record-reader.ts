@@ -39,10 +39,10 @@ export class RecordReader {
   #isEmpty = true;
   #ids: readonly number[] | null = null;
 
-  constructor(builder: TableBuilder, mapping: Mapping = {}) {
+  constructor(builder: TableBuilder, mapping: Mapping = {}, keepsResults = false) {
     this.builder = builder;
     this.#mapping = mapping;
-    this.#observed = new Observations(new OutcomeWords(mapping.outcomes));
+    this.#observed = new Observations(new OutcomeWords(mapping.outcomes), keepsResults);
   }
 
   get isEmpty(): boolean {
