@@ -1,11 +1,10 @@
 import { realpathSync } from 'node:fs';
-import { isFailedAssertion } from '#checker';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
 import type { Judgement } from '#harness/judge';
-import { type RunFiles, readJson, readObservations, runFiles } from '#harness/run';
+import { type RunFiles, readJson, runFiles } from '#harness/run';
 import { isSupervised } from '#harness/runner';
-import type { ChangedSystem, RepeatableRun } from '#harness/search';
+import { type ChangedSystem, failedAssertions, type RepeatableRun } from '#harness/search';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { readRun } from './read-run.ts';
 import { repeatableDefinedRun } from './repeatable-runs.ts';
@@ -52,10 +51,9 @@ export async function retestedSystems(
 
 function storedFailure(files: RunFiles): StoredFailure {
   const { alarms = [], verdicts = [] } = (readJson(files.results) as Partial<Judgement> | undefined)?.facts ?? {};
-  const assertions = readObservations(files)?.records?.assertions ?? [];
   return {
     alarms,
-    assertions: assertions.filter(isFailedAssertion).map(({ message }) => message),
+    assertions: failedAssertions(files),
     isOfHistory: verdicts[0]?.verdict.kind === 'invalid',
   };
 }

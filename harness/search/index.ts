@@ -16,6 +16,7 @@ export { replayedPlanText, replayPlan } from './replay-plan.ts';
 export { replayedSimulationText, replaySimulation } from './replay-simulation.ts';
 export { replayUntil, stoppedReplayText } from './replay-until.ts';
 export { type ChangedSystem, retest, retestedText, usualSeeds } from './retest.ts';
+export { failedAssertions } from './retest-demands.ts';
 export { shrinkPlan, shrunkPlanText } from './shrink-plan.ts';
 export { nothingTried, triedLines, triedTogether } from './tried.ts';
 export { withOwnersFiles } from './with-owners-files.ts';

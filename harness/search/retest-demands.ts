@@ -3,6 +3,8 @@
 import { isFailedAssertion, type Op, type SeenAssertion } from '#checker';
 import { placeRuleOf, placeText } from '#nemesis';
 import { nemesisEvent } from '../judge/fault-windows.ts';
+import type { RunFiles } from '../run/run-store.ts';
+import { readObservations } from '../run/stored-run.ts';
 
 /** `allowed`: the messages of the assertions that may fail. */
 export type Reach = Readonly<{ ops: readonly Op[]; assertions: readonly SeenAssertion[]; allowed: readonly string[] }>;
@@ -32,6 +34,11 @@ export function metDemands({ ops, assertions }: Omit<Reach, 'allowed'>): readonl
     ...struckPlaces(ops).map((one) => JSON.stringify(one)),
   ];
   return [...new Set(keys)];
+}
+
+/** The messages of the assertions that failed in a stored run. */
+export function failedAssertions(files: RunFiles): readonly string[] {
+  return (readObservations(files)?.records?.assertions ?? []).filter(isFailedAssertion).map(({ message }) => message);
 }
 
 function assertionKey(message: string): string {
