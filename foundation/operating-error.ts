@@ -19,7 +19,7 @@ export class UsageError extends OperatingError {
   }
 }
 
-/** Somebody else has taken a node away, for example with its host. The run is `unknown`. */
+/** Somebody else has taken a node away, for example with its host, or a node had to be stopped because it loops. The run is `unknown`. */
 export class NodeLost extends OperatingError {
   constructor(message: string) {
     super('NODE_LOST', message);

@@ -12,12 +12,16 @@ export type RoutedMessage = Readonly<{
   fate: 'delivered' | 'closed' | 'cut';
 }>;
 
-/** `capture`: gets each message for the diagram; absent: there is none. */
-export type RouterPlace = Readonly<{ directory: string; capture?: (message: RoutedMessage) => void }>;
+/** `isVirtual`: the run is simulated. `capture`: gets each message for the diagram; absent: there is none. */
+export type RouterPlace = Readonly<{
+  directory: string;
+  isVirtual?: boolean;
+  capture?: (message: RoutedMessage) => void;
+}>;
 
 /** Carries the messages of nodes that talk on their standard input and output. It runs in the controller, and is their only network. */
 export interface LineRouter extends CuttableLinks {
-  /** Aborts with a `UsageError` when a node prints something that cannot be routed. */
+  /** Aborts with a `UsageError` when a node prints something that cannot be routed, and with a `NodeLost` when simulated nodes loop. */
   readonly broken: AbortSignal;
   /** Call it for each start. `write` appends to the standard input of the node. */
   attach(node: string, write: (text: string) => void): NodeLines;

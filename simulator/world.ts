@@ -14,6 +14,7 @@ import { ProcessIds } from './processes/process-ids.ts';
 import type { Thread } from './processes/thread.ts';
 import { Turns } from './processes/turns.ts';
 import type { ControllerEvent, EndReason, SimulationRequest } from './protocol.ts';
+import { Chatter } from './refusals/chatter.ts';
 import { Gaps } from './refusals/gaps.ts';
 import { Spins } from './refusals/spins.ts';
 import type { Watchdog } from './refusals/watchdog.ts';
@@ -44,6 +45,7 @@ export class World {
   readonly spins: Spins = new Spins();
   readonly gaps: Gaps = new Gaps();
   readonly aim: Aim = new Aim(this);
+  readonly chatter: Chatter;
   readonly turns: Turns;
   readonly trace: Trace;
   readonly network: Network;
@@ -68,6 +70,7 @@ export class World {
     this.request = request;
     this.watchdog = watchdog;
     this.rng = seededRng(request.seed).fork('supervisor');
+    this.chatter = new Chatter(request.nodes.length);
     this.turns = new Turns(this.rng.fork('turns'));
     this.trace = new Trace(`${places.run}/${request.trace}`);
     this.nodes = request.nodes.map((name, index) => new Host(this, name, index));

@@ -1,9 +1,10 @@
-import { type Rng, SystemClock, UsageError } from '#foundation';
+import { NodeLost, type Rng, SystemClock, UsageError } from '#foundation';
 import type { LineRouter, LinkObservation, LinkTraffic, NodeLines, RoutedMessage, RouterPlace } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
 import { printExactly } from './exact-json.ts';
 import type { MaelstromSettings } from './maelstrom-settings.ts';
 import { type Body, type Message, newMessage, quoted, readMessage } from './message.ts';
+import { MessageLoop } from './message-loop.ts';
 import { type Service, services } from './services.ts';
 import { Traffic } from './traffic.ts';
 
@@ -33,6 +34,8 @@ export class Router implements LineRouter {
   readonly #services: ReadonlyMap<string, Service>;
   readonly #traffic: Traffic;
   readonly #latencies: Rng;
+  /** Null in real time, where a run ends at its time limit whatever the nodes send. */
+  readonly #loop: MessageLoop | null;
   readonly #clock = new SystemClock();
   readonly #broken = new AbortController();
   readonly #lives = new Map<string, Life>();
@@ -53,6 +56,7 @@ export class Router implements LineRouter {
     this.#services = services(parts.rng);
     this.#traffic = new Traffic(parts.directory, parts.settings.logs);
     this.#latencies = parts.rng.fork('latencies');
+    this.#loop = parts.isVirtual === true ? new MessageLoop(parts.nodes.length) : null;
     this.#early = new Map(parts.nodes.map((node) => [node, []]));
   }
 
@@ -104,6 +108,7 @@ export class Router implements LineRouter {
     return (node, body) => {
       const reply = Promise.withResolvers<Body>();
       this.#clients.set(name, { node, id: ++id, reply });
+      this.#loop?.advance(this.#clock.nowNs());
       this.#send(name, newMessage(name, node, { ...body, msg_id: id }));
       return reply.promise;
     };
@@ -145,6 +150,7 @@ export class Router implements LineRouter {
     lines[0] = life.unfinished + lines[0];
     life.unfinished = lines.pop() ?? '';
     if (life.unfinished.length > lineLengthMax) return this.#break(node, 'printed 64 MiB without a line break.');
+    this.#loop?.advance(this.#clock.nowNs());
     for (const line of lines) {
       const message = readMessage(line, this.#isKnown);
       if (typeof message === 'string') return this.#break(node, message);
@@ -163,7 +169,7 @@ export class Router implements LineRouter {
 
   /** `sender`: who really sends it. A node that forwards a request may keep the client as `src`. */
   #send(sender: string, message: Message): void {
-    if (this.#hasEnded) return;
+    if (this.#hasEnded || this.broken.aborted) return;
     const { dest, line } = message;
     const group = this.#clients.has(sender) || this.#clients.has(dest) ? 'clients' : 'servers';
     const numbered = `{"id":${this.#messages++},${line.slice(1)}`;
@@ -172,16 +178,20 @@ export class Router implements LineRouter {
       const link = linkName({ from: this.#linkEnd(sender), to: this.#linkEnd(dest) });
       const fate = this.#isCut(link) ? 'cut' : this.#hears(dest, sender) ? 'delivered' : 'closed';
       capture?.(fate);
+      this.#loop?.arrived(dest);
       if (fate === 'cut') this.#dropped.set(link, (this.#dropped.get(link) ?? 0) + 1);
       if (fate !== 'closed') this.#traffic.note(fate === 'cut' ? 'dropped' : 'received', group, numbered);
       if (fate === 'delivered') this.#deliver(sender, message, numbered);
     };
     this.#traffic.note('sent', group, numbered);
     if (this.#traffic.beginsStorm()) process.stderr.write(`warning: ${stormText(sender, message)}\n`);
+    const cause = this.#loop?.sent(group === 'servers' && !this.#services.has(sender) ? sender : null, message) ?? null;
+    if (cause !== null) return this.#broken.abort(new NodeLost(cause));
     const delayMs = group === 'clients' ? 0 : this.#latencyMs();
     if (delayMs === 0) return arrive();
     const timer = setTimeout(() => {
       this.#timers.delete(timer);
+      this.#loop?.advance(this.#clock.nowNs());
       arrive();
     }, delayMs);
     this.#timers.add(timer);
@@ -204,6 +214,7 @@ export class Router implements LineRouter {
       this.#lives.get(dest)?.write(`${numbered}\n`);
     } else if (request !== null && request.id === body['in_reply_to']) {
       this.#clients.set(dest, null);
+      this.#loop?.answered();
       request.reply.resolve(body);
     } else {
       const life = this.#lives.get(sender);

@@ -36,9 +36,10 @@ export class StandardPipes {
   }
 
   write(text: string): void {
-    const { agenda, trace, clients } = this.#host.world;
+    const { agenda, trace, clients, chatter } = this.#host.world;
     const bytes = Buffer.from(text);
     trace.addPacket(clients, this.#host, 'DATA', bytes);
+    chatter.notePacket(clients);
     this.#coming.push(bytes);
     agenda.after(this.#rng.int(wakeNs.min, wakeNs.max), () => {
       this.#unwritten.push(this.#coming.shift() as Buffer);

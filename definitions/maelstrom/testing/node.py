@@ -89,6 +89,8 @@ def handle(src, body):
         send(src, {'type': kind + '_ok'})
     elif 'dying' in flaws:
         sys.exit('out of luck')
+    elif 'flooding' in flaws and kind == 'gossip':
+        gossip()
     elif kind == 'gossip':
         elements.update(body['elements'])
         deltas.update(body['deltas'])

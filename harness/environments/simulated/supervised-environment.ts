@@ -66,6 +66,7 @@ export class SupervisedEnvironment implements Environment {
       );
       const router = setup?.router?.({
         directory: place.directory,
+        isVirtual: true,
         ...(ask('isCapturing') && { capture: (message) => ask('captureMessage', message) }),
       });
       const { clients, ...members }: Members =

@@ -32,6 +32,12 @@ def look():
     repeat(os.path.exists, 'nothing')
 
 
+def bounce():
+    there, back = os.pipe(), os.pipe()
+    threading.Thread(target=repeat, args=[lambda: os.write(back[1], os.read(there[0], 1))]).start()
+    repeat(lambda: (os.write(there[1], b'x'), os.read(back[0], 1)))
+
+
 def call():
     ctypes.CDLL(None).syscall(154, 0, 0, 0)  # modify_ldt
 
