@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
-import { errorLine, lacksRoom, NoRoute, packageRoot, storeFull, UsageError } from '#foundation';
+import { durationMs, errorLine, lacksRoom, NoRoute, orElse, packageRoot, storeFull, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { sendResult } from '#harness/subcommand';
 import { addWhenNamed } from './add-when-named.ts';
 import { announceBuiltIn, withdrawNotice } from './built-in-notice.ts';
+import { CommandGuard } from './guard/command-guard.ts';
 import { withHelp } from './help-page.ts';
 import {
   builtInHeading,
@@ -26,6 +27,10 @@ import { withVisibleText } from './visible-output.ts';
 
 /** Runs a command line (without the program's name) and returns its exit status; never rejects. */
 export async function main(argv: readonly string[]): Promise<number> {
+  if (orElse(() => process.cwd(), null) === null) {
+    say('the working folder was deleted; change to another one.');
+    return exitStatus.usage;
+  }
   using _ = withVisibleText(process.stdout);
   let status: number = exitStatus.usage;
   const program = commandLine((ended) => {
@@ -34,15 +39,18 @@ export async function main(argv: readonly string[]): Promise<number> {
   let store = storeDefault;
   let command = program;
   const progress = new AsyncDisposableStack();
+  using guards = new DisposableStack();
   program.hook('preAction', async (_program, named) => {
     store = named.opts<{ store?: string }>().store ?? store;
     command = named;
     refuseUnusedCluster(program, named);
     const name = commandName(named);
+    const guard = guardOf(name, named.opts());
+    if (guard !== null) guards.use(guard);
     if (slowCommands.test(name)) progress.use(await showProgress(name));
     await announceBuiltIn(named);
   });
-  using _full = endOnFullStore(() => store);
+  using _store = endOnStoreError(() => store);
   try {
     const parsed = (async (): Promise<void> => {
       await using _progress = progress;
@@ -59,9 +67,13 @@ export async function main(argv: readonly string[]): Promise<number> {
       say(`${error.fact}, so the command starts again in a container`);
       status = await (await import('./in-controller.ts')).inController(await engineOrThrow(), argv);
     });
+    const lost = CommandGuard.current?.lostFolder() ?? null;
+    // A violation stays one, although its files are gone.
+    if (lost !== null && status !== exitStatus.invalid) throw lost;
+    if (lost !== null) say(lost.message);
     return status;
   } catch (thrown) {
-    const error = (lacksRoom(thrown) ? storeFull(store, thrown) : null) ?? thrown;
+    const error = storeError(store, thrown) ?? thrown;
     const isUsage = error instanceof CommanderError;
     if (isUsage && error.exitCode === 0) return 0; // help and version
     const sentence = isUsage ? usageLine(error) : withShippedFiles(errorLine(error));
@@ -74,18 +86,41 @@ export async function main(argv: readonly string[]): Promise<number> {
 const slowCommands =
   /^(run|hunt|replay|shrink|retest|export|nightly|findings|maelstrom \w+|systems check|quorum (certify|measure|break))$/;
 
+const limitedCommands = /^(hunt|maelstrom hunt|shrink|nightly|explore|quorum certify)$/;
+
+/** Null: the command handles no signal, so the first one ends it. */
+function guardOf(
+  name: string,
+  { store, timeLimit }: Readonly<{ store?: string; timeLimit?: string }>,
+): CommandGuard | null {
+  const isSlow = slowCommands.test(name);
+  if (!isSlow && !['check', 'explore', 'mutants', 'doctor'].includes(name)) return null;
+  return new CommandGuard({
+    // The command itself refuses a wrong limit.
+    timeLimitMs: orElse(() => durationMs('--time-limit', timeLimit ?? '', { bare: 'seconds' }), null),
+    hasRealLimit: limitedCommands.test(name),
+    store: isSlow ? (store ?? '.') : null,
+    delayMs: name === 'check' ? 500 : 0,
+  });
+}
+
 /** Such as `systems check`. */
 function commandName(command: Command): string {
   const { parent } = command;
   return parent === null || parent.parent === null ? command.name() : `${commandName(parent)} ${command.name()}`;
 }
 
+/** The cause of `error`, if the store has disappeared or is full. */
+function storeError(store: string, error: unknown): UsageError | null {
+  return CommandGuard.current?.lostFolder() ?? (lacksRoom(error) ? storeFull(store, error) : null);
+}
+
 /** A write may also fail in a timer, where nobody catches its error. */
-function endOnFullStore(storeOf: () => string): Disposable {
+function endOnStoreError(storeOf: () => string): Disposable {
   const end = (error: unknown): void => {
-    const full = lacksRoom(error) ? storeFull(storeOf(), error) : null;
-    if (full === null) return;
-    say(full.message);
+    const cause = storeError(storeOf(), error);
+    if (cause === null) return;
+    say(cause.message);
     process.exit(exitStatus.usage);
   };
   process.prependListener('uncaughtException', end).prependListener('unhandledRejection', end);

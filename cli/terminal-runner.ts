@@ -4,6 +4,7 @@ import type { RunEvent } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { withOwnersFiles } from '#harness/search';
 import { isWorker, sendVersion } from '#harness/subcommand';
+import { CommandGuard } from './guard/command-guard.ts';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
 import { commandProgress, logOnly, logStep } from './progress/show-progress.ts';
@@ -30,6 +31,7 @@ export function terminalRunner(
         stop,
         abandon: AbortSignal.any([interrupts.abandon, abandon]),
         observe: (event) => {
+          if (event.kind === 'opened') CommandGuard.current?.lostFolder(); // a new store is watched from its first run on
           progress.take(event);
           if (options?.isQuiet !== true) sayPhase(event, progress);
           observe?.(event);

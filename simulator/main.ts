@@ -1,4 +1,5 @@
 /** The supervisor of one simulated run. It is the first process of new namespaces, so everything that it starts ends with it. */
+import { existsSync } from 'node:fs';
 import { storeFull } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { RUSAGE_CHILDREN, RUSAGE_SELF, SYS } from '#simulator/tracer/constants';
@@ -27,7 +28,10 @@ const lookEveryNs = 50 * MS;
 const input = new CommandInput();
 const request = input.request();
 prepareSandbox(request);
-process.on('uncaughtExceptionMonitor', (error) => storeFull(places.run, error) && process.exit(storeFullStatus));
+process.on('uncaughtExceptionMonitor', (error) => {
+  if (storeFull(places.run, error) !== null) process.exit(storeFullStatus);
+  if (!existsSync(`${places.run}/nodes`)) process.exit(1); // the store was deleted, which the command reports
+});
 const core = new CoreChoice();
 const watchdog = new Watchdog(() => {
   if (input.look().hasEnded) throw new Abandoned();

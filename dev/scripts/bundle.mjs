@@ -36,6 +36,8 @@ export const entryGroups = [
   library,
   // Every check starts this thread, and one file loads faster than many chunks.
   ['checker/check-worker.ts'],
+  // The thread that kills a command which hangs.
+  ['cli/guard/guard-thread.ts'],
   // The tracer of a node, which starts in the middle of a run.
   ['harness/injectors/calls/main.ts'],
   // The supervisor of a simulated run, and the controller that runs under it.

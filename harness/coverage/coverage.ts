@@ -1,6 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { errorMessage, fileHash, fileTextOrNull, orElse } from '#foundation';
+import { errorMessage, fileHash, fileTextOrNull, makeFolder, orElse } from '#foundation';
 import { lastAtMost, type NewProgram, type ReachedProgram } from '#simulator';
 import type { CoverageOption } from '../plan/tested-system.ts';
 import type { RunFiles } from '../run/run-store.ts';
@@ -111,7 +111,7 @@ export class Coverage {
       .map(({ blocks, reached }) => (typeof blocks === 'string' ? '' : lcovText(blocks, reached)))
       .join('');
     const write = (): string => {
-      mkdirSync(dirname(lcov), { recursive: true });
+      makeFolder(dirname(lcov));
       writeFileSync(lcov, text);
       return lcov;
     };

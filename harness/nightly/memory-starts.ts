@@ -1,6 +1,6 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { orElse } from '#foundation';
+import { makeFolder, orElse } from '#foundation';
 import { memoryFolder } from '../subcommand/memory-start.ts';
 import type { CommandOutcome } from '../subcommand/run-command.ts';
 import type { NightRecord } from './night.ts';
@@ -29,7 +29,7 @@ export class MemoryStarts {
     if (kind === 'regression') return run(existsSync(folder) ? folder : undefined);
     const names = namesIn(this.#memory).filter((name) => name.endsWith('.json'));
     if (kind === 'control' || !command.startsWith('hunt') || names.length === 0) return run(undefined);
-    mkdirSync(folder, { recursive: true });
+    makeFolder(folder);
     for (const name of names) copyFileSync(join(this.#memory, name), join(folder, name));
     const outcome = await run(folder);
     if (outcome.verdict !== 'invalid') rmSync(folder, { recursive: true, force: true });

@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileTextOrNull, jsonOrNull } from '#foundation';
+import { fileTextOrNull, jsonOrNull, makeFolder } from '#foundation';
 import { listInIndex } from '../report/store-index.ts';
 import { readJson, writeJson } from '../run/run-store.ts';
 import type { NightRecord, NightSummary } from './night.ts';
@@ -30,7 +30,7 @@ export class NightFiles {
       if (isOpen && fileTextOrNull(files.suitePath) === suiteText) return files;
     }
     const files = new NightFiles(store, nameAt(now));
-    mkdirSync(files.directory, { recursive: true });
+    makeFolder(files.directory);
     writeFileSync(files.suitePath, suiteText);
     writeFileSync(join(files.directory, 'night.jsonl'), '');
     return files;

@@ -1,20 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import {
-  createWriteStream,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  utimesSync,
-} from 'node:fs';
+import { createWriteStream, existsSync, lstatSync, renameSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { type Extract, extract } from 'tar-stream';
-import { orElse } from '#foundation';
+import { makeFolder, orElse } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { ownedFileName } from '../environments/left-overs/owned-processes.ts';
 import { addToIndex } from '../report/store-index.ts';
@@ -59,7 +50,7 @@ export class ReceivedRuns {
     const parts = extract();
     const reading = pipeline(archive, createGunzip(), parts);
     reading.catch(() => null); // the loop fails too
-    mkdirSync(this.store, { recursive: true });
+    makeFolder(this.store);
     try {
       for await (const part of parts) {
         const { name, type, linkname } = part.header;
@@ -114,7 +105,7 @@ export class ReceivedRuns {
   /** Whether the folder is one of this pod now. */
   #makeFolder(path: string): boolean {
     if (!exists(path) && orElse(() => this.#mayHold(path), false)) {
-      mkdirSync(path, { recursive: true });
+      makeFolder(path);
       this.#own.add(path);
     }
     return this.#own.has(path);

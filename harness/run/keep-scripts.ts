@@ -1,6 +1,6 @@
-import { copyFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { copyFileSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { hiddenSecrets, orElse, type Secrets } from '#foundation';
+import { hiddenSecrets, makeFolder, orElse, type Secrets } from '#foundation';
 import type { System } from '#interfaces';
 import { outsidePath, places } from '#simulator';
 import type { DefinitionPlace } from './definition-place.ts';
@@ -46,7 +46,7 @@ export function keepScripts(files: RunFiles, { project, definition }: Definition
     paths.every(isHarmless);
   for (const path of orElse(canKeep, false) ? paths : []) {
     const copy = join(files.project, relative(project, path));
-    mkdirSync(dirname(copy), { recursive: true });
+    makeFolder(dirname(copy));
     copyFileSync(path, copy);
   }
 }

@@ -1,6 +1,6 @@
-import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import { fileTextOrNull, OperatingError } from '#foundation';
+import { copyFileSync, mkdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, extname, join, relative, resolve } from 'node:path';
+import { fileTextOrNull, makeFolder, OperatingError } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 /** The files of a run. Paths are absolute. */
@@ -139,7 +139,7 @@ export function readJson(path: string): unknown {
 
 /** Creates a new directory in `parent`, which is created if missing: `name`, or `name-2`, `name-3`, … */
 export function newDirectory(parent: string, name: string): string {
-  makeDirectory(parent);
+  makeFolder(parent);
   for (let copy = 1; ; copy++) {
     const directory = join(parent, copy === 1 ? name : `${name}-${copy}`);
     try {
@@ -148,20 +148,6 @@ export function newDirectory(parent: string, name: string): string {
     } catch (error) {
       if (!isErrorWithCode(error, 'EEXIST')) throw error;
     }
-  }
-}
-
-/**
- * Creates parents one by one, because with `recursive` Node loops forever in file systems that report an existing parent as missing, such
- * as /proc.
- */
-function makeDirectory(path: string): void {
-  if (existsSync(path)) return;
-  makeDirectory(dirname(path));
-  try {
-    mkdirSync(path);
-  } catch (error) {
-    if (!isErrorWithCode(error, 'EEXIST')) throw error;
   }
 }
 

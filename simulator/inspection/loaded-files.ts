@@ -1,6 +1,6 @@
-import { copyFileSync, mkdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { copyFileSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
-import { orElse } from '#foundation';
+import { makeFolder, orElse } from '#foundation';
 import { AT_PHDR, AT_PHNUM, DT_DEBUG, DT_NULL, PT_DYNAMIC, PT_PHDR } from '#simulator/tracer/constants';
 import { Elf64_Dyn, Elf64_Phdr, link_map, r_debug } from '#simulator/tracer/structures';
 import { isGoProgram } from '../code/program-functions.ts';
@@ -21,7 +21,7 @@ export function copyLoadedFiles(thread: Thread, root: string): Readonly<{ progra
     const folders = dirname(name)
       .split('/')
       .map((_, place, all) => posix.join('/', ...all.slice(0, place + 1)));
-    for (const folder of folders) mkdirSync(root + folder, { recursive: true });
+    for (const folder of folders) makeFolder(root + folder);
     copyFileSync(from, root + posix.normalize(name));
   };
   copy(exe, program);

@@ -1,6 +1,6 @@
 import { createCipheriv, hash } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
 import type { Rng } from '#foundation';
+import { makeFolder } from '#foundation';
 import { HostClock } from '../clock/host-clock.ts';
 import { Disk } from '../disk/disk.ts';
 import { FileUses } from '../disk/file-uses.ts';
@@ -78,7 +78,7 @@ export class Host {
 
   constructor(world: World, name: string, index: number) {
     const { own } = nodePlaces(name);
-    mkdirSync(own, { recursive: true });
+    makeFolder(own);
     this.world = world;
     this.name = name;
     this.index = index;

@@ -1,10 +1,10 @@
 /** The files of /proc that depend on the host, the process or the time. Each is written when a program asks for it. */
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { fileTextOrNull } from '#foundation';
+import { fileTextOrNull, makeFolder } from '#foundation';
 import { SECOND } from '../linux.ts';
 import { socketTable } from '../network/socket-table.ts';
 import { places } from '../places.ts';
@@ -119,7 +119,7 @@ export function isZombie(pid: number): boolean {
 
 /** A new file, so that an open one keeps its text. */
 function staged(path: string, text: string): string {
-  mkdirSync(dirname(path), { recursive: true });
+  makeFolder(dirname(path));
   rmSync(path, { force: true });
   writeFileSync(path, text);
   return path;

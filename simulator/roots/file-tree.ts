@@ -2,7 +2,6 @@ import {
   chmodSync,
   existsSync,
   lstatSync,
-  mkdirSync,
   readdirSync,
   readFileSync,
   readlinkSync,
@@ -14,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { posix } from 'node:path';
-import { orElse, pathInRoot } from '#foundation';
+import { makeFolder, orElse, pathInRoot } from '#foundation';
 import { bind, makeReadOnly, mountMemory, mountOverlay } from '../sandbox/mounts.ts';
 
 /** A node has its own of these. Container engines have many mounts that no server needs. */
@@ -32,7 +31,7 @@ export class FileTree {
   constructor(folder: string) {
     this.top = `${folder}/top`;
     this.#layers = `${folder}/layers`;
-    mkdirSync(this.top, { recursive: true });
+    makeFolder(this.top);
   }
 
   /** The supervisor's path for a path in the tree. */
@@ -69,7 +68,7 @@ export class FileTree {
   /** Makes the folder if it is missing, and returns the supervisor's path. */
   folder(at: string): string {
     const path = this.outside(at);
-    mkdirSync(path, { recursive: true });
+    makeFolder(path);
     return path;
   }
 
@@ -106,7 +105,7 @@ export class FileTree {
 
   #overlay(from: string, at: string, mode: number): boolean {
     const layer = `${this.#layers}/${this.#count++}`;
-    for (const name of ['upper', 'work']) mkdirSync(`${layer}/${name}`, { recursive: true });
+    for (const name of ['upper', 'work']) makeFolder(`${layer}/${name}`);
     chmodSync(`${layer}/upper`, mode);
     return mountOverlay(from, this.folder(at), layer);
   }

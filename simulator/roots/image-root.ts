@@ -4,14 +4,13 @@ import {
   existsSync,
   lstatSync,
   lutimesSync,
-  mkdirSync,
   readdirSync,
   readlinkSync,
   realpathSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { invariant, orElse, pathInRoot } from '#foundation';
+import { invariant, makeFolder, orElse, pathInRoot } from '#foundation';
 import type { Host } from '../machine/host.ts';
 import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
 import { newPipe } from '../machine/standard-pipes.ts';
@@ -94,7 +93,7 @@ export class ImageRoot extends NodeRoot {
       const image = this.#source(this.origin);
       // A copy of a link would lead to the real folder.
       const from = source === null ? image + pathInRoot(image, at) : orElse(() => realpathSync(source), null);
-      if (from === null || mount.isEmpty === true) mkdirSync(path, { recursive: true });
+      if (from === null || mount.isEmpty === true) makeFolder(path);
       else if (mount.kind === 'volume' && source !== null) volumes.show(from, mount.name);
       else copyFiles(from, path);
     }
@@ -113,9 +112,9 @@ export class ImageRoot extends NodeRoot {
 /** Copies a folder in the order of the names, so that the copy is the same on every machine. A missing one becomes an empty one. */
 function copyFiles(from: string, to: string): void {
   const status = lstatSync(from, { throwIfNoEntry: false });
-  if (status === undefined) return void mkdirSync(to, { recursive: true });
+  if (status === undefined) return makeFolder(to);
   if (status.isDirectory()) {
-    mkdirSync(to, { recursive: true });
+    makeFolder(to);
     chmodSync(to, status.mode);
     for (const name of readdirSync(from).toSorted()) copyFiles(`${from}/${name}`, `${to}/${name}`);
   } else if (status.isSymbolicLink()) symlinkSync(readlinkSync(from), to);

@@ -1,4 +1,5 @@
-import { closeSync, mkdirSync, openSync, statfsSync } from 'node:fs';
+import { closeSync, openSync, statfsSync } from 'node:fs';
+import { makeFolder } from '#foundation';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
 import {
   AT_FDCWD,
@@ -24,7 +25,7 @@ const inMemory = new Map<string, number>();
 
 /** A file system in memory. Its inode numbers and the order in its directories repeat, which those of a real disk do not. */
 export function mountMemory(path: string, mode: string = '755'): void {
-  mkdirSync(path, { recursive: true });
+  makeFolder(path);
   check(mount('tmpfs', path, 0, `size=16g,nr_inodes=1m,mode=${mode}`), `mounting ${path}`);
   inMemory.set(path, openSync(path, O_PATH));
 }
@@ -41,7 +42,7 @@ export function bytesInMemoryBelow(folder: string): number {
 }
 
 export function bindDirectory(from: string, to: string): void {
-  mkdirSync(to, { recursive: true });
+  makeFolder(to);
   bind(from, to);
 }
 

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { invariant, orElse } from '#foundation';
+import { invariant, makeFolder, orElse } from '#foundation';
 import { clientsSender } from '#nemesis';
 import { syscall } from '#simulator/tracer';
 import { F_SETFD, FD_CLOEXEC, O_PATH, PR_SET_THP_DISABLE, SYS } from '#simulator/tracer/constants';
@@ -38,14 +38,14 @@ export function prepareSandbox({ directory, folders, nodes, networks, earlierFil
   const opened = shown.flatMap(([real, at]) => (real === null ? [] : [[openSync(real, O_PATH), at] as const]));
   mountMemory('/run');
   mountMemory('/dev/shm');
-  for (const folder of [places.home, nodePlaces(clientsSender).temporary]) mkdirSync(folder, { recursive: true });
+  for (const folder of [places.home, nodePlaces(clientsSender).temporary]) makeFolder(folder);
   for (const [descriptor, at] of opened) {
     bindDirectory(`/proc/self/fd/${descriptor}`, at);
     closeSync(descriptor);
   }
   linkAboveProject(folders.project);
   for (const [path, text] of Object.entries(machineFiles(nodes, networks))) {
-    mkdirSync(dirname(places.staged + path), { recursive: true });
+    makeFolder(dirname(places.staged + path));
     writeFileSync(places.staged + path, text);
   }
   withholdDescriptors();
@@ -82,7 +82,7 @@ function showEarlierFiles(copies: Readonly<Record<string, string>>): void {
       path,
     });
     if (!inMemory.has(folder)) moveToMemory(folder);
-    mkdirSync(dirname(path), { recursive: true });
+    makeFolder(dirname(path));
     for (let made = dirname(path); made !== dirname(folder); made = dirname(made)) inMemory.add(made);
     // A link that leads nowhere has been left out, so nothing is written through it.
     writeFileSync(path, '', { flag: 'wx' });

@@ -1,6 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isQuietMessage, RunRecorder, type SimEvent, type SimMoment } from '#cluster-node/simulator';
+import { makeFolder } from '#foundation';
 import { eventsBytes, eventsFile } from '../diagram/events-file.ts';
 
 /** The number of events to keep, about one minute's worth. A longer run drops its oldest events. */
@@ -22,7 +23,7 @@ export class SimRecordedEvents {
 
   /** Writes the file into the directory of all nodes. */
   write(directory: string): void {
-    mkdirSync(directory, { recursive: true });
+    makeFolder(directory);
     const { events } = this.#recorder;
     writeFileSync(join(directory, eventsFile), eventsBytes({ events, isWhole: this.#isWhole }));
   }

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   type CommandOutcome,
@@ -18,7 +18,7 @@ import {
   type SimObserver,
   sentenceWords,
 } from '#cluster-node/simulator';
-import { invariant, OperatingError, seededRng } from '#foundation';
+import { invariant, makeFolder, OperatingError, seededRng } from '#foundation';
 import { MessageGate } from '#harness/injectors';
 import type {
   Cluster,
@@ -206,7 +206,7 @@ export class SimRunCluster implements Cluster {
       const directory = join(this.#directory, 'nodes', node);
       const journal = join(directory, 'data', 'journal');
       const trace = join(directory, 'trace.jsonl');
-      mkdirSync(join(directory, 'data'), { recursive: true });
+      makeFolder(join(directory, 'data'));
       writeFileSync(journal, this.#node(node).journal);
       this.#traffic.write(node, directory);
       writeFileSync(

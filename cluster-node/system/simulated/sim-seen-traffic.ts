@@ -1,7 +1,8 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeOptions } from '#cluster-node';
 import type { SimEvent } from '#cluster-node/simulator';
+import { makeFolder } from '#foundation';
 import { TrafficCollector } from '../audit/witness/seen-traffic.ts';
 import { trafficFile, trafficText } from '../audit/witness/seen-traffic-file.ts';
 
@@ -37,7 +38,7 @@ export class SimTraffic {
   write(node: string, directory: string): void {
     const traffic = this.#collectors[this.#nodes.indexOf(node)]?.traffic({ hasAnswers: true });
     if (traffic === undefined) return;
-    mkdirSync(directory, { recursive: true });
+    makeFolder(directory);
     const { quorums, settings } = this.#started;
     writeFileSync(join(directory, trafficFile), trafficText({ quorums, settings, ...traffic }));
   }

@@ -40,6 +40,7 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
   // Detached, so that Ctrl-C in the terminal reaches only the command.
   const child = spawn('unshare', [...found.options, ...program], { detached: true, stdio: 'pipe' });
   const closed = once(child, 'close');
+  await using _reaper = reaperOf(child.pid);
   child.stdin.on('error', () => undefined); // it has ended, and its status says why
   child.stdin.write(`${JSON.stringify(request)}\n`);
   child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk));
@@ -78,6 +79,23 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
     child.stdout.resume();
     await closed.finally(() => clearTimeout(deadline));
   }
+}
+
+/**
+ * A supervisor ends by itself when this process is killed, unless it is stuck. Then this shell kills it. The shell works in the supervisor's
+ * folder of /proc, which stays empty if another process gets the id.
+ */
+function reaperOf(pid: number | undefined): AsyncDisposable {
+  const script = `cd /proc/$1 || exit; read -r _; n=0; while [ -e stat ]; do [ $((n += 1)) -gt $2 ] && { kill -KILL $1; exit; }; sleep 1; done`;
+  const args = ['-c', script, 'ballotproof-reaper', String(pid), String(savingMs / 1000)];
+  const shell = spawn('/bin/sh', args, { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+  const ended = new Promise((settle) => shell.once('close', settle).once('error', settle));
+  return {
+    async [Symbol.asyncDispose]() {
+      shell.kill('SIGKILL');
+      await ended;
+    },
+  };
 }
 
 function when(signal: AbortSignal, until: AbortSignal, act: () => void): void {

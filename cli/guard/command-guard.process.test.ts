@@ -1,0 +1,41 @@
+import { renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
+import { watchedCommand } from '../testing/watched-command.ts';
+
+const patience = { timeout: 90_000 };
+const calm = '--nemesis none --rate 10 --seed 1 --time-limit 3600';
+
+describe('a command ends', { timeout: 180_000 }, () => {
+  test('at a second signal, with its nodes, although its main thread is stuck', async () => {
+    const command = watchedCommand(`run register --environment process ${calm}`, { isStuck: true });
+    await expect.poll(command.stderr, patience).toContain('stuck\n');
+    expect(command.left().length).toBeGreaterThan(2);
+    command.kill('SIGINT');
+    command.kill('SIGTERM');
+    expect(await command.ended).toBe('SIGKILL');
+    expect(command.stderr()).toContain('the command was killed, because it was aborted, and its main thread has been');
+    await expect.poll(command.left, patience).toEqual([]);
+  });
+
+  test.skipIf(isSupervisorAbsent)('when the working folder of its hunt is deleted', async () => {
+    const command = watchedCommand(`hunt --environment sim --workers 1 --nemesis-interval 1 ${calm}`);
+    await expect.poll(command.stderr, patience).toContain('run 1: ');
+    rmSync(command.folder, { recursive: true, maxRetries: 100, retryDelay: 1 });
+    expect(await command.ended).toBe(254);
+    expect(command.stderr()).toMatch(
+      /^the (working folder|store) \S+ was deleted or moved, so the command has stopped\.\n$/m,
+    );
+    await expect.poll(command.left, patience).toEqual([]);
+  });
+
+  test('when the store of its run is moved', async () => {
+    const command = watchedCommand(`run register --environment process ${calm}`);
+    await expect.poll(command.stderr, patience).toContain('\nworkload\n');
+    renameSync(join(command.folder, 'store'), join(command.folder, 'other'));
+    expect(await command.ended).toBe(254);
+    expect(command.stderr()).toMatch(/^the store \S+ was deleted or moved/m);
+    await expect.poll(command.left, patience).toEqual([]);
+  });
+});

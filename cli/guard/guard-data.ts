@@ -1,0 +1,7 @@
+/** `timeLimitMs`: from the command line. `hasRealLimit`: it limits the whole command in real time, and not one workload or one file. */
+export type GuardLimit = Readonly<{ timeLimitMs: number | null; hasRealLimit: boolean }>;
+
+/** The main thread counts in shared memory: in `beats` the ticks at which it ran, and in `signals` the interrupts that it has handled. */
+export type GuardData = GuardLimit & Readonly<{ beats: Int32Array; signals: Int32Array }>;
+
+export const tickMs = 500;
