@@ -13,6 +13,7 @@ const computing = [
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
   'dev/scripts/*',
+  'harness/coverage/go-lines',
   'harness/environments/compose/read-project',
   'harness/environments/simulated/{crashes-and-limits,native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',

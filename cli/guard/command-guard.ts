@@ -36,9 +36,9 @@ export class CommandGuard implements Disposable {
     };
     if (delayMs === 0) start();
     else {
- const starting = setTimeout(start, delayMs).unref();
- resources.defer(() => clearTimeout(starting));
-}
+      const starting = setTimeout(start, delayMs).unref();
+      resources.defer(() => clearTimeout(starting));
+    }
     CommandGuard.current = this;
   }
 

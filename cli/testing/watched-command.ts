@@ -19,7 +19,10 @@ export type WatchedCommand = Readonly<{
 }>;
 
 /** Starts a command in a new working folder, on a correct store of one node. With `isStuck`, its client says "stuck" and loops for ever. */
-export function watchedCommand(line: string, { isStuck = false }: Readonly<{ isStuck?: boolean }> = {}): WatchedCommand {
+export function watchedCommand(
+  line: string,
+  { isStuck = false }: Readonly<{ isStuck?: boolean }> = {},
+): WatchedCommand {
   const top = mkdtempSync(join(tmpdir(), 'ballotproof-guarded-'));
   const [folder, system] = [join(top, 'work'), join(top, 'store.mjs')];
   mkdirSync(folder);

@@ -18,6 +18,9 @@ export type Blocks = Readonly<{
   functions: readonly BlockFunction[];
 }>;
 
+/** `leftOut`: phrases for the code that has no blocks. */
+export type ProgramBlocks = Blocks & Readonly<{ leftOut: readonly string[] }>;
+
 /** It has the blocks from `first` to before `end`. */
 export type SourceFile = Readonly<{ path: string; first: number; end: number }>;
 

@@ -3,20 +3,20 @@ import { open, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/pr
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { cachePath, madeFolder } from '../environments/user-cache.ts';
-import type { Blocks } from './blocks.ts';
+import type { ProgramBlocks } from './blocks.ts';
 import { programBlocks } from './program-blocks.ts';
 
 /** Raise it when a program gets other blocks, or they get other numbers. */
-export const blocksVersion = 2;
+export const blocksVersion = 3;
 
 const cachedMax = 40;
 
 /** `programBlocks`, from the user's cache if that has them. `hash`: of the program. @throws NotCoverable; the reason of `signal` */
-export async function cachedBlocks(path: string, hash: string, signal: AbortSignal): Promise<Blocks> {
+export async function cachedBlocks(path: string, hash: string, signal: AbortSignal): Promise<ProgramBlocks> {
   const folder = cachePath('blocks');
   const name = `${hash}-${blocksVersion}`;
   const cached = await readFile(join(folder, name))
-    .then((bytes): Blocks => deserialize(bytes))
+    .then((bytes): ProgramBlocks => deserialize(bytes))
     .catch(() => null);
   if (cached !== null) return cached;
   // The path leads nowhere once its process has ended.
@@ -27,7 +27,7 @@ export async function cachedBlocks(path: string, hash: string, signal: AbortSign
 }
 
 /** Also removes the oldest lists. */
-async function keep(folder: string, name: string, blocks: Blocks): Promise<void> {
+async function keep(folder: string, name: string, blocks: ProgramBlocks): Promise<void> {
   const part = join(await madeFolder(folder), `.saving-${randomUUID()}`);
   try {
     await writeFile(part, serialize(blocks));

@@ -1,5 +1,5 @@
 import { counted, textTable } from '#foundation';
-import type { Blocks } from './blocks.ts';
+import type { Blocks, ProgramBlocks } from './blocks.ts';
 import { programParts } from './program-parts.ts';
 
 /** `lcov`: the path of a file with all lines; null: none are known. `obstacle` continues a sentence that begins with the name. */
@@ -15,6 +15,8 @@ type Share = Readonly<{ name: string; reached: number; total: number }>;
 export type CoveredProgram = Share &
   Readonly<{
     unit: Blocks['unit'];
+    /** Phrases for its code that is not counted, apart from the standard library. Earlier releases did not store them. */
+    leftOut?: readonly string[];
     /** The packages or files in which the most lines ran: first its own, then dependencies. */
     parts: readonly (Share & Readonly<{ isDependency: boolean }>)[];
     /** The largest functions of those parts that never ran. */
@@ -24,7 +26,7 @@ export type CoveredProgram = Share &
 const inData = { own: 30, dependencies: 10, functions: 40, functionsOfPart: 5 } as const;
 const inText = { parts: 8, dependencies: 2, functions: 5, nameLength: 60 } as const;
 
-export function coveredProgram(name: string, blocks: Blocks, reached: Uint8Array): CoveredProgram {
+export function coveredProgram(name: string, blocks: ProgramBlocks, reached: Uint8Array): CoveredProgram {
   const countIn = (first: number, end: number): number =>
     reached.subarray(first, end).reduce((sum, one) => sum + one, 0);
   const all = programParts(blocks)
@@ -49,6 +51,7 @@ export function coveredProgram(name: string, blocks: Blocks, reached: Uint8Array
   return {
     name,
     unit: blocks.unit,
+    leftOut: blocks.leftOut,
     reached: own.length === 0 ? countIn(0, blocks.count) : sum(own.map((part) => part.reached)),
     total: own.length === 0 ? blocks.count : sum(own.map(({ total }) => total)),
     parts: parts.map(({ files: _files, ...share }) => share),
@@ -63,10 +66,12 @@ export function coverageLines({ programs }: CoverageReport): readonly string[] {
   return programs.flatMap((program) => ('obstacle' in program ? `${coverageHead(program)}.` : programLines(program)));
 }
 
-/** One sentence without its full stop. */
+/** The share of a program and the code that is left out, without the last full stop. */
 export function coverageHead(program: CoverageReport['programs'][number]): string {
   if ('obstacle' in program) return `No coverage of ${program.name}: it ${program.obstacle}`;
-  return `Code of ${program.name}: ${percentText(program)} of ${counted(program.total, program.unit)} ran`;
+  const { name, total, unit, leftOut = [] } = program;
+  const without = leftOut.length === 0 ? '' : `. Not counted: ${leftOut.join('; ')}`;
+  return `Code of ${name}: ${percentText(program)} of ${counted(total, unit)} ran${without}`;
 }
 
 function programLines(program: CoveredProgram): readonly string[] {
@@ -81,7 +86,7 @@ function programLines(program: CoveredProgram): readonly string[] {
       .map((one) => `${cut(one.name)} (${counted(one.size, unit)})`)
       .join(', ');
   const head = coverageHead(program);
-  const advice = unit === 'line' ? '' : '; build it with debug information to see lines';
+  const advice = unit === 'line' ? '' : '. Build it with debug information to see lines';
   if (shown.length <= 1) {
     const functions = largest(shown[0]?.name ?? null, inText.functions);
     return [`${head}${advice}.`, ...(functions === '' ? [] : [`  Never ran: ${functions}.`])];

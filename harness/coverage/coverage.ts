@@ -4,14 +4,14 @@ import { errorMessage, fileHash, fileTextOrNull, makeFolder, orElse } from '#fou
 import { lastAtMost, type NewProgram, type ReachedProgram } from '#simulator';
 import type { CoverageOption } from '../plan/tested-system.ts';
 import type { RunFiles } from '../run/run-store.ts';
-import { type Blocks, NotCoverable } from './blocks.ts';
+import { NotCoverable, type ProgramBlocks } from './blocks.ts';
 import { cachedBlocks } from './cached-blocks.ts';
 import { type CoverageReport, coveredProgram } from './coverage-report.ts';
 import { lcovText } from './lcov.ts';
 import { type Known, knownPrograms, type SavedCoverage, savedCoverage, united } from './saved-coverage.ts';
 
 /** A program that a run has started. A string in place of its blocks says why it has none. */
-type Listed = Readonly<{ name: string; blocks: Blocks | string }>;
+type Listed = Readonly<{ name: string; blocks: ProgramBlocks | string }>;
 
 const interpreters =
   /^(?:(?:ba|da|a|z|k)?sh|busybox|java|node(?:js)?|deno|bun|python|pypy|ruby|perl|php(?:-fpm)?|lua(?:jit)?|tclsh|beam\.smp|erlexec|epmd|dotnet|mono(?:-sgen)?|ld-[\w-]+\.so)[\d.]*$/;

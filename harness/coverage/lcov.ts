@@ -6,8 +6,11 @@ export function lcovText({ files, functions, lines }: Blocks, reached: Uint8Arra
   for (const [number, { first, end }] of files.entries()) fileOf.fill(number, first, end);
   const functionsOf = Map.groupBy(functions, ({ marks }) => fileOf[marks[0] ?? 0]);
   const record = ({ path, first, end }: Blocks['files'][number], number: number): readonly string[] => {
-    const own = (functionsOf.get(number) ?? []).map(({ name, marks }) => ({
-      name: name.replaceAll(',', ';'),
+    const all = functionsOf.get(number) ?? [];
+    const byName = Map.groupBy(all, ({ name }) => name);
+    const own = all.map(({ name, marks }) => ({
+      // LCOV tells the functions of a file by their names, which closures may share.
+      name: `${name.replaceAll(',', ';')}${byName.get(name)?.length === 1 ? '' : `@${lines[marks[0] ?? 0]}`}`,
       line: lines[marks[0] ?? 0],
       count: Number(marks.some((block) => reached[block] === 1)),
     }));

@@ -1,9 +1,11 @@
 import { isGoProgram, type ProgramFunction, programFunctions, type Sections, withSections } from '#simulator';
 import { basicBlocks } from './basic-blocks.ts';
-import { binutils } from './binutils.ts';
-import { type Blocks, NotCoverable } from './blocks.ts';
-import { type CodeFile, dwarfLines } from './dwarf-lines.ts';
+import { type Blocks, NotCoverable, type ProgramBlocks } from './blocks.ts';
+import { demangled, splitName, withOverloads } from './demangled.ts';
+import { type CodeFile, dwarfLines, withoutLines } from './dwarf-lines.ts';
 import { goLines } from './go-lines.ts';
+import { LeftOut } from './left-out.ts';
+import { type LineTable, lineTables } from './line-tables.ts';
 
 /** Texts in a program that tell that its own code is not the node's. V8 also copies its code, and would copy the breakpoints. */
 const ofRuntimes = [
@@ -24,25 +26,27 @@ const primitives = String.raw`\[|(?:[A-Z]|[iuf]\d+|[iu]size|str|char|bool|\(\))[
 const libraryName = new RegExp(
   `^(?:[<&*(]|mut |const |dyn )*(?:${libraries})::|^<(?:[&*]|mut |const )*(?:${primitives})|^(?:__|_start$|_Unwind_|_GLOBAL__|rust_(?:panic|eh_|begin_))`,
 );
-/** Parts that the compiler has split off. */
-const splitName = /\.(?:cold|part)\b/;
-/** readelf takes about a second for each 2 MB. */
-const lineBytesMax = 64 * 2 ** 20;
+/** A program in C++ may have namespaces with the names of Rust's libraries. */
+const libraryNameInC = /^(?:std::|__|_start$|_dl_|_Unwind_|_GLOBAL__)/;
+const standardLibraries = /^lib(?:c|m|dl|rt|util|pthread|resolv|atomic|gcc_s|stdc\+\+|c\+\+\w*|unwind|\w+san)\./;
 
 /** The blocks of the program at `path`, outside its runtime and its standard library. @throws NotCoverable; the reason of `signal` */
-export async function programBlocks(path: string, signal: AbortSignal): Promise<Blocks> {
-  const blocks = isGoProgram(path) ? goBlocks(path) : await nativeBlocks(path, signal);
+export async function programBlocks(path: string, signal: AbortSignal): Promise<ProgramBlocks> {
+  const leftOut = new LeftOut();
+  const blocks = isGoProgram(path) ? goBlocks(path, leftOut) : await nativeBlocks(path, leftOut, signal);
   if (blocks.count === 0) throw new NotCoverable('has no table of its functions');
-  return blocks;
+  for (const name of read(path, (sections) => sections.get('.dynstr')?.bytes().toString().split('\0') ?? []))
+    if (/^lib[^/:]+\.so[.\d]*$/.test(name) && !standardLibraries.test(name)) leftOut.add('shared', name);
+  return { ...blocks, leftOut: leftOut.phrases };
 }
 
-function goBlocks(path: string): Blocks {
+function goBlocks(path: string, leftOut: LeftOut): Blocks {
   const main = programFunctions(path).functions.find(({ name }) => name === 'main.main')?.address;
-  const { rows, functions } = read(path, (sections, entry) => goLines(sections, entry, main));
+  const { rows, functions } = read(path, (sections, entry) => goLines(sections, entry, main, leftOut));
   return rows.blocks('go', functions);
 }
 
-async function nativeBlocks(path: string, signal: AbortSignal): Promise<Blocks> {
+async function nativeBlocks(path: string, leftOut: LeftOut, signal: AbortSignal): Promise<Blocks> {
   const { entry, sections, has } = read(path, (all, at) => {
     const texts = ['.rodata', '.dynstr', '.comment'].flatMap((name) => all.get(name)?.bytes() ?? []);
     return { entry: at, sections: all, has: (text: string) => texts.some((bytes) => bytes.includes(text)) };
@@ -54,14 +58,16 @@ async function nativeBlocks(path: string, signal: AbortSignal): Promise<Blocks> 
   const isCode = (at: number): boolean => code.some(({ address, size }) => at >= address && at < address + size);
   const file: CodeFile = { path, entry, isCode, signal };
   const language = has('/rustc/') ? 'rust' : 'c';
-  const functions = await ownFunctions(file);
-  const lineBytes = (sections.get('.debug_line') ?? sections.get('.zdebug_line'))?.size ?? 0;
-  const rows = lineBytes > 0 && lineBytes <= lineBytesMax ? await dwarfLines(file) : null;
-  if (rows?.isEmpty === false)
-    return rows.blocks(
-      language,
-      functions.filter(({ name }) => !splitName.test(name)),
-    );
+  const functions = await ownFunctions(file, language);
+  const tables = readableTables(path, leftOut);
+  const rows = await dwarfLines(file, tables, leftOut);
+  if (!rows.isEmpty) {
+    const whole = functions.filter(({ name }) => !splitName.test(name));
+    // The `main` of Rust is made by the compiler.
+    for (const { name } of withoutLines(file, tables, whole))
+      if (!name.startsWith('0x') && (language === 'c' || name !== 'main')) leftOut.add('withoutLines', name);
+    return rows.blocks(language, whole);
+  }
   if (!sections.has('.symtab') && (language === 'rust' || !sections.has('.interp')))
     throw new NotCoverable('is stripped, so its code cannot be told from the standard library in it');
   const blocks = await basicBlocks(file, language, functions);
@@ -74,8 +80,22 @@ async function nativeBlocks(path: string, signal: AbortSignal): Promise<Blocks> 
   };
 }
 
+/** Without lines, a program still has its basic blocks. */
+function readableTables(path: string, leftOut: LeftOut): readonly LineTable[] {
+  try {
+    return read(path, lineTables);
+  } catch (error) {
+    if (!(error instanceof NotCoverable)) throw error;
+    leftOut.addPhrase(`its lines, because it ${error.message}`);
+    return [];
+  }
+}
+
 /** In ascending order, with one name for each. */
-async function ownFunctions({ path, entry, isCode, signal }: CodeFile): Promise<readonly ProgramFunction[]> {
+async function ownFunctions(
+  { path, entry, isCode, signal }: CodeFile,
+  language: Blocks['language'],
+): Promise<readonly ProgramFunction[]> {
   const all = programFunctions(path).functions.toSorted((one, other) => one.address - other.address);
   // In a static program, the linker puts the C library last, and one of these first in it. Before the entry point, it mixes all.
   const isStatic = all.some(({ name }) => name === '__libc_start_main');
@@ -83,27 +103,14 @@ async function ownFunctions({ path, entry, isCode, signal }: CodeFile): Promise<
   const distinct = all
     .filter(({ address }, place) => address !== all[place - 1]?.address && isCode(entry + address))
     .filter(({ name, address }) => libraryAt === undefined || name === 'main' || (address > 0 && address < libraryAt));
-  return (await demangled(distinct, signal)).filter(({ name }) => !libraryName.test(name));
-}
-
-async function demangled<Named extends Readonly<{ name: string }>>(
-  functions: readonly Named[],
-  signal: AbortSignal,
-): Promise<readonly Named[]> {
-  const mangled = functions.map(({ name }) => name).filter((name) => /^_[ZR]\S+$/.test(name));
-  if (mangled.length === 0) return functions;
-  const lines: string[] = [];
-  const args = ['--no-params', '--no-verbose'];
-  await binutils('c++filt', {
-    args,
-    input: `${mangled.join('\n')}\n`,
+  const named = await demangled(
+    distinct.map((one) => ({ ...one, symbol: one.name })),
     signal,
-    onLine: (line) => void lines.push(line),
-  });
-  const names = new Map(
-    mangled.map((name, place) => [name, `${lines[place] ?? name}${splitName.exec(name)?.[0] ?? ''}`]),
   );
-  return functions.map((one) => ({ ...one, name: names.get(one.name) ?? one.name }));
+  return withOverloads(
+    named.filter(({ name }) => !(language === 'rust' ? libraryName : libraryNameInC).test(name)),
+    signal,
+  );
 }
 
 function read<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result {

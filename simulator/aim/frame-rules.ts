@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { RemoteMemory } from '#simulator/tracer';
 import { PT_GNU_EH_FRAME, PT_LOAD } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
-import { withSections } from '../code/program-functions.ts';
+import { withSections } from '../code/elf-sections.ts';
 import type { Thread } from '../processes/thread.ts';
 
 /**

@@ -1,7 +1,9 @@
-import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
-import { SHF_EXECINSTR, STT_FUNC } from '#simulator/tracer/constants';
-import { Elf64_Ehdr, Elf64_Shdr, Elf64_Sym } from '#simulator/tracer/structures';
+import { existsSync, statSync } from 'node:fs';
+import { STT_FUNC } from '#simulator/tracer/constants';
+import { Elf64_Sym } from '#simulator/tracer/structures';
 import type { Process } from '../processes/process.ts';
+import { rows, type Sections, textAt, withSections } from './elf-sections.ts';
+import { goTable } from './go-table.ts';
 import { lastAtMost } from './last-at-most.ts';
 
 /** `address`: counted from the entry point of the program, so it holds wherever the program is loaded. */
@@ -14,18 +16,8 @@ export type ProgramFunctions = Readonly<{
   at(address: number): ProgramFunction | null;
 }>;
 
-/** `at`: its offset in the file. */
-type Section = Readonly<{ address: number; at: number; size: number; isCode: boolean; bytes: () => Buffer }>;
-export type Sections = ReadonlyMap<string, Section>;
-
-/** The offsets in Go's `pcHeader`, `functab`, `_func` and `moduledata`, and in the header of the table for unwinding. No C header has them. */
-const pcHeader = { magic: 0, nfunc: 8, textStart: 24, funcnameOffset: 32, pclnOffset: 64 } as const;
-const functab = { entryoff: 0, funcoff: 4, sizeof: 8 } as const;
-const goFunc = { nameOff: 4 } as const;
-const moduledata = { text: 176 } as const;
+/** The offsets in the header of the table for unwinding. No C header has them. */
 const ehFrameHdr = { fde_count: 8, table: 12, rowBytes: 8, fdeInRow: 4, rangeInFde: 12 } as const;
-/** The tables of Go 1.18 and of Go 1.20 and later. */
-const goMagics: readonly number[] = [0xfffffff0, 0xfffffff1];
 /** Version 1, with a count and a table of 32-bit numbers. */
 const usualUnwindHeader = '011b033b';
 /** The runtime cannot switch goroutines in itself, and the rest of the standard library would outnumber the program's own functions. */
@@ -96,41 +88,9 @@ export function functionAt(path: string, offset: number): string | null {
   });
 }
 
-/** Null: the tables are damaged. The kernel runs a program whatever they say. */
-export function withSections<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result | null {
-  const file = openSync(path, 'r');
-  const read = (at: number, size: number): Buffer => {
-    const bytes = Buffer.alloc(size);
-    return bytes.subarray(0, readSync(file, bytes, 0, size, at));
-  };
-  try {
-    const header = read(0, Elf64_Ehdr.sizeof);
-    return use(sectionsOf(header, read), Elf64_Ehdr.e_entry.get(header));
-  } catch (error) {
-    if (error instanceof RangeError) return null;
-    throw error;
-  } finally {
-    closeSync(file);
-  }
-}
-
 function allFunctions(sections: Sections): readonly ProgramFunction[] {
   const named = symbols(sections, '.symtab', '.strtab');
   return named ?? (sections.has('.go.buildinfo') ? goFunctions(sections) : unwoundFunctions(sections));
-}
-
-function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer): Sections {
-  const table = read(Elf64_Ehdr.e_shoff.get(header), Elf64_Shdr.sizeof * Elf64_Ehdr.e_shnum.get(header));
-  const sections = rows(table, Elf64_Shdr.sizeof).map((row) => ({
-    nameAt: Elf64_Shdr.sh_name.get(row),
-    isCode: (Elf64_Shdr.sh_flags.get(row) & SHF_EXECINSTR) !== 0,
-    address: Elf64_Shdr.sh_addr.get(row),
-    at: Elf64_Shdr.sh_offset.get(row),
-    size: Elf64_Shdr.sh_size.get(row),
-    bytes: () => read(Elf64_Shdr.sh_offset.get(row), Elf64_Shdr.sh_size.get(row)),
-  }));
-  const names = sections[Elf64_Ehdr.e_shstrndx.get(header)]?.bytes();
-  return new Map(names === undefined ? [] : sections.map((section) => [text(names, section.nameAt), section]));
 }
 
 /** Null: the program is stripped. */
@@ -141,35 +101,17 @@ function symbols(sections: Sections, tableName: string, namesName: string): read
   return rows(table, Elf64_Sym.sizeof)
     .filter((row) => (Elf64_Sym.st_info.get(row) & 0xf) === STT_FUNC && Elf64_Sym.st_size.get(row) > 0)
     .map((row) => ({
-      name: text(names, Elf64_Sym.st_name.get(row)),
+      name: textAt(names, Elf64_Sym.st_name.get(row)),
       address: Elf64_Sym.st_value.get(row),
       size: Elf64_Sym.st_size.get(row),
     }));
 }
 
-/** The address from which the `table` of a Go program counts; 0: the program does not tell. */
-export function goCodeStart(sections: Sections, table: Buffer): number {
-  // Since Go 1.26, only the module has it.
-  const module = sections.get('.go.module')?.bytes();
-  const told = word(table, pcHeader.textStart) || (module === undefined ? 0 : word(module, moduledata.text));
-  // Without code in C, which brings the table for unwinding, it is the start of the section.
-  return told || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
-}
-
 function goFunctions(sections: Sections): readonly ProgramFunction[] {
-  const table = (sections.get('.gopclntab') ?? sections.get('.data.rel.ro.gopclntab'))?.bytes();
-  if (table === undefined || !goMagics.includes(table.readUInt32LE(pcHeader.magic))) return [];
-  const count = word(table, pcHeader.nfunc);
-  const namesAt = word(table, pcHeader.funcnameOffset);
-  const functionsAt = word(table, pcHeader.pclnOffset);
-  const codeAt = goCodeStart(sections, table);
-  if (codeAt === 0) return [];
-  return rows(table.subarray(functionsAt, functionsAt + functab.sizeof * count), functab.sizeof).map((row, place) => ({
-    name: text(table, namesAt + table.readUInt32LE(functionsAt + row.readUInt32LE(functab.funcoff) + goFunc.nameOff)),
-    address: codeAt + row.readUInt32LE(functab.entryoff),
-    // One more row has the end of the code.
-    size: table.readUInt32LE(functionsAt + functab.sizeof * (place + 1)) - row.readUInt32LE(functab.entryoff),
-  }));
+  const { codeStart = 0, functions = [] } = goTable(sections) ?? {};
+  return codeStart === 0
+    ? []
+    : functions.map(({ name, offset, size }) => ({ name, address: codeStart + offset, size }));
 }
 
 function unwoundFunctions(sections: Sections): readonly ProgramFunction[] {
@@ -185,16 +127,4 @@ function unwoundFunctions(sections: Sections): readonly ProgramFunction[] {
     const entryAt = section.address + row.readInt32LE(ehFrameHdr.fdeInRow) - frames.address;
     return { name: `0x${address.toString(16)}`, address, size: entries.readUInt32LE(entryAt + ehFrameHdr.rangeInFde) };
   });
-}
-
-function rows(table: Buffer, size: number): readonly Buffer[] {
-  return Array.from({ length: Math.floor(table.length / size) }, (_, at) => table.subarray(at * size, (at + 1) * size));
-}
-
-function word(bytes: Buffer, at: number): number {
-  return Number(bytes.readBigUInt64LE(at));
-}
-
-function text(bytes: Buffer, at: number): string {
-  return bytes.toString('utf8', at, bytes.indexOf(0, at));
 }

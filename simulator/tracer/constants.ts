@@ -361,6 +361,9 @@ export const SEEK_END = 2;
 export const SEEK_DATA = 3;
 export const SEEK_HOLE = 4;
 
+export const R_X86_64_RELATIVE = 8;
+
+export const SHF_COMPRESSED = 0x800;
 export const SHF_EXECINSTR = 4;
 
 export const SHT_DYNSYM = 11;

@@ -270,6 +270,7 @@ const layouts = {
     st_value: [8, 'u64'],
     st_size: [16, 'u64'],
   },
+  Elf64_Rela: { sizeof: 24, r_offset: [0, 'u64'], r_info: [8, 'u64'], r_addend: [16, 'i64'] },
   Elf64_Dyn: { sizeof: 16, d_tag: [0, 'i64'], d_un: [8, 'i64'] },
   Elf64_Nhdr: { sizeof: 12, n_namesz: [0, 'u32'], n_descsz: [4, 'u32'], n_type: [8, 'u32'] },
   Elf64_auxv_t: { sizeof: 16, a_type: [0, 'u64'], a_un: [8, 'u64'] },
@@ -432,6 +433,7 @@ export const Elf64_Ehdr: Structure<'Elf64_Ehdr'> = structure('Elf64_Ehdr');
 export const Elf64_Phdr: Structure<'Elf64_Phdr'> = structure('Elf64_Phdr');
 export const Elf64_Shdr: Structure<'Elf64_Shdr'> = structure('Elf64_Shdr');
 export const Elf64_Sym: Structure<'Elf64_Sym'> = structure('Elf64_Sym');
+export const Elf64_Rela: Structure<'Elf64_Rela'> = structure('Elf64_Rela');
 export const Elf64_Dyn: Structure<'Elf64_Dyn'> = structure('Elf64_Dyn');
 export const Elf64_Nhdr: Structure<'Elf64_Nhdr'> = structure('Elf64_Nhdr');
 export const Elf64_auxv_t: Structure<'Elf64_auxv_t'> = structure('Elf64_auxv_t');
