@@ -106,6 +106,8 @@ export interface Cluster extends AsyncDisposable {
   deviations?(): readonly string[];
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */
   assertions?(): CollectedAssertions;
+  /** The files of real nodes with state that a power failure has spared, after `collect`. Absent: none are looked for. */
+  offDisk?(): readonly Readonly<{ node: string; path: string }>[];
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */
   collect(signal: AbortSignal): Promise<readonly CollectedNode[]>;
 }

@@ -51,6 +51,7 @@ function gapSentence({ node, code, text }: AssertionGap): string {
     unclear: `${node} reported a record that is torn or has an unknown form, and may be a failed assertion: ${text}`,
     lost: `a record of ${node} was lost, and may be a failed assertion: it could not be written, or was erased before it was read`,
     'other-library': `the assertions of ${node} go to its /usr/lib/libvoidstar.so, which cannot be replaced here; remove that file, or use --environment sim`,
+    'no-variables': `the assertions of ${node} go nowhere, because its process ${text} has lost ANTITHESIS_SDK_LOCAL_OUTPUT; pass the variable on, which "su -" and "env -i" do not, or use --environment sim`,
   }[code];
 }
 

@@ -72,7 +72,11 @@ export type SeenAssertion = Readonly<{
  * A reason why a failed assertion of a node may be missing. `unclear`: a record was not understood, and `text` is its beginning. `lost`: one
  * could not be written, or was erased. `other-library`: the SDKs have reported to a library that is not ours.
  */
-export type AssertionGap = Readonly<{ node: string; code: 'unclear' | 'lost' | 'other-library'; text: string }>;
+export type AssertionGap = Readonly<{
+  node: string;
+  code: 'unclear' | 'lost' | 'other-library' | 'no-variables';
+  text: string;
+}>;
 
 /** What the nodes have shown of themselves in a run. An absent part was not asked for. */
 export type NodeRecords = Readonly<{

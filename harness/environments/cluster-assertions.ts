@@ -6,13 +6,14 @@ import type { CollectedAssertions, System } from '#interfaces';
 import { AssertionFiles } from './assertion-files.ts';
 import type { NodeDriver } from './drivers.ts';
 import { NodeFiles } from './node-files.ts';
+import { unheardSdk } from './unheard-sdk.ts';
 
 export type ClusterAssertionsParts = Readonly<{ system: System; runDirectory: string; isSimulated?: boolean }>;
 
 /** The assertions of all nodes. Create it before they start, which those of a Compose file do before there is a cluster. */
 export class ClusterAssertions implements Disposable {
-  /** The nodes whose SDKs find a library that is not ours. */
-  readonly #unheard = new Set<string>();
+  /** Why the SDKs of nodes write elsewhere, or nowhere. */
+  readonly #unheard = new Map<string, AssertionGap>();
   readonly #files = new Map<string, AssertionFiles>();
   readonly #parts: ClusterAssertionsParts;
 
@@ -35,15 +36,24 @@ export class ClusterAssertions implements Disposable {
   }
 
   async findOtherLibraries(drivers: readonly NodeDriver[]): Promise<void> {
-    for (const driver of drivers) if ((await driver.hasOtherSdkLibrary?.()) === true) this.#unheard.add(driver.node);
+    for (const driver of drivers) {
+      const { node } = driver;
+      if ((await driver.hasOtherSdkLibrary?.()) === true)
+        this.#unheard.set(node, { node, code: 'other-library', text: '' });
+    }
+  }
+
+  /** Call it while the node runs. */
+  async findUnheardSdk(driver: NodeDriver): Promise<void> {
+    const text = await unheardSdk(driver);
+    if (text !== null) this.#unheard.set(driver.node, { node: driver.node, code: 'no-variables', text });
   }
 
   read(): CollectedAssertions {
     const all = [...this.#files.values()].map((files) => files.read());
-    const gaps = [...this.#unheard].map((node): AssertionGap => ({ node, code: 'other-library', text: '' }));
     return {
       assertions: all.flatMap(({ assertions }) => assertions),
-      assertionGaps: [...gaps, ...all.flatMap(({ assertionGaps }) => assertionGaps)],
+      assertionGaps: [...this.#unheard.values(), ...all.flatMap(({ assertionGaps }) => assertionGaps)],
     };
   }
 

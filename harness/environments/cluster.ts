@@ -156,8 +156,16 @@ class NodeCluster implements Cluster {
     return this.#assertions.read();
   }
 
+  offDisk(): ReturnType<NonNullable<Cluster['offDisk']>> {
+    return this.#members.flatMap(({ node, offDisk }) => (offDisk?.path ? [{ node, path: offDisk.path }] : []));
+  }
+
   async collect(): Promise<readonly CollectedNode[]> {
     this.#resources.router?.end();
+    for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
+      await offDisk?.look();
+      await this.#assertions.findUnheardSdk(driver);
+    }
     for (const { driver } of this.#members) driver.beginEnd?.();
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
     await this.#assertions.findOtherLibraries(this.#resources.drivers);

@@ -77,8 +77,12 @@ export interface NodeDriver
   stop?(timeoutMs: number): Promise<void>;
   /** Brings `files.log` up to date, without secrets. */
   saveLog(): Promise<void>;
+  /** Whether only `saveLog` brings lines of a real node to `files.log` (default: false). */
+  readonly copiesLog?: boolean;
   /** The Unix times of the lines that `saveLog` has copied; undefined: the log grows while the node writes. */
   readonly logStamps?: readonly LogMark[] | undefined;
+  /** The paths that the node has written in the layer of its container. Absent: it has none. */
+  changedFiles?(): Promise<readonly string[]>;
   /** The content of a file of the node, which may be stopped. */
   readFile(file: NodeFile): Promise<Buffer>;
   /** Whether the Antithesis SDKs of the node find a library that is not ours (default: false). */

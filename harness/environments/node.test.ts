@@ -21,20 +21,27 @@ const never = new AbortController().signal;
 /** Ends a node under a full disk with `exit`, and lets it recover. Returns the unexpected exits. */
 async function exitsAfter(
   exit: Exit,
-  { startsAgain, recovers = true }: Readonly<{ startsAgain: boolean; recovers?: boolean }>,
+  {
+    startsAgain,
+    recovers = true,
+    copiesLog = false,
+  }: Readonly<{ startsAgain: boolean; recovers?: boolean; copiesLog?: boolean }>,
 ): Promise<readonly unknown[]> {
   const directory = mkdtempSync(join(tmpdir(), 'node-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const log = join(directory, 'node.log');
   const first = Promise.withResolvers<Exit>();
   const lives = [first.promise, startsAgain ? new Promise<Exit>(() => {}) : Promise.resolve({ code: 3 })];
+  const unsaved: string[] = [];
+  const saveLog = async () => appendFileSync(log, unsaved.splice(0).join(''));
   const start = async () => {
-    appendFileSync(log, `${lives.length} starts are left\n`);
+    unsaved.push(`${lives.length} starts are left\n`);
+    if (!copiesLog) await saveLog();
     return { exited: lives.shift() };
   };
   const exits: unknown[] = [];
   const node = new Node({
-    driver: { node: 'n1', files: { directory, log }, start, saveLog: async () => undefined },
+    driver: { node: 'n1', files: { directory, log }, start, saveLog, copiesLog, life: async () => null },
     system: { isReady: async () => startsAgain || lives.length > 0 },
     onReady: () => undefined,
     onEvent: () => undefined,
@@ -69,4 +76,9 @@ test('the end of any other start is not explained by the lines of the one before
   expect(await exitsAfter({ code: 1 }, { startsAgain: false, recovers: false })).toMatchObject([
     { exit: { code: 3 }, logTail: '1 starts are left' },
   ]);
+});
+
+test('nor is that of a container, whose log is copied from the engine', async () => {
+  const exits = await exitsAfter({ signal: 'SIGKILL' }, { startsAgain: false, recovers: false, copiesLog: true });
+  expect(exits.at(-1)).toMatchObject({ exit: { code: 3 }, logTail: '1 starts are left' });
 });

@@ -23,6 +23,7 @@ import type { NodeDriver, Started } from './drivers.ts';
 import { exitText, isMissingProgram } from './exit.ts';
 import { type End, type Incarnation, NodeEnds } from './node-ends.ts';
 import { NodeLog } from './node-log.ts';
+import { OffDiskState } from './off-disk-state.ts';
 
 export type NodeParts = Readonly<{
   driver: NodeDriver;
@@ -63,6 +64,8 @@ export class Node implements FaultyNode, StatedNode {
     kill: () => this.#killAtOnce(),
     start: (as) => this.start(doNotWait, new AbortController().signal, as),
   });
+  /** Null: its processes are simulated, or out of reach. */
+  readonly offDisk: OffDiskState | null;
   readonly #parts: NodeParts;
   readonly #traced?: TracedCalls;
   readonly #log: NodeLog;
@@ -85,6 +88,7 @@ export class Node implements FaultyNode, StatedNode {
     this.driver = driver;
     this.node = driver.node;
     this.clocks = driver.clocks;
+    this.offDisk = driver.processes === undefined ? null : new OffDiskState(driver);
     this.#log = new NodeLog(driver, parts.system);
     this.#ends = new NodeEnds({
       node: this.node,
@@ -173,6 +177,7 @@ export class Node implements FaultyNode, StatedNode {
   async unplug(): Promise<void> {
     await this.#starting; // it may need its peers to become ready
     this.driver.unplug?.();
+    if (this.offDisk !== null) await this.offDisk.noteFailure();
   }
 
   openPorts(): Promise<readonly number[]> {
@@ -254,6 +259,7 @@ export class Node implements FaultyNode, StatedNode {
     const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), patience);
     if (isReady && !isOver()) {
       if (this.#current !== null) this.#current.recovery = null;
+      this.offDisk?.noteReady();
       return;
     }
     const refusal = this.isRunning ? (this.#parts.system.refusal?.(this.node) ?? null) : null;
@@ -352,7 +358,11 @@ export class Node implements FaultyNode, StatedNode {
     await this.#waitForEnd(endTimeoutMs);
     await this.disk?.requireMounted?.();
     if (this.hasStarted) await this.#log.saveOutput(as === 'restart' ? as : 'replacement');
+    // If somebody else has already started the node again, its log has lines of the new start.
+    if (this.hasStarted && this.driver.copiesLog === true && !this.#log.isSaved && (await this.life()) === null)
+      await this.#log.tail();
     this.#log.noteStart();
+    this.offDisk?.noteStart();
     const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     this.upkeep.noteStart();

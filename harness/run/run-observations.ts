@@ -35,6 +35,8 @@ export type RunObservations = Readonly<{
   receipts?: readonly ReceiptCount[];
   /** The deviations from the plan in kills and restarts, in sentences. Absent: none. */
   mishaps?: readonly string[];
+  /** The files of real nodes with state that a power failure has spared. Absent: none was seen. */
+  offDisk?: readonly Readonly<{ node: string; path: string }>[];
   /** The host of each node. Absent: all ran on one machine. */
   hosts?: Readonly<Record<string, string>>;
   recorderLagP99Ms: number;

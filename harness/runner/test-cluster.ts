@@ -161,6 +161,7 @@ async function observeCluster(
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
   const deviations = cluster.deviations?.() ?? [];
+  const offDisk = cluster.offDisk?.() ?? [];
   const records = {
     ...reports?.records,
     ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used)) }),
@@ -179,6 +180,7 @@ async function observeCluster(
     unexpectedExits: cluster.unexpectedExits(),
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
     ...(deviations.length > 0 && { mishaps: deviations }),
+    ...(offDisk.length > 0 && { offDisk }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),
     hostClockMovedMs: guard.movedMs,

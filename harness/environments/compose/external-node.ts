@@ -37,6 +37,7 @@ export type ExternalNodeParts = Readonly<{
 /** The driver of a node in an externally defined container. */
 export class ExternalNode implements NodeDriver {
   readonly kind = 'external';
+  readonly copiesLog = true;
   /** The engine restarts a container with a `restart` policy. */
   readonly restartTimeoutMs = 15_000;
   readonly node: string;

@@ -124,6 +124,11 @@ export class ContainerDriver implements NodeDriver {
     return written;
   }
 
+  async changedFiles(): Promise<readonly string[]> {
+    const changes: readonly Readonly<{ Path: string }>[] | null = await this.#container.changes();
+    return (changes ?? []).map(({ Path }) => Path);
+  }
+
   async hasFirstImage(): Promise<boolean> {
     return (await this.image()) === (await imageId(this.#parts.docker, this.#parts.image));
   }
@@ -203,6 +208,10 @@ export class ContainerDriver implements NodeDriver {
       clearTimeout(timer);
     }
     return progressIn(await readFile(answer, 'utf8'));
+  }
+
+  get copiesLog(): boolean {
+    return this.#output !== null;
   }
 
   get logStamps(): NodeDriver['logStamps'] {

@@ -37,6 +37,7 @@ const startScript = `${podFolder}/start.sh`;
 /** A node in a pod. Its files there are copied to its directory in the run: the log all the time, the others after each exit. */
 export class PodDriver implements NodeDriver {
   readonly kind = 'container';
+  readonly copiesLog = true;
   readonly directoryInside: string = directoryInside;
   readonly node: string;
   readonly files: NodeFiles;

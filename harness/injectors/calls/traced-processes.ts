@@ -1,5 +1,4 @@
-import { readdirSync } from 'node:fs';
-import { errorMessage, fileTextOrNull, orElse } from '#foundation';
+import { errorMessage, fileTextOrNull } from '#foundation';
 import type { CallKind } from '#interfaces';
 import {
   ERRNO,
@@ -17,6 +16,7 @@ import {
   syscall,
 } from '#simulator/tracer';
 import { isAlive, type ProcessIdentity, readProcessStat } from '../process-identity.ts';
+import { numbersIn, withDescendants } from '../with-descendants.ts';
 
 const PF_IO_WORKER = 0x10;
 
@@ -129,13 +129,6 @@ export class TracedProcesses {
   }
 }
 
-function withDescendants(roots: readonly number[]): readonly number[] {
-  const children = Map.groupBy(numbersIn('/proc'), (pid) => readProcessStat(pid)?.parentPid);
-  const found = new Set(roots);
-  for (const pid of found) for (const child of children.get(pid) ?? []) found.add(child);
-  return [...found];
-}
-
 /** The kernel threads of io_uring belong to a process, but never run its code. An injected call would wait for ever in one of them. */
 function isIoWorker(tid: number): boolean {
   return ((readProcessStat(tid)?.flags ?? 0) & PF_IO_WORKER) !== 0;
@@ -146,9 +139,4 @@ function statusOf(tid: number): Readonly<{ pid: number; parent: number; tracer: 
   const field = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(status)?.[1] ?? 0);
   const isLiving = /^State:\s+[^ZX\s]/m.test(status);
   return { pid: field('Tgid') || tid, parent: field('PPid'), tracer: field('TracerPid'), isLiving };
-}
-
-/** None if the process has ended. */
-function numbersIn(folder: string): readonly number[] {
-  return orElse(() => readdirSync(folder).map(Number).filter(Number.isInteger), []);
 }
