@@ -6,6 +6,9 @@ import { expect } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { startBallotproof } from './start-ballotproof.ts';
 
+/** Starts hiding-store.py, and is followed by its arguments. */
+export const storeCommand: string = `exec python3 -S ${shellQuoted(join(import.meta.dirname, 'hiding-store.py'))}`;
+
 /** The ways in which hiding-store.py hides a part: it never answers, fails after a while, always answers the same, or never matches. */
 export const hidings = ['silent', 'late', 'same', 'other'] as const;
 
@@ -95,6 +98,19 @@ export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
   'module customWorkloads': { bug: 'reads', part: 'read', workload: 'turns', sample: 'late' },
 };
 
+/** The keys that make a promise for another check, or excuse its findings. Nothing can hide from them, so only crossed-checks.ts has them. */
+export const judgingKeys: readonly string[] = [
+  'quorums',
+  'needs',
+  'promises',
+  'promisesRecovery',
+  'agreeSeconds',
+  'deduplicates',
+  'allowedAlarms',
+  'allowedAssertions',
+  'delivery',
+];
+
 /** The other keys, by the reason why they need no rows. */
 export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
   'says which nodes there are, and how they start': [
@@ -142,15 +158,6 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'yaml workloads',
   ],
   'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums'],
-  'is a promise that another check uses': [
-    'quorums',
-    'needs',
-    'promises',
-    'promisesRecovery',
-    'agreeSeconds',
-    'deduplicates',
-  ],
-  'excuses findings of another check': ['allowedAlarms', 'allowedAssertions', 'delivery'],
   'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
 };
 
@@ -163,7 +170,7 @@ export async function expectStatus(
   const check = declaredChecks[name];
   if (check === undefined) throw new Error(`${name} has no rows`);
   const { bug, part, yaml, options = ['--nemesis', 'none'], workload = 'register' } = check;
-  const before = `exec python3 -S ${shellQuoted(join(import.meta.dirname, 'hiding-store.py'))}`;
+  const before = storeCommand;
   const after = `${hasBug ? bug : 'none'} ${part}:${hiding}`;
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-hiding-'));
   try {

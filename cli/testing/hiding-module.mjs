@@ -1,4 +1,4 @@
-// The definition of hiding-store.py as a module, with one of the keys that declare a check.
+// The definition of hiding-store.py as a module, with one of the keys that declare a check, or with all of them.
 import { DefiniteFailure } from '../../definitions/index.ts';
 
 async function ask({ address, port }, method, path) {
@@ -65,5 +65,34 @@ export function definitionWith(key, command) {
     ready: (at) => ask(at, 'GET', '/log/1000000'),
     workloads: { register },
     ...declared[key],
+  };
+}
+
+function openOperations(at, workload, hasRevision) {
+  const session = {
+    ...(hasRevision && { revision: undefined }),
+    perform: async (f, value, key, { id }) => {
+      const path = `/op/${workload}/${f}/${key ?? ''}/${encodeURIComponent(JSON.stringify(value))}/${id}`;
+      const { body, revision } = await ask(at, 'POST', path);
+      if (hasRevision) session.revision = Number(revision);
+      return body;
+    },
+  };
+  return session;
+}
+
+/** `data`: the keys that are the same in YAML. */
+export function definitionWithAll({ workload, hasKeys = true }, data, before) {
+  const { leader, digest, localRead, actions, members, customFaults, customWorkloads } = declared;
+  return {
+    ...Object.assign({}, leader, digest, localRead, actions, members, customWorkloads, data),
+    customFaults: { erase: customFaults.customFaults.wipe },
+    process: ({ name, port, peers, data }, { bugs }) => `${before} ${name} ${port} ${peers.n1} ${data} ${bugs} none`,
+    ready: (at) => ask(at, 'GET', '/log/1000000'),
+    promises: () => 'serializable',
+    workloads: {
+      [workload]: (at) => openOperations(at, workload, hasKeys),
+      turns: (at) => openOperations(at, 'register', true),
+    },
   };
 }

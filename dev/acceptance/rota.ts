@@ -23,6 +23,7 @@ export const rota: Readonly<Record<string, number>> = {
   'compose-endings': 100,
   'upgraded-images': 70,
   'certified-change': 80,
+  'crossed-checks': 100,
 };
 
 /** The time for the cases of one commit. */
