@@ -1,13 +1,16 @@
 import { errorMessage, InvariantViolation, OperatingError } from '#foundation';
-import type { ActiveFault, Cluster, Recorder, WindowFault } from '#interfaces';
+import type { ActiveFault, Cluster, Fault, Recorder, WindowFault } from '#interfaces';
 import { faultName } from './fault-plan.ts';
+import { absentFault, withoutStrike } from './muted-fault.ts';
 import type { NemesisEvent } from './nemesis-event.ts';
+import type { FaultStep } from './schedule.ts';
 
 /** The fault of a window, in force. */
 export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs' | 'struck'> &
   Readonly<{ fault: WindowFault }>;
 
 export type FaultActionsParts = Readonly<{
+  schedule: readonly FaultStep[];
   cluster: Cluster;
   recorder: Recorder;
   signal: AbortSignal;
@@ -33,6 +36,13 @@ export class FaultActions {
   /** Whether a probe has seen an effect of the fault with this name. */
   hasProved(name: string): boolean {
     return this.#proved.has(name);
+  }
+
+  /** Injects the fault of a window, or what stands for it if the step is muted. `how`: as for the injector. */
+  async inject(window: number, fault: Fault, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault> {
+    const { cluster, schedule, signal } = this.#parts;
+    if (schedule[window]?.isMuted !== true) return cluster.faults.inject(fault, signal, how);
+    return 'rules' in fault ? cluster.faults.inject(withoutStrike(fault), signal, how) : absentFault(fault);
   }
 
   /** Adds a fault to the audit. A probe that sees an effect does that too. */
@@ -137,8 +147,10 @@ export class FaultActions {
     return !this.isCalm;
   }
 
-  record(f: string, value: NemesisEvent): void {
-    this.#parts.recorder.record({ process: 'nemesis', type: 'info', f, value });
+  record(f: string, event: NemesisEvent): void {
+    const isMuted = 'window' in event && this.#parts.schedule[event.window]?.isMuted === true;
+    const value: NemesisEvent = isMuted ? { phase: 'muted', event } : event;
+    this.#parts.recorder.record({ process: 'nemesis', type: 'info', f: isMuted ? 'muted' : f, value });
   }
 }
 

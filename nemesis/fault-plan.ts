@@ -77,8 +77,11 @@ function singleKind(plan: SinglePlan | QuorumPlan): SingleKind {
 }
 
 /** The capabilities that the faults of a schedule need. */
-export function plannedNeeds(schedule: readonly Readonly<{ plan: FaultPlan }>[]): ReadonlySet<Capability> {
-  const kinds = schedule.flatMap(({ plan }) => [...kindsIn(plan), ...endingsIn(plan)]);
+export function plannedNeeds(
+  schedule: readonly Readonly<{ plan: FaultPlan; replaced?: FaultPlan }>[],
+): ReadonlySet<Capability> {
+  const plans = schedule.flatMap(({ plan, replaced }) => (replaced === undefined ? [plan] : [plan, replaced]));
+  const kinds = plans.flatMap((plan) => [...kindsIn(plan), ...endingsIn(plan)]);
   return new Set(kinds.flatMap((kind) => faultSource(kind).needs));
 }
 

@@ -4,6 +4,7 @@ import type { QuorumFamily } from '#quorums';
 import { FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
 import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
 import { findLeader } from './find-leader.ts';
+import { absentFault } from './muted-fault.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
 import type { FaultStep } from './schedule.ts';
@@ -69,7 +70,7 @@ class Performer {
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
-    this.#actions = new FaultActions({ cluster, recorder, signal, calm });
+    this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm });
     this.#directClients = directClients;
     this.#signal = signal;
   }
@@ -166,16 +167,17 @@ class Performer {
   async #inject(
     window: number,
     { fault, leader }: Found,
-    { healAfterMs, plan }: FaultStep,
+    { healAfterMs, plan, isMuted = false }: FaultStep,
   ): Promise<WindowActive | null> {
     const withSuccessor = (successor: string): QuorumFault | null =>
       plan.on === 'quorums' && leader !== undefined
         ? faultOnQuorums(plan, this.#namedQuorums(), { leader, successor })
         : null;
-    const active = await this.#actions.attempt(window, 'inject', fault, () => {
+    const active = await this.#actions.attempt(window, 'inject', fault, async () => {
+      if (fault.kind !== 'quorum' && fault.kind !== 'overlap') return this.#actions.inject(window, fault);
+      if (isMuted) return absentFault(fault);
       if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
-      if (fault.kind === 'overlap') return this.#overlap(fault, healAfterMs / overlapGaps);
-      return this.#cluster.faults.inject(fault, this.#signal);
+      return this.#overlap(fault, healAfterMs / overlapGaps);
     });
     if (active !== null) this.#actions.audit(window, active, fault);
     return active;

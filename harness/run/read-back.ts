@@ -75,7 +75,9 @@ export class ReadBack {
     const { process, type, value, timeNs } = op;
     if (this.#keepers.size === 0) return;
     if (process === 'nemesis') {
-      this.#follow(value as NemesisEvent, timeNs);
+      // A muted step keeps its reads, so that a run without the fault would still show an earlier loss.
+      const event = value as NemesisEvent;
+      this.#follow(event.phase === 'muted' ? event.event : event, timeNs);
       return;
     }
     if (type === 'invoke') this.#busy.add(process);

@@ -36,6 +36,25 @@ test('faults overlap, and a later fault of the same node ends the earlier one', 
   ]);
 });
 
+test('a muted step injects nothing, and keeps its wait, its target and its length', async () => {
+  const schedule = [
+    on('kill', 'n1', { aim: 'cue', cue: cue('sync'), isMuted: true }),
+    on('pause', 'n1', { aim: 'same', atMs: 100, healAfterMs: 100 }),
+    on('kill', 'n2', { atMs: 200, isOpening: true }),
+  ];
+  expect(await perform(schedule, { events: [[250, { kind: 'sync', node: 'n3' }]] })).toEqual([
+    '350 inject pause n3',
+    '450 heal pause n3',
+    '850 inject kill n2',
+    '1350 heal kill n2',
+  ]);
+});
+
+test('a schedule ends at its cut, after the faults before it have had their time', async () => {
+  const schedule = [on('kill', 'n1'), on('kill', 'n2', { atMs: 100, isOpening: true, isCut: true })];
+  expect(await perform(schedule)).toEqual(['0 inject kill n1', '500 heal kill n1']);
+});
+
 test('a last try is performed only for a fault that has not taken effect', async () => {
   const last = { isOpening: true, isLastTry: true };
   const schedule = [

@@ -3,6 +3,7 @@ import type { PlaceRule, ReachedPlace } from '#interfaces';
 import { isNamed, shortName } from '#nemesis';
 import { callNumbers, pathAt } from '#simulator/tracer';
 import { AT_FDCWD } from '#simulator/tracer/constants';
+import type { Capture } from '../inspection/capture.ts';
 import { MS } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { UnknownFunction } from '../protocol.ts';
@@ -76,7 +77,7 @@ export class Aim {
 
   /** Whether `atCall` has anything to do. */
   get isWatching(): boolean {
-    return this.#listing !== null || this.#armed.length > 0;
+    return this.#listing !== null || this.#armed.length > 0 || this.#capture !== null;
   }
 
   /** At a call of a node. `proceed` handles it as usual. */
@@ -86,13 +87,18 @@ export class Aim {
     const traps = watching.filter(({ isAtFunction }) => !isAtFunction);
     const listing = thread.host.isEnding ? null : this.#listing;
     listing?.functions?.atCall(thread, opensOnDisk);
-    if (listing === null && traps.length === 0) return proceed();
+    if (listing === null && traps.length === 0 && this.#capture === null) return proceed();
     const lines = traps.some(({ isAtLine }) => isAtLine) ? 'all' : listing === null ? 'none' : 'without-functions';
     const visit = placeOfCall(thread, lines);
     if (visit === null) return proceed();
+    this.#capture?.call(thread, visit);
     if (visit.place.kind === 'call' || OwnFunctions.of(thread.process).isEmpty)
       listing?.list.add(thread, visit.place, visit.functions);
     if (!traps.some((trap) => trap.atCall(thread, visit, proceed))) proceed();
+  }
+
+  get #capture(): Capture | null {
+    return this.#world.inspector?.capture ?? null;
   }
 
   #unknown(name: string): UnknownFunction | null {

@@ -10,10 +10,13 @@ const framesMax = 64;
 /** The stack is read in pieces of this size. */
 const pieceBytes = 2048;
 
+/** `callAt`: an address within the call that the function is making, counted from the entry point. */
+export type Frame = OwnFunction & Readonly<{ callAt: number }>;
+
 const rulesBySpace = new WeakMap<AddressSpace, Map<number, FrameRule>>();
 
 /** The innermost `count` functions of the program's own on the stack of a thread that stands at a system call. */
-export function ownStack(thread: Thread, count: number): readonly OwnFunction[] {
+export function ownStack(thread: Thread, count: number): readonly Frame[] {
   const { process, registers, memory } = thread;
   const functions = OwnFunctions.of(process);
   if (functions.isEmpty || thread instanceof AsyncCall) return [];
@@ -23,7 +26,7 @@ export function ownStack(thread: Thread, count: number): readonly OwnFunction[] 
     if (at < pieceAt || at + 8 > pieceAt + pieceBytes) [pieceAt, piece] = [at, memory.read(at, pieceBytes)];
     return piece.readUIntLE(at - pieceAt, 6);
   };
-  const stack: OwnFunction[] = [];
+  const stack: Frame[] = [];
   const now = {
     rip: registers.word(REGISTER.rip),
     rsp: registers.word(REGISTER.rsp),
@@ -31,10 +34,11 @@ export function ownStack(thread: Thread, count: number): readonly OwnFunction[] 
   };
   for (let depth = 0; depth < framesMax && now.rip > 0; depth++) {
     // A return address may be the first byte of the next function.
-    const own = functions.at(now.rip - 1 - process.space.breakpoints.entry);
+    const callAt = now.rip - 1 - process.space.breakpoints.entry;
+    const own = functions.at(callAt);
     // Go calls a method of a value through one of its pointer.
     const isNew = own !== null && !isWrapper(own) && shortName(own.name) !== shortName(stack.at(-1)?.name ?? '');
-    if (isNew && stack.push(own) === count) break;
+    if (isNew && stack.push({ ...own, callAt }) === count) break;
     const { register, offset, savedBaseAt } = functions.isGo ? framePointerRule : knownRule(thread, now.rip - 1);
     const frame = register === null ? 0 : now[register] + offset;
     if (frame <= now.rsp || frame >= 2 ** 47) break;

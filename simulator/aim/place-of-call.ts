@@ -7,11 +7,11 @@ import { statusAt } from '../disk/name-journal.ts';
 import { nodePlaces } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
 import { filePattern } from './file-pattern.ts';
-import { type OwnFunction, OwnFunctions } from './own-functions.ts';
-import { ownStack } from './own-stack.ts';
+import { OwnFunctions } from './own-functions.ts';
+import { type Frame, ownStack } from './own-stack.ts';
 
 /** A place at which a thread stands. `detail`: the path of the file, or what is written to the log. */
-export type Visit = Readonly<{ place: Place; functions: readonly OwnFunction[]; detail: string }>;
+export type Visit = Readonly<{ place: Place; functions: readonly Frame[]; detail: string }>;
 
 const creat = callNumber('creat');
 const stackSize = 4;

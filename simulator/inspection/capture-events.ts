@@ -1,5 +1,5 @@
 /** The lines of a capture, which is gzipped JSON. Hosts are indexes, and times count from the start of the simulation. */
-import type { RoutedMessage } from '#interfaces';
+import type { Place, RoutedMessage } from '#interfaces';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 
 export type CaptureEvent = Readonly<{ atNs: number }> &
@@ -13,6 +13,15 @@ export type CaptureEvent = Readonly<{ atNs: number }> &
     | Readonly<{ is: 'fate'; packet: number; fate: Fate }>
     | Readonly<{ is: 'write'; host: number; path: string; size: number; data: string }>
     | Readonly<{ is: 'sync'; host: number; path: string; endNs: number; isDone: boolean }>
+    // A thread has come to a call that changes the disk. `address`: of that call in the innermost function of the program's own, from its entry point.
+    | Readonly<{
+        is: 'call';
+        host: number;
+        place: Extract<Place, { kind: 'call' }>;
+        path: string;
+        program: string;
+        address?: number;
+      }>
     | Readonly<{ is: 'note'; host: number; text: string }>
   );
 

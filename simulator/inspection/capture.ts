@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { orElse } from '#foundation';
 import type { RoutedMessage } from '#interfaces';
 import { spansOf } from '#simulator/tracer';
+import type { Visit } from '../aim/place-of-call.ts';
 import type { Host } from '../machine/host.ts';
 import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
@@ -66,6 +67,13 @@ export class Capture {
 
   message(message: RoutedMessage): void {
     this.#add({ is: 'message', atNs: this.#nowNs, ...message });
+  }
+
+  /** The thread has come to a call to its disk, which a fault may still prevent. */
+  call({ host, process }: Thread, { place, detail: path, functions: [innermost] }: Visit): void {
+    if (place.kind !== 'call' || place.call === 'open' || place.call === 'read') return;
+    const address = innermost === undefined ? {} : { address: innermost.callAt };
+    this.#add({ is: 'call', atNs: this.#nowNs, host: host.index, place, path, program: process.name, ...address });
   }
 
   /** The thread is about to write to its disk. */

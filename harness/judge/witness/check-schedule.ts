@@ -91,7 +91,8 @@ function ownNamesOf(plan: FaultPlan): readonly string[] {
 }
 
 function checkWindow({ step, number, events }: Window, nodes: number): readonly string[] {
-  const { plan, healAfterMs } = step;
+  const { plan, healAfterMs, isMuted = false } = step;
+  if (isMuted) return events.length === 0 ? [] : [`window ${number} was muted, but the history has a fault for it`];
   const injected = events.find((event) => event.phase === 'inject');
   if (injected === undefined) {
     const isMissing = !events.some(({ phase }) => phase === 'no-target');

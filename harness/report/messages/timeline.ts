@@ -1,5 +1,6 @@
 import type { Operation } from '#checker';
 import { visibleText } from '#foundation';
+import { stackText } from '#nemesis';
 import type { PageLogs } from '../page/page-logs.ts';
 import { heartbeatsOf } from './heartbeats.ts';
 import type { Message } from './messages.ts';
@@ -43,6 +44,7 @@ export type TimelineParts = Readonly<{
 
 const controller = 'controller';
 const valueLength = 100;
+const framesShown = 2;
 
 /** All that happened in a run, by time. */
 export function timelineOf({ capture, messages, operations, blamed, logs }: TimelineParts): readonly Row[] {
@@ -90,14 +92,16 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
     });
   return [
     ...(logs?.events ?? []).flatMap(({ kind, atMs, text }): Row[] =>
-      kind === 'violation' ? [] : [{ atMs, kind: 'fault', lane: null, text }],
+      kind === 'violation'
+        ? []
+        : [{ atMs, kind: 'fault', lane: null, text, ...(kind === 'crash' && { isBlamed: true }) }],
     ),
     ...steps((one) => [one.completeNs, `op ${one.completeIndex}: ${asked(one)} → ${describe(one)}`]),
     ...steps((one) => [
       one.invokeNs,
       `op ${one.invokeIndex}: ${asked(one)}${one.node === null ? '' : ` at ${one.answeredBy ?? one.node}`}`,
     ]),
-    ...capture.events.map((event) => eventRow(event, names[event.host] ?? '')),
+    ...nodeRows(capture.events, names),
     ...messages.map(messageRow),
     ...(logs?.rows ?? []).flatMap(([atMs, node, line, text]): Row[] =>
       atMs === null || line === 0
@@ -128,10 +132,24 @@ function short(value: unknown): string {
   return text.length > valueLength ? `${text.slice(0, valueLength)}…` : text;
 }
 
-function eventRow(event: NodeEvent, lane: string): Row {
+/** A write or a sync follows its `call`, and takes the function from that. */
+function nodeRows(events: readonly NodeEvent[], names: readonly string[]): readonly Row[] {
+  const stacks = new Map<string, string>();
+  return events.flatMap((event) => {
+    const lane = names[event.host] ?? '';
+    if (event.is !== 'call') return eventRow(event, lane, stacks.get(`${lane} ${event.is}`) ?? '');
+    const { call, stack } = event.place;
+    const where = stackText(stack.slice(0, framesShown));
+    stacks.set(`${lane} ${call}`, where);
+    if (call === 'write' || call === 'sync') return [];
+    return { atMs: event.atNs / 1e6, lane, kind: 'disk', text: visibleText(`${call} ${event.path}${where}`) };
+  });
+}
+
+function eventRow(event: Exclude<NodeEvent, { is: 'call' }>, lane: string, where: string): Row {
   const atMs = event.atNs / 1e6;
   if (event.is === 'note') return { atMs, lane, kind: 'fault', text: event.text };
-  const path = visibleText(event.path);
+  const path = visibleText(`${event.path}${where}`);
   if (event.is === 'sync')
     return {
       atMs,
