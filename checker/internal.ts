@@ -53,7 +53,7 @@ export {
 export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
 export { isModelFile, ModelFileError } from './models/model-file.ts';
-export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
+export { anomalySentence, otherAnomalies, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
 export type {

@@ -12,6 +12,7 @@ export type StyleSection =
   | 'run'
   | 'run-messages'
   | 'hunt'
+  | 'explained'
   | 'explanation'
   | 'certificate'
   | DrawingSection;

@@ -1,4 +1,4 @@
-import type { Explanation, Op, SeenAssertion, SeenLeader, Verdict, VerdictKind } from '#checker';
+import type { Explanation, HistoryVerdict, Op, SeenAssertion, SeenLeader, Verdict, VerdictKind } from '#checker';
 import type { QuorumFamily } from '#quorums';
 import type { Demand } from './demand.ts';
 
@@ -6,7 +6,8 @@ import type { Demand } from './demand.ts';
 export type NamedVerdict = Readonly<{
   checker: string;
   verdict: Verdict &
-    Readonly<{ explanations?: readonly Explanation[]; anomaly?: string; spanMs?: readonly [number, number] }>;
+    Readonly<{ explanations?: readonly Explanation[]; anomaly?: string; spanMs?: readonly [number, number] }> &
+    Pick<HistoryVerdict, 'otherAnomalies'>;
 }>;
 
 /** A rule that applied to a run. Programs decide by the fields, and never by `sentence`. */

@@ -10,7 +10,11 @@ export type Findings = Readonly<{ violations: readonly Violation[]; unseen: read
 const shownMax = 5;
 
 /** The verdict of a workload that checks its history itself. */
-export function ownVerdict(model: string, { violations, unseen, evidence }: Findings): HistoryVerdict {
+export function ownVerdict(model: string, { violations: found, unseen, evidence }: Findings): HistoryVerdict {
+  // Later violations often only follow from the first.
+  const shownNs = ({ ops }: Violation): number =>
+    Math.max(...ops.map(({ invokeNs, completeNs }) => completeNs ?? invokeNs));
+  const violations = found.toSorted((one, other) => shownNs(one) - shownNs(other));
   const sentences = violations.slice(0, shownMax).map(({ code, how }) => `${code}: ${how}.`);
   const [first] = violations;
   if (first !== undefined) {

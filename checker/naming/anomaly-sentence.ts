@@ -21,6 +21,8 @@ export type VerdictToName = Verdict &
 /** `functions`: the operations whose meaning `name` knows. It could be wrong about a history with others. */
 type Namer = Readonly<{ functions: readonly string[]; name: (history: NamedHistory) => Anomaly | null }>;
 
+const namedObjectsMax = 50;
+
 const set: Namer = { functions: ['add', 'read'], name: setAnomaly };
 
 const namers: ReadonlyMap<string, Namer> = new Map<string, Namer>([
@@ -54,6 +56,23 @@ export function anomalySentence(operations: readonly Operation[], verdict: Verdi
 export function withAnomaly<Given extends VerdictToName>(operations: readonly Operation[], verdict: Given): Given {
   const anomaly = anomalyOf(operations, verdict);
   return anomaly === null ? verdict : { ...verdict, code: anomaly.name, anomaly: anomaly.sentence };
+}
+
+/** The first anomaly of each name that the first violation does not have. Objects are independent, so none follows from that one. */
+export function otherAnomalies(
+  operations: readonly Operation[],
+  verdict: VerdictToName,
+): readonly Readonly<{ code: string; anomaly: string; spanMs: readonly [number, number] }>[] {
+  const names = new Set([verdict.code]);
+  return (verdict.violations ?? []).slice(1, namedObjectsMax).flatMap((violation) => {
+    const found = anomalyOf(operations, { ...verdict, violations: [violation], explanations: [] });
+    if (found === null || names.has(found.name) || violation.operations.length === 0) return [];
+    names.add(found.name);
+    const timesMs = violation.operations.map(
+      ({ type, invokeNs, completeNs }) => ((type === 'ok' && completeNs) || invokeNs) / 1e6,
+    );
+    return { code: found.name, anomaly: found.sentence, spanMs: [Math.min(...timesMs), Math.max(...timesMs)] as const };
+  });
 }
 
 function anomalyOf(operations: readonly Operation[], verdict: VerdictToName): Anomaly | null {

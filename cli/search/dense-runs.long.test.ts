@@ -57,7 +57,7 @@ test('a dense run ends soon after its replicas have diverged', async ({ skip }) 
 test('a hunt without options finds a stale read in a dense run, which repeats', async ({ skip }) => {
   skip(isSupervisorAbsent, 'this machine cannot simulate programs');
   const { store, call } = inNewStore();
-  const options = '--environment sim --seed 3 --seeds 5 --workers 1'.split(' ');
+  const options = '--environment sim --seed 3 --seeds 5 --workers 1 --no-explain'.split(' ');
   const hunt = await call('hunt', '--system', join(examples, 'cached-kv.yaml'), ...options);
   expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringMatching(/^Reproduce: .* --when any /m)]);
   const replay = await call('replay', join(store, 'latest'));

@@ -22,7 +22,8 @@ test('a simulated store is hunted, replayed and stopped exactly, and a changed p
   const stored = (): readonly string[] => readdirSync(join(store, 'tries', 'register'));
 
   // While n1 is down, n2 answers from its cache.
-  const options = '--environment sim --nodes 2 --nemesis kill@n1 --nemesis-interval 1 --rate 40 --seed 1 --workers 1';
+  const options =
+    '--environment sim --nodes 2 --nemesis kill@n1 --nemesis-interval 1 --rate 40 --seed 1 --workers 1 --no-explain';
   const hunt = await call('hunt', '--system', join(folder, 'cached-kv.yaml'), ...options.split(' '));
   expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringContaining('ran twice, with the same run both times')]);
   expect(hunt.stdout).toMatch(/^Reproduce: npx ballotproof run register --environment sim .* --seed \d+/m);

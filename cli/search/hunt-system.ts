@@ -7,7 +7,14 @@ import { huntOnWorkers, ownersHunt } from '#harness/remote';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
-import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
+import {
+  fingerprintInSystem,
+  isWorker,
+  knownFindings,
+  memoryFolder,
+  memoryStart,
+  sendResult,
+} from '#harness/subcommand';
 import { knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
@@ -25,6 +32,7 @@ export type SystemHuntOptions = SystemChoice &
     workers?: string;
     on?: string;
     continue?: boolean;
+    explain?: boolean;
     store: string;
     json?: boolean;
   }>;
@@ -34,7 +42,7 @@ export const systemHuntLimit = '10m';
 const runsMax = 1_000_000_000;
 const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */
-const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'on', 'continue', 'store', 'json'];
+const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'on', 'continue', 'explain', 'store', 'json'];
 const shared = ['nodes', 'quorums', 'unsafeQuorums'];
 
 /** Options of `run` that have another meaning or default in a hunt. */
@@ -64,6 +72,7 @@ export function withSystemOptions(command: Command): Command {
       '--system <name or file>',
       `the file of your definition, or a bundled system: ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
     );
+  command.option('--no-explain', 'make no experiments that look for the trigger of a simulated finding');
   addSetUpOptions(command);
   for (const [name, { flag, help, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
@@ -110,16 +119,28 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const fixed = fixedOf(options);
   const memory = { folder: memoryFolder(store), from: memoryStart(store, options.seed !== undefined) };
-  const place = { ...limits, runner, store, memory, hasPage: !isWorker() };
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
+  const explains = options.explain !== false && !isPart;
+  const place = { ...limits, runner, store, memory, explains, known: knownFindings(), hasPage: !isWorker() };
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
   printResult(options, report, () => huntedSystemText(report, stdoutReader()));
   const { verdict, sentence, failures } = report;
-  const directory = failures[0]?.directory ?? null;
+  // The first finding that is not known is the result.
+  const ordered = failures.toSorted((one, other) => Number('knownAs' in one) - Number('knownAs' in other));
+  const directory = ordered[0]?.directory ?? null;
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });
+  await sendResult({
+    kind: 'findings',
+    findings: ordered.map((one) => ({
+      fingerprint: one.knownAs ?? fingerprintInSystem(one.fingerprint ?? '', system.name),
+      sentence: one.sentence,
+      directory: one.directory,
+      reproduce: one.reproduce ?? one.replay,
+    })),
+  });
   await sendResult(
     directory === null
       ? { kind: 'empty-hunt', verdict, sentence }

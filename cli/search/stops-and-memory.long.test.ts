@@ -25,8 +25,7 @@ function withDefinition(keys: object) {
 }
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
-  const stop =
-    'n2, n3 took no write for \\d+ s, although they were up and connected, and should suffice \\(during a pause of n1';
+  const stop = 'n2, n3 took no write for \\d+ s, although they were up and connected, and should suffice';
 
   test.each([
     [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: ${stop}`],

@@ -40,7 +40,8 @@ test('a log gets a line while a node is slow to start', async () => {
 });
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
-  const hunt = 'hunt --environment sim --workers 1 --nemesis partition --nemesis-interval 2 --rate 20'.split(' ');
+  const hunt =
+    'hunt --environment sim --workers 1 --no-explain --nemesis partition --nemesis-interval 2 --rate 20'.split(' ');
 
   test.each([
     [{ promisesRecovery: true }, 1, 'INVALID'],
@@ -50,10 +51,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     const { options } = optionsFor('my-kv', { nodes: 1, before, ...keys });
     const words = 'run --environment sim --nemesis power --nemesis-interval 2 --time-limit 20 --rate 5'.split(' ');
     const ended = await startBallotproof(...words, ...options).ended;
-    expect([ended.status, ended.stdout.split('\n')[0]]).toEqual([
-      status,
-      `${word}: n1 did not start again after a power failure.`,
-    ]);
+    expect([ended.status, ended.stdout.split('\n')[0]]).toEqual([status, `${word}: n1 did not start again.`]);
     expect(ended.stdout).toMatch(/n1 logged last .*: reading the log\n[^]*Faults that took effect: 1 of 1 /);
   });
 

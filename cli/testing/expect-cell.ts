@@ -77,7 +77,7 @@ export async function expectCell({ row, column, command, isBroken }: Cell, seed:
     const failed = row.mayFail === true && bug.startsWith('refuses') ? [1, 2] : [1];
     const expected = isBroken ? failed : [0];
     if (command === 'hunt')
-      await expectStatus(expected, 'hunt', ...plan, ...set(isBroken), '--seeds', '1', '--workers', '1');
+      await expectStatus(expected, 'hunt', ...plan, ...set(isBroken), '--seeds', '1', '--workers', '1', '--no-explain');
     else if (command === 'run') await expectStatus(expected, 'run', ...plan, ...set(isBroken), '--time-limit', '4');
     else if ((await expectStatus(failed, 'run', ...plan, ...set(true), '--time-limit', '4')) === 1)
       await expectStatus(expected, 'retest', join(store, 'latest'), ...set(isBroken), '--seeds', '7', '--workers', '1');

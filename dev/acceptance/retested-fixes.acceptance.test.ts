@@ -22,7 +22,7 @@ test('retest tells the fix of the tutorial from a comment, and from a store that
   const server = join(cwd, 'cached-kv/server.py');
   const fixed = readFileSync(server, 'utf8').replace(/.*key in cache.*\n.*\n/, '');
 
-  await ends(`hunt --system cached-kv.yaml ${failing}`, 1, 'Stale read');
+  await ends(`hunt --system cached-kv.yaml ${failing} --no-explain`, 1, 'Stale read');
   await ends('retest store/latest', 254, 'nothing has changed');
   appendFileSync(server, '# no fix\n');
   await ends('retest store/latest', 1, 'it still fails');

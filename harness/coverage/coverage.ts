@@ -13,7 +13,7 @@ import { type Known, knownPrograms, type SavedCoverage, savedCoverage, united } 
 /** A program that a run has started. A string in place of its blocks says why it has none. */
 type Listed = Readonly<{ name: string; blocks: ProgramBlocks | string }>;
 
-const interpreters =
+export const interpreters: RegExp =
   /^(?:(?:ba|da|a|z|k)?sh|busybox|java|node(?:js)?|deno|bun|python|pypy|ruby|perl|php(?:-fpm)?|lua(?:jit)?|tclsh|beam\.smp|erlexec|epmd|dotnet|mono(?:-sgen)?|ld-[\w-]+\.so)[\d.]*$/;
 const harmed = 'ran differently with breakpoints; it may check or copy its own code';
 

@@ -15,3 +15,4 @@ export {
   percentText,
 } from './coverage-report.ts';
 export { mergedCoverage, type SavedCoverage } from './saved-coverage.ts';
+export { SourceLines } from './source-lines.ts';

@@ -3,6 +3,7 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { jsonOrNull, OperatingError } from '#foundation';
 import { readLogTimes } from '../environments/log-times.ts';
+import { readExplained, withDirectories } from '../report/explained.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -16,7 +17,7 @@ const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$/;
 /** Others write these into the archive, from the cleaned files. */
 const madeAnew =
   /^(?:(?:plan|results|simulation)\.json|summary\.txt|(?:report|violation)\.\w+|messages\.txt|packets\.pcapng|capture\.gz|nodes\/[^/]+\/log-times\.json)$/;
-const ofHunts = /^(?:places|coverage)\.json$/;
+const ofHunts = /^(?:places|coverage|twins)\.json$/;
 const bytesMax = 2 ** 28;
 
 /**
@@ -34,6 +35,19 @@ export function copyRun(
     const op = clean.output(line) === line ? null : jsonOrNull(line);
     return op === null ? clean.output(line) : JSON.stringify(replacedInJson(op, clean.output, clean.paths));
   };
+  // The other runs that it names are not in the archive.
+  const putExplained = (member: string): void => {
+    const explained = readExplained(files);
+    if (explained !== null)
+      stage.putJson(
+        member,
+        replacedInJson(
+          withDirectories(explained, () => null),
+          clean.output,
+          clean.paths,
+        ),
+      );
+  };
   const copy = (name: string): void => {
     const [path, member] = [join(files.directory, name), join(archived.run, name)];
     const status = lstatSync(path);
@@ -46,6 +60,7 @@ export function copyRun(
     else if (!status.isFile()) stage.leaveOut(member, 'it is a link, or no regular file');
     else if (status.size > bytesMax) stage.leaveOut(member, `it has more than ${bytesMax / 2 ** 20} MiB`);
     else if (name === 'trace.gz') stage.put(member, readFileSync(path));
+    else if (name === 'explanation.json') putExplained(member);
     else if (data.test(name)) stage.putJson(member, replacedInJson(readJson(path), clean.output, clean.paths));
     else if (/^definition(?:\.\w+)?$|^project\//.test(name))
       stage.put(clean.input(member), cleanedLines(readFileSync(path), clean.input).bytes, (status.mode & 0o100) !== 0);

@@ -2,6 +2,7 @@ import { counted, shellQuoted } from '#foundation';
 import { firstErrorLine } from '../judge/first-error-line.ts';
 import type { Cause } from '../report/cause/cause.ts';
 import { quoted } from '../report/cause/server-errors.ts';
+import { explainedParts } from '../report/explained.ts';
 import { isTooLongForTerminal } from '../report/reproduce-line.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { onPath, type SimulationRecord } from '../run/simulation-record.ts';
@@ -57,6 +58,7 @@ export function issuePage(parts: PageParts): string {
     `# ${inline(`${system}: ${quoted(cause.sentence, 200)}`)}`,
     `The fault-injection tester Ballotproof ${found[results.verdict]}. ${setting(parts)}`,
     ...outcome(parts),
+    ...experiments(parts),
     ...steps(parts),
     ...versions(parts),
     ...repetition(parts),
@@ -91,6 +93,16 @@ function outcome({ results, cause }: PageParts): readonly string[] {
     ...(exit === undefined || lines.join('') === ''
       ? []
       : [`The log of ${inline(exit.node)} before it ended:`, fenced(lines.map((line) => line.slice(0, 200)))]),
+  ];
+}
+
+function experiments({ results: { explanation } }: PageParts): readonly string[] {
+  if (explanation === undefined) return [];
+  const items = explainedParts(explanation).map(({ label, lines }) => `**${label}:** ${inline(lines.join(' '))}`);
+  return [
+    '## What experiments show',
+    'The simulator repeats a run exactly, so it can change one step and keep all before it.',
+    list(items),
   ];
 }
 

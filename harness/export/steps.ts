@@ -39,7 +39,7 @@ export function stepsOf({ facts, ops, leaders, needed, blamed, failed }: StepSou
     ends.length > 0 || failed === undefined
       ? ends
       : [{ atMs: failed.atMs, text: `${failed.node} fails`, isWrong: true }];
-  const moment = violationMoment(facts, ops) ?? momentAt(exits[0]?.atMs);
+  const moment = violationMoment(facts, ops, null) ?? momentAt(exits[0]?.atMs);
   const all = pairOps(ops);
   const operations = all.length <= shownMax.allOperations ? all : chosenOperations(moment, blamed);
   const possible = facts.windows.filter(mayHaveHit);
@@ -48,7 +48,10 @@ export function stepsOf({ facts, ops, leaders, needed, blamed, failed }: StepSou
   const steps: readonly Step[] = [
     ...windows.map((window) => {
       const fault = faults.get(window.number) ?? null;
-      const what = fault === null ? faultWords(window) : `${faultPhrase(fault)} (${faultWords(window)})`;
+      const what =
+        fault === null
+          ? faultWords(window)
+          : `${faultPhrase(fault, (nodes) => nodes.join(', '))} (${faultWords(window)})`;
       const mark = needed.includes(window.number) ? '; it is needed' : '';
       const text = `fault ${window.number}, until ${seconds(window.endMs)}: ${quoted(what, 240)}${mark}`;
       return { atMs: windowStartMs(window), text };

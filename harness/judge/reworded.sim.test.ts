@@ -7,7 +7,7 @@ import { cardinalityFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { answerOf } from '../../rollout/certify/certificate.ts';
 import { safetyViolations } from '../../rollout/certify/trial-outcome.ts';
-import { failureKind } from '../search/failure-kind.ts';
+import { violationsOf } from '../report/cause/symptoms.ts';
 import { fingerprintOf } from '../search/plan-search.ts';
 import type { Judgement } from './judge-run.ts';
 import { combinedVerdict, provedSubjects, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
@@ -47,7 +47,7 @@ function decisions(judgement: Judgement): unknown {
     rows: found.map(({ row, subject }) => [row, subject]),
     proved: provedSubjects(facts),
     fingerprint: fingerprintOf({ ...judgement, verdict, findings: found }),
-    kind: failureKind(judgement),
+    kinds: violationsOf({ ...judgement, verdict, findings: found }).map(({ kind }) => kind),
     instance: instanceAtFault(facts.verdicts, [])?.instance,
     convictsControl: [conflict !== null, twoChosen !== null],
     certificate: answerOf({ safety: 'safe', objection: null, ...tested }, null).words,

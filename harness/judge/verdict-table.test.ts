@@ -448,7 +448,7 @@ const cases: readonly Case[] = [
     { windows: [goodWindow({ prediction: 'cannot', during: { reads: 0, writes: 0 } })] },
     'valid',
     0,
-    'no operation succeeded during window 1 (kill n2), as N=3 L=2 R=2 F=3 predicts',
+    'no operation succeeded during window 1 (kill n2), which is expected: too few nodes were left for N=3 L=2 R=2 F=3',
   ],
   [
     'no reads and writes under a fault that leaves a quorum',

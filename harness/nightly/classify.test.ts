@@ -36,6 +36,18 @@ describe('a nightly run', () => {
     expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 controls had no time to run']);
   });
 
+  test('lists each finding of a hunt that went on, with its explanation in every report', () => {
+    const second = { fingerprint: 'g', sentence: 'a crash', directory: 'crash', reproduce: 'npx ballotproof run' };
+    const explanationOf = ({ directory }: NightRecord) => (directory === 'crash' ? ['Trigger: a kill <of n1>'] : []);
+    const night = summarize([{ ...failed, moreFindings: [second] }], { explanationOf });
+    expect(night.findings.map(({ fingerprint, explanation }) => [fingerprint, explanation?.length])).toEqual([
+      ['f', undefined],
+      ['g', 1],
+    ]);
+    expect(junitXml(night)).toContain('Trigger: a kill &lt;of n1&gt;');
+    expect(summaryMarkdown(night)).toContain('**a crash**\n\n    Trigger: a kill <of n1>');
+  });
+
   test('is not green if no test reached a verdict', () => {
     expect(summarize([]).verdict).toBe('unknown');
     expect(summarize([control, { ...passed, verdict: 'unknown' }]).verdict).toBe('unknown');

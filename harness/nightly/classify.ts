@@ -1,4 +1,4 @@
-import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
+import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary } from './night.ts';
 import type { KnownFinding, Suite, SuiteTest } from './suite.ts';
 
 /** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
@@ -7,14 +7,18 @@ export type NightResults = Readonly<{
   records: readonly NightRecord[];
   earlier: readonly Pick<NightSummary, 'findings'>[];
   shrunk: ReadonlyMap<string, string>;
+  /** The lines that explain the run of a record; empty: it has none (default: none has). */
+  explanationOf?: (record: NightRecord) => readonly string[];
   startedAt: string;
   tookMs: number;
 }>;
 
 /** Groups the findings of a night, and decides whether it needs attention. Pure. */
 export function summarizeNight(results: NightResults): NightSummary {
-  const { suite, records, earlier, shrunk, startedAt, tookMs } = results;
-  const violations = records.filter(({ kind, verdict }) => kind !== 'control' && verdict === 'invalid');
+  const { suite, records, earlier, shrunk, explanationOf = () => [], startedAt, tookMs } = results;
+  const violations = records
+    .filter(({ kind, verdict }) => kind !== 'control' && verdict === 'invalid')
+    .flatMap(findingRecords);
   const groups = Map.groupBy(violations, ({ fingerprint }) => fingerprint ?? '');
   const [last] = earlier;
   const findings = Array.from(groups, ([fingerprint, [first, ...more]]): NightlyFailure | null => {
@@ -23,6 +27,7 @@ export function summarizeNight(results: NightResults): NightSummary {
     const isIn = (night: Pick<NightSummary, 'findings'> | undefined): boolean =>
       night?.findings.some((finding) => finding.fingerprint === fingerprint) === true;
     const state = listed === undefined ? stateOf(isIn(last), earlier.some(isIn)) : stateOfKnown(listed, startedAt);
+    const explanation = [first, ...more].map(explanationOf).find(({ length }) => length > 0);
     return {
       fingerprint,
       sentence: first.sentence,
@@ -31,6 +36,7 @@ export function summarizeNight(results: NightResults): NightSummary {
       ticket: listed?.ticket ?? null,
       first,
       shrunk: shrunk.get(fingerprint) ?? null,
+      ...(explanation !== undefined && { explanation }),
     };
   }).filter((finding) => finding !== null);
   const reasons = [

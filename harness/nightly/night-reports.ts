@@ -13,7 +13,7 @@ import {
 } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { type IndexedJob, pageLink } from '../report/store-index.ts';
-import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
+import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /**
@@ -21,8 +21,12 @@ import { testedSystems } from './tested-systems.ts';
  * empty elements.
  */
 export function junitXml({ records, startedAt, tookMs, findings }: NightSummary): string {
-  const known = new Set(findings.filter(({ state }) => state === 'known').map(({ fingerprint }) => fingerprint));
-  const cases = records.map((record) => testCase(record, known));
+  const cases = records.flatMap(findingRecords).map((record) =>
+    testCase(
+      record,
+      findings.find(({ fingerprint }) => fingerprint === record.fingerprint),
+    ),
+  );
   const count = (element: string): number => cases.filter(({ text }) => text.includes(`<${element}`)).length;
   const counts = markup`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds(tookMs)}"`;
   const properties = Array.from(
@@ -41,17 +45,17 @@ ${cases}
 `.text;
 }
 
-function testCase(record: NightRecord, known: ReadonlySet<string>): Markup {
+function testCase(record: NightRecord, finding: NightlyFailure | undefined): Markup {
   const { kind, command, seed, verdict, sentence, fingerprint, reproduce, tookMs } = record;
   const open = markup`<testcase classname="${kind}" name="${command} --seed ${seed}" time="${seconds(tookMs)}"`;
   const isExpected = verdict === 'valid' || (kind === 'control' && verdict === 'invalid');
   if (isExpected && !(kind === 'control' && verdict === 'valid')) return markup`${open}/>`;
   if (verdict === 'failed')
     return markup`${open}><error message="${sentence}" type="failed">${reproduce}</error></testcase>`;
-  if (verdict === 'unknown' || known.has(fingerprint ?? ''))
+  if (verdict === 'unknown' || finding?.state === 'known')
     return markup`${open}><skipped message="${sentence}"/></testcase>`;
   const why = kind === 'control' ? 'the control was not detected' : sentence;
-  return markup`${open}><failure message="${why}" type="${fingerprint ?? verdict}">${reproduce}</failure></testcase>`;
+  return markup`${open}><failure message="${why}" type="${fingerprint ?? verdict}">${[...(finding?.explanation ?? []), reproduce].join('\n')}</failure></testcase>`;
 }
 
 /** The summary for a CI job's log, which may be the only output that is kept. */
@@ -64,10 +68,11 @@ export function summaryForLog(
     ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
     ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
-    ...findings.flatMap(({ fingerprint, shrunk, first }) => {
+    ...findings.flatMap(({ fingerprint, shrunk, first, explanation = [] }) => {
       const page = pageOf(first);
       return [
         `Repeat ${fingerprint}: ${first.reproduce}`,
+        ...explanation.map((line) => `  ${line}`),
         ...(shrunk === null ? [] : [`  shrunk: ${shrunk}`]),
         ...(page === null ? [] : [`  replay: ${replayCommand(store, page)}`, `  page: ${join(store, page)}`]),
       ];
@@ -104,6 +109,16 @@ export function summaryMarkdown(summary: NightSummary): string {
     ...findings.map(
       ({ state, sentence, times, shrunk, first, ticket, fingerprint }) =>
         `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(sentence)} (${fingerprint}) | ${times} | ${code(shrunk ?? first.reproduce)} |`,
+    ),
+    ...findings.flatMap(({ sentence, explanation = [] }) =>
+      explanation.length === 0
+        ? []
+        : [
+            '',
+            `**${plain(sentence)}**`,
+            '',
+            ...explanation.map((line) => `    ${visibleText(line).replaceAll('\n', ' ')}`),
+          ],
     ),
     ...(verdict === 'green'
       ? ['', ...testRows(records).map(({ command, verdicts }) => `- ${code(command)}: ${verdicts}`)]
@@ -181,13 +196,22 @@ ${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summ
 </section>`;
 }
 
-function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: NightlyFailure): Markup {
+function findingRow({
+  state,
+  ticket,
+  sentence,
+  fingerprint,
+  times,
+  first,
+  shrunk,
+  explanation = [],
+}: NightlyFailure): Markup {
   const path = pageOf(first);
   const page = path !== null && pageLink(`../${path}`, 'open');
   const repeat = markup`<code>${shrunk ?? first.reproduce}</code>`;
   return htmlRow([
     ticket === null ? state : `${state} (${ticket})`,
-    `${sentence} (${fingerprint})`,
+    markup`${sentence} (${fingerprint})${explanation.length > 0 && markup`<pre>${explanation.join('\n')}</pre>`}`,
     times,
     page,
     repeat,

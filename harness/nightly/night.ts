@@ -12,6 +12,11 @@ export type NightRecord = CommandOutcome &
     isRepetition?: boolean;
   }>;
 
+/** A record for each finding of a command. Only a hunt that goes on has several. */
+export function findingRecords({ moreFindings = [], ...record }: NightRecord): readonly NightRecord[] {
+  return [record, ...moreFindings.map((finding) => ({ ...record, ...finding, tookMs: 0 }))];
+}
+
 /** All records with the same fingerprint. */
 export type NightlyFailure = Readonly<{
   fingerprint: string;
@@ -26,6 +31,8 @@ export type NightlyFailure = Readonly<{
   first: NightRecord;
   /** The command that repeats the smallest scenario with the same violation; null: none was found. */
   shrunk: string | null;
+  /** What experiments have shown, as lines; absent: none were made. */
+  explanation?: readonly string[];
 }>;
 
 /** The content of a night's `summary.json`. */
@@ -56,3 +63,15 @@ export const nightVerdicts = {
   red: { kind: 'invalid', sentence: 'this needs attention' },
   unknown: { kind: 'unknown', sentence: 'no test reached a verdict; give the night more time or a quieter machine' },
 } as const;
+
+/** The record with other paths for the runs of its findings; null: that run is not here. */
+export function withDirectories(record: NightRecord, pathOf: (directory: string) => string | null): NightRecord {
+  const moved = <Found extends Pick<NightRecord, 'directory'>>(found: Found): Found => ({
+    ...found,
+    directory: found.directory === null ? null : pathOf(found.directory),
+  });
+  return {
+    ...moved(record),
+    ...(record.moreFindings !== undefined && { moreFindings: record.moreFindings.map(moved) }),
+  };
+}

@@ -13,7 +13,7 @@ export type NightPerformance = Readonly<{
   nowMs: () => number;
   newSeed: () => number;
   run: (
-    request: Pick<CommandRequest, 'timeLimitMs'> & Pick<NightRecord, 'kind' | 'command' | 'seed'>,
+    request: Pick<CommandRequest, 'timeLimitMs' | 'known'> & Pick<NightRecord, 'kind' | 'command' | 'seed'>,
   ) => Promise<CommandOutcome>;
   /** Called for the first failure of each kind. */
   shrink: (record: NightRecord, leftMs: number) => Promise<void>;
@@ -34,7 +34,10 @@ export async function performNight(performance: NightPerformance): Promise<reado
     test: Pick<NightRecord, 'kind' | 'command' | 'seed'> & Partial<Pick<NightRecord, 'expects' | 'isRepetition'>>,
   ): Promise<NightRecord> => {
     const { kind, command, seed } = test;
-    const ended = { ...test, ...(await run({ kind, command, seed, timeLimitMs: leftMs() })) };
+    // A hunt goes past known findings, unless it only has to show that one is still there.
+    const listed = suite.known.map(({ fingerprint }) => fingerprint);
+    const known = kind === 'control' || listed.includes(test.expects ?? '') ? [] : listed;
+    const ended = { ...test, ...(await run({ kind, command, seed, known, timeLimitMs: leftMs() })) };
     records.push(ended);
     record(ended);
     if (isFirstOfItsKind(ended, records) && !signal.aborted) await shrink(ended, leftMs());

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { UsageError } from '#foundation';
 import type { NightRecord, Shard } from './night.ts';
+import { withDirectories } from './night.ts';
 import { NightFiles } from './night-files.ts';
 import type { SuiteTest } from './suite.ts';
 
@@ -40,9 +41,7 @@ export function readShards(
   });
   refuseMissing(nights.flatMap(({ summary }) => summary.shard ?? []));
   const records = nights.flatMap(({ path, summary }) =>
-    summary.records.map((record) =>
-      record.directory === null ? record : { ...record, directory: relative(store, resolve(path, record.directory)) },
-    ),
+    summary.records.map((record) => withDirectories(record, (directory) => relative(store, resolve(path, directory)))),
   );
   return { suitePath: nights[0]?.suitePath ?? '', records };
 }

@@ -43,7 +43,7 @@ export async function huntOnWorkers(
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   const trials = huntTrials(system, fixed);
   const opened = await openHunt(system, fixed, place);
-  const record = new HuntRecord(system.name, opened);
+  const record = new HuntRecord(system.name, opened, { continues });
   using learning = new HuntLearning(system.name, place.memory, say);
   const merged = new MergedRuns(firstSeed, runsMax);
   const found = new AbortController();

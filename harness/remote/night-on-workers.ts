@@ -9,7 +9,7 @@ import {
   progressLine,
   type RecordMessage,
 } from '../nightly/adapters/run-night.ts';
-import type { NightRecord, NightSummary } from '../nightly/night.ts';
+import { type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
 import { NightFiles } from '../nightly/night-files.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { workerLines } from '../search/hunt-text.ts';
@@ -86,8 +86,7 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
       return void (small !== null && (await fetched(worker, [small])));
     }
     files.add({
-      ...record,
-      directory: isHere ? relative(store, worker.pathOf(directory)) : null,
+      ...withDirectories(record, (one) => (isHere && one === directory ? relative(store, worker.pathOf(one)) : null)),
       systems: versions.get(command) ?? record.systems ?? [],
     });
     ended += 1;

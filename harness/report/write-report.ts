@@ -1,23 +1,25 @@
-import { rmSync, writeFileSync } from 'node:fs';
-import { type ExplanationForms, explanationForms, type Op, readHistory } from '#checker';
-import { fileTextOrNull, isObject, jsonOrNull } from '#foundation';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { type ExplanationForms, explanationForms, type Op } from '#checker';
+import { type Content, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
-import { traitsOf } from '../plan/environment-traits.ts';
 import { nodeFiles } from '../run/run-observations.ts';
-import { type RunFiles, writeJson } from '../run/run-store.ts';
+import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
-import { blamedIn } from './cause/moment.ts';
+import type { Symptom } from './cause/symptoms.ts';
+import { type Explained, readExplained } from './explained.ts';
+import type { Twins } from './messages/twins.ts';
 import { writeMessages } from './messages/write-messages.ts';
-import { logEvents } from './page/log-events.ts';
+import { explainedList } from './page/explained-section.ts';
 import { overviewSvg } from './page/overview-svg.ts';
-import { pageData } from './page/page-data.ts';
-import { pageLogs } from './page/page-logs.ts';
 import { reportPage } from './page/report-page.ts';
 import { reproduceLine } from './reproduce-line.ts';
+import { runRecords } from './run-records.ts';
+import { pageLink } from './store-index.ts';
 import { type Reader, summaryText } from './summary.ts';
 
 /** The content of `results.json` and the output of `--json`. */
@@ -27,6 +29,10 @@ export type RunResults = Readonly<{
   directory: string;
   commit: string | null;
   reproduce: string;
+  /** The violations, the earliest first. Absent: there are none, or an earlier release made the run. */
+  symptoms?: readonly Symptom[];
+  /** Absent: no experiments were made. */
+  explanation?: Explained;
 }> &
   Judgement;
 
@@ -46,29 +52,32 @@ export async function writeReport(
   const { directory } = files;
   const reproduce = reproduceLine({ plan: judgement.plan, profile }, commit, directory);
   const explanations = judgement.facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
-  const explained = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
-  const explanation = explanationForms(explanations, explained?.verdict.anomaly);
+  const named = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
+  const explanation = explanationForms(explanations, named?.verdict.anomaly);
   const violation = writeViolation(files, explanation);
-  const blamed = blamedOperations(judgement);
-  const { ops } = await readHistory(files.history);
-  const observations = readObservations(files);
-  const leaders = observations?.leaders ?? [];
-  const data = pageData(ops, { nodes: judgement.plan.nodes, windows: judgement.facts.windows, blamed, leaders });
-  const logs = pageLogs(nodeFiles(files, judgement.plan.nodes, observations), {
-    events: logEvents(ops, data, leaders),
-    exits: judgement.facts.unexpectedExits,
-    isVirtual: traitsOf(judgement.plan.environment).isVirtual,
-  });
-  const messages = await writeMessages(files, { ops, blamed, logs, aroundMs });
+  const { ops, observations, blamed, data, logs } = await runRecords(files, judgement);
+  const explained = readExplained(files);
+  const twins = (readJson(files.twins) ?? null) as Twins | null;
   const cause = causeOf(judgement, {
     ops,
     logs,
     notReady: observations?.notReady ?? null,
     needed: neededWindows(files),
   });
+  const messages = await writeMessages(files, {
+    ops,
+    blamed,
+    logs,
+    aroundMs: aroundMs ?? twins?.partedMs,
+    causeMs: cause.atMs,
+  });
   const heading = { version: 1, sentence: cause.sentence, directory, commit, reproduce } as const;
+  const ofFailure = {
+    ...(cause.symptoms.length > 0 && { symptoms: cause.symptoms }),
+    ...(explained !== null && { explanation: explained }),
+  };
   // The judgement may be the results of an earlier report.
-  const results = { ...heading, ...judgement, sentence: cause.sentence };
+  const results = { ...heading, ...judgement, sentence: cause.sentence, ...ofFailure };
   writeFileSync(
     files.report.html,
     reportPage({
@@ -79,21 +88,23 @@ export async function writeReport(
       cause,
       reproduce,
       explanation,
+      explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
+      twins,
       drawing: drawingOf(run, judgement, ops),
     }),
   );
   writeFileSync(files.report.svg, overviewSvg(data).text);
   const summaryFor = (reader: Reader): string =>
-    summaryText(judgement, { directory, reproduce, cause, page: files.report.html, violation }, reader);
+    summaryText(judgement, { directory, reproduce, cause, explained, page: files.report.html, violation }, reader);
   writeJson(files.results, results);
   writeFileSync(files.summary, summaryFor('file'));
   return { results, cause, summaryFor };
 }
 
-/** The positions of the invocations in the violation that the page explains, and zooms to. */
-export function blamedOperations({ facts }: Pick<Judgement, 'facts'>): ReadonlySet<number> {
-  const [first] = facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
-  return new Set(first === undefined ? [] : blamedIn(first).map(({ invokeIndex }) => invokeIndex));
+/** Null: it is the same run, or is gone. */
+function linkBetween(from: string, to: string, text: string): Content {
+  const { html } = runFiles(to).report;
+  return from === to || !existsSync(html) ? null : pageLink(relative(from, html), text);
 }
 
 /** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */

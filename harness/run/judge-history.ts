@@ -1,4 +1,12 @@
-import { checkInWorker, type HistoryVerdict, ModelError, type Op, pairOps, withAnomaly } from '#checker';
+import {
+  checkInWorker,
+  type HistoryVerdict,
+  ModelError,
+  type Op,
+  otherAnomalies,
+  pairOps,
+  withAnomaly,
+} from '#checker';
 import type { HistoryLimits, Workload } from '#workloads';
 
 /** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
@@ -24,7 +32,10 @@ export async function judgeHistory(
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
   // The checker does not know which reads are final, so its name is replaced.
   // The positions in a verdict count the given lines, which may be those of only one of several workloads.
-  return withAnomaly(pairOps(ops.map((op, index) => ({ ...op, index }))), verdict);
+  const operations = pairOps(ops.map((op, index) => ({ ...op, index })));
+  const named = withAnomaly(operations, verdict);
+  const others = otherAnomalies(operations, named);
+  return others.length === 0 ? named : { ...named, otherAnomalies: others };
 }
 
 /** Why the model has refused the history of a verdict; null: it has not. */

@@ -15,6 +15,9 @@ export type RunFiles = Readonly<{
   summary: string;
   /** Only in the result of `shrink`: which faults are needed. */
   shrink: string;
+  /** Only in a failing simulated run that was explained: what the experiments have shown, and in one such run its twins side by side. */
+  explanation: string;
+  twins: string;
   /** Only in a simulated run of a definition: its hash and inputs, and its system calls and packets. */
   simulation: string;
   trace: string;
@@ -50,6 +53,8 @@ export function runFiles(directory: string): RunFiles {
     results: inside('results.json'),
     summary: inside('summary.txt'),
     shrink: inside('shrink.json'),
+    explanation: inside('explanation.json'),
+    twins: inside('twins.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
     places: inside('places.json'),

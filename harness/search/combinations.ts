@@ -6,6 +6,7 @@ import { prepareRun } from '../plan/prepare-run.ts';
 import { askedRate, type RunRequest, runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
+import { type Avoided, avoiding } from './explain/avoidance.ts';
 import type { HuntSearch } from './search.ts';
 
 /** The options of `run` that the user has given. `set`: `key=value` each. */
@@ -24,6 +25,8 @@ export type Combination = Readonly<{
   dense?: RunRequest & Readonly<{ nodes?: string }>;
   /** The same for a run with windows. */
   options?: RunRequest;
+  /** The triggers of earlier findings, whose steps are muted (default: none). */
+  avoided?: readonly Avoided[];
   seed: number;
 }>;
 
@@ -193,7 +196,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   plan(one: Combination): RunPlan {
     const plan = prepareRun(undefined, this.#request(one), this.#system);
     this.#check?.(plan);
-    return plan;
+    return one.avoided === undefined ? plan : avoiding(plan, one.avoided);
   }
 
   /** A short run of the same clients, without faults. @throws UsageError */

@@ -14,7 +14,9 @@ import type { RunPlan } from '../plan/run-plan.ts';
 
 /** The plan with other fault windows. The judge demands every requested fault, so the request changes too. */
 export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
-  const kinds = new Set(schedule.flatMap((step) => kindsIn(step.plan)));
+  const cut = schedule.findIndex(({ isCut }) => isCut === true);
+  const live = schedule.slice(0, cut < 0 ? undefined : cut).filter(({ isMuted }) => isMuted !== true);
+  const kinds = new Set(live.flatMap((step) => kindsIn(step.plan)));
   // The variants of quorum faults say which tight events are demanded.
   const entries = namedFaults
     .filter(({ kind }) => kinds.has(kind))
@@ -25,9 +27,9 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
     ...plan,
     schedule,
     nemesis: entries.join(',') || 'none',
-    faultKinds: [...new Set(schedule.map((step) => plannedKind(step.plan)))],
+    faultKinds: [...new Set(live.map((step) => plannedKind(step.plan)))],
     ...(plan.declaredFaults !== undefined && {
-      declaredFaults: plan.declaredFaults.filter((name) => schedule.some((step) => namesIn(step.plan).includes(name))),
+      declaredFaults: plan.declaredFaults.filter((name) => live.some((step) => namesIn(step.plan).includes(name))),
     }),
     clock: kinds.has('clock') ? plan.clock : null,
   };

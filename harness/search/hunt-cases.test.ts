@@ -37,7 +37,7 @@ test('without new situations it draws consecutive seeds, and stops at the first 
 
 test('if it continues, it reports the first violation and varies none', async () => {
   const search = standIn(({ family }) => (family % 2 === 0 ? { verdict: 'invalid', reached: [`${family}`] } : {}));
-  const hunted = await huntCases(search, { firstSeed: 1, runsMax: 6, continues: true });
+  const hunted = await huntCases(search, { firstSeed: 1, runsMax: 6, continues: () => true });
   expect(search.ran).toEqual([1, 2, 3, 4, 5, 6].map((family) => ({ family, depth: 0 })));
   expect(hunted).toMatchObject({ verdict: 'invalid', failure: { number: 2 }, counts: { valid: 3, invalid: 3 } });
 });

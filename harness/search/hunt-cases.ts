@@ -17,11 +17,11 @@ export type HuntRequest<Case, Ended> = Readonly<{
   runsMax?: number;
   /** The number of runs at the same time (default: 1). The order in which they end does not change the hunt. */
   atOnce?: number;
-  /** Whether it goes on after a failure (default: false). */
-  continues?: boolean;
+  /** Whether it goes on after a failure. It is asked after `onEnd` (default: no). */
+  continues?: () => boolean;
   onStart?: (step: HuntStep<Case>) => void;
-  /** `fresh`: the situations that it was the first to reach. */
-  onEnd?: (run: HuntedRun<Case, Ended>, fresh: readonly string[]) => void;
+  /** `fresh`: the situations that it was the first to reach. The next run is taken when its result has resolved. */
+  onEnd?: (run: HuntedRun<Case, Ended>, fresh: readonly string[]) => unknown;
 }>;
 
 export type HuntedCases<Case, Ended = HuntAttempt> = Readonly<{
@@ -69,10 +69,10 @@ export async function huntCases<Case, Ended extends HuntAttempt>(
     // Everything is new to the first run.
     if (known > 0) queue.reward({ ...step, verdict: attempt.verdict, freshCount: run.freshCount });
     counts[attempt.verdict] += 1;
-    onEnd?.(run, fresh);
+    await onEnd?.(run, fresh);
     if (attempt.verdict !== 'invalid') continue;
     failure ??= run;
-    if (continues !== true) break;
+    if (continues?.() !== true) break;
   }
   return { verdict: verdictOfCounts(counts), counts, failure, reached };
 }

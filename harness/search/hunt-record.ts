@@ -1,10 +1,11 @@
+import { fingerprintInSystem } from '../subcommand/fingerprint.ts';
 import type { Combination } from './combinations.ts';
+import { type Finding, Findings, fingerprintsOf } from './findings.ts';
 import type { HuntedCases } from './hunt-cases.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import { RunsByKind } from './runs-by-kind.ts';
-import type { Attempt } from './search.ts';
-import { type SideFailure, SideFailures } from './side-failures.ts';
+import { failureKey, type SideFailure, SideFailures } from './side-failures.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 import { type OfferedFaults, Unproved } from './unproved.ts';
 import { type FinishedRun, type Untried, untried } from './untried.ts';
@@ -18,24 +19,31 @@ type Offer = OfferedFaults &
 type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
   Readonly<{ store: string; runsMax: number | null }>;
 
-/** A hunt keeps the first run of so many kinds of failure, and of so many reasons for `unknown`. */
-const kindsMax = { invalid: 20, unknown: 10 } as const;
+/** A hunt keeps the first run of so many reasons for `unknown`. */
+const unknownKindsMax = 10;
 
 /** What a hunt remembers of its runs, wherever they ran. Pure. */
 export class HuntRecord {
+  readonly findings: Findings;
+  readonly #known: readonly string[];
   readonly #name: string;
   readonly #offer: Offer;
   readonly #finished: FinishedRun[] = [];
-  readonly #unknown = new RunsByKind('unknown', kindsMax.unknown);
-  readonly #failures = new RunsByKind('invalid', kindsMax.invalid);
+  readonly #unknown = new RunsByKind('unknown', unknownKindsMax);
   readonly #aside = new SideFailures();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   readonly #unproved: Unproved;
   #tried = nothingTried;
   #lastNewsRun = 0;
 
-  /** `name`: of the system. */
-  constructor(name: string, offer: Offer) {
+  /** `name`: of the system. `continues`: whether the hunt goes on after a failure. `known`: the fingerprints that a suite lists. */
+  constructor(
+    name: string,
+    offer: Offer,
+    { continues = false, known = [] }: Readonly<{ continues?: boolean; known?: readonly string[] }> = {},
+  ) {
+    this.findings = new Findings(continues || known.length > 0);
+    this.#known = known;
     this.#name = name;
     this.#offer = offer;
     this.#unproved = new Unproved(offer);
@@ -52,8 +60,14 @@ export class HuntRecord {
     return untriedOnes.length > 0 ? untriedOnes : [...this.untried.faults, ...declared];
   }
 
-  isNewFailure(ended: Attempt): boolean {
-    return this.#failures.isNew(ended);
+  isNewFailure(ended: Omit<PlanAttempt, 'reached'>): boolean {
+    return this.findings.isNew(ended);
+  }
+
+  /** The fingerprint under which a suite lists a finding; null: it is not known. */
+  knownAs(finding: Finding): string | null {
+    const own = fingerprintsOf(finding).map((fingerprint) => fingerprintInSystem(fingerprint, this.#name));
+    return own.find((fingerprint) => this.#known.includes(fingerprint)) ?? null;
   }
 
   /** The directories that the report will name if this run is added next. */
@@ -64,7 +78,7 @@ export class HuntRecord {
 
   /** True: the report will name it. */
   setAside(failure: SideFailure): boolean {
-    return this.#aside.add(failure);
+    return this.findings.ofKind(failureKey(failure)) === undefined && this.#aside.add(failure);
   }
 
   #ownDirectories(ended: HuntedPlan): readonly string[] {
@@ -74,9 +88,9 @@ export class HuntRecord {
     return this.isNewFailure(ended) || this.#unknown.isNew(ended) ? [directory] : [];
   }
 
-  add(ended: HuntedPlan): void {
+  /** Returns the findings that the run has. */
+  add(ended: HuntedPlan): readonly Finding[] {
     const { number, freshCount, second, one, injected, tried = nothingTried } = ended;
-    this.#failures.add(ended);
     this.#unknown.add(ended);
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
     this.#finished.push({ faults: one.faults, workload: one.workload, injected });
@@ -88,13 +102,15 @@ export class HuntRecord {
       this.#repeats.different += 1;
       this.#repeats.first ??= ended;
     }
+    return this.findings.add(ended);
   }
 
   report(hunted: HuntedCases<Combination, PlanAttempt>, { runsMax, ...ending }: Ending): HuntedSystem {
+    const otherFailures = this.#aside.all.filter((failure) => this.findings.ofKind(failureKey(failure)) === undefined);
     return huntedSystem(hunted, {
-      failures: this.#failures.all,
+      failures: this.findings.all.map((finding) => ({ finding, knownAs: this.knownAs(finding) })),
       unknown: this.#unknown.all,
-      ...(this.#aside.all.length > 0 && { otherFailures: this.#aside.all }),
+      ...(otherFailures.length > 0 && { otherFailures }),
       tried: this.#tried,
       lastNewsRun: this.#lastNewsRun,
       untried: this.untried,

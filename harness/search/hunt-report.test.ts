@@ -63,7 +63,9 @@ test('a fault that a dense run was allowed but did not inject counts as untried'
 test('a hunt that waited for a new leader and never saw one is unknown', () => {
   const withChanges = (count: number): string =>
     reportOf(['kill'], true, [], { ...nothingTried, events: { 'leader-change': count } });
-  expect(withChanges(0)).toMatch(/^UNKNOWN: .* the leader never changed; [^]*no node ever became the leader/);
+  expect(withChanges(0)).toMatch(
+    /^UNKNOWN: .* the leader never changed; [^]*a node became the leader\. That never happened/,
+  );
   expect(withChanges(3)).toMatch(/^VALID: [^]*after a node became the leader \(3\)/);
 });
 

@@ -3,8 +3,10 @@ import { counted, shellQuoted } from '#foundation';
 import type { Property } from '#interfaces';
 import type { CoverageReport } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
+import type { Explained } from '../report/explained.ts';
 import type { RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
+import { type Finding, fingerprintsOf } from './findings.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import { huntedProperties } from './hunted-properties.ts';
@@ -28,7 +30,17 @@ export type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'
     later: readonly Readonly<{ run: number; sentence: string; reproduce?: string }>[];
   }>;
 
-export type ReportedFailure = ReportedRun & Readonly<{ replay: string; shrink: string }>;
+export type ReportedFailure = ReportedRun &
+  Readonly<{
+    replay: string;
+    shrink: string;
+    /** One for each trigger that was seen; empty: no experiments were made. */
+    explanations: readonly Explained[];
+    /** The first sentences of runs that show the same finding in another way. */
+    alsoSeen: readonly string[];
+    /** Only in a night: the fingerprint under which its suite lists the finding as known. */
+    knownAs?: string;
+  }>;
 
 /** The result of a hunt. */
 export type HuntedSystem = Readonly<{
@@ -55,6 +67,8 @@ export type HuntedSystem = Readonly<{
   unproved: readonly Owed[];
   /** The first run of each kind of failure, with the commands for it. */
   failures: readonly ReportedFailure[];
+  /** The sentences of the findings whose triggers most runs have avoided. Absent: none. */
+  avoided?: readonly string[];
   /** The first run of each reason for `unknown`. */
   unknown: readonly ReportedRun[];
   /** The runs that failed and are no findings, each with the reason. Absent: none. */
@@ -96,7 +110,7 @@ type Circumstances = Pick<
     hasAllRuns: boolean;
     /** The untried faults without which the hunt is not `valid`. */
     missedFaults: readonly string[];
-    failures: readonly RunsOfKind[];
+    failures: readonly Readonly<{ finding: Finding; knownAs: string | null }>[];
     unknown: readonly RunsOfKind[];
     /** Null: the nodes were real. `name`: of the system. */
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
@@ -117,7 +131,7 @@ export function huntedSystem(
     reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
   );
   const properties = huntedProperties(reached);
-  const command = (name: string, { directory }: HuntedPlan): string =>
+  const command = (name: string, directory: string | null): string =>
     `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
   const isTooShort = verdict === 'valid' && missedFaults.length > 0;
@@ -145,20 +159,32 @@ export function huntedSystem(
     ...seeded(first),
     later: later.map((run) => ({ run: run.number, sentence: run.sentence, ...seeded(run) })),
   });
+  const reportedFailure = ({ finding, knownAs }: Circumstances['failures'][number]): ReportedFailure => {
+    const { first, symptom, behind, runs, later, explanations, alsoSeen } = finding;
+    // The report of its first run is about the violation that came before it.
+    const directory = (behind === null ? null : explanations[0]?.directories.failingTwin) ?? first.directory;
+    return {
+      ...reported({ first, count: runs.length, later }),
+      sentence: symptom.sentence,
+      fingerprint: fingerprintsOf(finding)[0] ?? null,
+      directory,
+      replay: command('replay', directory),
+      shrink: command('shrink', directory),
+      explanations,
+      alsoSeen,
+      ...(knownAs !== null && { knownAs }),
+    };
+  };
   return {
     version: 1,
     verdict: doubt !== undefined && failure === null ? 'unknown' : verdict,
-    sentence: failure?.sentence ?? open,
+    sentence: failures.find(({ knownAs }) => knownAs === null)?.finding.symptom.sentence ?? failure?.sentence ?? open,
     ...rest,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
     ...(properties.length > 0 && { properties }),
-    failures: failures.map((kind) => ({
-      ...reported(kind),
-      replay: command('replay', kind.first),
-      shrink: command('shrink', kind.first),
-    })),
+    failures: failures.map(reportedFailure),
     unknown: unknown.map(reported),
     ...(repeats !== null && {
       repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },

@@ -11,7 +11,9 @@ import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
 import { isDense } from './dense-draws.ts';
+import { HuntExplainer } from './explain/hunt-explainer.ts';
 import { FailingSettings } from './failing-settings.ts';
+import type { Finding } from './findings.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws } from './hunt-draws.ts';
 import { HuntRecord } from './hunt-record.ts';
@@ -22,7 +24,7 @@ import { MergedRuns } from './merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
 import { sideFailure } from './side-failures.ts';
 import type { OfferedFaults } from './unproved.ts';
-import { UsableValues } from './varied-clients.ts';
+import { isShownByNode, UsableValues } from './varied-clients.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -34,6 +36,10 @@ export type HuntPlace = Readonly<{
   workers: number;
   /** Whether the hunt goes on after a failure (default: false). */
   continues?: boolean;
+  /** Whether it explains its simulated findings by experiments (default: false). */
+  explains?: boolean;
+  /** The fingerprints of a suite. The hunt goes on after those findings (default: none). */
+  known?: readonly string[];
   /** The hunt that this one is a part of (default: none). */
   whole?: WholeHunt;
   /** Absent: it keeps nothing for later hunts, and looks neither at places nor at the coverage. */
@@ -61,7 +67,7 @@ const withoutPower =
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<WatchedHunt> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, whole } = place;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, known = [], whole } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const log = (line: string): void => (runner.log ?? runner.say)(visibleText(line));
   const startMs = performance.now();
@@ -71,7 +77,22 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const opened = await openHunt(system, fixed, place);
   const { combinations, isSimulated } = opened;
-  const record = new HuntRecord(system.name, opened);
+  const record = new HuntRecord(system.name, opened, { continues, known });
+  const explainer =
+    isSimulated && place.explains === true
+      ? new HuntExplainer({
+          system,
+          record,
+          runner,
+          store,
+          workers,
+          deadline,
+          timeLimitMs,
+          known,
+          memory: place.memory,
+          say,
+        })
+      : null;
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
   using learning = new HuntLearning(system.name, isSimulated ? place.memory : undefined, say);
   const { memory, coverage } = learning;
@@ -82,14 +103,16 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const avoiding = (one: Combination): Combination => {
     const other = { ...one, set: failing.avoided(one) };
     // With another setting, the system may not have to survive the same faults.
-    return isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
+    const chosen = isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
+    return explainer?.avoiding(chosen) ?? chosen;
   };
   const values = new UsableValues(say);
   const sum = new MergedRuns(firstSeed, runsMax);
   const reportNow = (): HuntedSystem => {
     const durationMs = Math.round(performance.now() - startMs);
     const ending = { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted };
-    return { ...record.report(sum.hunted, ending), ...learning.report() };
+    const avoided = explainer?.avoidedFindings ?? [];
+    return { ...record.report(sum.hunted, ending), ...learning.report(), ...(avoided.length > 0 && { avoided }) };
   };
   using watch = new HuntWatch({ ...place, title: opened.title, reportNow });
   const runsTwice = (number: number, ended: PlanAttempt): boolean => {
@@ -100,6 +123,8 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   };
   /** The runs that have ended before their turn. */
   const uncounted = new Map<number, PlanAttempt>();
+  /** The run that has ended the hunt. It is explained when the others have stopped. */
+  let last = null as Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null;
   await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) => values.withoutRefused(avoiding((draws ?? combinations).draw(seed))),
@@ -115,7 +140,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
           calmly: async (one) => {
             const trial = await perform(
               combinations.calmPlan(one),
-              (first) => first.isShownByNode === true && runsTwice(number, first),
+              (first) => isShownByNode(first) && runsTwice(number, first),
             );
             if (trial?.verdict !== 'invalid') runs.settle(trial?.directory ?? null, false);
             return trial;
@@ -128,7 +153,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     },
     {
       firstSeed,
-      continues,
+      continues: () => last === null,
       atOnce: isSimulated ? workers : 1,
       ...(runsMax !== null && { runsMax }),
       onStart: ({ number, one, parent }) => {
@@ -138,7 +163,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
           `run ${number}${like}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`,
         );
       },
-      onEnd: (ended, fresh) => {
+      onEnd: async (ended, fresh) => {
         const { number, verdict, sentence, directory, second } = ended;
         uncounted.delete(number);
         const differs = second !== undefined && second.difference !== null;
@@ -153,12 +178,19 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn({ ...lesson, hasFailed: verdict === 'invalid' });
         const kept = record.keptDirectories(ended);
-        record.add(ended);
+        const findings = record.add(ended);
         sum.add(firstSeed, ended, fresh);
         watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
+        if (isFinding && directory !== null) pointLatest(store, directory);
+        const isUnknown = (finding: Finding): boolean =>
+          record.findings.all.includes(finding) && record.knownAs(finding) === null;
+        // A later violation may turn out to be a consequence of a known one.
+        if (continues || findings.slice(0, 1).every((finding) => !isUnknown(finding)))
+          await explainer?.explain(ended, findings, true);
+        if (!continues && findings.some(isUnknown))
+          last = { run: ended, findings: findings.filter((one) => one.explanations.length === 0) };
         for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((run) => run?.directory ?? []))
           runs.settle(one, kept.includes(one));
-        if (isFinding && directory !== null) pointLatest(store, directory);
         const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
         const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
         whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.told(lesson));
@@ -173,6 +205,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     for (const failure of [...(record.isNewFailure(ended) ? [own] : []), ...(ended.aside ?? [])])
       runs.settle(failure.directory, record.setAside(failure));
   }
+  if (last !== null) await explainer?.explain(last.run, last.findings.slice(0, 1), false);
   return watch.finish(reportNow());
 }
 

@@ -1,10 +1,11 @@
 import { counted, spanText, visibleText } from '#foundation';
 import { coverageHead, coverageLines } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
+import { explainedLines, labelled, runLines } from '../report/explained.ts';
 import { isTooLongForTerminal } from '../report/reproduce-line.ts';
 import type { Reader } from '../report/summary.ts';
 import { differenceLines } from '../run/run-difference.ts';
-import type { HuntedSystem, WorkerCounts } from './hunt-report.ts';
+import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
 import { propertyLines } from './hunted-properties.ts';
 import { memoryLines } from './memory/memory-report.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
@@ -17,10 +18,12 @@ const lostShownMax = 10;
 export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
   const { verdict, sentence, runs, failures, unknown, coverage, outlook, page = null } = hunted;
   const isWhole = failures.length === 0 || reader === 'file';
+  const isAlone = failures.length === 1 && runs.invalid === 1;
   const code = coverage?.programs.map((program) => `${coverageHead(program)}.`) ?? [];
   const lines = [
     `${verdict.toUpperCase()}: ${sentence}`,
     '',
+    ...(isAlone && failures[0]?.explanations.length ? [...explanationLines(failures[0]), ''] : []),
     runsLine(hunted),
     ...(reader === 'file' ? [reachedLine(hunted)] : []),
     ...(isWhole
@@ -40,21 +43,47 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
       `Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it,`} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
     ]),
+    ...avoidedLines(hunted),
     ...sideFailureLines(hunted.otherFailures),
     ...(isWhole && outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
     ...(page === null ? [] : [`Page: ${page}`]),
-    ...failures.flatMap(({ run, count, sentence: what, directory, reproduce, replay, shrink }) => [
-      '',
-      ...(runs.invalid === 1 ? [] : [`Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it`}: ${what}`]),
-      `Files: ${directory}`,
-      ...(reproduce === undefined || (reader === 'terminal' && isTooLongForTerminal(reproduce))
-        ? []
-        : [`Reproduce: ${reproduce}`]),
-      `Replay: ${replay}`,
-      `Shrink: ${shrink}`,
-    ]),
+    ...(isAlone || failures.length === 0 ? [] : ['', `${counted(failures.length, 'finding')}:`]),
+    ...failures.flatMap((failure, place) => {
+      const { count, sentence: what, directory, reproduce, replay, shrink } = failure;
+      const heading = [
+        `${place + 1}. ${what}   (${counted(count, 'run')})`,
+        ...explanationLines(failure).map((line) => `   ${line}`),
+      ];
+      return [
+        '',
+        ...(isAlone ? [] : heading),
+        `Files: ${directory}`,
+        ...(reproduce === undefined || (reader === 'terminal' && isTooLongForTerminal(reproduce))
+          ? []
+          : [`Reproduce: ${reproduce}`]),
+        `Replay: ${replay}`,
+        `Shrink: ${shrink}`,
+      ];
+    }),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {
+  return [
+    ...explanations.flatMap((explained, place) => [
+      ...(place === 0 ? [] : ['It also came in another way:']),
+      ...explainedLines(explained),
+      ...runLines(explained),
+    ]),
+    ...labelled({ label: 'Also seen', lines: alsoSeen }),
+  ];
+}
+
+function avoidedLines({ avoided = [] }: HuntedSystem): readonly string[] {
+  return avoided.length === 0
+    ? []
+    : [`Four runs in five avoided the triggers of ${counted(avoided.length, 'finding')}, once those were known.`];
 }
 
 export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
@@ -82,6 +111,7 @@ export function reachedLine({ reached }: HuntedSystem): string {
 export function doubtLines(hunted: HuntedSystem): readonly string[] {
   return [
     ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }, 0),
+    ...avoidedLines(hunted),
     ...(hunted.repeats?.first ? repeatLines(hunted) : []),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
   ];

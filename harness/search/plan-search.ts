@@ -9,6 +9,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
 import { removeAllLeftOvers } from '../runner/remove-all-left-overs.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { fingerprintOfSentence } from '../subcommand/fingerprint.ts';
@@ -51,7 +52,7 @@ export function planSearch(
       hasRun = true;
       const { sentence } = results;
       const verdict = plan.operations === undefined ? results.verdict : verdictOfShortRun(judgement.findings);
-      const kind = kindOfFailure({ judgement, cause });
+      const kind = kindOfFailure(cause);
       return { verdict, sentence, fingerprint: fingerprintOf(judgement), kind, directory: files.directory };
     } catch (error) {
       // A system may refuse a smaller plan. But if it refuses the first one, it cannot run here at all.
@@ -78,6 +79,15 @@ export function planSearch(
       return null;
     },
   };
+}
+
+/** Starting and judging a run, and one operation of a client, take about as long as so many system calls of a node. */
+const inCalls = { start: 20_000, operation: 60 } as const;
+
+/** It grows with the CPU time of a judged simulation, but is the same on every machine. Null: the run did not start. */
+export function simulationCost(files: RunFiles | null): number {
+  if (files === null) return inCalls.start;
+  return inCalls.start + (readSimulationRecord(files)?.calls ?? 0) + inCalls.operation * operationCount(files);
 }
 
 /** The operations in the history of a judged run, with its warm-up and its final reads. */

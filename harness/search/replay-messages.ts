@@ -15,7 +15,11 @@ import { type ReplayedSimulation, replaySimulation } from './replay-simulation.t
 export type MessageFiles = Readonly<{ page: string; text: string; packets: string }>;
 
 /** No report is made from a capture with this name. */
-const rawName = 'capture.new';
+export const rawName = 'capture.new';
+
+export function rawCapture({ directory }: RunFiles): string {
+  return join(directory, rawName);
+}
 
 /**
  * Replays a simulated run, and adds its messages to it. If the new run is another one, or the stored one is read-only, the new one gets them.
@@ -51,7 +55,7 @@ export async function withCapture<Result>(
   runner.say(`simulating seed ${plan.seed} again, for its messages`);
   const { files } = await runner.run(capturing(await open(plan)), { store: join(store, triesFolder) });
   try {
-    return runner.stop.aborted ? null : await use(join(files.directory, rawName), files);
+    return runner.stop.aborted ? null : await use(rawCapture(files), files);
   } finally {
     removeRun(files.directory, runner.say);
   }

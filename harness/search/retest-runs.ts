@@ -5,19 +5,15 @@ import { triesFolder } from '../environments/left-overs/index.ts';
 import { verdictOfShortRun } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
-import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { kindOfFailure } from './failure-kind.ts';
-import { fingerprintOf, type SearchPlace } from './plan-search.ts';
+import { fingerprintOf, type SearchPlace, simulationCost } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
 import { metDemands } from './retest-demands.ts';
 import type { ServedAttempt } from './retest-verdict.ts';
 
 /** `cost`: grows with the CPU time of the run, but is the same on every machine. */
 export type RetestAttempt = ServedAttempt & Readonly<{ cost: number }>;
-
-/** Starting and judging a run takes about as long as this many system calls. */
-const callsOfStart = 20_000;
 
 /** Runs the simulations of a retest, and owns their directories: when it is disposed, it removes all that were not kept. */
 export class RetestRuns implements Disposable {
@@ -56,12 +52,12 @@ export class RetestRuns implements Disposable {
         proved: judgement.proved,
         sentence: results.sentence,
         fingerprint: fingerprintOf(judgement),
-        kind: kindOfFailure({ judgement, cause }),
+        kind: kindOfFailure(cause),
         directory: files.directory,
         tookMs: performance.now() - startMs,
         served,
         met: metDemands({ ops, assertions: readObservations(files)?.records?.assertions ?? [] }),
-        cost: callsOfStart + (readSimulationRecord(files)?.calls ?? 0),
+        cost: simulationCost(files),
       };
     } catch (error) {
       if (abandon.aborted) return null;
@@ -76,7 +72,7 @@ export class RetestRuns implements Disposable {
         tookMs,
         proved: [],
         served: {},
-        cost: callsOfStart,
+        cost: simulationCost(null),
       };
     }
   }

@@ -2,10 +2,13 @@ import { mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { faultText, withoutWindow } from './edit-plan.ts';
+import { explainStored } from './explain/explain-stored.ts';
 import { anomalyName } from './failure-kind.ts';
 import { operationCount, planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
@@ -35,6 +38,8 @@ export type ShrunkPlan = Readonly<{
   tally: Tally;
   /** A failing run of the smallest plan; null: there was none. */
   shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+  /** What the experiments before the shrinking have shown. Absent: the nodes were real. */
+  explanation?: Explained;
   /** The first run of each other kind of failure that a smaller plan had. Absent: none. */
   otherFailures?: readonly SideFailure[];
   /** Only in the output, for a simulated run without secrets. */
@@ -53,20 +58,29 @@ export async function shrinkPlan(
   place: Omit<SearchPlace, 'deadline'> & Readonly<{ timeLimitMs: number; workers: number }>,
 ): Promise<ShrunkPlan> {
   const { runner, store, timeLimitMs, workers } = place;
-  const fingerprint = storedFingerprint(run.files);
-  if (fingerprint === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
+  const stored = storedFingerprint(run.files);
+  if (stored === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
   const startMs = performance.now();
   const elapsedMs = (): number => performance.now() - startMs;
   const { log = runner.say } = runner;
   const timed = (line: string): string => `${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`;
   const say = (line: string): void => runner.say(timed(line));
   runner.show?.({ timeLimitMs });
-  const search = planSearch(run, { ...place, deadline: AbortSignal.timeout(Math.ceil(timeLimitMs)) });
+  const deadline = AbortSignal.timeout(Math.ceil(timeLimitMs));
+  const search = planSearch(run, { ...place, deadline });
+  const aside = new SideFailures();
+  const timedRunner = { ...runner, say, log: (line: string) => log(timed(line)) };
+  const asked = run.isSupervised
+    ? await explainStored(run, { runner: timedRunner, store, workers, deadline }, aside)
+    : null;
+  const explanation = asked?.explained ?? null;
+  const start = runFiles(explanation?.directories.result ?? run.files.directory);
+  const fingerprint = storedFingerprint(start) ?? stored;
   const trials = new Trials(search, fingerprint, (line) => log(timed(line)));
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
   const command = `npx ballotproof replay ${shellQuoted(link)}`;
   const sizeOf = (plan: RunPlan): string => {
-    const directory = trials.failureOf(plan)?.directory ?? run.files.directory;
+    const directory = trials.failureOf(plan)?.directory ?? start.directory;
     return sizeText(plan, runFiles(directory), run.isSupervised);
   };
   const keep = (plan: RunPlan): void => {
@@ -74,12 +88,18 @@ export async function shrinkPlan(
     say(`smallest so far: ${sizeOf(plan)}; ${command}`);
   };
 
-  const before = sizeOf(run.plan);
+  const before = sizeText(run.plan, run.files, run.isSupervised);
   say(`shrinking ${before}`);
-  const first: RunPlan = { ...run.plan, isEdited: true };
+  const first: RunPlan = { ...(start.directory === run.files.directory ? run.plan : readPlan(start)), isEdited: true };
+  // The program may have changed since a stored explanation, so the result of that has to fail again.
+  if (asked?.isNew === true && start.directory !== run.files.directory) {
+    const { verdict, sentence } = readJson(start.results) as RunResults;
+    trials.adopt(first, { verdict, sentence, fingerprint, directory: start.directory, tookMs: 0 });
+    keep(first);
+  }
   const leftMs = (): number => timeLimitMs - elapsedMs();
   const { one, tally, isComplete } = run.isSupervised
-    ? await shrinkSimulation({ ...run, plan: first }, { trials, workers, keep })
+    ? await shrinkSimulation({ ...run, files: start, plan: first }, { trials, workers, keep })
     : await shrinkCase(first, { search, trials, leftMs, keep });
   const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
   const original = readJson(run.files.results) as RunResults;
@@ -88,7 +108,6 @@ export async function shrinkPlan(
   pointTo(directory, link);
   const faults =
     directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
-  const aside = new SideFailures();
   const why = 'Shrinking did not follow it, because another check failed. It may be another bug.';
   for (const attempt of trials.all)
     if (outcomeOf(attempt, fingerprint) === 'other') aside.add(sideFailure(attempt, why));
@@ -96,22 +115,25 @@ export async function shrinkPlan(
     version: 1,
     from: run.files.directory,
     fromSentence: original.sentence,
-    ...(was !== is && { anomalies: [was, is] }),
+    ...(was !== is && fingerprint === stored && { anomalies: [was, is] }),
     before,
     after: sizeOf(one),
     isComplete,
     runs: trials.count,
     tally,
     shrunk: directory === null ? null : { directory, sentence, command, faults },
+    ...(explanation !== null && { explanation }),
     ...(aside.all.length > 0 && { otherFailures: aside.all }),
   };
   // Any simulation can be run again, so only the runs that the result names are kept.
-  const kept = [directory, ...aside.all.map((failure) => failure.directory)];
+  const kept = [directory, start.directory, ...aside.all.map((failure) => failure.directory)];
   const others = run.isSupervised ? trials.all.filter((attempt) => !kept.includes(attempt.directory)) : [];
   for (const other of others) removeRun(other.directory, runner.say);
   if (directory === null) return result;
   const files = runFiles(directory);
   writeJson(files.shrink, result);
+  // Its trigger is a step of the original, but what is enough holds here too.
+  if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
   // The page and the summary say which faults are needed.
   const judged = readJson(files.results) as RunResults;
   const { profile, system } = await run.open(one);
@@ -132,7 +154,7 @@ async function keptFaults(
   controls: number,
 ): Promise<readonly KeptFault[]> {
   const faults: KeptFault[] = [];
-  for (const [place, text] of faultTexts(plan, failed).entries()) {
+  for (const [place, text] of faultTexts(plan, failed)) {
     const isEnough = ({ tries, same }: Tally): boolean => same > 0 || tries >= controls;
     const without = await trials.repeat(withoutWindow(plan, place), `is it needed? Without ${text}`, isEnough);
     faults.push({ window: place + 1, text, isNeeded: without.same === 0 && without.valid > 0, without });
@@ -140,10 +162,14 @@ async function keptFaults(
   return faults;
 }
 
-/** A dense plan has more faults than its run, and does not name their true nodes. */
-function faultTexts({ schedule, when }: RunPlan, files: RunFiles): readonly string[] {
-  if (when === undefined) return schedule.map(({ plan }) => faultText(plan));
-  return (readJson(files.results) as RunResults).facts.windows.map(({ text, targets }) => `${text} (${targets})`);
+/** By the place in the schedule. A dense plan has more faults than its run, and does not name their true nodes. */
+function faultTexts({ schedule, when }: RunPlan, files: RunFiles): ReadonlyMap<number, string> {
+  if (when === undefined)
+    return new Map(
+      schedule.flatMap(({ plan, isMuted }, place) => (isMuted === true ? [] : [[place, faultText(plan)]])),
+    );
+  const { windows } = (readJson(files.results) as RunResults).facts;
+  return new Map(windows.map(({ number, text, targets }) => [number - 1, `${text} (${targets})`]));
 }
 
 /** The link is relative, so that the store can be moved. */
@@ -156,7 +182,7 @@ function pointTo(directory: string | null, link: string): void {
 
 /** `isExact`: each run of the plan has the operations of `files`. */
 function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
-  const faults = faultTexts(plan, files).length;
+  const faults = faultTexts(plan, files).size;
   const { when, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
   const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
   return [
@@ -168,7 +194,19 @@ function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
 }
 
 export function shrunkPlanText(
-  { fromSentence, anomalies, before, after, isComplete, runs, tally, shrunk, otherFailures, messages }: ShrunkPlan,
+  {
+    fromSentence,
+    anomalies,
+    before,
+    after,
+    isComplete,
+    runs,
+    tally,
+    shrunk,
+    explanation,
+    otherFailures,
+    messages,
+  }: ShrunkPlan,
   isExact = false,
 ): string {
   if (shrunk === null) {
@@ -184,6 +222,7 @@ export function shrunkPlanText(
       ? []
       : [`${anomalyChange(anomalies)}; the same check fails. The original run: ${fromSentence}`]),
     '',
+    ...(explanation === undefined ? [] : [...explainedLines(explanation), ...runLines(explanation), '']),
     `Before: ${before}`,
     `After:  ${after}`,
     `${counted(runs, 'run')}${isComplete ? '' : '; stopped early, so a smaller plan may fail too'}.`,

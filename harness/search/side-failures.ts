@@ -31,7 +31,7 @@ export function sideFailure({ sentence, fingerprint, kind, directory }: Attempt,
 
 /** Equal for runs that fail in the same way. */
 export function failureKey({ fingerprint, kind = '' }: Pick<Attempt, 'fingerprint' | 'kind'>): string {
-  return `${fingerprint} ${kind}`;
+  return kind === '' ? String(fingerprint) : kind;
 }
 
 export function sideFailureLines(failures: readonly SideFailure[] = []): readonly string[] {

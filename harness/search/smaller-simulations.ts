@@ -29,6 +29,7 @@ const intervalMinMs = 1000;
  */
 export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plans {
   const { operations, schedule, ratePerSecond: rate } = plan;
+  yield* withoutMuted(plan);
   if (operations !== undefined) return yield* smallerLists({ ...plan, operations }, clues);
   const isDense = plan.when !== undefined;
   if (isDense) yield* smallerDense(plan, clues.blamedWindows);
@@ -47,6 +48,16 @@ export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plan
     if (rate !== 'max' && ratePerSecond >= rate) continue;
     yield { change: `${counted(ratePerSecond, 'operation')} a second`, one: { ...plan, ratePerSecond } };
   }
+}
+
+/** The plan of an explanation has muted steps, which still take time and bring writes. */
+function* withoutMuted(plan: RunPlan): Plans {
+  const cut = plan.schedule.findIndex(({ isCut }) => isCut === true);
+  const whole = cut < 0 ? plan : withWindows(plan, plan.schedule.slice(0, cut));
+  const muted = whole.schedule.flatMap(({ isMuted }, place) => (isMuted === true ? place : []));
+  const change = `without the ${counted(muted.length, 'muted step')}`;
+  if (muted.length > 0) yield { change, one: muted.reduceRight(withoutWindow, whole) };
+  if (cut >= 0) yield { change: 'without the steps after the end', one: whole };
 }
 
 /** The same seed elects the same first leader, so that node takes the role of the one that led when the window began. */

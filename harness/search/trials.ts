@@ -33,6 +33,11 @@ export class Trials<Case> {
     return this.#attempts.get(JSON.stringify(one)) ?? [];
   }
 
+  /** Takes a run of `one` that was made elsewhere. */
+  adopt(one: Case, attempt: Attempt): void {
+    this.#attempts.set(JSON.stringify(one), [attempt]);
+  }
+
   /** The latest run of `one` that failed in the wanted way. */
   failureOf(one: Case): Attempt | null {
     return this.attemptsOf(one).findLast((attempt) => outcomeOf(attempt, this.#fingerprint) === 'same') ?? null;

@@ -51,7 +51,7 @@ export function triedLines({ faults, events, recoveries }: Tried): readonly stri
     ...(came.length === 0 ? [] : [`Faults came just after a node ${came.join(', ')}.`]),
     ...(missed.length === 0
       ? []
-      : [`Some faults waited in vain for their event: no node ever ${missed.join(', or ')}.`]),
+      : [`Some faults were to come just after a node ${missed.join(', or ')}. That never happened while they waited.`]),
   ];
 }
 

@@ -83,7 +83,9 @@ test.each<[Partial<PlanAttempt>, boolean]>([
 test('a crash in the trial of a size is a finding, and a wrong answer is shown beside the run', async () => {
   const after = (trial: Partial<PlanAttempt>) =>
     new UsableValues(() => {}).run(large, { calmly: async () => attempt({ verdict: 'invalid', ...trial }), asDrawn });
-  expect(await after({ isShownByNode: true })).toMatchObject({ verdict: 'invalid', sentence: 'the trial' });
+  expect(
+    await after({ symptoms: [{ kind: 'crash', family: 'report', sentence: '', check: '', atMs: 1 }] }),
+  ).toMatchObject({ verdict: 'invalid', sentence: 'the trial' });
   expect(await after({})).toMatchObject({
     verdict: 'valid',
     aside: [{ sentence: 'the trial', why: expect.stringContaining('600 bytes') }],

@@ -26,6 +26,11 @@ export function withVariedClients(one: Combination): Combination {
   return { ...one, dense: { ...one.dense, ...(isLarge && { valueSize }), ...(omit !== null && { omit }) } };
 }
 
+/** Whether a node itself shows that something is wrong, by a crash, an alarm or a failed assertion. No misread answer can cause that. */
+export function isShownByNode({ symptoms = [] }: PlanAttempt): boolean {
+  return symptoms.some(({ family }) => family === 'report');
+}
+
 /** The sizes of values that a system takes. It promises nothing about others, so each size has to pass a run without faults first. */
 export class UsableValues {
   readonly #say: (line: string) => void;
@@ -57,7 +62,7 @@ export class UsableValues {
     this.#tried.set(size, tried);
     const trial = await tried;
     const failed = earlier === undefined && trial?.verdict === 'invalid' ? trial : null;
-    if (failed?.isShownByNode === true) return failed;
+    if (failed !== null && isShownByNode(failed)) return failed;
     const ended = await ways.asDrawn(this.withoutRefused(one));
     if (ended === null || failed === null) return ended;
     const why = `It is no finding, because it tried values of ${size} bytes without faults, and a store may refuse, cut or convert those.`;

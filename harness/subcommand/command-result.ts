@@ -10,11 +10,20 @@ export type CommandResult =
   | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
 
-/** A result, the version of the system before each run, or the page of a hunt. */
+/** One finding of a command. `directory`: that of its run. `reproduce`: the command that repeats it. */
+export type SentFinding = Readonly<{
+  fingerprint: string;
+  sentence: string;
+  directory: string | null;
+  reproduce: string;
+}>;
+
+/** A result, the version of the system before each run, or the page and the findings of a hunt. */
 export type CommandMessage =
   | CommandResult
   | Readonly<{ kind: 'system'; system: SystemVersion }>
-  | Readonly<{ kind: 'page'; page: string }>;
+  | Readonly<{ kind: 'page'; page: string }>
+  | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;
 
 /** The part of a hunt's report that does not depend on the system. */
 type HuntResult = Readonly<{

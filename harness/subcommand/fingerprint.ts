@@ -21,7 +21,12 @@ export function fingerprintOfSentence(sentence: string): string {
  * shows in many ways, such as a stale read in one run and a lost write in the next. `system`: null for the built-in node.
  */
 export function fingerprintOfRun(check: string, system: string | null): string {
-  return shortHash(`${system ?? ''} ${fingerprintOfSentence(check)}`);
+  return fingerprintInSystem(fingerprintOfSentence(check), system);
+}
+
+/** The same, from the fingerprint of the check. */
+export function fingerprintInSystem(ofCheck: string, system: string | null): string {
+  return shortHash(`${system ?? ''} ${ofCheck}`);
 }
 
 function shortHash(text: string): string {

@@ -7,9 +7,16 @@ import type { SystemVersion } from '#interfaces';
 import { strongestOutcome } from '../judge/exit-status.ts';
 import { failedCheck } from '../judge/failed-check.ts';
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
-import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
+import {
+  type CommandMessage,
+  type CommandResult,
+  type SentFinding,
+  sendsResultsVariable,
+  verdictOfResult,
+} from './command-result.ts';
 import { commandWords } from './command-words.ts';
 import { fingerprintOfRun, fingerprintOfSentence } from './fingerprint.ts';
+import { knownVariable } from './known-findings.ts';
 import { memoryVariable } from './memory-start.ts';
 
 export type CommandRequest = Readonly<{
@@ -21,6 +28,8 @@ export type CommandRequest = Readonly<{
   store?: string;
   /** The folder with the memory that a hunt begins with (default: none). */
   memory?: string | undefined;
+  /** The fingerprints after which a hunt goes on (default: none). */
+  known?: readonly string[];
   /** The command is interrupted after this time, and ends a little later. */
   timeLimitMs: number;
   signal: AbortSignal;
@@ -41,6 +50,8 @@ export type CommandOutcome = Readonly<{
   systems?: readonly SystemVersion[];
   /** The page of a hunt, relative to the store; absent: there is none. */
   page?: string;
+  /** The other findings of a hunt that has gone on, with directories as above; absent: none. */
+  moreFindings?: readonly SentFinding[];
   tookMs: number;
 }>;
 
@@ -54,6 +65,7 @@ export async function runCommand({
   seed,
   store,
   memory,
+  known = [],
   timeLimitMs,
   signal,
 }: CommandRequest): Promise<CommandOutcome> {
@@ -63,15 +75,19 @@ export async function runCommand({
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(store === undefined ? [] : ['--store', store]),
   ];
-  const result = await resultOfCommand(args, { memory, timeLimitMs, signal });
+  const result = await resultOfCommand(args, { memory, known, timeLimitMs, signal });
   const reproduce = `npx ballotproof ${command}${seed === undefined ? '' : ` --seed ${seed}`}`;
-  const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...detailsOf(result) };
+  const [main, ...more] = result.findings;
+  const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...(main ?? detailsOf(result)) };
+  const inStore = (path: string | null): string | null =>
+    path === null || store === undefined ? path : relative(store, path);
   return {
     ...verdictOfResult(result),
     ...details,
     systems: result.systems,
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
-    directory: directory === null || store === undefined ? directory : relative(store, directory),
+    directory: inStore(directory),
+    ...(more.length > 0 && { moreFindings: more.map((one) => ({ ...one, directory: inStore(one.directory) })) }),
     tookMs: Math.round(performance.now() - startMs),
   };
 }
@@ -79,10 +95,12 @@ export async function runCommand({
 /** Runs a command in a separate process and returns the result that it sent; of several runs, the one that sets the exit status. */
 export async function resultOfCommand(
   args: readonly string[],
-  { memory, timeLimitMs, signal }: Pick<CommandRequest, 'memory' | 'timeLimitMs' | 'signal'>,
-): Promise<CommandResult & Readonly<{ systems: readonly SystemVersion[]; page?: string }>> {
+  { memory, known = [], timeLimitMs, signal }: Pick<CommandRequest, 'memory' | 'known' | 'timeLimitMs' | 'signal'>,
+): Promise<
+  CommandResult & Readonly<{ systems: readonly SystemVersion[]; findings: readonly SentFinding[]; page?: string }>
+> {
   const child = execa(process.execPath, [program, ...args], {
-    env: { [sendsResultsVariable]: '1', [memoryVariable]: memory },
+    env: { [sendsResultsVariable]: '1', [memoryVariable]: memory, [knownVariable]: known.join() },
     stdio: ['ignore', 'ignore', 'pipe'],
     ipc: true,
     serialization: 'json',
@@ -101,9 +119,14 @@ export async function resultOfCommand(
   const ended = await child;
   const messages = ended.ipcOutput as readonly unknown[] as readonly (CommandMessage | QuestionMessage)[];
   const results = messages.filter(
-    (message) => message.kind !== 'system' && message.kind !== 'question' && message.kind !== 'page',
+    (message) =>
+      message.kind !== 'system' &&
+      message.kind !== 'question' &&
+      message.kind !== 'page' &&
+      message.kind !== 'findings',
   );
   const page = messages.find((message) => message.kind === 'page')?.page;
+  const findings = messages.find((message) => message.kind === 'findings')?.findings ?? [];
   const sent = messages.filter((message) => message.kind === 'system');
   const systems = [...new Map(sent.map(({ system }) => [JSON.stringify(system), system])).values()];
   const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));
@@ -111,7 +134,7 @@ export async function resultOfCommand(
   // A process that crashed has sent nothing.
   const lastLine = ended.stderr.trim().split('\n').at(-1);
   const sentence = lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`;
-  return { ...(result ?? { kind: 'error', sentence }), systems, ...(page !== undefined && { page }) };
+  return { ...(result ?? { kind: 'error', sentence }), systems, findings, ...(page !== undefined && { page }) };
 }
 
 function detailsOf(result: CommandResult): Partial<Pick<CommandOutcome, 'fingerprint' | 'directory' | 'reproduce'>> {

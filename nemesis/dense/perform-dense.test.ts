@@ -37,17 +37,18 @@ test('faults overlap, and a later fault of the same node ends the earlier one', 
 });
 
 test('a muted step injects nothing, and keeps its wait, its target and its length', async () => {
-  const schedule = [
-    on('kill', 'n1', { aim: 'cue', cue: cue('sync'), isMuted: true }),
-    on('pause', 'n1', { aim: 'same', atMs: 100, healAfterMs: 100 }),
-    on('kill', 'n2', { atMs: 200, isOpening: true }),
-  ];
-  expect(await perform(schedule, { events: [[250, { kind: 'sync', node: 'n3' }]] })).toEqual([
-    '350 inject pause n3',
-    '450 heal pause n3',
-    '850 inject kill n2',
-    '1350 heal kill n2',
-  ]);
+  const performed = (isMuted: boolean) =>
+    perform(
+      [
+        on('kill', 'n1', { aim: 'cue', cue: cue('sync'), isMuted }),
+        on('pause', 'n2', { aim: 'same', atMs: 100, healAfterMs: 100 }),
+        on('kill', 'n2', { atMs: 200, isOpening: true }),
+      ],
+      { events: [[250, { kind: 'sync', node: 'n3' }]] },
+    );
+  const whole = await performed(false);
+  expect(whole).toEqual(expect.arrayContaining(['250 inject kill n3', '750 heal kill n3', '850 inject kill n2']));
+  expect(await performed(true)).toEqual(whole.filter((line) => !line.endsWith('kill n3')));
 });
 
 test('a schedule ends at its cut, after the faults before it have had their time', async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { textTableRow } from '#foundation';
+import { type Explained, explainedLines } from '../../../harness/report/explained.ts';
 import { BenchUsageError, count, parsed, positive } from '../options.ts';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import { bugNames, buildStore, findGo, noBug, plantBug } from './planted-store.ts';
@@ -16,6 +17,7 @@ const huntReport = z.object({
   verdict: z.enum(['valid', 'invalid', 'unknown']),
   sentence: z.string(),
   runs: z.record(z.string(), z.number()),
+  failures: z.array(z.object({ explanations: z.array(z.custom<Explained>()) })),
 });
 
 /** The result of the hunt for one bug. */
@@ -26,9 +28,10 @@ export type BugHunt = Readonly<{
   /** The number of runs with each verdict. */
   runs: Readonly<Record<string, number>>;
   cpuMs: number;
+  failures?: readonly Readonly<{ explanations: readonly Explained[] }>[];
 }>;
 
-type BugsOptions = Readonly<{ bugs: readonly string[]; seconds: number; seed: number }>;
+type BugsOptions = Readonly<{ bugs: readonly string[]; seconds: number; seed: number; explains: boolean }>;
 
 /** Hunts in the store with each bug, and prints a table. Returns false if the correct store was reported as invalid. */
 export async function benchmarkBugs(args: readonly string[], say: (line: string) => void): Promise<boolean> {
@@ -44,6 +47,7 @@ export async function benchmarkBugs(args: readonly string[], say: (line: string)
     const hunted = await hunt(bug, directory.path, options);
     hunts.push(hunted);
     say(bugLine(hunted));
+    for (const line of hunted.failures?.[0]?.explanations.flatMap(explainedLines) ?? []) say(`      ${line}`);
   }
   const planted = hunts.filter(({ bug }) => bug !== noBug);
   if (planted.length > 0) say(`found ${planted.filter(isInvalid).length} of ${planted.length}`);
@@ -55,7 +59,11 @@ export function parseBugsOptions(args: readonly string[]): BugsOptions {
   const { values, positionals } = parsed({
     args: [...args],
     allowPositionals: true,
-    options: { 'time-limit': { type: 'string', default: '3m' }, seed: { type: 'string', default: '1' } },
+    options: {
+      'time-limit': { type: 'string', default: '3m' },
+      seed: { type: 'string', default: '1' },
+      explain: { type: 'boolean', default: false },
+    },
   });
   const names = bugNames();
   const unknown = positionals.find((name) => name !== noBug && !names.includes(name));
@@ -65,6 +73,7 @@ export function parseBugsOptions(args: readonly string[]): BugsOptions {
     bugs: positionals.length > 0 ? positionals : names,
     seconds: positive('time-limit', values['time-limit']),
     seed: count('seed', values.seed),
+    explains: values.explain,
   };
 }
 
@@ -77,8 +86,8 @@ export function bugLine(hunted: BugHunt): string {
   return `${textTableRow(widths, cells)}  ${verdict.toUpperCase()}: ${sentence.split('\n')[0]}`;
 }
 
-async function hunt(bug: string, directory: string, { seconds, seed }: BugsOptions): Promise<BugHunt> {
-  const options = `--system paxos-kv.yaml --environment sim --workers 1 --seed ${seed} --time-limit ${seconds} --json`;
+async function hunt(bug: string, directory: string, { seconds, seed, explains }: BugsOptions): Promise<BugHunt> {
+  const options = `--system paxos-kv.yaml --environment sim --workers 1 --seed ${seed} --time-limit ${seconds} --json${explains ? '' : ' --no-explain'}`;
   const beforeMs = childrenCpuMs();
   const { exitCode, stdout, stderr } = await execa(process.execPath, [bin, 'hunt', ...options.split(' ')], {
     cwd: directory,

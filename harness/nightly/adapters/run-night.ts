@@ -1,7 +1,9 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { decodedText, durationMs, errorLine } from '#foundation';
+import { explainedLines, readExplained } from '../../report/explained.ts';
+import { runFiles } from '../../run/run-store.ts';
 import { isWorker } from '../../subcommand/ask-owner.ts';
 import { type CommandOutcome, runCommand } from '../../subcommand/run-command.ts';
 import { summarizeNight } from '../classify.ts';
@@ -101,7 +103,19 @@ export function finishNight(
   const { earlier } = files;
   const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
   const shrunk = shrunkCommands(records, store);
-  const found = summarizeNight({ suite, records, earlier, shrunk, startedAt: started.toISOString(), tookMs });
+  const explanationOf = ({ directory }: NightRecord): readonly string[] => {
+    const explained = directory === null ? null : readExplained(runFiles(join(store, directory)));
+    return explained === null ? [] : explainedLines(explained);
+  };
+  const found = summarizeNight({
+    suite,
+    records,
+    earlier,
+    shrunk,
+    explanationOf,
+    startedAt: started.toISOString(),
+    tookMs,
+  });
   const verdict = failures.length === 0 ? found.verdict : 'red';
   const summary: NightSummary = { ...found, verdict, reasons: [...found.reasons, ...failures], shard };
   files.finish(summary);

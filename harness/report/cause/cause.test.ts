@@ -85,7 +85,7 @@ test('a node that does not start again is the cause of an unknown run, and the r
     notHealed: ['n1 was not ready within 60000 ms'],
     final: { wanted: 9, ok: 6, waitedMs: 1 },
   });
-  expect(cause.sentence).toBe('n1 did not start again after a power failure.');
+  expect(cause.sentence).toBe('n1 did not start again.');
   expect(cause.errors).toEqual(['n1 logged last at 4.10 s, in line 1: opening the store']);
   expect(cause.consequences.map(({ row }) => row)).toEqual(['final reads missing']);
 });
@@ -94,14 +94,14 @@ test('a node that has served a client since its last fault is not said to have f
   const story = { faults: [[1, power]], answers: [[2.5, 'n1']], notHealed: ['n1 is not ready'] } as const;
   expect(causeIn({ ...story, notReady: 'n1 was not ready' }).sentence).toMatch(/^not everything was healed/);
   expect(causeIn({ ...story, unexpectedExits: exitAt(2.6, 'panic: x') }).sentence).toBe(
-    'n1 ended by itself (exited with status 2, after a power failure of n1): panic: x',
+    'n1 ended by itself (exited with status 2): panic: x',
   );
 });
 
-test('a crash at a start names the fault before it, and quotes the message of a log in JSON', () => {
+test('a crash at a start is told as that, and quotes the message of a log in JSON', () => {
   const line = JSON.stringify({ level: 'panic', ts: 1, msg: 'bad snapshot', error: 'short file' });
   expect(causeIn({ faults: [[1, power]], unexpectedExits: exitAt(2.2, line) }).sentence).toBe(
-    'n1 did not start again after a power failure, but ended by itself (exited with status 2): bad snapshot: short file',
+    'n1 did not start again, but ended by itself (exited with status 2): bad snapshot: short file',
   );
 });
 
@@ -127,9 +127,7 @@ test('a cluster that takes no write is placed at its last one, with the error th
       isSimulated: true,
     },
   });
-  expect(sentence).toBe(
-    'the cluster took no write for 20 s after all faults had ended (it began during a partition of n1 from the rest): 500: read-only',
-  );
+  expect(sentence).toBe('the cluster took no write for 20 s after all faults had ended: 500: read-only');
 });
 
 test('a quorum that takes no write is quoted with its own error, not with that of a node that is cut off', () => {
@@ -148,7 +146,7 @@ test('a quorum that takes no write is quoted with its own error, not with that o
   expect(sentence).toMatch(/^n2, n3 took no write for 20 s.*: waiting for the primary$/);
 });
 
-test('a violation names the gravest fault of its time, and the rare errors in the logs', () => {
+test('a violation blames no fault, and lists those of its time and the rare errors in the logs', () => {
   const verdict = { kind: 'invalid', evidence: ['x'], anomaly: 'Replicas differ: x.', spanMs: [4000, 8000] } as const;
   const cause = causeIn({
     faults: [
@@ -164,26 +162,51 @@ test('a violation names the gravest fault of its time, and the rare errors in th
     verdicts: [{ checker: 'replica hashes', verdict }],
     final: null,
   });
-  expect(cause.sentence).toBe('Replicas differ: x (after a power failure of n1 and a partition of n1 from the rest).');
+  expect(cause.sentence).toBe('Replicas differ: x.');
+  expect(cause.faults.join('\n')).toMatch(
+    /One run does not show which of these faults matter:\nwindow 2 .*\nwindow 3 [^\n]*$/,
+  );
   expect(cause.errors).toEqual(['n1 logged at 5.50 s, in line 3: ERROR checksum of entry 7 is wrong']);
   expect(cause.consequences).toEqual([]);
 });
 
-test('a violation that does not tell its time names no fault among many', () => {
-  const verdicts = [
-    { checker: 'c', verdict: { kind: 'invalid', evidence: ['x'], anomaly: 'Two leaders: x.' } },
-  ] as const;
-  expect(
-    causeIn({
-      faults: [
-        [1, kill],
-        [4, power],
-        [6, cut],
-      ],
-      verdicts,
-    }).sentence,
-  ).toBe('Two leaders: x.');
-  expect(causeIn({ faults: [[4, power]], verdicts }).sentence).toBe('Two leaders: x (with a power failure of n1).');
+test('the earliest violation comes first, and the others are listed after it', () => {
+  const stale = {
+    kind: 'invalid',
+    code: 'Stale read',
+    evidence: ['x'],
+    anomaly: 'Stale read: x.',
+    spanMs: [1000, 8000],
+  } as const;
+  const anomaly = 'Two leaders: both n2 (at 2.0 s) and n1 (in line 1 of its log) led the term 3.';
+  const leaders = { kind: 'invalid', code: 'Two leaders', evidence: ['y'], anomaly } as const;
+  const { sentence, symptoms } = causeIn({
+    log: [[3, 'leads term 3']],
+    unexpectedExits: exitAt(9, 'panic: gap'),
+    verdicts: [
+      { checker: 'linearizability', verdict: stale },
+      { checker: 'terms', verdict: leaders },
+    ],
+  });
+  expect(sentence).toBe(anomaly);
+  expect(symptoms.map(({ family, check, atMs }) => [family, check, atMs])).toEqual([
+    ['leaders', 'terms', 3000],
+    ['data', 'linearizability', 8000],
+    ['report', 'n1 ended by itself (status); last log line', 9000],
+  ]);
+});
+
+test('crashes are told apart by the words of their error, not by its numbers', () => {
+  const kindOf = (logTail: string) => causeIn({ unexpectedExits: exitAt(2, logTail) }).symptoms[0]?.kind;
+  expect(kindOf('12:00:01 panic: tocommit(7) at 0xc0ffee')).toBe(kindOf('12:00:09 panic: tocommit(81) at 0x1f'));
+  expect(kindOf('{"level":"panic","msg":"no snapshot"}')).not.toBe(kindOf('{"level":"panic","msg":"short log"}'));
+});
+
+test('the message of a server keeps its end, where its reason is', () => {
+  const message = `error: ${'start node: '.repeat(90)}closed segment 7 is past the last snapshot`;
+  expect(causeIn({ unexpectedExits: exitAt(2, message) }).sentence).toMatch(
+    /: error: start .* … .* is past the last snapshot$/,
+  );
 });
 
 test('a wrong record comes before anything that a node has done', () => {
@@ -204,7 +227,7 @@ test('a crash names the function of its stack', () => {
     [2.2, 'main.main()'],
   ] as const;
   const cause = causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') });
-  expect(cause.crashedIn).toBe('example.org/kv/store.(*Disk).reload');
+  expect(cause.symptoms[0]?.kind).toBe('crash panic nil map in example.org/kv/store.(*Disk).reload');
   expect(cause.errors.at(-1)).toBe('The innermost function in the stack of n1 is example.org/kv/store.(*Disk).reload.');
 });
 
@@ -214,5 +237,5 @@ test('an element that never came out may have been lost by any later fault', () 
   const anomaly = 'Lost write: 23 never came out (2 are lost).';
   const verdict = { kind: 'invalid', code: 'Lost write', evidence: ['x'], anomaly, explanations } as const;
   const story = { faults: [[1, power]], answers: [[9, 'n1']], verdicts: [{ checker: 'queue', verdict }] } as const;
-  expect(causeIn(story).sentence).toBe('Lost write: 23 never came out (2 are lost; after a power failure of n1).');
+  expect(causeIn(story).faults.join()).toMatch(/^It happened between 0.50 s and 9.00 s.*window 1 /);
 });

@@ -1,27 +1,28 @@
 import type { Op } from '#checker';
-import { counted } from '#foundation';
+import { failedCheck } from '../../judge/failed-check.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
-import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import type { PageLogs } from '../page/page-logs.ts';
-import { faultContext, faultsAround, mayHaveHit } from './fault-context.ts';
-import { faultPhrase, gravityOf } from './fault-phrase.ts';
+import { faultContext, mayHaveHit } from './fault-context.ts';
 import { loggedMoment, violationMoment } from './moment.ts';
 import { type Course, exitTrouble, silenceTrouble, startTrouble, type Trouble, writeTrouble } from './node-causes.ts';
-import { crashFunction, quoted, serverErrors } from './server-errors.ts';
+import { crashFunction, serverErrors, serverWords } from './server-errors.ts';
+import { type JudgedViolations, type Symptom, violationsOf } from './symptoms.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
 /** Why a run has its verdict, for the first screen of its report. */
 export type Cause = Readonly<{
-  /** Who did what, after which fault. */
+  /** What went wrong first. */
   sentence: string;
+  /** The violations of an invalid run, the earliest first. */
+  symptoms: readonly Symptom[];
   /** The faults at that time, and what the servers said, in sentences. */
   faults: readonly string[];
   errors: readonly string[];
-  /** The function in which the node has crashed; absent: none is known. */
-  crashedIn?: string;
+  /** When it went wrong; absent: the run does not tell. */
+  atMs?: number;
   /** The node that has failed, and when; absent: the cause is no single node, or has no time. */
   failed?: Readonly<{ node: string; atMs: number }>;
   /** The findings that only follow from it. */
@@ -36,8 +37,6 @@ export type CauseSources = Readonly<{
   needed: readonly number[] | null;
 }>;
 
-const sentenceLength = 150;
-const quoteMin = 60;
 /** Doubts about the run itself. They are no consequence of anything that a node has done. */
 const ownRows = [
   'a lost node',
@@ -47,43 +46,28 @@ const ownRows = [
   'recorder lag past its bound',
 ];
 
-/** It only chooses words, and never changes a verdict. Pure. */
-export function causeOf(
-  judgement: Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>,
-  sources: CauseSources,
-): Cause {
+/** It says what happened and what was going on, and blames no fault. It only chooses words, and never changes a verdict. Pure. */
+export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cause {
   const { verdict, findings, facts } = judgement;
   const { ops, logs, needed } = sources;
   const possible = new Set(facts.windows.filter(mayHaveHit).map(({ number }) => number));
   const course = { ops, windows: faultWindows(ops).filter(({ number }) => possible.has(number)) };
   const first = findings.find((finding) => finding.verdict === verdict);
   const isOfNodes = verdict !== 'valid' && !ownRows.includes(first?.row ?? '');
-  const trouble = isOfNodes ? troubleOf(judgement, course, sources) : null;
-  const plain = verdictSentence(judgement);
-  if (trouble === null) return { sentence: plain, faults: [], errors: [], consequences: [] };
-  const { what, detail = null, quote = '', moment, namesFault = false, isLasting = false } = trouble;
-  const fault = namesFault ? null : faultClause(trouble, judgement, { ...course, needed });
+  const signs = verdict === 'invalid' ? signsOf(judgement, course, sources) : [];
+  const trouble = signs[0]?.trouble ?? (isOfNodes ? troubleOf(judgement, course, sources) : null);
+  const symptoms = signs.map(({ symptom }) => symptom);
+  if (trouble === null)
+    return { sentence: verdictSentence(judgement), faults: [], errors: [], consequences: [], symptoms };
+  const { moment, isLasting = false } = trouble;
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
-  const crashedIn = moment && crashFunction(moment, logs);
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
   const isStop = first?.row !== 'a checker objects';
-  const since = isLasting && moment !== null && fault !== null ? `it began ${fault}` : fault;
-  const notes = [detail, since].filter((note) => note !== null).join(', ');
-  const head =
-    notes === ''
-      ? what
-      : what.endsWith(')') && !what.includes('(', what.lastIndexOf(' (') + 2)
-        ? `${what.slice(0, -1)}; ${notes})`
-        : `${what} (${notes})`;
   return {
-    sentence:
-      quote === ''
-        ? head === plain.replace(/\.$/, '')
-          ? plain
-          : `${head}.`
-        : `${head}: ${quoted(quote, Math.max(quoteMin, sentenceLength - head.length))}`,
+    sentence: symptoms[0]?.sentence ?? sentenceOf(trouble, judgement),
+    symptoms,
     faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
-    ...(crashedIn !== null && { crashedIn }),
+    ...(moment !== null && { atMs: moment.toMs }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
     errors: moment === null ? [] : serverErrors(moment, logs),
     consequences: findings.filter(
@@ -96,12 +80,47 @@ export function causeOf(
   };
 }
 
+type Sign = Readonly<{ trouble: Trouble; symptom: Symptom }>;
+
+/** The first violation of each kind. The earliest comes first, if its time and that of the usual first one are known. */
+function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources): readonly Sign[] {
+  const signs = violationsOf(whole).flatMap(({ kind, family, judgement }): readonly Sign[] => {
+    const trouble = troubleOf(judgement, course, sources);
+    if (trouble === null) return [];
+    const { moment } = trouble;
+    const place = moment !== null && family === 'report' ? crashFunction(moment, sources.logs) : null;
+    const symptom = {
+      kind: place === null ? kind : `${kind} in ${place}`,
+      family,
+      sentence: sentenceOf(trouble, judgement),
+      check: failedCheck(judgement),
+      atMs: moment === null ? null : (moment.shownMs ?? moment.toMs),
+    };
+    return [{ trouble, symptom }];
+  });
+  const timeOf = ({ symptom }: Sign): number => symptom.atMs ?? Number.MAX_VALUE;
+  // The audit of a system that reports its protocol has an order of its own.
+  const isByTime = whole.facts.isExitViolation === true && signs[0]?.symptom.atMs !== null;
+  const ordered = isByTime ? signs.toSorted((one, other) => timeOf(one) - timeOf(other)) : signs;
+  // Of two violations of one kind, that of the history says more than that of an oracle.
+  return [...new Set(ordered.map(({ symptom }) => symptom.kind))].flatMap(
+    (kind) => (isOfData(kind, signs) ? signs : ordered).find(({ symptom }) => symptom.kind === kind) ?? [],
+  );
+}
+
+function isOfData(kind: string, signs: readonly Sign[]): boolean {
+  return signs.some(({ symptom }) => symptom.kind === kind && symptom.family === 'data');
+}
+
+function sentenceOf({ what, detail, quote = '' }: Trouble, judgement: JudgedViolations): string {
+  const head = detail === undefined ? what : `${what} (${detail})`;
+  if (quote !== '') return `${head}: ${serverWords(quote)}`;
+  const plain = verdictSentence(judgement);
+  return head === plain.replace(/\.$/, '') ? plain : `${head}.`;
+}
+
 /** Null: nothing went wrong in the system, and the run only proves too little. */
-function troubleOf(
-  judgement: Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>,
-  course: Course,
-  { notReady, logs }: CauseSources,
-): Trouble | null {
+function troubleOf(judgement: JudgedViolations, course: Course, { notReady, logs }: CauseSources): Trouble | null {
   const { verdict, findings, facts, plan } = judgement;
   const { outages, unexpectedExits, isFaultLeft = false } = facts;
   const first = findings.find((finding) => finding.verdict === verdict);
@@ -110,7 +129,7 @@ function troubleOf(
     findings.some((one) => one.verdict === verdict && one.row.startsWith(start));
   const asItIs = {
     what: verdictSentence(judgement).replace(/\.$/, ''),
-    moment: violationMoment(facts, course.ops) ?? loggedMoment(first, logs),
+    moment: violationMoment(facts, course.ops, logs) ?? loggedMoment(first, logs),
   };
   if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
@@ -148,27 +167,4 @@ function troubleOf(
     };
   }
   return verdict === 'invalid' ? asItIs : null;
-}
-
-/** Such as `after a kill of n1 and 2 more faults`. It names the gravest, and of those the latest. Null: it would be a guess. */
-function faultClause(
-  { moment }: Trouble,
-  { facts }: Pick<Judgement, 'facts'>,
-  { windows, needed }: Course & Pick<CauseSources, 'needed'>,
-): string | null {
-  if (facts.windows.length === 0) return needed === null ? null : 'without any fault';
-  const near = moment === null ? (windows.length <= 2 ? windows : []) : faultsAround(moment, facts.windows).around;
-  const numbers = needed !== null && needed.length > 0 ? needed : near.map(({ number }) => number);
-  const faults = windows.flatMap(({ number, fault, endNs }) =>
-    numbers.includes(number) && fault !== null ? [{ fault, endNs }] : [],
-  );
-  const [gravest, second, ...rest] = faults
-    .toSorted((one, other) => gravityOf(one.fault) - gravityOf(other.fault))
-    .toReversed();
-  if (gravest === undefined) return null;
-  const other = second === undefined ? null : faultPhrase(second.fault);
-  const isNamed = rest.length === 0 && other !== faultPhrase(gravest.fault);
-  const more = other === null ? '' : ` and ${isNamed ? other : counted(rest.length + 1, 'more fault')}`;
-  const word = moment === null ? 'with' : gravest.endNs / 1e6 >= moment.toMs ? 'during' : 'after';
-  return `${word} ${faultPhrase(gravest.fault)}${more}`;
 }

@@ -57,7 +57,7 @@ function timeSentences(
   needed: readonly WindowFacts[],
 ): readonly string[] {
   const { fromMs, toMs } = moment;
-  const when = `It ${moment.isLasting === true ? 'began' : 'happened'} ${fromMs === toMs ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`}`;
+  const when = `It ${moment.isLasting === true ? 'began' : 'happened'} ${seconds(fromMs) === seconds(toMs) ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`}`;
   const { around, isBefore } = faultsAround(moment, windows);
   if (isBefore)
     return [`${when}, ${around[0] === undefined ? 'before the first fault' : `after ${windowText(around[0])}`}.`];

@@ -1,62 +1,60 @@
 import type { Fault, WindowFault } from '#interfaces';
-import { describeFault } from '#nemesis';
+import { describeFault, placeText } from '#nemesis';
+
+/** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
+export type NodeWords = (nodes: readonly string[]) => string;
 
 /** A fault as a noun, such as `a power failure of n1`. */
-export function faultPhrase(window: WindowFault): string {
-  if (window.kind === 'quorum') return 'a fault along the quorums';
-  const fault = gravestPart(window);
-  const nodes = 'nodes' in fault ? fault.nodes.join(', ') : '';
-  const noun = nodeNoun(fault);
-  if (noun !== null) return `${noun} of ${nodes}`;
-  if (fault.kind === 'action' || fault.kind === 'own') return `"${fault.name}" on ${nodes}`;
-  if (fault.kind === 'clock') return `a wrong clock on ${Object.keys(fault.skews).join(', ')}`;
-  if (fault.kind === 'link') return `a bad link, with ${fault.variant}`;
-  if (fault.kind === 'connection')
-    return fault.variant === 'reset' ? 'a reset of connections' : 'a delay of connections';
-  if (fault.kind !== 'partition') return describeFault(fault).text;
-  const [smallest = '', ...others] = describeFault(fault).targets.split(' | ');
-  const hasSides = others.length === 1 && !others[0]?.includes(',');
-  return hasSides ? `a partition of ${smallest.replaceAll(' ', ', ')} from the rest` : 'a partition';
-}
-
-/** What happened to the nodes of a fault, without them; null: it has no such noun. */
-export function nodeNoun(fault: Fault): string | null {
-  const ending = 'ending' in fault ? fault.ending : null;
-  return ending === null ? (nouns[fault.kind] ?? null) : ending === 'power' ? 'a power failure' : 'a crash';
+export function faultPhrase(fault: WindowFault, who: NodeWords): string {
+  if (fault.kind === 'quorum') return `the staged fault "quorum ${fault.variant}"`;
+  if (fault.kind === 'overlap') return fault.faults.map((part) => faultPhrase(part, who)).join(' together with ');
+  if ('rules' in fault) return callPhrase(fault, who(fault.nodes));
+  if (fault.kind === 'action' || fault.kind === 'own')
+    return `the action "${fault.name}" on ${who(fault.nodes)}${'other' in fault && fault.other !== undefined ? `, with ${who([fault.other])} as the other node` : ''}`;
+  if (fault.kind === 'clock') return `a wrong clock on ${who(Object.keys(fault.skews))}`;
+  if (fault.kind === 'link') return `bad links (${fault.variant})`;
+  if (fault.kind === 'connection') {
+    const senders = [...new Set(Object.values(fault.links).flat())];
+    const receivers = Object.keys(fault.links).filter((node) => (fault.links[node] ?? []).length > 0);
+    const what = fault.variant === 'reset' ? 'a reset of connections' : 'data that is held back and arrives late';
+    return `${what}, from ${who(senders)} to ${who(receivers)}`;
+  }
+  if (fault.kind === 'partition') return partitionPhrase(fault, who);
+  const noun = nouns[fault.kind];
+  return noun === undefined || !('nodes' in fault) ? describeFault(fault).text : `${noun} of ${who(fault.nodes)}`;
 }
 
 const nouns: Readonly<Partial<Record<Fault['kind'], string>>> = {
   kill: 'a kill',
   stop: 'a clean stop',
   pause: 'a pause',
-  restart: 'restarts',
+  restart: 'quick restarts',
   power: 'a power failure',
-  disk: 'a disk fault',
-  error: 'an injected disk error',
-  delay: 'a slow system call',
-  stall: 'a stall',
+  disk: 'a fault of the disk',
+  stall: 'stalled threads',
   starve: 'a lack of resources',
   upgrade: 'an upgrade',
   'remove-member': 'the removal',
   'replace-member': 'the replacement',
 };
 
-/** Faults that lose data come first, then those that lose memory, and those that only delay come last. */
-const byGravity =
-  'power disk error upgrade replace-member crash kill stop restart remove-member clock quorums action own partition pause connection'
-    .split(' ')
-    .toReversed();
-
-/** The higher, the likelier it is the cause of harm. */
-export function gravityOf(window: WindowFault): number {
-  if (window.kind === 'quorum') return byGravity.length;
-  const fault = gravestPart(window);
-  const ending = 'ending' in fault ? fault.ending : null;
-  return byGravity.indexOf(ending ?? fault.kind);
+function callPhrase({ kind, ending, rules: [rule] }: Extract<Fault, { rules: unknown }>, who: string): string {
+  if (rule === undefined) return `a fault of ${who}`;
+  const where =
+    rule.place === undefined ? `a ${rule.call}` : `${rule.place.kind === 'call' ? 'the ' : ''}${placeText(rule.place)}`;
+  const end = `${ending === 'power' ? 'a power failure' : 'a kill'} of ${who}`;
+  if (kind === 'crash') return `${end} just ${rule.outcome === 'halt-after' ? 'after' : 'before'} ${where}`;
+  const trouble = kind === 'delay' ? `a delay of ${where}` : `the error ${rule.outcome} for ${where}`;
+  return ending === null ? `${trouble} on ${who}` : `${trouble}, followed by ${end}`;
 }
 
-function gravestPart(fault: Exclude<WindowFault, { kind: 'quorum' }>): Fault {
-  return fault.kind === 'overlap'
-    ? fault.faults.reduce((most, part) => (gravityOf(part) > gravityOf(most) ? part : most))
-    : fault;
+function partitionPhrase({ variant, grudge }: Extract<Fault, { kind: 'partition' }>, who: NodeWords): string {
+  const [smallest = '', ...others] = describeFault({ kind: 'partition', variant, grudge }).targets.split(' | ');
+  if (others.length === 1 && !others[0]?.includes(','))
+    return `a partition of ${who(smallest.split(' '))} from the rest`;
+  const deaf = Object.keys(grudge).filter((node) => (grudge[node] ?? []).length > 0);
+  const senders = [...new Set(Object.values(grudge).flat())];
+  return deaf.some((node) => senders.includes(node))
+    ? `a partition between ${who(deaf)} (${variant})`
+    : `a cut of the messages from ${who(senders)} to ${who(deaf)}`;
 }

@@ -1,14 +1,12 @@
 /** The causes in which a node or the whole cluster stops working. */
 import type { Op } from '#checker';
-import type { Fault } from '#interfaces';
 import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
 import { firstError } from '../../judge/first-error-line.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
-import { gravityOf, nodeNoun } from './fault-phrase.ts';
 import { type Moment, momentAt } from './moment.ts';
 import { gistOfLine } from './server-errors.ts';
 
-/** `what` happened, with a `detail`, and the server said `quote`. `namesFault`: `what` has the fault, so none is added. `isLasting`: the moment is its start. */
+/** `what` happened, with a `detail`, and the server said `quote`. `isLasting`: the moment is its start. */
 export type Trouble = Readonly<{
   what: string;
   detail?: string;
@@ -16,7 +14,6 @@ export type Trouble = Readonly<{
   row?: string;
   quote?: string | undefined;
   moment: Moment | null;
-  namesFault?: boolean;
   isLasting?: boolean;
 }>;
 
@@ -46,27 +43,26 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
   const quote = gistOfLine(firstError(lines) ?? lines.at(-1) ?? '');
   const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
   if (startsAfter !== undefined)
-    return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment, namesFault: true };
+    return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment };
   const ends = endsSinceService(node, course, atNs ?? Number.POSITIVE_INFINITY);
-  const sinceMs = ((atNs ?? Number.POSITIVE_INFINITY) - Math.max(...ends.map(({ window }) => window.endNs))) / 1e6;
-  const gravest = gravestEnd(ends);
-  if (gravest === undefined || !(sinceMs >= 0 && sinceMs < restartMs))
+  const sinceMs = ((atNs ?? Number.POSITIVE_INFINITY) - Math.max(...ends.map(({ endNs }) => endNs))) / 1e6;
+  const [first] = ends;
+  if (first === undefined || !(sinceMs >= 0 && sinceMs < restartMs))
     return { what: `${node} ended by itself`, detail: status, quote, moment };
-  const after = `after ${nodeNoun(gravest.fault)}`;
   const what =
     sinceMs < 1000
-      ? `${node} did not start again ${after}, but ended by itself (${status})`
-      : `${node} ended by itself (${status}) ${Math.round(sinceMs / 1000)} s into its restart ${after}`;
-  return { what, quote, moment: moment && { ...moment, fromMs: gravest.window.startNs / 1e6 }, namesFault: true };
+      ? `${node} did not start again, but ended by itself (${status})`
+      : `${node} ended by itself (${status}) ${Math.round(sinceMs / 1000)} s into a restart`;
+  return { what, quote, moment: moment && { ...moment, fromMs: first.startNs / 1e6 } };
 }
 
 /** A node that is not ready at the end; null: it has served a client since the last fault that ended it. */
 export function startTrouble(node: string, course: Course): Trouble | null {
-  const gravest = gravestEnd(endsSinceService(node, course, Number.POSITIVE_INFINITY));
-  if (gravest === undefined) return null;
-  const { startNs, endNs } = gravest.window;
-  const moment = { fromMs: startNs / 1e6, toMs: endNs / 1e6, operations: [], node };
-  return { what: `${node} did not start again after ${nodeNoun(gravest.fault)}`, moment, namesFault: true };
+  const ends = endsSinceService(node, course, Number.POSITIVE_INFINITY);
+  const [first] = ends;
+  if (first === undefined) return null;
+  const toMs = Math.max(...ends.map(({ endNs }) => endNs)) / 1e6;
+  return { what: `${node} did not start again`, moment: { fromMs: first.startNs / 1e6, toMs, operations: [], node } };
 }
 
 /** A node that runs, and serves no client. */
@@ -105,26 +101,20 @@ function turn(success: Op, later: readonly Op[]): Moment {
 }
 
 type Outage = NonNullable<RunFacts['outages']>['silentNodes'][number];
-type End = Readonly<{ window: FaultWindow; fault: Fault }>;
 
 /** The faults that have ended a node since it last served a client. */
-function endsSinceService(node: string, { ops, windows }: Course, untilNs: number): readonly End[] {
+function endsSinceService(node: string, { ops, windows }: Course, untilNs: number): readonly FaultWindow[] {
   const servedNs = ops.findLast((op) => op.timeNs <= untilNs && isServedBy(op, node))?.timeNs ?? 0;
   return windows
     .filter(({ injectedNs, endNs }) => endNs >= servedNs && injectedNs <= untilNs)
-    .flatMap((window) =>
-      partsOfWindow(window).flatMap((fault) =>
-        'nodes' in fault &&
-        fault.nodes.includes(node) &&
-        (endingKinds.includes(fault.kind) || ('ending' in fault && fault.ending !== null))
-          ? [{ window, fault }]
-          : [],
+    .filter((window) =>
+      partsOfWindow(window).some(
+        (fault) =>
+          'nodes' in fault &&
+          fault.nodes.includes(node) &&
+          (endingKinds.includes(fault.kind) || ('ending' in fault && fault.ending !== null)),
       ),
     );
-}
-
-function gravestEnd(ends: readonly End[]): End | undefined {
-  return ends.toSorted((one, other) => gravityOf(other.fault) - gravityOf(one.fault))[0];
 }
 
 function isServedBy({ type, node: home, answeredBy = home }: Op, node: string): boolean {

@@ -12,6 +12,7 @@ const isLowLevel = /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DE
 const isForeignFrame = /^(runtime|sync|atomic|reflect|bytes|strings|slices|maps|java|jdk|sun)\.|log|zap|panic/i;
 const linesMax = 3;
 const quoteMax = 160;
+const messageMax = 600;
 /** A cause may be logged a little before its effect, and the report of an error after it. */
 const marginMs = { before: 2000, after: 1000 } as const;
 
@@ -21,7 +22,7 @@ export function serverErrors(moment: Moment, logs: PageLogs | null): readonly st
     error === null || type === 'ok'
       ? []
       : [
-          `${f}${input === null ? '' : ` ${quoted(JSON.stringify(input), 40)}`}${answeredBy === null ? '' : ` on ${answeredBy}`} ended with: ${quoted(error, quoteMax)}`,
+          `${f}${input === null ? '' : ` ${quoted(JSON.stringify(input), 40)}`}${answeredBy === null ? '' : ` on ${answeredBy}`} ended with: ${serverWords(error)}`,
         ],
   );
   const crashedIn = crashFunction(moment, logs);
@@ -48,7 +49,7 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
     .toSorted(([one], [other]) => (one ?? 0) - (other ?? 0))
     .map(([atMs, place, line, text]) => {
       const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
-      return `${nodes[place]} logged${near.length === 0 ? ' last' : ''}${when}, in line ${line}: ${quoted(gistOfLine(text), quoteMax)}`;
+      return `${nodes[place]} logged${near.length === 0 ? ' last' : ''}${when}, in line ${line}: ${serverWords(gistOfLine(text))}`;
     });
 }
 
@@ -74,6 +75,12 @@ export function gistOfLine(line: string): string {
   return line
     .replace(/^(?:ts=|time="?|\[)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[\d.,]*(?:Z|[+-]\d\d:?\d\d)?["\]]?\s*/, '')
     .trim();
+}
+
+/** A message of a server, in one line. Its reason is often at its end, so only the middle of a very long one is left out. */
+export function serverWords(text: string): string {
+  const line = text.replaceAll(/\s+/g, ' ').trim();
+  return line.length <= messageMax ? line : `${line.slice(0, messageMax / 2)} … ${line.slice(-messageMax / 2)}`;
 }
 
 /** One line of at most `lengthMax` characters. */

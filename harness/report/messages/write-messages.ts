@@ -11,29 +11,40 @@ import { readCapture } from './read-capture.ts';
 import { type Row, timelineOf } from './timeline.ts';
 import { withFields } from './with-fields.ts';
 
-/** `aroundMs`: the time at which the page opens (default: that of the violation). */
+/** `aroundMs`: the time at which the page opens (default: that of the violation). `causeMs`: when the run went wrong. */
 type Parts = Readonly<{
   ops: readonly Op[];
   blamed: ReadonlySet<number>;
   logs: PageLogs | null;
   aroundMs?: number | undefined;
+  causeMs?: number | undefined;
 }>;
 
 /** Writes `messages.txt` and `packets.pcapng`, and returns what the page shows. Null: the run has no capture. @throws OperatingError */
 export async function writeMessages(
   { messages: files }: RunFiles,
-  { ops, blamed, logs, aroundMs }: Parts,
+  { ops, blamed, logs, aroundMs, causeMs }: Parts,
 ): Promise<PageMessages | null> {
   if (!existsSync(files.capture)) return null;
   const capture = await readCapture(files.capture);
   const operations = pairOps(ops);
-  const timeline = timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+  const timeline = withViolation(
+    timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs }),
+    causeMs,
+  );
   const focusMs = aroundMs ?? timeline.findLast(({ isBlamed }) => isBlamed)?.atMs ?? logs?.openAtMs ?? 0;
   const rows = withFields(timeline, focusMs);
   await pipeline(pcapngBlocks(capture), createWriteStream(files.packets));
   await pipeline(timelineLines(rows), createWriteStream(files.text));
   const lanes = capture.hosts.slice(0, -1).map(({ name }) => name);
   return pageMessages(rows, lanes, focusMs);
+}
+
+/** A violation that no operation shows, such as two leaders or a stuck cluster, gets a row of its own. */
+function withViolation(rows: readonly Row[], atMs: number | undefined): readonly Row[] {
+  if (atMs === undefined || rows.some(({ isBlamed }) => isBlamed)) return rows;
+  const row: Row = { atMs, kind: 'fault', lane: null, text: 'The run goes wrong here.', isBlamed: true };
+  return rows.toSpliced(rows.findLastIndex((other) => other.atMs <= atMs) + 1, 0, row);
 }
 
 /** The lines of `messages.txt`. Those of the violation begin with `!`. */

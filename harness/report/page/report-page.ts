@@ -19,9 +19,11 @@ import type { Cause } from '../cause/cause.ts';
 import { coverageTable } from '../coverage-rows.ts';
 import { messagesSection } from '../messages/messages-section.ts';
 import type { PageMessages } from '../messages/page-messages.ts';
+import type { Twins } from '../messages/twins.ts';
 import { operationRows } from '../operation-rows.ts';
 import { findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
+import { twinsSection } from './explained-section.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
@@ -39,6 +41,9 @@ export type ReportPageParts = Readonly<{
   reproduce: string;
   /** The explanation of an invalid history; null if the history is valid or undecided. */
   explanation: ExplanationForms | null;
+  /** What experiments have shown, and the twins that they compared. Null or absent: there are none. */
+  explained?: Markup | null;
+  twins?: Twins | null;
   /** How the violation happened inside the system; null: there is none, or the system draws nothing. */
   drawing: SystemDrawing | null;
 }>;
@@ -50,20 +55,30 @@ const operationHeads = ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Mo
 /** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
 export function reportPage(parts: ReportPageParts): string {
   const { judgement, data, logs, messages = null, cause, reproduce, explanation, drawing } = parts;
+  const { explained = null, twins = null } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
-  const style = messages === null ? styleOf('run') : styleOf('run', 'run-messages');
-  const inShort = [...(verdict === 'invalid' ? violationContext(facts) : []), ...cause.faults];
+  const style = styleOf(
+    'run',
+    ...(messages === null ? [] : ['run-messages' as const]),
+    ...(explained === null ? [] : ['explained' as const]),
+  );
+  const inShort = [
+    ...(verdict === 'invalid' ? violationContext(facts) : []),
+    ...(explained === null ? cause.faults : []),
+  ];
   return htmlPage({ title, style }, [
     markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${cause.sentence}</h1>
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
+    explained !== null && [markup`<h2>What the experiments show</h2>`, explained],
     inShort.length > 0 && foldedSection('In short', inShort, inShortShown),
     cause.errors.length > 0 && listSection('The servers said', cause.errors),
     logs !== null && markup`<p><a href="#logs">Logs of the nodes</a></p>`,
     logs !== null && logs.crashes.length > 0 && foldedSection('Nodes that ended by themselves', logs.crashes),
     explanation !== null && violationSection(explanation),
+    twins !== null && twinsSection(twins),
     messages !== null && messagesSection(messages),
     findingSections(judgement, cause),
     systemTable(facts.system.violation),

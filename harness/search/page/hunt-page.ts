@@ -1,5 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanText, styleOf } from '#foundation';
+import { explainedList } from '../../report/page/explained-section.ts';
 import { pageLink } from '../../report/store-index.ts';
 import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
 import { doubtLines, reachedLine, runsLine } from '../hunt-text.ts';
@@ -21,13 +22,13 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
   const isOpen = running !== null && failures.length === 0;
   const word = isOpen ? 'RUNNING' : verdict.toUpperCase();
   const doubts = doubtLines(hunt);
-  return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt') }, [
+  return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt', 'explained') }, [
     markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${isOpen ? 'No violation so far.' : sentence}</h1>
 <p class="faint">Hunt of ${title}. ${runsLine(hunt)} <a href="../../index.html">All hunts and runs</a></p></header>`,
     running !== null && runningNote(running),
     failures.length > 0 && [
       markup`<h2>${counted(failures.length, 'finding')}</h2>`,
-      failures.map((failure) => findingSection(failure, link(failure))),
+      failures.map((failure) => findingSection(failure, link(failure), linkTo)),
     ],
     unknown.length > 0 && [
       markup`<h2>Runs that ended unknown</h2>`,
@@ -48,9 +49,15 @@ ${timeline.length > 1 && markup`<p class="faint">What the runs have reached over
   ]);
 }
 
-function findingSection(failure: ReportedFailure, link: Content): Markup {
-  const { sentence, count, shrink, replay } = failure;
+function findingSection(
+  failure: ReportedFailure,
+  link: Content,
+  linkTo: (run: string, text: string) => Content,
+): Markup {
+  const { sentence, count, shrink, replay, explanations, alsoSeen } = failure;
   return markup`<section class="finding"><p><b>${sentence}</b></p>
+${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
+${alsoSeen.map((other) => markup`<p>Also seen as: ${other}</p>`)}
 <p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
 ${command('Next, make it small:', shrink)}
 <details><summary>Repeat it</summary>${command('From its files:', replay)}${seededCommands(failure)}</details></section>`;

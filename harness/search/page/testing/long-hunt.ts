@@ -38,7 +38,7 @@ export function longHunt(runs: number, text: string): WatchedHunt {
     untried: { faults: [], workloads: [text] },
     idleFaults: [],
     unproved: [{ subject: `check:${text}`, why: text }],
-    failures: Array.from({ length: 20 }, () => ({ ...run, ...commands, count: 2 })),
+    failures: Array.from({ length: 20 }, () => ({ ...run, ...commands, count: 2, explanations: [], alsoSeen: [text] })),
     unknown: [{ ...run, ...commands, count: 2 }],
     memory: {
       earlierRuns: 0,

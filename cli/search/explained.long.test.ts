@@ -1,0 +1,62 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { HuntedSystem } from '#harness/search';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+const source = join(import.meta.dirname, '../testing/compacting-store.c');
+const faults = '--when function=save_values --nemesis crash+power --nemesis-interval 0.1 --rate 40 --concurrency 2';
+
+/** A store that empties its journal before it has saved the values again. */
+function inNewFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-explained-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  execFileSync('cc', ['-O2', '-g', '-o', join(folder, 'kv'), source]);
+  const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
+  writeFileSync(join(folder, 'kv.yaml'), `nodes: 1\nprocess: exec ./kv {port} {data}\n${clients}\n`);
+  const hunt = `hunt --system ${join(folder, 'kv.yaml')} --environment sim ${faults}`;
+  const call = (words: string) => startBallotproof(...words.split(' '), '--store', join(folder, 'store')).ended;
+  return { folder, call, hunt };
+}
+
+describe.skipIf(isSupervisorAbsent)('a simulated finding', { timeout: 300_000 }, () => {
+  test('is explained by runs that are stored, repeat, and are the same up to the trigger', async () => {
+    const { folder, call, hunt } = inNewFolder();
+    const { failures }: HuntedSystem = JSON.parse((await call(`${hunt} --seed 1 --workers 2 --json`)).stdout);
+    const [explained] = failures[0]?.explanations ?? [];
+    const { failingTwin, passingTwin, result } = explained?.directories ?? {};
+    expect(explained?.trigger?.text).toMatch(/^a kill of n1 .*save_values/);
+    expect(explained?.notNeeded).toContain('the loss of unsynced data');
+    expect(explained?.enough?.steps).toHaveLength(1);
+    expect(explained?.enough?.failedSeeds.length).toBeGreaterThan(0);
+
+    const before = (directory: unknown): readonly string[] =>
+      readFileSync(`${directory}/history.jsonl`, 'utf8')
+        .split('\n')
+        .filter((line) => line !== '' && !line.includes('"nemesis"'))
+        .filter((line) => JSON.parse(line).timeNs < ((explained?.trigger?.atMs ?? 0) - 1) * 1e6);
+    expect(before(failures[0]?.directory).length).toBeGreaterThan(20);
+    for (const twin of [failingTwin, passingTwin]) expect(before(twin)).toEqual(before(failures[0]?.directory));
+    expect((await call(`replay ${result}`)).stdout).toMatch(/^INVALID: the same run/);
+    expect((await call(`replay ${passingTwin}`)).stdout).toMatch(/^(VALID|UNKNOWN): the same run/);
+    expect(readFileSync(`${failingTwin}/report.html`, 'utf8')).toContain('The failing run beside its passing twin');
+
+    const archive = join(folder, 'bug.tar.gz');
+    await startBallotproof('export', `${failures[0]?.directory}`, '--out', archive).ended;
+    expect(execFileSync('tar', ['-xOf', archive, 'bug/README.md'], { encoding: 'utf8' })).toContain(
+      '## What experiments show',
+    );
+  });
+
+  test('is avoided by a hunt that goes on, and listed once', async () => {
+    const { call, hunt } = inNewFolder();
+    const { stdout, stderr } = await call(`${hunt} --seed 1 --seeds 8 --workers 1 --continue --json`);
+    const { failures, avoided, runs }: HuntedSystem = JSON.parse(stdout);
+    expect([failures.length, avoided]).toEqual([1, [failures[0]?.sentence]]);
+    expect(stderr).toContain('most further runs avoid this trigger');
+    expect(runs.valid).toBeGreaterThan(runs.invalid);
+  });
+});

@@ -1,0 +1,35 @@
+import { fileHash } from '#foundation';
+import { lastAtMost } from '#simulator';
+import type { CoverageOption } from '../plan/tested-system.ts';
+import type { Blocks } from './blocks.ts';
+import { cachedBlocks } from './cached-blocks.ts';
+import { interpreters } from './coverage.ts';
+
+/** Finds the source lines of addresses in the programs of a run. It uses the lists of the coverage, and sets no breakpoint. */
+export class SourceLines {
+  readonly #byName = new Map<string, Promise<Blocks | null>>();
+  readonly #listed = new Map<string, Blocks | null>();
+
+  /** Give this to a simulation, because a program can be read only while it runs. */
+  readonly option: CoverageOption = async ({ name, path }, abandon) => {
+    const list = async (): Promise<Blocks | null> => {
+      const hash = await fileHash(path);
+      return hash === null ? null : cachedBlocks(path, hash, abandon);
+    };
+    const listing =
+      this.#byName.get(name) ?? (interpreters.test(name) ? Promise.resolve(null) : list().catch(() => null));
+    this.#byName.set(name, listing);
+    this.#listed.set(name, await listing);
+    return { id: name, addresses: new Int32Array() };
+  };
+
+  /** `address` is counted from the entry point. Null: the program has no lines. */
+  at(program: string, address: number): Readonly<{ file: string; line: number }> | null {
+    const blocks = this.#listed.get(program);
+    if (blocks?.unit !== 'line') return null;
+    const block = blocks.blockAt[lastAtMost(blocks.addresses, address)] ?? -1;
+    const file = blocks.files.find(({ first, end }) => first <= block && block < end);
+    const line = blocks.lines[block];
+    return file === undefined || line === undefined ? null : { file: file.path, line };
+  }
+}

@@ -1,0 +1,133 @@
+import { relative, resolve } from 'node:path';
+import { counted, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
+
+/**
+ * What experiments have shown about one violation of a simulated run. It is the content of `explanation.json`, in the run itself and in
+ * the runs that it names. Each claim rests on a run, and what no run has shown is null.
+ */
+export type Explained = Readonly<{
+  version: 1;
+  /** The `kind` of the symptom that was explained. */
+  kind: string;
+  /** Whether it also fails with all faults muted. */
+  needsNoFault: boolean;
+  trigger: Trigger | null;
+  enough: Enough | null;
+  /** The number of runs in a fresh cluster, if none of them failed; otherwise null. */
+  freshRunsInVain: number | null;
+  /** In words. */
+  notNeeded: readonly string[];
+  /** Why it is incomplete, as a sentence; null: every question was asked. */
+  gap: string | null;
+  runs: number;
+  /** The directories of the runs that show it. In the file they are relative to its own. */
+  directories: Readonly<{
+    /** The original up to the trigger, with its messages and the comparison of the twins. */
+    failingTwin: string | null;
+    passingTwin: string | null;
+    /** The shortest run that fails. */
+    result: string | null;
+  }>;
+}>;
+
+/** The last step that a failure needs. `twins`: how runs ended that are the same until that step, and differ in it, as sentences. */
+export type Trigger = Readonly<{
+  window: number;
+  text: string;
+  atMs: number;
+  twins: readonly string[];
+  /** The step is one of the run in a fresh cluster, because the last step of the explained run has only shifted the timing. */
+  isOfShortRun?: true;
+}>;
+
+/** Steps that bring the failure about in a fresh cluster, if they are done `rounds` times in a row. The `seeds` played no part in choosing them. */
+export type Enough = Readonly<{
+  steps: readonly string[];
+  rounds: number;
+  seeds: readonly number[];
+  failedSeeds: readonly number[];
+}>;
+
+/** A label, such as `Trigger`, and its sentences. */
+export type ExplainedPart = Readonly<{ label: string; lines: readonly string[] }>;
+
+export function explainedParts(explained: Explained): readonly ExplainedPart[] {
+  const { needsNoFault, trigger, enough, freshRunsInVain, notNeeded, gap } = explained;
+  const part = (label: string, ...lines: readonly string[]): ExplainedPart => ({ label, lines });
+  return [
+    ...(needsNoFault ? [part('Trigger', 'It needs no fault: a run without any fails in the same way.')] : []),
+    ...(trigger === null
+      ? []
+      : [
+          part(
+            'Trigger',
+            `${trigger.text}, at ${(trigger.atMs / 1000).toFixed(2)} s${trigger.isOfShortRun ? ' of the short run' : ''}.`,
+            ...trigger.twins,
+          ),
+        ]),
+    ...(enough === null ? [] : [part('Enough', `${enough.steps.join('; then ')}.`, rateSentence(enough))]),
+    ...(freshRunsInVain === null
+      ? []
+      : [
+          part(
+            'Enough',
+            `The last steps alone did not fail in a fresh cluster (${counted(freshRunsInVain, 'run')}), so the failure needs state from earlier in the run, or rare timing.`,
+          ),
+        ]),
+    ...(notNeeded.length === 0 ? [] : [part('Not needed', `${notNeeded.join(', and ')}.`)]),
+    ...(gap === null ? [] : [part('Not known', gap)]),
+  ];
+}
+
+function rateSentence({ rounds, seeds, failedSeeds }: Enough): string {
+  const how = `In a fresh cluster${rounds === 1 ? '' : `, done up to ${rounds} times in a row`}`;
+  if (seeds.length === 0) return `${how}, that failed once. There was no time to measure how often it does.`;
+  if (failedSeeds.length === 0)
+    return `${how}, that failed once, but in none of ${counted(seeds.length, 'further run')}.`;
+  return `${how}, that fails ${failedSeeds.length} of ${counted(seeds.length, 'run')}.`;
+}
+
+/** The explanation for a terminal, with the labels in a column. */
+export function explainedLines(explained: Explained): readonly string[] {
+  return explainedParts(explained).flatMap(labelled);
+}
+
+/** Where to look next. */
+export function runLines({ enough, directories: { failingTwin, result } }: Explained): readonly string[] {
+  return [
+    ...(failingTwin === null ? [] : labelled({ label: 'Look at', lines: [runFiles(failingTwin).report.html] })),
+    ...(enough === null || result === null ? [] : labelled({ label: 'Short run', lines: [result] })),
+  ];
+}
+
+export function labelled({ label, lines }: ExplainedPart): readonly string[] {
+  return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd('Not needed: '.length)}${line}`);
+}
+
+export function writeExplained({ directory, explanation }: RunFiles, explained: Explained): void {
+  writeJson(
+    explanation,
+    withDirectories(explained, (other) => relative(directory, other) || '.'),
+  );
+}
+
+/** Null: the run has no explanation that this version can read. */
+export function readExplained({ directory, explanation }: RunFiles): Explained | null {
+  const stored = jsonOrNull(fileTextOrNull(explanation) ?? '');
+  if (!isObject(stored) || stored['version'] !== 1 || !isObject(stored['directories'])) return null;
+  return orElse(() => {
+    const explained = withDirectories(stored as Explained, (other) => resolve(directory, other));
+    explainedParts(explained); // it throws if a field is damaged
+    return explained;
+  }, null);
+}
+
+export function withDirectories(explained: Explained, pathOf: (directory: string) => string | null): Explained {
+  const moved = (directory: string | null): string | null => (directory === null ? null : pathOf(directory));
+  const { failingTwin, passingTwin, result } = explained.directories;
+  return {
+    ...explained,
+    directories: { failingTwin: moved(failingTwin), passingTwin: moved(passingTwin), result: moved(result) },
+  };
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { Row } from './timeline.ts';
+import { twinsOf } from './twins.ts';
+
+const log = (atMs: number, text: string): Row => ({ atMs, kind: 'log', lane: 'n1', text });
+const message = (atMs: number): Row => ({ atMs, kind: 'message', lane: 'n1', to: 'n2', text: 'append' });
+const compared = (failing: readonly Row[], passing: readonly Row[], signMs: number) =>
+  twinsOf({ failing, passing }, { difference: '', signMs, nodes: ['n1', 'n2'] });
+
+test('twins part where a node first differs, and only lines of a kind that the other lacks stand out', () => {
+  const fault: Row = { atMs: 2, kind: 'fault', lane: null, text: 'kill n2' };
+  const twins = compared(
+    [log(1, 'started'), fault, message(3), log(5, 'term 7'), log(6, 'log is cut')],
+    [log(1, 'started'), message(3), log(4, 'term 8')],
+    10,
+  );
+  expect([twins.partedMs, twins.shared.map(({ text }) => text)]).toEqual([4, ['started', 'kill n2', 'append']]);
+  expect(twins.failing.map(({ text, isOwn }) => [text, isOwn])).toEqual([
+    ['term 7', undefined],
+    ['log is cut', true],
+  ]);
+});
+
+test('a long way to the violation keeps its log lines, and counts what is left out', () => {
+  const busy = Array.from({ length: 1000 }, (_, at) => (at === 500 ? log(at, 'log is cut') : message(at)));
+  const { failing } = compared(busy, [], 1000);
+  expect(failing.length).toBeLessThan(200);
+  expect(failing.find(({ kind }) => kind === 'log')).toMatchObject({ text: 'log is cut', skipped: 420 });
+  expect(failing.reduce((sum, { skipped = 0 }) => sum + skipped + 1, 0)).toBe(1000);
+});

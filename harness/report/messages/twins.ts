@@ -1,0 +1,88 @@
+/** Twins are two runs that are the same up to one step. One fails and the other passes, so the cause is in what they do differently. */
+import { maskedText } from '#foundation';
+import type { Row } from './timeline.ts';
+import { withFields } from './with-fields.ts';
+
+/** `isOwn`: the other twin has no log line or call like it. `skipped`: the number of rows before it that are left out. */
+export type TwinRow = Pick<Row, 'atMs' | 'kind' | 'lane' | 'to' | 'text' | 'fate' | 'isBlamed'> &
+  Readonly<{ isOwn?: true; skipped?: number }>;
+
+/** The content of `twins.json`. `difference`: what the passing twin does in place of the trigger, in words. */
+export type Twins = Readonly<{
+  version: 1;
+  difference: string;
+  partedMs: number;
+  shared: readonly TwinRow[];
+  failing: readonly TwinRow[];
+  passing: readonly TwinRow[];
+}>;
+
+/** A node may go wrong a little before the twins part, so the comparison begins earlier. */
+const rowCounts = { shared: 40, afterParting: 80, beforeSign: 50, between: 150 } as const;
+
+/** `signMs`: the time at which the failing twin shows its violation. Pure. */
+export function twinsOf(
+  timelines: Readonly<Record<'failing' | 'passing', readonly Row[]>>,
+  { difference, signMs, nodes }: Readonly<{ difference: string; signMs: number; nodes: readonly string[] }>,
+): Twins {
+  const { failing, passing } = timelines;
+  const partedMs = Math.min(signMs, partingMs(failing, passing));
+  const isShown = ({ kind }: Row): boolean => kind !== 'heartbeat' && kind !== 'routine';
+  const kindOf = ({ kind, text }: Row): string | null =>
+    kind === 'log' || kind === 'disk' ? maskedText(kind === 'disk' ? text.replace(/: .*/s, '') : text, nodes) : null;
+  const side = (own: readonly Row[], other: readonly Row[]): readonly TwinRow[] => {
+    const known = new Set(other.filter(({ atMs }) => atMs >= partedMs).map(kindOf));
+    const isOwn = (row: Row): boolean => kindOf(row) !== null && !known.has(kindOf(row));
+    // The report of a crash may follow its first sign.
+    const rows = own.filter((row) => isShown(row) && row.atMs >= partedMs && row.atMs <= signMs + 1);
+    const isTelling = (row: Row): boolean =>
+      row.kind === 'log' || row.kind === 'fault' || row.isBlamed === true || isOwn(row);
+    const middle = rows.slice(rowCounts.afterParting, -rowCounts.beforeSign).filter(isTelling);
+    const kept = new Set([
+      ...rows.slice(0, rowCounts.afterParting),
+      ...middle.toSorted((one, next) => Number(isOwn(next)) - Number(isOwn(one))).slice(0, rowCounts.between),
+      ...rows.slice(-rowCounts.beforeSign),
+    ]);
+    const places = rows.flatMap((row, place) => (kept.has(row) ? place : []));
+    return withFields(
+      rows.filter((row) => kept.has(row)),
+      partedMs,
+    ).map((row, at) => {
+      const skipped = (places[at] ?? 0) - (places[at - 1] ?? -1) - 1;
+      return { ...plain(row), ...(isOwn(row) && { isOwn: true }), ...(skipped > 0 && { skipped }) };
+    });
+  };
+  const before = failing.filter((row) => isShown(row) && row.atMs < partedMs).slice(-rowCounts.shared);
+  return {
+    version: 1,
+    difference,
+    partedMs,
+    shared: withFields(before, partedMs).map(plain),
+    failing: side(failing, passing),
+    passing: side(passing, failing),
+  };
+}
+
+/** The time of the first thing that the nodes or the clients do differently. The words about the faults differ anyway. */
+export function partingMs(one: readonly Row[], other: readonly Row[]): number {
+  const [own = [], others = []] = [one, other].map((rows) =>
+    rows.filter(({ kind, lane }) => kind !== 'fault' || lane !== null),
+  );
+  const isSame = (row: Row, twin: Row | undefined): boolean =>
+    row.atMs === twin?.atMs && row.lane === twin.lane && row.text === twin.text;
+  const place = own.findIndex((row, at) => !isSame(row, others[at]));
+  const at = place < 0 ? own.length : place;
+  return Math.min(own[at]?.atMs ?? Number.POSITIVE_INFINITY, others[at]?.atMs ?? Number.POSITIVE_INFINITY);
+}
+
+function plain({ atMs, kind, lane, to, text, fate, isBlamed }: Row): TwinRow {
+  return {
+    atMs,
+    kind,
+    lane,
+    text,
+    ...(to !== undefined && { to }),
+    ...(fate !== undefined && { fate }),
+    ...(isBlamed && { isBlamed }),
+  };
+}

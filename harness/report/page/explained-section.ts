@@ -1,0 +1,42 @@
+import { type Content, counted, type Markup, markup } from '#foundation';
+import { type Explained, explainedParts } from '../explained.ts';
+import type { TwinRow, Twins } from '../messages/twins.ts';
+
+/** `linkTo` makes a link to the page of a run, or nothing if that is this page or is gone. */
+export function explainedList(explained: Explained, linkTo: (directory: string, text: string) => Content): Markup {
+  const { failingTwin, passingTwin, result } = explained.directories;
+  const named = [
+    [
+      failingTwin,
+      passingTwin === null ? 'The failing run, with its messages' : 'The failing run beside its passing twin',
+    ],
+    [passingTwin, 'The passing twin'],
+    [result === failingTwin ? null : result, 'The short run in a fresh cluster'],
+  ] as const;
+  const links = named.flatMap(([directory, text]) => {
+    const link = directory === null ? null : linkTo(directory, text);
+    return link === null ? [] : [markup`<dd>${link}</dd>`];
+  });
+  const parts = explainedParts(explained).map(
+    ({ label, lines }) => markup`<dt>${label}</dt>${lines.map((line) => markup`<dd>${line}</dd>`)}`,
+  );
+  return markup`<dl class="explained">${parts}${links.length > 0 && markup`<dt>Runs</dt>${links}`}</dl>`;
+}
+
+export function twinsSection({ difference, partedMs, shared, failing, passing }: Twins): Markup {
+  const column = (heading: string, rows: readonly TwinRow[]): Markup =>
+    markup`<div><h3>${heading}</h3><table><tbody>${rows.map(twinRow)}</tbody></table></div>`;
+  return markup`<h2 id="twins">The failing run beside its passing twin</h2>
+<p>Both runs are the same until ${seconds(partedMs)} s, and then differ only in the trigger. ${difference} Bold rows are log lines and calls to the disk of a kind that only one twin has from then on.</p>
+<div class="twins"><div class="shared">${column('Both runs, just before they part', shared)}</div>
+${column('This run, which fails', failing)}${column('The twin, which passes', passing)}</div>`;
+}
+
+function twinRow({ atMs, kind, lane, to, text, fate, isBlamed, isOwn, skipped }: TwinRow): Markup {
+  const classes = [kind, ...(isBlamed === true ? ['blamed'] : []), ...(isOwn === true ? ['own'] : [])].join(' ');
+  return markup`${skipped !== undefined && markup`<tr><td colspan="3" class="faint">${counted(skipped, 'row')} left out</td></tr>`}<tr class="${classes}"><td>${seconds(atMs)}</td><td>${lane}${to !== undefined && ` → ${to}`}</td><td>${text}${fate !== undefined && ` [${fate}]`}</td></tr>`;
+}
+
+function seconds(ms: number): string {
+  return (ms / 1000).toFixed(4);
+}

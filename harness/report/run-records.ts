@@ -1,0 +1,42 @@
+import { type Op, readHistory } from '#checker';
+import type { Judgement } from '../judge/judge-run.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
+import { nodeFiles, type RunObservations } from '../run/run-observations.ts';
+import type { RunFiles } from '../run/run-store.ts';
+import { readObservations } from '../run/stored-run.ts';
+import { blamedIn } from './cause/moment.ts';
+import { logEvents } from './page/log-events.ts';
+import { type PageData, pageData } from './page/page-data.ts';
+import { type PageLogs, pageLogs } from './page/page-logs.ts';
+
+/** What a report reads from the files of a run. */
+export type RunRecords = Readonly<{
+  ops: readonly Op[];
+  observations: RunObservations | null;
+  blamed: ReadonlySet<number>;
+  data: PageData;
+  logs: PageLogs | null;
+}>;
+
+export async function runRecords(
+  files: RunFiles,
+  { plan, facts }: Pick<Judgement, 'plan' | 'facts'>,
+): Promise<RunRecords> {
+  const blamed = blamedOperations({ facts });
+  const { ops } = await readHistory(files.history);
+  const observations = readObservations(files);
+  const leaders = observations?.leaders ?? [];
+  const data = pageData(ops, { nodes: plan.nodes, windows: facts.windows, blamed, leaders });
+  const logs = pageLogs(nodeFiles(files, plan.nodes, observations), {
+    events: logEvents(ops, data, leaders),
+    exits: facts.unexpectedExits,
+    isVirtual: traitsOf(plan.environment).isVirtual,
+  });
+  return { ops, observations, blamed, data, logs };
+}
+
+/** The positions of the invocations in the violation that the page explains, and zooms to. */
+export function blamedOperations({ facts }: Pick<Judgement, 'facts'>): ReadonlySet<number> {
+  const [first] = facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
+  return new Set(first === undefined ? [] : blamedIn(first).map(({ invokeIndex }) => invokeIndex));
+}

@@ -1,0 +1,107 @@
+/**
+ * A frequent bug ends runs early and spoils the rest of them, so it hides rarer bugs. A hunt that goes on therefore mutes the steps that
+ * look like the trigger of an explained finding. It mutes as few as it can, because other bugs may need the same faults.
+ */
+import * as z from 'zod/mini';
+import type { Place } from '#interfaces';
+import { type FaultStep, familyOf, namesIn, printPlace } from '#nemesis';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import { withMuted } from './varied-plan.ts';
+
+/** What tells a step from others, in any run. Plain data. */
+export type StepTraits = Readonly<{
+  /** As in the pairs of a hunt: `down` for all that end a node, `partition`, or the name of an action. */
+  family: string;
+  losesPower: boolean;
+  /** Null: it is not aimed by the leader. */
+  hitsLeader: boolean | null;
+  /** The kind of call at which it strikes, and the printed place; null: any. */
+  call: string | null;
+  place: string | null;
+}>;
+
+/** A trigger, and the families of the other steps that were needed with it. */
+export type Avoided = Readonly<{ trigger: StepTraits; context: readonly string[] }>;
+
+export const avoidedSchema: z.ZodMiniType<Avoided> = z.object({
+  trigger: z.object({
+    family: z.string(),
+    losesPower: z.boolean(),
+    hitsLeader: z.nullable(z.boolean()),
+    call: z.nullable(z.string()),
+    place: z.nullable(z.string()),
+  }),
+  context: z.array(z.string()),
+});
+
+/** The other steps have to be among this many before or after the trigger. A fault at a place is planned before the steps that lead there. */
+const contextSteps = 6;
+
+/** `place`: the call at which the trigger struck. `enough`: the steps that suffice, with the trigger; empty: they are not known. */
+export function avoidedOf(
+  { step, place, enough }: Readonly<{ step: FaultStep; place: Place | null; enough: readonly FaultStep[] }>,
+  nodes: readonly string[],
+): Avoided {
+  const own = traitsOf(step, nodes);
+  const atCall = place?.kind === 'call' ? { call: place.call, place: printPlace(place), hitsLeader: null } : {};
+  const families = enough.map((one) => traitsOf(one, nodes).family);
+  const at = families.lastIndexOf(own.family);
+  return { trigger: { ...own, ...atCall }, context: families.filter((_, other) => other !== at) };
+}
+
+/** For a finding that still comes: its trigger is avoided wherever it is, on any node. */
+export function widened({ trigger }: Avoided): Avoided {
+  return {
+    trigger: { ...trigger, hitsLeader: null, place: null, ...(trigger.call !== 'rename' && { call: null }) },
+    context: [],
+  };
+}
+
+/** The plan with those steps muted that look like one of the triggers. Pure. */
+export function avoiding(plan: RunPlan, avoided: readonly Avoided[]): RunPlan {
+  const all = plan.schedule.map((step) => traitsOf(step, plan.nodes));
+  const isMuted = (index: number): boolean =>
+    avoided.some(({ trigger, context }) => {
+      const own = all[index];
+      if (own === undefined || !isLike(own, trigger)) return false;
+      const later = own.place === null ? [] : all.slice(index + 1, index + 1 + contextSteps);
+      const near = [...all.slice(Math.max(0, index - contextSteps), index), ...later].map(({ family }) => family);
+      return context.every((family) => near.includes(family));
+    });
+  return all.some((_, index) => isMuted(index)) ? withMuted(plan, isMuted) : plan;
+}
+
+function isLike(own: StepTraits, trigger: StepTraits): boolean {
+  const agrees = <Value>(one: Value | null, other: Value | null): boolean =>
+    one === null || other === null || one === other;
+  return (
+    own.family === trigger.family &&
+    (own.losesPower || !trigger.losesPower) &&
+    agrees(own.hitsLeader, trigger.hitsLeader) &&
+    (trigger.call === null || own.call === trigger.call) &&
+    agrees(own.place, trigger.place)
+  );
+}
+
+function traitsOf({ plan, aim, cue }: FaultStep, [top]: readonly string[]): StepTraits {
+  const fault = plan.on === 'nodes' ? plan.fault : plan;
+  const [rule] = 'rules' in fault ? fault.rules : [];
+  const place = rule?.place;
+  const isExact = place?.kind === 'call' || place?.kind === 'function' || place?.kind === 'line';
+  const isByLeader = plan.on === 'nodes' && (aim === 'leader' || aim === 'same') && place === undefined;
+  const cutOff =
+    'grudge' in fault ? Object.keys(fault.grudge).filter((node) => (fault.grudge[node] ?? []).length > 1) : null;
+  const hit = 'nodes' in fault ? fault.nodes : cutOff;
+  return {
+    family: familyOf(namesIn(plan).at(-1) ?? ''),
+    losesPower: ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power'),
+    hitsLeader: plan.on === 'leader' ? true : isByLeader && hit !== null ? hit.includes(top ?? '') : null,
+    call:
+      place?.kind === 'call'
+        ? place.call
+        : place === undefined
+          ? (rule?.call ?? (cue?.on === 'rename' ? 'rename' : null))
+          : null,
+    place: isExact ? printPlace(place) : null,
+  };
+}

@@ -1,0 +1,47 @@
+import type { Op } from '#checker';
+import type { WindowFault } from '#interfaces';
+import { type FaultWindow, faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
+
+/** A step of the schedule that a run has begun. An action counts even if its request failed, because a node may have acted on it. */
+export type BegunStep = Readonly<{
+  /** Its place in the schedule. */
+  index: number;
+  /** With its true nodes. */
+  fault: WindowFault;
+  window: FaultWindow;
+  /** The node that stands for the first one of the plan; null: the plan names the true nodes. */
+  anchor: string | null;
+  /** The node that was found to lead just before; null: the step did not ask. */
+  leader: string | null;
+  /** Whether it has waited at a call or a place in vain. */
+  isIdle: boolean;
+  /** When it took effect. A fault at a call may be armed long before that. */
+  effectMs: number;
+}>;
+
+/** The steps of a history, in the order in which they took effect. Pure. */
+export function begunSteps(ops: readonly Op[], { schedule }: Pick<RunPlan, 'schedule'>): readonly BegunStep[] {
+  const injections = new Map(
+    ops.map(nemesisEvent).flatMap((event) => (event?.phase === 'inject' ? [[event.window, event] as const] : [])),
+  );
+  const steps = faultWindows(ops).flatMap((window): readonly BegunStep[] => {
+    const { fault, number, outcome, injectedNs, startNs } = window;
+    const index = number - 1;
+    const { anchor = null, leader = null } = injections.get(index) ?? {};
+    if (fault === null) return [];
+    const waits = schedule[index]?.strikeWithinMs !== undefined && outcome === 'effective';
+    return [
+      {
+        index,
+        fault,
+        window,
+        anchor,
+        leader: leader ?? (schedule[index]?.aim === 'leader' ? anchor : null),
+        isIdle: 'rules' in fault && outcome === 'idle',
+        effectMs: (waits ? startNs : injectedNs) / 1e6,
+      },
+    ];
+  });
+  return steps.toSorted((one, other) => one.effectMs - other.effectMs);
+}

@@ -1,0 +1,108 @@
+import { counted, inOrder, type Job } from '#foundation';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import type { Experiment, Failed, Laboratory } from './experiments.ts';
+import { freshPlan, type Round } from './fresh-plans.ts';
+
+/** `rounds`: the candidates, the smallest first. `last`: the index of the last step that the stored run needs. */
+export type FreshSearch = Readonly<{
+  stored: RunPlan;
+  rounds: readonly Round[];
+  last: number;
+  lab: Laboratory;
+  workers: number;
+}>;
+
+/** So many runs measure how often the result fails: as many as the budget allows, within these limits. */
+const measuring = { least: 3, most: 8 } as const;
+/** A result with more steps is hard to understand, so dropping steps comes before the measurement. */
+const stepsWanted = 4;
+
+/** Looks for steps that suffice in a fresh cluster. Its fields hold what is known so far, also after an interrupt. */
+export class EnoughSteps {
+  /** The smallest round that has failed, with that run. */
+  best: Readonly<{ round: Round; run: Failed; rounds: number }> | null = null;
+  /** The runs before the first failure. */
+  inVain = 0;
+  /** The runs of `best` with seeds that played no part in choosing it. */
+  readonly measured: Experiment[] = [];
+  readonly #search: FreshSearch;
+  #seedsUsed = 0;
+
+  constructor(search: FreshSearch) {
+    this.#search = search;
+  }
+
+  /** @throws OutOfTime */
+  async find(): Promise<void> {
+    await this.#findAny();
+    await this.#dropSteps();
+  }
+
+  /** Whether the budget has room for so many more runs like the best, beside those that measure it. */
+  hasRoomFor(runs: number): boolean {
+    return this.best !== null && this.#search.lab.left() >= (runs + measuring.least) * this.best.run.cost;
+  }
+
+  /** Runs the best round with new seeds. @throws OutOfTime */
+  async measure(): Promise<void> {
+    const { best } = this;
+    const { stored, lab, workers } = this.#search;
+    if (best === null) return;
+    const job = (): Job<Experiment> => {
+      const { plan } = freshPlan(stored, best.round, this.#nextSeed());
+      return () => lab.run(plan, `the result with seed ${plan.seed}`);
+    };
+    // A run that fails ends early, so a passing one may cost much more. The batches do not depend on the number of workers.
+    for (let batch = 2; batch > 0; ) {
+      for await (const ended of inOrder(Array.from({ length: batch }, job).values(), workers))
+        this.measured.push(ended);
+      const meanCost = this.measured.reduce((sum, { cost }) => sum + cost, 0) / this.measured.length;
+      batch = Math.min(2, measuring.most - this.measured.length, Math.floor(lab.left() / meanCost));
+    }
+  }
+
+  async #findAny(): Promise<void> {
+    const { rounds, lab } = this.#search;
+    // Each candidate gets a second seed if there is time for it, and the first gets one run in any case.
+    for (const round of [...rounds, ...rounds]) {
+      if (this.inVain > 0 && lab.left() <= 0) return;
+      if (await this.#fails(round, `the last ${counted(round.live.length, 'step')} in a fresh cluster`)) return;
+      this.inVain += 1;
+    }
+  }
+
+  /** Large cuts come first. The last step goes last: if a run fails without it, it was only a coincidence. */
+  async #dropSteps(): Promise<void> {
+    const { last } = this.#search;
+    const others = (): readonly number[] => this.best?.round.live.filter((index) => index !== last) ?? [];
+    const drop = async (dropped: readonly number[]): Promise<void> => {
+      const live = this.best?.round.live.filter((index) => !dropped.includes(index)) ?? [];
+      if (this.best !== null && live.length > 0 && this.#mayDrop())
+        await this.#fails({ ...this.best.round, live }, `${live.length} of these ${this.best.round.live.length} steps`);
+    };
+    for (let size = Math.ceil(others().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+      const all = others();
+      for (let from = 0; from < all.length; from += size) await drop(all.slice(from, from + size));
+    }
+    // A step may have been kept only because one run without it passed by chance.
+    for (const index of others().length >= stepsWanted ? others() : []) await drop([index]);
+    await drop([last]);
+  }
+
+  #mayDrop(): boolean {
+    const isLong = (this.best?.round.live.length ?? 0) > stepsWanted;
+    return this.hasRoomFor(isLong ? 1 - measuring.least : 1);
+  }
+
+  async #fails(round: Round, question: string): Promise<boolean> {
+    const { plan, rounds } = freshPlan(this.#search.stored, round, this.#nextSeed());
+    const run = await this.#search.lab.run(plan, question);
+    if (run.outcome === 'fails') this.best = { round, run, rounds };
+    return run.outcome === 'fails';
+  }
+
+  /** Far from the stored seed, whose neighbours the hunt has used. */
+  #nextSeed(): number {
+    return (this.#search.stored.seed + 500_000 + ++this.#seedsUsed) % 2 ** 31;
+  }
+}

@@ -1,0 +1,228 @@
+/**
+ * Explains a failing simulated run by experiments. A run repeats exactly, so one thing can be changed while all before it stays the same.
+ * The questions come in this order: Does it fail without faults? Which is the last step that it needs? Does a milder twin of that step
+ * suffice? Which steps are enough in a fresh cluster, and how often do they fail? docs/contributing/search.md has the reasons.
+ */
+import { readHistory } from '#checker';
+import { counted } from '#foundation';
+import { SourceLines } from '../../coverage/index.ts';
+import type { Symptom } from '../../report/cause/symptoms.ts';
+import type { Explained } from '../../report/explained.ts';
+import { readCapture } from '../../report/messages/read-capture.ts';
+import { type RepeatableRun, simulationCost } from '../plan-search.ts';
+import { rawCapture, rawName } from '../replay-messages.ts';
+import type { SideFailure } from '../side-failures.ts';
+import { type Avoided, avoidedOf } from './avoidance.ts';
+import { type BegunStep, begunSteps } from './begun-steps.ts';
+import { EnoughSteps } from './enough-steps.ts';
+import { Experiments, type ExperimentsParts, type Failed, OutOfTime } from './experiments.ts';
+import { lastEpisodes, performedSteps, pinned, type Round } from './fresh-plans.ts';
+import { type LastStep, lastStep, type StoredCourse } from './last-step.ts';
+import { type MilderTwins, milderTwins } from './milder-twins.ts';
+import { roundWords, triggerWords } from './step-words.ts';
+import { storeExplained } from './store-explained.ts';
+import { type StruckCall, struckCall } from './struck-call.ts';
+
+export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
+
+/** `isOwnPage`: whether the symptom is the first of its run, so that the run gets the explanation too. */
+export type ExplainRequest = Pick<ExperimentsParts, 'runner' | 'store' | 'deadline' | 'ignored'> &
+  Readonly<{ symptom: Symptom; workers: number; isOwnPage: boolean }>;
+
+/** An explanation, and what else its experiments have shown. `avoided` null: no step is known that a hunt could avoid. */
+export type ExplainedFailure = Readonly<{
+  explained: Explained;
+  avoided: Avoided | null;
+  /** The symptoms of each experiment that failed in the explained way. */
+  seen: readonly (readonly Symptom[])[];
+  others: readonly SideFailure[];
+}>;
+
+/**
+ * An explanation may cost this many times what its run did, or about a minute of CPU time if that is more. The last experiment may go beyond
+ * that, and the twins have to be compared. Milder twins leave enough for `freshRuns` in a fresh cluster. The trigger of a short run takes
+ * about `shortTwins` whole runs of it.
+ */
+const budget = { runs: 13, least: 650_000, freshRuns: 4, shortTwins: 2 } as const;
+/** The numbers of earlier episodes with which the last one is tried. */
+const earlierEpisodes = [0, 1, 3];
+
+/** The answers about the trigger of one run. */
+type TriggerAnswers = {
+  last: LastStep | null;
+  milder: MilderTwins | null;
+  /** The last step, as the mildest failing twin has it. */
+  struck: Readonly<{ step: BegunStep; call: StruckCall | null }> | null;
+};
+
+/** What the questions have found so far. `short`: the trigger of the short run, if that of the stored run was a coincidence. */
+type Answers = { stored: TriggerAnswers; fresh: EnoughSteps | null; short: TriggerAnswers | null };
+
+/** Stores the explanation in the runs that it names. After an interrupt it has the answers so far. @throws StoreFull */
+export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
+  const { files, plan, open } = run;
+  const { symptom, workers } = request;
+  const lines = new SourceLines();
+  const steps = begunSteps((await readHistory(files.history)).ops, plan);
+  const mayEndNodes = steps.some(({ fault }) => ['crash', 'kill', 'power'].includes(fault.kind));
+  using lab = new Experiments({
+    ...request,
+    open,
+    wanted: symptom.kind,
+    budget: Math.max(budget.least, budget.runs * simulationCost(files)),
+    capturing: { capture: rawName, ...(mayEndNodes && { coverage: lines.option }) },
+  });
+  const answers: Answers = { stored: noAnswers(), fresh: null, short: null };
+  const ask = async (): Promise<void> => {
+    const { stored } = answers;
+    await askForTrigger({ plan, steps, signMs: symptom.atMs }, stored, { lab, lines });
+    const { last, milder, struck } = stored;
+    // A list of operations fits only its own run.
+    if (last === null || milder === null || plan.operations !== undefined) return;
+    const rounds = candidates(milder.failing, last.kept, struck);
+    const index = last.kept.at(-1)?.index ?? 0;
+    const fresh = new EnoughSteps({ stored: milder.failing.plan, rounds, last: index, lab, workers });
+    answers.fresh = fresh;
+    await fresh.find();
+    if (fresh.best !== null && isCoincidence(answers) && fresh.hasRoomFor(budget.shortTwins)) {
+      const { run: short } = fresh.best;
+      const own = begunSteps((await readHistory(short.files.history)).ops, short.plan);
+      answers.short = noAnswers();
+      const course = { plan: short.plan, steps: own, signMs: short.symptom.atMs, needsFault: true };
+      await askForTrigger(course, answers.short, { lab, lines });
+    }
+    await fresh.measure();
+  };
+  const isCutShort = await ask().then(
+    () => false,
+    (error: unknown) => {
+      if (error instanceof OutOfTime) return true;
+      throw error;
+    },
+  );
+  const { explained, twin } = conclusion(answers, { symptom, steps, isCutShort, runs: lab.count });
+  for (const directory of [...Object.values(explained.directories), ...lab.others.all.map((other) => other.directory)])
+    lab.keep(directory);
+  await storeExplained(run, { explained, difference: twin, isOwnPage: request.isOwnPage });
+  return { explained, avoided: avoidedIn(answers, explained), seen: lab.seen, others: lab.others.all };
+}
+
+function noAnswers(): TriggerAnswers {
+  return { last: null, milder: null, struck: null };
+}
+
+/** Fills in `answers` one by one, so that an interrupt loses none. @throws OutOfTime */
+async function askForTrigger(
+  course: StoredCourse,
+  answers: TriggerAnswers,
+  { lab, lines }: Readonly<{ lab: Experiments; lines: SourceLines }>,
+): Promise<void> {
+  answers.last = await lastStep(course, lab);
+  const index = answers.last?.kept.at(-1)?.index;
+  if (answers.last === null || index === undefined) return;
+  const { failing } = answers.last;
+  answers.struck = await struckIn(failing, index, lines);
+  const mayRun = (): boolean => lab.left() > budget.freshRuns * failing.cost;
+  answers.milder = await milderTwins(failing, index, { lab, mayRun });
+  if (answers.milder.failing !== failing) answers.struck = await struckIn(answers.milder.failing, index, lines);
+}
+
+/** If a fresh cluster fails without the last step of the stored run, that step has only shifted the timing. */
+function isCoincidence({ stored, fresh }: Answers): boolean {
+  return fresh?.best?.round.live.includes(stored.struck?.step.index ?? -1) === false;
+}
+
+async function struckIn({ files, plan }: Failed, index: number, lines: SourceLines): Promise<TriggerAnswers['struck']> {
+  const step = begunSteps((await readHistory(files.history)).ops, plan).find((one) => one.index === index);
+  return step === undefined ? null : { step, call: struckCall(step, await readCapture(rawCapture(files)), lines) };
+}
+
+/** The rounds to try in a fresh cluster, the smallest first. */
+function candidates({ plan }: Failed, kept: readonly BegunStep[], struck: TriggerAnswers['struck']): readonly Round[] {
+  const rounds = earlierEpisodes.map((earlier) => lastEpisodes(plan, kept, earlier));
+  const different = rounds.filter((round, at) => round.live.length !== rounds[at - 1]?.live.length);
+  if (struck?.call === undefined || struck.call === null || plan.when === undefined) return different;
+  const { step, call } = struck;
+  const isAtPlace = 'rules' in step.fault && step.fault.rules[0]?.place !== undefined;
+  const isOneNode = 'nodes' in step.fault && step.fault.nodes.length === 1;
+  if (isAtPlace || !isOneNode || ['write', 'sync'].includes(call.place.call)) return different;
+  return different.map((round) => pinned(round, { index: step.index, ...call }, plan));
+}
+
+type Circumstances = Readonly<{ symptom: Symptom; steps: readonly BegunStep[]; isCutShort: boolean; runs: number }>;
+
+const withoutIt = 'Without this step, and with everything before it unchanged, the run passes.';
+
+/** `twin`: the sentence about the nearest passing twin; null: there is none. Pure. */
+function conclusion(
+  answers: Answers,
+  { symptom, steps, isCutShort, runs }: Circumstances,
+): Readonly<{ explained: Explained; twin: string | null }> {
+  const { stored, fresh, short } = answers;
+  const { last, milder, struck } = shownAnswers(answers);
+  const best = fresh?.best ?? null;
+  const failing = milder?.failing ?? last?.failing ?? null;
+  const muted = last?.passing ? { run: last.passing, sentence: withoutIt } : null;
+  const isIdle = isCoincidence(answers) && last === stored.last;
+  const nearest = struck === null || isIdle ? null : (milder?.nearest ?? muted);
+  const needsNoFault = last?.kept.length === 0;
+  const faults = steps.filter(({ isIdle }) => !isIdle).length;
+  const spared = last === null || needsNoFault ? 0 : faults - (best?.round.live.length ?? last.kept.length);
+  const seeds = (some: readonly Readonly<{ plan: Readonly<{ seed: number }> }>[]): readonly number[] =>
+    some.map(({ plan }) => plan.seed);
+  const gap = isCutShort
+    ? 'The time ran out before all experiments were made. "shrink" makes them all.'
+    : last === null
+      ? 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.'
+      : needsNoFault || nearest !== null || isIdle
+        ? null
+        : 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
+  const explained: Explained = {
+    version: 1,
+    kind: symptom.kind,
+    needsNoFault,
+    trigger:
+      nearest === null || struck === null
+        ? null
+        : {
+            window: struck.step.index + 1,
+            text: triggerWords(struck.step, struck.call?.shown ?? null),
+            atMs: Math.round(struck.step.effectMs),
+            ...(last === short?.last && { isOfShortRun: true }),
+            twins: [...(muted === null ? [] : [muted.sentence]), ...(milder?.sentences ?? [])],
+          },
+    enough: best && {
+      steps: roundWords(performedSteps(best.round), best.run.plan.nodes),
+      rounds: best.rounds,
+      seeds: seeds(fresh?.measured ?? []),
+      failedSeeds: seeds(fresh?.measured.filter(({ outcome }) => outcome === 'fails') ?? []),
+    },
+    freshRunsInVain: fresh !== null && best === null && !isCutShort ? fresh.inVain : null,
+    notNeeded: [
+      ...(milder?.notNeeded ?? []),
+      ...(spared > 0 ? [`${counted(spared, best === null ? 'later fault' : 'other fault')} of the run`] : []),
+    ],
+    gap,
+    runs,
+    directories: {
+      failingTwin: failing?.files.directory ?? null,
+      passingTwin: nearest?.run.files.directory ?? null,
+      result: (best?.run ?? failing)?.files.directory ?? null,
+    },
+  };
+  return { explained, twin: nearest?.sentence ?? null };
+}
+
+function shownAnswers({ stored, short }: Answers): TriggerAnswers {
+  return short?.struck && short.last?.passing ? short : stored;
+}
+
+function avoidedIn(answers: Answers, { trigger }: Explained): Avoided | null {
+  const { fresh } = answers;
+  const { milder, struck } = shownAnswers(answers);
+  const live = fresh?.best ? performedSteps(fresh.best.round).filter(({ isMuted }) => isMuted !== true) : [];
+  const step = trigger === null ? live.at(-1) : milder?.failing.plan.schedule[trigger.window - 1];
+  if (step === undefined || milder === null) return null;
+  const place = trigger === null ? null : (struck?.call?.place ?? null);
+  return avoidedOf({ step, place, enough: live }, milder.failing.plan.nodes);
+}

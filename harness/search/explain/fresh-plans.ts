@@ -1,0 +1,110 @@
+/**
+ * Removing an early step of a run shifts everything after it, so nearly every step looks needed. These plans avoid that: they take only
+ * the last episodes of a run, and repeat them in a fresh cluster, so that the timing of no single round matters.
+ */
+import { seededRng } from '#foundation';
+import type { Place } from '#interfaces';
+import { type FaultStep, placeFault } from '#nemesis';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import { withWindows } from '../edit-plan.ts';
+import { isRepeatable, repeatedWindows, rotated } from '../repeated-steps.ts';
+import type { BegunStep } from './begun-steps.ts';
+
+/** Some steps of a stored plan, with their places in it. Those that are not `live` are muted. `spanMs`: how long they took. */
+export type Round = Readonly<{
+  steps: readonly Readonly<{ index: number; step: FaultStep }>[];
+  live: readonly number[];
+  spanMs: number;
+}>;
+
+/** A round of few steps is repeated 8 times. A long one comes less often, so that the run costs about as much. */
+const repeats = { most: 8, least: 3, steps: 32, ofWindows: 3 } as const;
+const waitIntervals = { write: 6, strike: 4 } as const;
+
+/** The episode of the last of the `kept` steps, with those that began before it took effect, and with `earlier` more before them. */
+export function lastEpisodes({ schedule, when }: RunPlan, kept: readonly BegunStep[], earlier: number): Round {
+  const starts = [...schedule.keys()].filter(
+    (index) => index === 0 || when === undefined || schedule[index]?.isOpening === true,
+  );
+  const episodeOf = (index: number): number => starts.findLastIndex((start) => start <= index);
+  const used = [...new Set(kept.map(({ index }) => episodeOf(index)))].toSorted((one, other) => one - other);
+  const chosen = used.slice(Math.max(0, used.indexOf(episodeOf(kept.at(-1)?.index ?? 0)) - earlier));
+  const live = kept.filter(({ index }) => chosen.includes(episodeOf(index)));
+  const timesNs = live.flatMap(({ window }) => [window.injectedNs, window.endNs]);
+  return {
+    steps: [...schedule.entries()].flatMap(([index, step]) => {
+      const gapMs = step.atMs - (schedule[index - 1]?.atMs ?? 0);
+      return chosen.includes(episodeOf(index)) ? { index, step: { ...step, atMs: gapMs } } : [];
+    }),
+    live: live.map(({ index }) => index),
+    spanMs: (Math.max(...timesNs) - Math.min(...timesNs)) / 1e6,
+  };
+}
+
+/** The steps of a round as they are performed, each with the gap before it as its time. Episodes without a live step are left out. */
+export function performedSteps({ steps, live }: Round): readonly FaultStep[] {
+  let episode = 0;
+  const episodes = Map.groupBy(steps, ({ step }) => (step.isOpening === true ? ++episode : episode));
+  return [...episodes.values()]
+    .filter((own) => own.some(({ index }) => live.includes(index)))
+    .flat()
+    .map(({ index, step: { isMuted: _muted, isCut: _cut, isLastTry: _last, replaced: _replaced, ...step } }) =>
+      live.includes(index) ? step : { ...step, isMuted: true },
+    );
+}
+
+export function freshPlan(stored: RunPlan, round: Round, seed: number): Readonly<{ plan: RunPlan; rounds: number }> {
+  const base = { ...stored, seed, isEdited: true };
+  const steps = performedSteps(round);
+  if (stored.when === undefined) {
+    const { nemesisIntervalMs: intervalMs } = stored;
+    const windows = steps
+      .filter(({ isMuted }) => isMuted !== true)
+      .map((step, at) => ({ ...step, atMs: at * intervalMs }));
+    const once = { ...withWindows(base, windows), timeLimitMs: windows.length * intervalMs };
+    const rounds = windows.every(isRepeatable) ? repeats.ofWindows : 1;
+    return { plan: repeatedWindows(once, rounds), rounds };
+  }
+  const rounds = Math.min(repeats.most, Math.max(repeats.least, Math.floor(repeats.steps / steps.length)));
+  let atMs = 0;
+  const schedule = Array.from({ length: rounds }, (_, number) =>
+    steps.map((step, at): FaultStep => {
+      atMs += step.atMs;
+      return { ...rotated(at === 0 ? afterRecovery(step, stored) : step, stored, number), atMs };
+    }),
+  );
+  const timeLimitMs = Math.ceil(rounds * 2 * (round.spanMs + waitIntervals.write * stored.nemesisIntervalMs));
+  return { plan: { ...withWindows(base, schedule.flat()), timeLimitMs }, rounds };
+}
+
+/** A round begins when the cluster has recovered from the one before. */
+function afterRecovery(step: FaultStep, { nemesisIntervalMs }: RunPlan): FaultStep {
+  const cue = { on: 'write', nth: 1, withinMs: waitIntervals.write * nemesisIntervalMs, afterMs: 0 } as const;
+  return { cue, ...step, isOpening: true };
+}
+
+/**
+ * The round in which a step that ended one node waits for the very call at which it did that. A step that counts renames, or that
+ * only follows one, would hit another call in most runs.
+ */
+export function pinned(
+  round: Round,
+  { index, place, isAfter }: Readonly<{ index: number; place: Place; isAfter: boolean }>,
+  { nodes, nemesisIntervalMs, seed }: RunPlan,
+): Round {
+  const pin = ({ cue: _cue, ...step }: FaultStep): FaultStep => {
+    const fault = step.plan.on === 'nodes' ? step.plan.fault : step.plan;
+    const isPower = ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power');
+    const outcome = `${isPower ? 'power' : 'crash'}-${isAfter ? 'after' : 'before'}` as const;
+    const withinMs = step.hitWithinMs ?? waitIntervals.strike * nemesisIntervalMs;
+    const plan = placeFault(place, outcome, nodes, seededRng(seed));
+    return {
+      ...step,
+      ...(step.aim === 'cue' && { aim: 'same' }),
+      plan,
+      hitWithinMs: withinMs,
+      strikeWithinMs: withinMs,
+    };
+  };
+  return { ...round, steps: round.steps.map((one) => (one.index === index ? { index, step: pin(one.step) } : one)) };
+}

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import type { Experiment } from './experiments.ts';
+import { lastStep } from './last-step.ts';
+import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
+
+const plan = densePlan(...Array.from({ length: 10 }, () => [on('pause', 'n1'), on('kill', 'n2'), on('pause', 'n3')]));
+
+async function searched(outcomeOf: (faults: number) => Experiment['outcome'], signMs: number | null = null) {
+  const lab = modelLaboratory((varied: RunPlan) => outcomeOf(faultsOf(varied).length));
+  return { last: await lastStep({ plan, steps: stepsOf(plan), signMs }, lab), plans: lab.plans };
+}
+
+test.each([1, 2, 13, 29, 30])(
+  'finds step %i as the last that is needed, with a twin that lacks only it',
+  async (needed) => {
+    const { last, plans } = await searched((faults) => (faults >= needed ? 'fails' : 'passes'));
+    expect(last?.kept).toHaveLength(needed);
+    expect([last?.failing, last?.passing].map((twin) => twin && faultsOf(twin.plan).length)).toEqual([
+      needed,
+      needed - 1,
+    ]);
+    expect(plans.length).toBeLessThanOrEqual(10);
+  },
+);
+
+test('asks first whether it fails without any fault, and then asks nothing more', async () => {
+  const { last, plans } = await searched(() => 'fails');
+  expect([last?.kept, last?.passing, plans.length]).toEqual([[], null, 1]);
+});
+
+test('takes three runs if the last step before the violation is the trigger', async () => {
+  const { last, plans } = await searched((faults) => (faults >= 14 ? 'fails' : 'passes'), 14_200);
+  expect([last?.kept.length, plans.length]).toEqual([14, 3]);
+});
+
+test('goes on to the later steps if those before the first sign do not suffice', async () => {
+  const { last } = await searched((faults) => (faults >= 20 ? 'fails' : 'passes'), 14_200);
+  expect(last?.kept).toHaveLength(20);
+});
+
+test('removes no step, because that would change the run before it', async () => {
+  const { plans } = await searched((faults) => (faults >= 5 ? 'fails' : 'passes'), 8000);
+  for (const { schedule, seed } of plans)
+    expect({ schedule, seed }).toMatchObject({ schedule: plan.schedule, seed: 1 });
+});
+
+test('has no passing twin if the run without the step proves nothing', async () => {
+  const { last } = await searched((faults) => (faults >= 7 ? 'fails' : faults === 6 ? 'open' : 'passes'));
+  expect([last?.kept.length, last?.passing]).toEqual([7, null]);
+});
+
+test('has no answer if the run does not fail again', async () => {
+  expect((await searched(() => 'passes')).last).toBeNull();
+});

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import type { Fault } from '#interfaces';
+import type { Failed } from './experiments.ts';
+import { milderTwins } from './milder-twins.ts';
+import { densePlan, faultsOf, modelLaboratory, on } from './testing/model-laboratory.ts';
+
+async function twinsOf(trigger: Fault, fails: (fault: Fault) => boolean, mayRun = true) {
+  const lab = modelLaboratory((plan) => (faultsOf(plan).some(fails) ? 'fails' : 'passes'));
+  const first = (await lab.run(densePlan([trigger]), '')) as Failed;
+  const { failing, ...twins } = await milderTwins(first, 0, { lab, mayRun: () => mayRun });
+  return { ...twins, mildest: faultsOf(failing.plan)[0], runs: lab.plans.length - 1 };
+}
+
+test('a kill of one node takes the place of a power failure of two, if that fails too', async () => {
+  expect(await twinsOf(on('power', 'n1', 'n2'), () => true)).toMatchObject({
+    mildest: on('kill', 'n1'),
+    nearest: null,
+    notNeeded: ['the loss of unsynced data', 'the same fault on the other nodes'],
+  });
+});
+
+test('a milder fault that passes becomes the nearest twin', async () => {
+  expect(await twinsOf(on('power', 'n1'), ({ kind }) => kind === 'power')).toMatchObject({
+    mildest: on('power', 'n1'),
+    nearest: { sentence: 'With a kill in place of the power failure, the run passes.' },
+    notNeeded: [],
+  });
+});
+
+test('a crash is moved across its call', async () => {
+  const rules = [{ call: 'rename', outcome: 'halt-after' }];
+  const crash = { kind: 'crash', variant: 'after-rename', nodes: ['n1'], ending: 'kill', rules } as unknown as Fault;
+  const { sentences } = await twinsOf(crash, (fault) => 'rules' in fault && fault.rules[0]?.outcome === 'halt-after');
+  expect(sentences).toEqual(['If the node ends just before that rename, the run passes.']);
+});
+
+test('nothing is claimed without a run', async () => {
+  expect(await twinsOf(on('power', 'n1', 'n2'), () => true, false)).toMatchObject({
+    runs: 0,
+    sentences: [],
+    notNeeded: [],
+  });
+});

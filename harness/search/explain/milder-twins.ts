@@ -1,0 +1,130 @@
+import type { CallRule, Fault } from '#interfaces';
+import { type FaultPlan, placeOutcomes } from '#nemesis';
+import type { Experiment, Failed, Laboratory, Passed } from './experiments.ts';
+import { withReplaced } from './varied-plan.ts';
+
+/**
+ * A fault that differs from the trigger in one respect. `instead`: the beginning of a sentence about it. `spares`: what is not needed if it
+ * fails too; null: it is no milder, so the trigger stays as it is.
+ */
+type Twin = Readonly<{ plan: FaultPlan; instead: string; spares: string | null }>;
+
+/** A fault without regard to how it gets its nodes. */
+type Trouble = Readonly<{ kind: string; variant?: string; nodes?: readonly string[] }> &
+  Partial<Pick<Extract<Fault, { rules: unknown }>, 'rules' | 'ending' | 'keepsNames'>>;
+
+/** `failing`: the run with the mildest fault that fails. `nearest`: the passing run that differs least from it, with its sentence. */
+export type MilderTwins = Readonly<{
+  failing: Failed;
+  nearest: Readonly<{ run: Passed; sentence: string }> | null;
+  sentences: readonly string[];
+  notNeeded: readonly string[];
+}>;
+
+/** Replaces one step of a failing run by milder faults, one respect after the other, as long as `mayRun`. */
+export async function milderTwins(
+  first: Failed,
+  index: number,
+  { lab, mayRun }: Readonly<{ lab: Laboratory; mayRun: () => boolean }>,
+): Promise<MilderTwins> {
+  let failing = first;
+  let nearest: MilderTwins['nearest'] = null;
+  const [sentences, notNeeded]: [string[], string[]] = [[], []];
+  for (const twinsOf of respects) {
+    const step = failing.plan.schedule[index];
+    for (const { plan, instead, spares } of step === undefined ? [] : twinsOf(step.plan)) {
+      if (!mayRun()) break;
+      const question = instead.replace(/^./, (letter) => letter.toLowerCase());
+      const ended: Experiment = await lab.run(withReplaced(failing.plan, index, plan), question, {
+        keepsMessages: true,
+      });
+      if (ended.outcome === 'passes') {
+        nearest = { run: ended, sentence: `${instead}, the run passes.` };
+        sentences.push(nearest.sentence);
+      }
+      if (ended.outcome !== 'fails') continue;
+      if (spares === null) sentences.push(`${instead}, the run fails too.`);
+      else {
+        // The twins so far differ from this run in two respects.
+        [failing, nearest] = [ended, null];
+        notNeeded.push(spares);
+        break;
+      }
+    }
+  }
+  return { failing, nearest, sentences, notNeeded };
+}
+
+/** The last one gives the nearest twin. */
+const respects: readonly ((plan: FaultPlan) => readonly Twin[])[] = [
+  oneOfOverlap,
+  killForPower,
+  oneNode,
+  errorOnce,
+  acrossCall,
+];
+
+function oneOfOverlap(plan: FaultPlan): readonly Twin[] {
+  return (plan.on === 'overlap' ? plan.parts : []).map((part) => ({
+    plan: part,
+    instead: `With only the ${troubleOf(part)?.kind} of these faults`,
+    spares: 'the fault that overlapped it',
+  }));
+}
+
+function killForPower(plan: FaultPlan): readonly Twin[] {
+  const { kind, ending, variant = '' } = troubleOf(plan) ?? {};
+  if (kind !== 'power' && ending !== 'power') return [];
+  const kill =
+    kind === 'power'
+      ? { kind: 'kill' }
+      : ({ ending: 'kill', keepsNames: false, variant: variant.replace('power', 'crash') } as const);
+  return [
+    {
+      plan: changed(plan, kill),
+      instead: 'With a kill in place of the power failure',
+      spares: 'the loss of unsynced data',
+    },
+  ];
+}
+
+function oneNode(plan: FaultPlan): readonly Twin[] {
+  const { nodes = [], rules: [rule] = [] } = troubleOf(plan) ?? {};
+  // A fault at a place waits on several nodes, and strikes only one.
+  if (nodes.length < 2 || rule?.place !== undefined) return [];
+  const one = changed(plan, { nodes: nodes.slice(0, 1) });
+  return [
+    {
+      plan: one.on === 'nodes' ? { ...one, target: null } : one,
+      instead: 'With only one of these nodes hit',
+      spares: 'the same fault on the other nodes',
+    },
+  ];
+}
+
+function errorOnce(plan: FaultPlan): readonly Twin[] {
+  const { kind, variant, rules: [rule] = [] } = troubleOf(plan) ?? {};
+  if (kind !== 'error' || rule?.place === undefined || rule.isOnce === true) return [];
+  const once = changed(plan, { variant: `${variant}-once`, rules: [{ ...rule, isOnce: true }] });
+  return [{ plan: once, instead: 'If only the first call gets the error', spares: 'the errors after the first' }];
+}
+
+function acrossCall(plan: FaultPlan): readonly Twin[] {
+  const { kind, variant = '', rules: [rule] = [] } = troubleOf(plan) ?? {};
+  if (kind !== 'crash' || rule === undefined) return [];
+  const [from, to] = rule.outcome === 'halt-after' ? (['after', 'before'] as const) : (['before', 'after'] as const);
+  const { place } = rule;
+  if (place !== undefined && !placeOutcomes(place).some(({ outcome }) => outcome === `crash-${to}`)) return [];
+  const moved: CallRule = { ...rule, outcome: `halt-${to}` };
+  const instead = `If the node ends just ${to} that ${place?.kind === 'call' ? place.call : rule.call}`;
+  return [{ plan: changed(plan, { variant: variant.replace(from, to), rules: [moved] }), instead, spares: null }];
+}
+
+function troubleOf(plan: FaultPlan): Trouble | null {
+  return plan.on === 'nodes' ? plan.fault : plan.on === 'leader' ? plan : null;
+}
+
+/** The callers keep the fields of each kind of fault together. */
+function changed(plan: FaultPlan, fields: Partial<Trouble>): FaultPlan {
+  return (plan.on === 'nodes' ? { ...plan, fault: { ...plan.fault, ...fields } } : { ...plan, ...fields }) as FaultPlan;
+}

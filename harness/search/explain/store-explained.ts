@@ -1,0 +1,50 @@
+import { renameSync, rmSync } from 'node:fs';
+import { pairOps } from '#checker';
+import { type Explained, writeExplained } from '../../report/explained.ts';
+import { messagesOf } from '../../report/messages/messages.ts';
+import { readCapture } from '../../report/messages/read-capture.ts';
+import { type Row, timelineOf } from '../../report/messages/timeline.ts';
+import { twinsOf } from '../../report/messages/twins.ts';
+import { runRecords } from '../../report/run-records.ts';
+import { type RunResults, writeReport } from '../../report/write-report.ts';
+import { type RunFiles, readJson, runFiles, writeJson } from '../../run/run-store.ts';
+import type { RepeatableRun } from '../plan-search.ts';
+import { rawCapture } from '../replay-messages.ts';
+
+/** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */
+type Stored = Readonly<{ explained: Explained; difference: string | null; isOwnPage: boolean }>;
+
+/** Puts an explanation into the failing runs that it names, and writes their reports again. The failing twin also gets its messages. */
+export async function storeExplained(
+  { files: original, plan, open }: Pick<RepeatableRun, 'files' | 'plan' | 'open'>,
+  { explained, difference, isOwnPage }: Stored,
+): Promise<void> {
+  const { failingTwin, passingTwin, result } = explained.directories;
+  const [failing, passing] = [failingTwin, passingTwin].map((directory) =>
+    directory === null ? null : runFiles(directory),
+  );
+  // Messages may hold secrets, so only "replay --messages" writes those.
+  const showsMessages = Object.keys((await open(plan)).system.secrets ?? {}).length === 0;
+  if (showsMessages && failing && passing && difference !== null) {
+    const [own, other] = [await timelineIn(failing), await timelineIn(passing)];
+    const { symptoms } = readJson(failing.results) as RunResults;
+    const signMs = symptoms?.find(({ kind }) => kind === explained.kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
+    writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes: plan.nodes }));
+  }
+  if (showsMessages && failing) renameSync(rawCapture(failing), failing.messages.capture);
+  for (const files of [failing, passing]) if (files) rmSync(rawCapture(files), { force: true });
+  for (const directory of new Set([failingTwin, result, isOwnPage ? original.directory : null])) {
+    if (directory === null) continue;
+    const files = runFiles(directory);
+    writeExplained(files, explained);
+    const judged = readJson(files.results) as RunResults;
+    await writeReport({ files, profile: (await open(judged.plan)).profile }, judged, judged.commit);
+  }
+}
+
+async function timelineIn(files: RunFiles): Promise<readonly Row[]> {
+  const { ops, blamed, logs } = await runRecords(files, readJson(files.results) as RunResults);
+  const capture = await readCapture(rawCapture(files));
+  const operations = pairOps(ops);
+  return timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+}

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import type { Symptom } from '../report/cause/symptoms.ts';
+import type { Explained } from '../report/explained.ts';
+import { type Finding, Findings } from './findings.ts';
+import type { HuntedPlan } from './hunt-report.ts';
+
+const symptom = (kind: string, family: Symptom['family']): Symptom => ({
+  kind,
+  family,
+  sentence: kind,
+  check: kind,
+  atMs: 1,
+});
+const [stale, refused] = [symptom('stale read', 'data'), symptom('refused write', 'data')];
+const [abort, segfault] = [symptom('abort in append', 'report'), symptom('segfault in load', 'report')];
+const [leaders, stuck] = [symptom('two leaders', 'leaders'), symptom('stuck', 'stuck')];
+
+function explanation(...steps: readonly string[]): Explained {
+  const enough = steps.length === 0 ? null : { steps, rounds: 8, seeds: [], failedSeeds: [] };
+  const directories = { failingTwin: null, passingTwin: null, result: null };
+  const nothing = { trigger: null, freshRunsInVain: null, notNeeded: [], gap: null };
+  return { version: 1, kind: '', needsNoFault: enough === null, enough, runs: 1, directories, ...nothing };
+}
+
+function hunt() {
+  const findings = new Findings(true);
+  let number = 0;
+  return {
+    findings,
+    run: (...symptoms: readonly Symptom[]) =>
+      findings.add({ number: ++number, verdict: 'invalid', symptoms } as HuntedPlan).at(-1) as Finding,
+    listed: () => findings.all.map(({ symptom: { kind }, runs }) => `${kind}: ${runs.length}`),
+  };
+}
+
+test('a run counts for its earliest violation, and wrong data after two leaders is no finding of its own', () => {
+  const { run, listed } = hunt();
+  run(leaders, stale);
+  run(leaders, refused);
+  expect(listed()).toEqual(['two leaders: 2']);
+});
+
+test('crashes at different places are different findings', () => {
+  const { run, listed } = hunt();
+  for (const one of [abort, segfault, abort]) run(one);
+  expect(listed()).toEqual(['abort in append: 2', 'segfault in load: 1']);
+});
+
+test('two anomalies that need no fault are one finding', () => {
+  const { findings, run, listed } = hunt();
+  for (const one of [refused, stale]) findings.explain(run(one), explanation(), [[one]]);
+  expect([listed(), findings.all[0]?.alsoSeen]).toEqual([['refused write: 2'], ['stale read']]);
+});
+
+test('a finding that needs no fault hides no later violation of its runs', () => {
+  const { findings, run, listed } = hunt();
+  findings.explain(run(refused), explanation(), [[refused]]);
+  findings.explain(run(refused, stale), explanation('a partition'), [[refused, stale]]);
+  expect(listed()).toEqual(['refused write: 2', 'stale read: 1']);
+});
+
+test('a later violation is a consequence unless an experiment has it first', () => {
+  const listedAfter = (seen: readonly Symptom[]): readonly string[] => {
+    const { findings, run, listed } = hunt();
+    findings.explain(run(abort, stuck), explanation('a kill'), [seen]);
+    return listed();
+  };
+  expect(listedAfter([abort, stuck])).toEqual(['abort in append: 1']);
+  expect(listedAfter([stuck])).toEqual(['abort in append: 1', 'stuck: 1']);
+});
+
+test('a finding lists each different trigger once', () => {
+  const { findings, run } = hunt();
+  for (const step of ['a kill', 'a partition', 'a kill']) findings.explain(run(stale), explanation(step), [[stale]]);
+  expect(findings.all.map(({ explanations }) => explanations.map(({ enough }) => enough?.steps))).toEqual([
+    [['a kill'], ['a partition']],
+  ]);
+});

@@ -1,0 +1,54 @@
+import { type FaultStep, kindsIn } from '#nemesis';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { withWindows } from './edit-plan.ts';
+
+/** A system that has to survive these on one node has to on each, and again after the heal. */
+const repeatable: ReadonlySet<string> = new Set([
+  'partition',
+  'pause',
+  'kill',
+  'stop',
+  'restart',
+  'power',
+  'crash',
+  'link',
+  'connection',
+  'stall',
+  'delay',
+  'quorum',
+]);
+
+export function isRepeatable({ plan }: FaultStep): boolean {
+  return kindsIn(plan).every((kind) => repeatable.has(kind));
+}
+
+/** The plan with its schedule several times in a row, on other nodes in each round. */
+export function repeatedWindows(plan: RunPlan, rounds: number): RunPlan {
+  const { schedule, timeLimitMs, nemesisIntervalMs, when } = plan;
+  const isDense = when !== undefined;
+  // In a dense schedule, the time before an episode counts from the last heal.
+  const endMs = Math.max(...schedule.map(({ atMs, healAfterMs }) => atMs + (isDense ? 0 : healAfterMs)));
+  const roundMs = isDense ? endMs + nemesisIntervalMs : Math.max(timeLimitMs, endMs + Math.ceil(nemesisIntervalMs / 2));
+  const steps = Array.from({ length: rounds }, (_, round) =>
+    schedule.map((step, place) => ({
+      ...rotated(step, plan, round),
+      atMs: step.atMs + round * roundMs,
+      ...(isDense && place === 0 && { isOpening: true }),
+    })),
+  );
+  return { ...withWindows(plan, steps.flat()), timeLimitMs: rounds * Math.max(timeLimitMs, roundMs) };
+}
+
+/** The step with each node replaced by a later one. It stays if it is aimed at a role, or if the user has chosen its nodes. */
+export function rotated(step: FaultStep, { nodes, zones }: RunPlan, places: number): FaultStep {
+  const parts = step.plan.on === 'overlap' ? step.plan.parts : [step.plan];
+  const isChosen = parts.some(
+    (part) => part.on === 'nodes' && part.target?.split(/[^\w.-]+/).some((word) => nodes.includes(word)),
+  );
+  if (step.aim !== undefined || isChosen || zones !== undefined) return step;
+  const names = nodes.map((node) => JSON.stringify(node));
+  const text = JSON.stringify(step).replaceAll(/"[^"]*"/g, (word) =>
+    names.includes(word) ? (names[(names.indexOf(word) + places) % names.length] ?? word) : word,
+  );
+  return JSON.parse(text) as FaultStep;
+}
