@@ -2,6 +2,7 @@ import type { SystemDefinition } from '#definitions';
 
 /** The bundled systems, by the name that `--system` takes. Each is loaded when it is used. */
 export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinition>>> = {
+  dqlite: async () => (await import('./dqlite/dqlite.ts')).dqlite,
   etcd: async () => (await import('./etcd/etcd.ts')).etcd,
   galera: async () => (await import('./galera/galera.ts')).galera,
   mariadb: async () => (await import('./mariadb/mariadb.ts')).mariadb,
