@@ -97,7 +97,7 @@ export function beginCall(thread: Thread): boolean {
   thread.busyness += isCounted ? 1 : busy.ofQuietCall;
   const preemptedNs = thread.world.spins.note(thread);
   if (isCounted) countCall(thread);
-  if (isCounted && host.isNode) thread.world.chatter.noteCall(thread);
+  if (isCounted && host.isNode) thread.world.chatter.noteCall(thread, thread.busyness > busy.from);
   if (thread.busyness > busy.from || preemptedNs > 0) {
     const slowedNs = Math.min(busy.lastNs, Math.ceil((thread.busyness - busy.from) * busy.stepNs));
     thread.waitUntil({ deadline: host.clock.after(Math.max(slowedNs, preemptedNs)) });

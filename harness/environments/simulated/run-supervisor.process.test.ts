@@ -77,6 +77,11 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
     ]);
   });
 
+  test('refuses threads that pass messages on for ever', { timeout: 120_000 }, async () => {
+    using run = await call(['multiply_datagrams'], { untilNs: 10e9 });
+    expect(run.end.reason).toEqual({ kind: 'refused', sentence: expect.stringMatching(/on n1 spins: .* in a loop\./) });
+  });
+
   test('refuses multicast', async () => {
     using run = await call(['join_group']);
     expect(run.end.reason).toEqual({

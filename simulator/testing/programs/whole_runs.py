@@ -53,6 +53,21 @@ def count_with_stalls(program):
     time.sleep(20)
 
 
+def multiply_datagrams():
+    """Each thread answers a datagram with eight more."""
+    def answer():
+        link = socket.socket(type=socket.SOCK_DGRAM)
+        link.bind(('127.0.0.1', 0))
+        address = link.getsockname()
+        while True:
+            for _ in range(8):
+                link.sendto(b'x', address)
+            link.recv(9)
+
+    for one in [thread(answer) for _ in range(3)]:
+        one.join()
+
+
 def serve(program):
     os.execve(program, [program], {'BIND': 'yes'})
 
