@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { type DocumentLink, headingsOf, linksOf, pagesNamedIn } from './docs-links.ts';
+import { anchorsOf, type DocumentLink, linksOf, pagesNamedIn } from './docs-links.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -13,7 +13,7 @@ const sources = globSync('**/*.{ts,mjs}', { cwd: root, exclude: ignored });
 /** Returns null if the target exists. `path` is relative to the project's directory; empty: the file itself. */
 function complaint(file: string, { line, path, heading }: DocumentLink): string | null {
   if (!existsSync(join(root, path))) return `${file}:${line}: there is no ${path}`;
-  if (heading === null || headingsOf(read(path)).includes(heading)) return null;
+  if (heading === null || anchorsOf(read(path)).includes(heading)) return null;
   return `${file}:${line}: ${path} has no heading #${heading}`;
 }
 
@@ -48,6 +48,16 @@ test('the pages of the package link only to files of the package', () => {
   expect([packed.includes('docs/tutorial.md'), dead]).toEqual([true, []]);
 });
 
+test('links to pages and sections of earlier versions of the manual still work', () => {
+  const links = read('dev/scripts/testdata/published-links.txt').match(/^[^#\n].*/gm) ?? [];
+  const dead = links.filter((link) => {
+    const [path = '', heading = null] = link.split('#');
+    return complaint('', { line: 0, path, heading }) !== null;
+  });
+  expect(links.length).toBeGreaterThan(300);
+  expect(dead, 'keep the page, and put <a id="ANCHOR"></a> where the section was').toEqual([]);
+});
+
 test('pages referenced in source files exist', () => {
   const named = sources
     .filter((file) => !file.startsWith('dev/scripts/docs-links'))
@@ -69,7 +79,7 @@ test.each([
 test('links and heading anchors are parsed the way GitHub does', () => {
   const text =
     '# Why `no` snapshots?\n[a](b.md#c) [d](https://e.f) [g](#h)\n```\n# [i](j)\n```\n## 2.3 PICK: what\n## 2.3 PICK: what';
-  expect(headingsOf(text)).toEqual(['why-no-snapshots', '23-pick-what', '23-pick-what-1']);
+  expect(anchorsOf(text)).toEqual(['why-no-snapshots', '23-pick-what', '23-pick-what-1']);
   expect(linksOf(text)).toEqual([
     { line: 2, path: 'b.md', heading: 'c' },
     { line: 2, path: '', heading: 'h' },
@@ -77,4 +87,9 @@ test('links and heading anchors are parsed the way GitHub does', () => {
   expect(pagesNamedIn('// see docs/protocol.md#x, or docs/a.txt')).toEqual([
     { line: 1, path: 'docs/protocol.md', heading: 'x' },
   ]);
+});
+
+test('an <a id> tag is an anchor, unless it is shown as code', () => {
+  const text = '<a id="old"></a><a id="older"></a>\n## New\n`<a id="inline">`\n```\n<a id="block"></a>\n```';
+  expect(anchorsOf(text)).toEqual(['new', 'old', 'older']);
 });
