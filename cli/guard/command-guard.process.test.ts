@@ -1,6 +1,7 @@
-import { renameSync, rmSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { orElse } from '#foundation';
 import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { watchedCommand } from '../testing/watched-command.ts';
 
@@ -22,7 +23,8 @@ describe('a command ends', { timeout: 180_000 }, () => {
   test.skipIf(isSupervisorAbsent)('when the working folder of its hunt is deleted', async () => {
     const command = watchedCommand(`hunt --environment sim --workers 1 --nemesis-interval 1 ${calm}`);
     await expect.poll(command.stderr, patience).toContain('run 1: ');
-    rmSync(command.folder, { recursive: true, maxRetries: 100, retryDelay: 1 });
+    // The hunt adds and removes files meanwhile. Then `rmSync` throws, or returns although the folder is still there.
+    while (existsSync(command.folder)) orElse(() => rmSync(command.folder, { recursive: true }), undefined);
     expect(await command.ended).toBe(254);
     expect(command.stderr()).toMatch(
       /^the (working folder|store) \S+ was deleted or moved, so the command has stopped\.\n$/m,
