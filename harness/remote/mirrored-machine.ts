@@ -136,7 +136,7 @@ export class MirroredMachine implements AsyncDisposable {
  */
 export function huntTrials(system: TestedSystem, fixed: FixedOptions, planner?: Planner): readonly Trial[] {
   const planners = [planner ?? new HuntPlans(system, fixed).planner];
-  const { when: _when, ...ofAll } = fixed;
+  const { when: _when, episodes: _episodes, ...ofAll } = fixed;
   const combinations = likelyCombinations(system, { ...ofAll, nemesis: 'none', nemesisInterval: '1' });
   const first = { ...combinations.draw(0), faults: [], isBusy: false };
   const others = combinations.settings

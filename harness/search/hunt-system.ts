@@ -255,7 +255,7 @@ async function environmentOf(system: TestedSystem, fixed: FixedOptions, { store,
     faults: [],
   });
   const timing = { nemesisInterval: `${nemesisIntervalMs}ms`, timeLimit: `${timeLimitMs}ms` };
-  const { when: _when, ...ofAll } = fixed;
+  const { when: _when, episodes: _episodes, ...ofAll } = fixed;
   const [test] = await prepareTests(system, { ...ofAll, workload, nemesis, ...timing }, { store, say: runner.say });
   return test?.plan.environment ?? environment;
 }
