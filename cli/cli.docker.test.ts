@@ -43,7 +43,7 @@ describe.skipIf(isDockerAbsent)('a run in docker', () => {
     const { status, stdout } = await start(...run, '--time-limit', '18', '--nemesis-interval', '6', '--json').ended;
     const results = JSON.parse(stdout) as { verdict: string; evidence: string[]; findings: unknown };
     expect([status, results.verdict], JSON.stringify(results.findings)).toEqual([0, 'valid']);
-    expect(results.evidence.join('\n')).toMatch(/kill: 1 of 1 windows were proved effective/);
+    expect(results.evidence.join('\n')).toMatch(/kill: 1 of 1 faults took effect/);
     expect(await owned()).toEqual([]);
 
     const replay = await startBallotproof('replay', join(store, 'latest')).ended;

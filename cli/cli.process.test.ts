@@ -47,7 +47,7 @@ describe('a run', () => {
     expect(stderr).toContain('seed 7');
     const results = JSON.parse(stdout) as { verdict: string; evidence: string[]; directory: string; findings: unknown };
     expect([status, results.verdict], JSON.stringify(results.findings)).toEqual([0, 'valid']);
-    expect(results.evidence.join('\n')).toContain('kill: 1 of 1 windows were proved effective');
+    expect(results.evidence.join('\n')).toContain('kill: 1 of 1 faults took effect');
     expect(readdirSync(results.directory).toSorted()).toEqual(
       [
         'history.jsonl',

@@ -34,7 +34,7 @@ describe('a process-based system', () => {
     const { verdict, evidence } = JSON.parse(stdout) as RunResults;
     expect([status, verdict], stderr).toEqual([0, 'valid']);
     for (const kind of ['partition', 'kill', 'pause']) {
-      expect(evidence.join('\n')).toMatch(new RegExp(`${kind}: 1 of 1 windows were proved effective`));
+      expect(evidence.join('\n')).toMatch(new RegExp(`${kind}: 1 of 1 faults took effect`));
     }
   });
 

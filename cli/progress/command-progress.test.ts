@@ -19,7 +19,7 @@ test('it tells the times, the runs under way and the ended ones', () => {
   nowMs = 42_000;
   expect([progress.title, ...progress.lines]).toEqual([
     'hunt: 42 s so far, 9 min 18 s left, 80 s of virtual time',
-    'seed 7: clients and faults, 20 s of about 60 s of virtual time; ok 2, fail 0, info 0; fault: none',
+    'seed 7: testing, 20 s of about 60 s of virtual time; operations: 2 ok, 0 failed, 0 unknown; fault: none',
     '1 run: 1 valid, 0 unknown, 0 invalid',
   ]);
 });

@@ -61,7 +61,7 @@ export function addReplay(command: Command, end: (status: number) => void): void
     )
     .option(
       '--core <node>',
-      'stop, and leave core files: of these nodes, at --until or at their first crash; or "answer", in the call that sends the wrong answer',
+      'write core files of these nodes, at --until or at their first crash. "--core answer" stops the node while it sends the wrong answer',
     )
     .option('--messages', 'add the messages of a simulated run to its page, as text, and as a capture for Wireshark')
     .option(
@@ -100,7 +100,7 @@ export function addShrink(command: Command, end: (status: number) => void): void
     .argument('<run>', runHelp)
     .option(
       '--time-limit <time>',
-      `time limit, in seconds or such as 2m; the smallest failure found by then is the result (default: ${planDefaults.timeLimit} for a plan, ${shrinkDefaults.timeLimit} for a scenario)`,
+      `time limit, in seconds or such as 2m; the smallest failure found by then is the result (default: ${planDefaults.timeLimit}; ${shrinkDefaults.timeLimit} s for a scenario of the built-in node)`,
     )
     .option(
       '--tries <n>',
@@ -149,9 +149,11 @@ const huntHelp: HelpPage = {
     '--store': true,
     '--json': true,
   },
-  notes: ['Pass the directory of a failing run to "replay" or "shrink".'],
+  notes: [
+    'In the simulator, a hunt also finds the fault that triggers a failure. Pass the directory of a failing run to "replay" or "shrink".',
+  ],
   details: [
-    'A hunt injects only faults that the system has to survive. Real nodes run one cluster at a time. With --environment sim it uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
+    'A hunt injects only faults that the system promises to survive. Real nodes run one cluster at a time. With --environment sim it uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
     'Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.',
     'A hunt is inconclusive if no run finished, most runs ended unknown, a seed did not repeat, or a seed exceeded its time limit.',
     unitsHelp,
@@ -202,10 +204,10 @@ const shrinkHelp: HelpPage = {
     '--json': true,
   },
   notes: [
-    'It removes faults, time, clients, keys and nodes, and says which faults are needed. In the simulator it also removes single operations. Ctrl-C keeps the smallest failure so far.',
+    'It removes faults, time, clients, keys and nodes, and says which faults are needed. In the simulator it first finds the trigger, and also removes single operations. Ctrl-C keeps the smallest failure so far.',
   ],
   details: [
-    'Every step keeps the fingerprint of the failure.',
+    'A smaller run counts only if the same check fails in it.',
     'A run of the built-in node with the workload register or append is shrunk to a scenario of the simulator. If the broken rule harms clients, the scenario shows that harm.',
   ],
   statuses:

@@ -47,9 +47,10 @@ const shared = ['nodes', 'quorums', 'unsafeQuorums'];
 
 /** Options of `run` that have another meaning or default in a hunt. */
 const helps: Readonly<Record<string, string>> = {
-  workload: 'workload of every run (default: random ones that the system has)',
+  workload: 'workload of every run (default: a random workload of the definition)',
   set: 'a setting of every run; can be repeated (default: random, if the definition offers it in "hunt")',
-  nemesis: 'faults of every run, as for "run" (default: random ones that the system has to survive)',
+  nemesis:
+    'faults of every run, as for "run" (default: random faults, of the kinds that the system promises to survive)',
   when: 'inject many overlapping faults at these events in every run, as for "run" (default: most simulated runs do)',
   nodes: 'number of nodes (built-in node: 1 to 15, by default random)',
   environment: 'sim, process, docker or kubernetes (default: docker if it is running, else process)',
@@ -72,7 +73,7 @@ export function withSystemOptions(command: Command): Command {
       '--system <name or file>',
       `the file of your definition, or a bundled system: ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
     );
-  command.option('--no-explain', 'make no experiments that look for the trigger of a simulated finding');
+  command.option('--no-explain', 'do not look for the trigger of a finding in the simulator');
   addSetUpOptions(command);
   for (const [name, { flag, help, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;

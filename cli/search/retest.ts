@@ -51,10 +51,10 @@ async function retestCommand(directory: string, options: RetestOptions): Promise
 
 const retestHelp: HelpPage = {
   notes: [
-    'One replay proves no fix, because a changed program makes another run. So this command tries many seeds on the old and the new program. Rebuild in place: your cache has the old one. A failing run stays in STORE/tries.',
+    'A replay that passes does not prove a fix, because a changed program behaves differently under the same seed. So this command tries many seeds on the old and the new program. You can overwrite the old program, because Ballotproof has kept a copy. A failing run stays in STORE/tries.',
   ],
   statuses:
-    '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely or the new one serves less, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',
+    '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely or the new one completes far fewer operations, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',
   condition: 'after you have fixed the failure of the last run',
   example: ['retest store/latest'],
 };

@@ -39,7 +39,7 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
 const checkHelp: HelpPage = {
   rare: ['--quorums', '--unsafe-quorums'],
   notes: [
-    'It also tries each workload, fault and oracle of the definition in a short run. With --environment sim it simulates one seed twice, and reports whether the run repeats.',
+    'It also tries each workload, fault and check of the definition in a short run. With --environment sim it simulates one seed twice, and reports whether the run repeats.',
   ],
   statuses:
     '0 no problems, 1 a problem or a violation, 2 a part of the definition was not seen to work, 254 the definition does not work, 255 internal error',

@@ -1,4 +1,5 @@
 import type { OperationSummary } from '#checker';
+import { counted } from '#foundation';
 import type { FaultKind } from '#interfaces';
 import { faultKindText } from './fault-kind-text.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -34,7 +35,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     if (outcome === 'convicted') sentences.push(`A ${violation} planted in a copy of this history was detected.`);
   }
   for (const { workload, windows, unread } of facts.keptState ?? []) {
-    const of = `${windows - unread.length} of ${windows} effective windows`;
+    const of = `${windows - unread.length} of the ${windows} faults that took effect`;
     sentences.push(`After ${of}, the workload ${workload} read state that it had kept from before the fault.`);
   }
   if (final !== null && final.wanted > 0)
@@ -55,5 +56,5 @@ function faultSentence(kind: FaultKind, { windows }: RunFacts): string {
   const ofKind = windows.filter((window) => window.kind === kind);
   const effective = ofKind.filter(({ outcome }) => outcome === 'effective');
   const during = effective.reduce((sum, { counts }) => sum + counts.ok, 0);
-  return `${faultKindText(kind, windows)}: ${effective.length} of ${ofKind.length} windows were proved effective, and ${during} operations succeeded in them.`;
+  return `${faultKindText(kind, windows)}: ${effective.length} of ${ofKind.length} faults took effect, and ${counted(during, 'operation')} succeeded during them.`;
 }

@@ -219,7 +219,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   episodes: {
     group: 'Faults',
     flag: '--episodes <list>',
-    help: 'with --when any, the pairs of faults or actions to combine, such as "pause>down,partition>members"; a hunt chooses them (default: random)',
+    help: 'with --when any, the short sequences of faults to inject, such as "pause>down,partition>members". A hunt fills this in for its Reproduce: line (default: random)',
     parse: (episodes, { request }) => {
       if (request.episodes === undefined) return {};
       if (request.when?.split(',').some((entry) => entry.trim() === 'any') === true) return { episodes };

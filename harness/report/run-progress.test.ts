@@ -12,7 +12,7 @@ test('counts ops by outcome, excluding nemesis ops', () => {
   const progress = new RunProgress();
   for (const type of ['invoke', 'ok', 'invoke', 'fail', 'invoke', 'info', 'ok'] as const) progress.take(op({ type }));
   progress.take(nemesis({ phase: 'heal-all' }));
-  expect(progress.line()).toBe('ok 2, fail 1, info 1; fault: none');
+  expect(progress.line()).toBe('operations: 2 ok, 1 failed, 1 unknown; fault: none');
 });
 
 test('names the fault while it is active', () => {

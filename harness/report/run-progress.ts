@@ -8,7 +8,7 @@ import type { RunEvent, RunPhase } from '../run/run-event.ts';
 
 const phaseWords: Readonly<Record<RunPhase, string>> = {
   start: 'starting the nodes',
-  workload: 'clients and faults',
+  workload: 'testing',
   heal: 'waiting for the nodes to recover',
   'final reads': 'final reads',
   collect: 'stopping the nodes',
@@ -69,7 +69,7 @@ export class RunProgress {
 
   /** Operations so far, the current fault and the leader. */
   line(): string {
-    const ops = `ok ${this.#ok}, fail ${this.#fail}, info ${this.#info}`;
+    const ops = `operations: ${this.#ok} ok, ${this.#fail} failed, ${this.#info} unknown`;
     return `${ops}; fault: ${[...this.#faults.values()].join(' + ') || 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
   }
 

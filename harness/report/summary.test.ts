@@ -38,7 +38,7 @@ test('a valid run opens with its verdict, shows its evidence and ends with the r
   const lines = text().trimEnd().split('\n');
   expect(lines[0]).toBe('VALID: all guarantees held, and the faults took effect.');
   expect(lines[1]).toContain('register with fast-flexible, N=3 L=2 R=2 F=3, on process, seed 7');
-  expect(lines).toContain('  - kill: 1 of 1 windows were proved effective, and 200 operations succeeded in them.');
+  expect(lines).toContain('  - kill: 1 of 1 faults took effect, and 200 operations succeeded during them.');
   expect(lines).toContain('  - A stale read planted in a copy of this history was detected.');
   expect(lines.at(-1)).toMatch(
     /^Reproduce: npx ballotproof run register .* --seed 7 {3}# at Ballotproof commit 3f2c1aa$/,

@@ -158,7 +158,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       ...(runsMax !== null && { runsMax }),
       onStart: ({ number, one, parent }) => {
         if (runner.stop.aborted || deadline.aborted) return;
-        const like = parent === null ? '' : `, like run ${parent}`;
+        const like = parent === null ? '' : `, a variation of run ${parent}`;
         log(
           `run ${number}${like}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`,
         );
@@ -169,7 +169,10 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         const differs = second !== undefined && second.difference !== null;
         const again = second === undefined ? '' : ` (a second run ${differs ? 'differed' : 'was the same'})`;
         const owed = (ended.owed ?? []).map(({ subject }) => subjectText(subject));
-        const lack = owed.length === 0 ? '' : `, but another run has to prove ${[...new Set(owed)].join(', ')}`;
+        const lack =
+          owed.length === 0
+            ? ''
+            : `, but a later run still has to show that these work: ${[...new Set(owed)].join(', ')}`;
         const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
         const isFinding = record.isNewFailure(ended);
         // A simulated finding has been announced.

@@ -44,7 +44,10 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
   const near = kinds
     .toSorted((one, other) => one.length - other.length)
     .flatMap((kind) => kind.filter(isNear).slice(0, 1));
-  const shown = near.length > 0 || node === undefined ? near.slice(0, linesMax) : own.slice(-1);
+  const shown =
+    near.length > 0 || node === undefined
+      ? near.slice(0, linesMax)
+      : own.filter(([, , , text]) => text.trim() !== '').slice(-1);
   return shown
     .toSorted(([one], [other]) => (one ?? 0) - (other ?? 0))
     .map(([atMs, place, line, text]) => {

@@ -1,4 +1,4 @@
-import { counted, inOrder, type Job } from '#foundation';
+import { inOrder, type Job } from '#foundation';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { Experiment, Failed, Laboratory } from './experiments.ts';
 import { freshPlan, type Round } from './fresh-plans.ts';
@@ -50,7 +50,7 @@ export class EnoughSteps {
     if (best === null) return;
     const job = (): Job<Experiment> => {
       const { plan } = freshPlan(stored, best.round, this.#nextSeed());
-      return () => lab.run(plan, `the result with seed ${plan.seed}`);
+      return () => lab.run(plan, `those faults with seed ${plan.seed}`);
     };
     // A run that fails ends early, so a passing one may cost much more. The batches do not depend on the number of workers.
     for (let batch = 2; batch > 0; ) {
@@ -66,7 +66,15 @@ export class EnoughSteps {
     // Each candidate gets a second seed if there is time for it, and the first gets one run in any case.
     for (const round of [...rounds, ...rounds]) {
       if (this.inVain > 0 && lab.left() <= 0) return;
-      if (await this.#fails(round, `the last ${counted(round.live.length, 'step')} in a fresh cluster`)) return;
+      if (
+        await this.#fails(
+          round,
+          round.live.length === 1
+            ? 'only the last fault, in a fresh cluster'
+            : `only the last ${round.live.length} faults, in a fresh cluster`,
+        )
+      )
+        return;
       this.inVain += 1;
     }
   }
@@ -78,7 +86,10 @@ export class EnoughSteps {
     const drop = async (dropped: readonly number[]): Promise<void> => {
       const live = this.best?.round.live.filter((index) => !dropped.includes(index)) ?? [];
       if (this.best !== null && live.length > 0 && this.#mayDrop())
-        await this.#fails({ ...this.best.round, live }, `${live.length} of these ${this.best.round.live.length} steps`);
+        await this.#fails(
+          { ...this.best.round, live },
+          `only ${live.length} of these ${this.best.round.live.length} faults`,
+        );
     };
     for (let size = Math.ceil(others().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
       const all = others();

@@ -33,15 +33,15 @@ export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): reado
   const calls = places.filter(({ kind }) => kind === 'call');
   const struck = calls.filter(({ strikes }) => Object.keys(strikes).length > 0).length;
   const others = places.length - calls.length;
-  const since = earlierRuns === 0 ? '' : `, with ${counted(earlierRuns, 'earlier run')}`;
+  const since = earlierRuns === 0 ? '' : ` (this includes ${counted(earlierRuns, 'run')} of earlier hunts)`;
   return [
     ...(families.size === 0
       ? []
-      : [`Pairs of faults that took effect${since}: ${effective} of ${families.size ** 2}.`]),
+      : [`Of the ${families.size ** 2} ways to combine two kinds of fault, ${effective} have been tested${since}.`]),
     ...(places.length === 0
       ? []
       : [
-          `Places in the program where a fault has hit${since}: ${struck} of the ${calls.length} that use the disk, and ${others} that rarely run.`,
+          `Faults have hit ${struck} of the ${calls.length} places where the program uses the disk, and ${counted(others, 'place')} in code that rarely runs${since}.`,
         ]),
   ];
 }
