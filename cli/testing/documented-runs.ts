@@ -1,163 +1,184 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, expect, type TestContext, test, vi } from 'vitest';
+import { type TestContext, test, vi } from 'vitest';
 import { findCompose } from '../../harness/environments/compose/index.ts';
 import { imageId } from '../../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImages } from '../../harness/environments/docker/node-image.ts';
 import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
+import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { missingTracing } from '../../harness/injectors/calls/index.ts';
 import { missingDisks } from '../../harness/injectors/disk/index.ts';
-import {
-  type DocumentedDefinition,
-  documentedDefinitions,
-  makeExampleProject,
-  manual,
-} from './documented-definitions.ts';
+import { makeExampleProject } from './documented-definitions.ts';
+import { missingLine } from './documented-output.ts';
+import { needsDocker, stepsToRun } from './documented-shares.ts';
+import type { Script, ShownCommand, Step } from './documented-steps.ts';
 
+const root = join(import.meta.dirname, '../..');
 const shorter = '--time-limit 9 --nemesis-interval 3 --rate 100 --seed 1';
-const exitStatuses: Readonly<Record<string, number>> = { VALID: 0, INVALID: 1, UNKNOWN: 2 };
-const commandMs = 240_000;
+const verdicts = ['VALID', 'INVALID', 'UNKNOWN'];
+const commandMs = 540_000;
 
-// documented-steps.long.test.ts runs the tutorial.
-const allDefinitions = [...manual]
-  .filter(([page]) => page !== 'docs/tutorial.md')
-  .flatMap(([page, content]) => documentedDefinitions(page, content))
-  .filter(({ isComplete }) => isComplete);
-
-/** Each definition is in one share. The long tests run `first`, and each other share is an acceptance case of the rota. */
-type Share = 'first' | 'programs' | 'containers' | 'processes';
-
-function shareOf({ place, text, commands }: DocumentedDefinition): Share {
-  if (/^(?:README|docs\/your-own-system)\.md:/.test(place)) return 'first';
-  if (/^client: /m.test(text)) return 'programs';
-  return commands.every((command) => command.includes('--environment process')) ? 'processes' : 'containers';
-}
-
-/** The Compose projects that the commands have started. */
-const started: Readonly<{ compose: string; folder: string }>[] = [];
+/** They run before and around this test, and would replace its packages. The acceptance case `fresh-machine` runs both in a clone. */
+const runByCi = ['npm ci', 'npm test'];
 
 /**
- * Tests that run the commands after each complete definition of `share` (default: all) in a shell. A run has to end with VALID, unless a
- * comment on its line names another verdict. On `repeatedPages`, its `Reproduce:` line has to repeat the plan and the verdict. So does that
- * of the built-in node in each of `environments`.
+ * One test for each page, which follows it in a shell; `atOnce` of them run side by side. On `repeatedPages`, the `Reproduce:` line of each run
+ * of a definition has to repeat the plan and the verdict. So does that of the built-in node in each of `environments`.
  */
-export function documentedRuns({
-  share,
-  repeatedPages = [],
-  environments = [],
-}: Readonly<{ share?: Share; repeatedPages?: readonly string[]; environments?: readonly string[] }>): void {
-  const definitions = allDefinitions.filter((definition) => share === undefined || shareOf(definition) === share);
+export function documentedRuns(
+  pages: readonly string[],
+  {
+    atOnce = 1,
+    repeatedPages = [],
+    environments = [],
+  }: Readonly<{ atOnce?: number; repeatedPages?: readonly string[]; environments?: readonly string[] }> = {},
+): void {
+  vi.setConfig({ maxConcurrency: atOnce });
 
-  // Clusters mostly wait, so that three share two cores.
-  vi.setConfig({ maxConcurrency: 3 });
-
-  let directory = '';
-  beforeAll(() => {
-    directory = mkdtempSync(join(tmpdir(), 'ballotproof-manual-'));
-  });
-  afterAll(async () => {
-    for (const { compose, folder } of started) await shell(`${compose} down --rmi local --volumes`, folder);
-    rmSync(directory, { recursive: true, force: true });
+  test.concurrent.for(pages)('the commands of %s work as shown', async (page, context) => {
+    const steps = stepsToRun(page);
+    context.expect(steps, 'the page has commands to run').not.toEqual([]);
+    await expectSteps(steps, context, { isRepeated: repeatedPages.includes(page) });
   });
 
-  const isRepeated = ({ place }: DocumentedDefinition): boolean =>
-    repeatedPages.some((page) => place.startsWith(`${page}:`));
-  const expectDefinition = (definition: DocumentedDefinition, skip: TestContext['skip']): Promise<void> =>
-    expectAsShown(definition, {
-      skip,
-      directory,
-      expectOutcome: isRepeated(definition) ? expectRepeatedRun : expectRun,
-    });
-
-  test('there are definitions, and one on a repeated page if there is such a page', () =>
-    expect(definitions.some((definition) => repeatedPages.length === 0 || isRepeated(definition))).toBe(true));
-
-  // After a kill all client programs start again at once. Beside other clusters, that takes longer than the time to the next fault.
-  const withPrograms = definitions.filter((definition) => shareOf(definition) === 'programs');
-  const others = definitions.filter((definition) => !withPrograms.includes(definition));
-  test.for(withPrograms)('$place: $file runs as shown', (definition, { skip }) => expectDefinition(definition, skip));
-  test.concurrent.for(others)('$place: $file runs as shown', (definition, { skip }) =>
-    expectDefinition(definition, skip),
-  );
-
-  test.concurrent.for(environments)('the built-in node repeats a run on %s', async (environment, { skip }) => {
-    skip(isDockerAbsent && environment === 'docker', 'Docker is unavailable');
+  test.concurrent.for(environments)('the built-in node repeats a run on %s', async (environment, context) => {
+    context.skip(isDockerAbsent && environment === 'docker', 'Docker is unavailable');
     const options = '--nodes 3 --nemesis kill --time-limit 8 --nemesis-interval 4 --seed 7';
-    await expectRepeatedRun(
-      `npx ballotproof run register --environment ${environment} ${options}`,
-      newProject(directory),
-    );
+    const command = `npx ballotproof run register --environment ${environment} ${options}`;
+    await expectRun({ command, status: 0 }, newTerminal(context), true);
   });
 }
 
-function newProject(directory: string): string {
-  const folder = mkdtempSync(join(directory, 'project-'));
-  makeExampleProject(folder);
-  return folder;
+/** The shell of a reader. `home` stands for `~`, and `exports` has the `export` commands so far. */
+type Terminal = { cwd: string; exports: string } & Readonly<{ home: string; context: TestContext }>;
+
+/**
+ * Takes the steps in a fresh copy of `examples/systems`. A wrong exit status ends the test; each wrong sample output is reported. If the machine
+ * cannot run a script, the test takes the other steps and then counts as skipped. Returns the last directory, and all that was printed.
+ */
+export async function expectSteps(
+  steps: readonly Step[],
+  context: TestContext,
+  { isRepeated = false }: Readonly<{ isRepeated?: boolean }> = {},
+): Promise<Readonly<{ cwd: string; printed: string }>> {
+  const terminal = newTerminal(context);
+  let printed = '';
+  let skipped: string | null = null;
+  let missing: string | null = null;
+  for (const step of steps) {
+    if (step.kind === 'file') {
+      const path = resolve(terminal.cwd, step.name.replace(/^~/, terminal.home));
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, withOwnProjectName(step.text));
+      continue;
+    }
+    const readsLastRun = step.commands.some(({ command }) => command.includes(' store/'));
+    missing = missingFor(step) ?? (readsLastRun ? missing : null);
+    skipped ??= missing;
+    if (missing === null) printed += await expectScript(step, terminal, isRepeated);
+  }
+  context.skip(skipped !== null && (context.task.result?.errors ?? []).length === 0, skipped ?? '');
+  return { cwd: terminal.cwd, printed };
+}
+
+function newTerminal(context: TestContext): Terminal {
+  const home = mkdtempSync(join(tmpdir(), 'ballotproof-manual-'));
+  context.onTestFinished(() => rmSync(home, { recursive: true, force: true }));
+  const cwd = join(home, 'project');
+  makeExampleProject(cwd);
+  for (const name of ['examples', 'testdata']) symlinkSync(join(root, name), join(cwd, name));
+  return { cwd, exports: '', home, context };
+}
+
+/** Why this machine cannot run a script; null: it can. */
+function missingFor(script: Script): string | null {
+  const text = script.commands.map(({ command }) => command).join('\n');
+  if (isDockerAbsent && needsDocker(script)) return 'Docker is unavailable';
+  const isSimulated = text.includes('--environment sim');
+  if (isSupervisorAbsent && isSimulated && text.includes('--system')) return 'the simulator is unavailable';
+  return text.includes('+power') && !isSimulated ? (missingDisks() ?? missingTracing('processes')) : null;
+}
+
+async function expectScript(script: Script, terminal: Terminal, isRepeated: boolean): Promise<string> {
+  let printed = '';
+  for (const { command: shown, status } of script.commands) {
+    const command = withOwnProjectName(shown).replaceAll(' ~', ` ${terminal.home}`);
+    if (script.definition !== null && command.startsWith('npx ballotproof run ')) {
+      const repeatsExactly = command.includes('--environment sim') && command.includes('--seed ');
+      const run = repeatsExactly ? command : `${command} ${shorter}`;
+      printed += await expectRun({ command: run, status }, terminal, isRepeated);
+    } else if (command.startsWith('cd ')) changeDirectory(command.slice('cd '.length), terminal);
+    else if (command.startsWith('export ')) terminal.exports += `${command}\n`;
+    else if (!runByCi.includes(command)) {
+      printed += await expectStatus({ command: await adapted(command, terminal), status }, terminal);
+    }
+  }
+  if (script.output !== null && !script.isNotRun) {
+    const line = missingLine(withOwnProjectName(script.output), printed, script.numbers);
+    terminal.context.expect.soft(line, `${script.place} shows a line that is not in:\n${printed}\n`).toBeNull();
+  }
+  return printed;
+}
+
+/** The project stands for `examples/systems` already, and no test may write into the checkout. */
+function changeDirectory(path: string, terminal: Terminal): void {
+  if (!/^examples\/systems\/?$/.test(path)) terminal.cwd = resolve(terminal.cwd, path);
+  terminal.context.expect(existsSync(terminal.cwd), `cd ${path}`).toBe(true);
 }
 
 /** Somebody who has followed the manual on this machine keeps their containers. */
 function withOwnProjectName(text: string): string {
-  return text.replaceAll(/(--project-name |-p |compose\.project=)([\w-]+)/g, `$1$2-test-${process.pid}`);
+  return text.replaceAll(/(--project-name |compose -p |compose\.project=)([\w-]+)/g, `$1$2-test-${process.pid}`);
 }
 
-type ExpectOutcome = (command: string, folder: string, verdict?: string) => Promise<unknown>;
-
-async function expectAsShown(
-  { text, file, commands }: DocumentedDefinition,
-  {
-    skip,
-    directory,
-    expectOutcome,
-  }: Readonly<{ skip: TestContext['skip']; directory: string; expectOutcome: ExpectOutcome }>,
-): Promise<void> {
-  skip(isDockerAbsent && !commands.join(' ').includes('--environment process'), 'Docker is unavailable');
-  const missing = commands.join(' ').includes('+power') ? (missingDisks() ?? missingTracing('processes')) : null;
-  skip(missing !== null, missing ?? '');
-  expect(file, 'a command follows the definition').not.toBeNull();
-  const folder = newProject(directory);
-  writeFileSync(join(folder, file ?? ''), withOwnProjectName(text));
-  for (const command of commands) await expectCommand(withOwnProjectName(command), folder, expectOutcome);
-}
-
-async function expectCommand(line: string, folder: string, expectOutcome: ExpectOutcome): Promise<void> {
-  const [command = '', comment = ''] = line.split(/ +# /);
-  if (command.startsWith('npx ballotproof run ')) {
-    await expectOutcome(`${command} ${shorter}`, folder, /\b(?:INVALID|UNKNOWN)\b/.exec(comment)?.[0]);
-    return;
+/**
+ * Commands of npm are meant for the checkout. One worker saves CPU time, because it starts no runs in advance. With one worker and other
+ * tests beside it, `shrink` needs more time than a page gives it.
+ */
+async function adapted(command: string, terminal: Terminal): Promise<string> {
+  if (command.startsWith('docker compose ')) return withInstalledCompose(command, terminal);
+  if (command === 'npm start') {
+    const options = `--environment sim --time-limit 30 --rate 20 --seed 1 --store ${terminal.cwd}/store`;
+    return `npm start --prefix ${root} -- ${options}`;
   }
-  const installed = command.startsWith('docker compose ') ? await withInstalledCompose(command) : command;
-  const compose = /^(docker.compose .*) up\b/.exec(installed)?.[1];
-  if (compose !== undefined) started.push({ compose, folder });
-  const { status, output } = await shell(installed, folder);
-  expect(status, output).toBe(0);
+  return command
+    .replace(/^(npm install .*) \.$/, `$1 ${root}`)
+    .replace(/^(npx ballotproof shrink .*--time-limit) \S+/, '$1 8m')
+    .replace(/^npx ballotproof (?:hunt .*--system|shrink store\/)(?!.*(?:--workers|[|>])).*/, '$& --workers 1');
 }
 
-async function withInstalledCompose(command: string): Promise<string> {
+async function withInstalledCompose(command: string, terminal: Terminal): Promise<string> {
   const found = await findCompose();
-  return found === null ? command : command.replace('docker compose', [found.file, ...found.args].join(' '));
+  const installed = found === null ? command : command.replace('docker compose', [found.file, ...found.args].join(' '));
+  const compose = /^(.*) up\b/.exec(installed)?.[1];
+  if (compose !== undefined) {
+    terminal.context.onTestFinished(async () => void (await shell(`${compose} down --rmi local --volumes`, terminal)));
+  }
+  return installed;
 }
 
-async function expectRun(
-  command: string,
-  folder: string,
-  verdict = 'VALID',
-): Promise<Readonly<{ reproduce: string; plan: unknown }>> {
-  const { status, output } = await shell(command, folder);
-  expect([status, /^[A-Z]+(?=: )/m.exec(output)?.[0]], `${output}\n${command}`).toEqual([
-    exitStatuses[verdict],
-    verdict,
-  ]);
-  const plan: unknown = JSON.parse(readFileSync(join(folder, 'store/latest/plan.json'), 'utf8'));
-  return { reproduce: /^Reproduce: (.*)$/m.exec(output)?.[1] ?? expect.fail(`no Reproduce line:\n${output}`), plan };
+async function expectRun(run: ShownCommand, terminal: Terminal, isRepeated: boolean): Promise<string> {
+  const { expect } = terminal.context;
+  const plan = (): unknown => JSON.parse(readFileSync(join(terminal.cwd, 'store/latest/plan.json'), 'utf8'));
+  const printed = await expectStatus(run, terminal);
+  expect(/^[A-Z]+(?=: )/m.exec(printed)?.[0], `${printed}\n${run.command}`).toBe(verdicts[run.status]);
+  const command = /^Reproduce: (.*)$/m.exec(printed)?.[1] ?? '';
+  expect(command, `no Reproduce line:\n${printed}`).not.toBe('');
+  if (isRepeated) {
+    const first = plan();
+    await expectRun({ ...run, command }, terminal, false);
+    expect(plan()).toEqual(first);
+  }
+  return printed;
 }
 
-async function expectRepeatedRun(command: string, folder: string, verdict?: string): Promise<void> {
-  const first = await expectRun(command, folder, verdict);
-  expect((await expectRun(first.reproduce, folder, verdict)).plan).toEqual(first.plan);
+async function expectStatus({ command, status }: ShownCommand, terminal: Terminal): Promise<string> {
+  const { exitCode, printed } = await shell(command, terminal);
+  terminal.context.expect(exitCode, `the exit status of ${command}\n${printed}`).toBe(status);
+  return printed;
 }
 
 /** The example's Compose file builds on this image, so that no registry is needed. */
@@ -166,13 +187,17 @@ async function localBase(): Promise<Readonly<Record<string, string>>> {
   return hasBase ? { BASE: baseImages.own } : {};
 }
 
-async function shell(command: string, cwd: string): Promise<Readonly<{ status: number | undefined; output: string }>> {
-  const { exitCode, stdout, stderr } = await execa('sh', ['-c', `exec ${command}`], {
+/** Both streams share one pipe, which keeps their order. `exec` lets the timeout end the program rather than its shell. */
+async function shell(
+  command: string,
+  { cwd, exports }: Terminal,
+): Promise<Readonly<{ exitCode: number | undefined; printed: string }>> {
+  const { exitCode, stdout } = await execa('sh', ['-c', `exec 2>&1\n${exports}exec env ${command}`], {
     cwd,
-    env: { ...(await localBase()), npm_config_yes: 'false' }, // npx downloads nothing
+    env: { ...(await localBase()), npm_config_yes: 'false', npm_config_offline: 'true' }, // npm and npx download nothing
     stdin: 'ignore',
     timeout: commandMs,
     reject: false,
   });
-  return { status: exitCode, output: `${stdout}\n${stderr}` };
+  return { exitCode, printed: `${stdout}\n` };
 }

@@ -1,3 +1,5 @@
 import { documentedRuns } from '../../cli/testing/documented-runs.ts';
+import { pagesOf } from '../../cli/testing/documented-shares.ts';
 
-documentedRuns({ share: 'containers' });
+// Clusters mostly wait, so that three share two cores.
+documentedRuns(pagesOf('containers'), { atOnce: 3 });

@@ -1,3 +1,5 @@
 import { documentedRuns } from '../../cli/testing/documented-runs.ts';
+import { pagesOf } from '../../cli/testing/documented-shares.ts';
 
-documentedRuns({ share: 'processes' });
+// Clusters mostly wait, so that three share two cores.
+documentedRuns(pagesOf('processes'), { atOnce: 3 });

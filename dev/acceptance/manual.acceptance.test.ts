@@ -1,8 +1,13 @@
 import { describe } from 'vitest';
-import { manual } from '../../cli/testing/documented-definitions.ts';
 import { documentedRuns } from '../../cli/testing/documented-runs.ts';
+import { pagesOf } from '../../cli/testing/documented-shares.ts';
 import { isShort } from './testing/acceptance-test.ts';
 
-describe.skipIf(isShort)('every run is repeated by its Reproduce line', () => {
-  documentedRuns({ repeatedPages: [...manual.keys()], environments: ['sim', 'process', 'docker'] });
+/** `PAGES='docs/faults.md docs/logs.md'` checks only these pages, and repeats no run. */
+const chosen = process.env['PAGES']?.match(/\S+/g) ?? null;
+
+describe.skipIf(isShort)('the manual', () => {
+  if (chosen === null)
+    documentedRuns(pagesOf(), { repeatedPages: pagesOf(), environments: ['sim', 'process', 'docker'] });
+  else documentedRuns(chosen);
 });

@@ -20,6 +20,7 @@ export const rota: Readonly<Record<string, number>> = {
   'named-processes': 80,
   'oldest-vitest': 45,
   'manual-programs': 70,
+  'manual-others': 60,
   'compose-endings': 100,
   'upgraded-images': 70,
   'certified-change': 80,
