@@ -1,6 +1,6 @@
-import { mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
+import { realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
+import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
@@ -175,7 +175,7 @@ function faultTexts({ schedule, when }: RunPlan, files: RunFiles): ReadonlyMap<n
 /** The link is relative, so that the store can be moved. */
 function pointTo(directory: string | null, link: string): void {
   if (directory === null) return;
-  mkdirSync(dirname(link), { recursive: true });
+  makeFolder(dirname(link));
   symlinkSync(relative(realpathSync(dirname(link)), realpathSync(directory)), `${link}.${process.pid}`);
   renameSync(`${link}.${process.pid}`, link);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { textTableRow } from '#foundation';
-import { type Explained, explainedLines } from '../../../harness/report/explained.ts';
+import { type Explained, explainedLines } from '#harness/report';
 import { BenchUsageError, count, parsed, positive } from '../options.ts';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import { bugNames, buildStore, findGo, noBug, plantBug } from './planted-store.ts';

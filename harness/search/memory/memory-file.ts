@@ -1,6 +1,6 @@
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileTextOrNull, jsonOrNull, orElse } from '#foundation';
+import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
 import { mergedCoverage } from '../../coverage/index.ts';
 import { HuntMemory } from './hunt-memory.ts';
 import type { Lesson } from './lesson.ts';
@@ -56,7 +56,7 @@ export class MemoryFile implements Disposable {
     const draft = `${this.path}.${process.pid}`;
     this.#savedMs = performance.now();
     try {
-      mkdirSync(dirname(this.path), { recursive: true });
+      makeFolder(dirname(this.path));
       writeFileSync(draft, JSON.stringify({ ...saved, coverage }));
       renameSync(draft, this.path);
       this.#unsaved.length = 0;
