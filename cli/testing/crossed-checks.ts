@@ -23,6 +23,8 @@ export type Column = Readonly<{
   /** The faults (default: an operator action), and further options. */
   nemesis?: string;
   options?: readonly string[];
+  /** The time limit of a run (default: 4). */
+  seconds?: number;
   /** Whether the cell makes sense (default: all do). */
   fits?: (row: Row) => boolean;
 }>;
@@ -119,6 +121,8 @@ export const columns: Readonly<Record<string, Column>> = {
     bug: 'waits',
     nemesis: 'pause@n3',
     options: ['--nodes', '3', '--when', 'any', '--nemesis-interval', '0.5', '--op-timeout', '2'],
+    // Only some of the pauses are long enough.
+    seconds: 30,
     fits: among('register', 'append', 'log'),
   },
   promisesRecovery: { keys: ['promisesRecovery'], sample: 'log', bug: 'refuses-{f}' },

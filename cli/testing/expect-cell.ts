@@ -62,7 +62,7 @@ export async function expectCell({ row, column, command, isBroken }: Cell, seed:
     return status;
   };
   try {
-    const { bug, nemesis = 'wipe', options = [] } = column;
+    const { bug, nemesis = 'wipe', options = [], seconds = 4 } = column;
     const set = (hasBug: boolean): readonly string[] => ['--set', `bugs=${correct}${hasBug ? `,${bug}` : ''}`];
     const system = [
       '--workload',
@@ -78,8 +78,9 @@ export async function expectCell({ row, column, command, isBroken }: Cell, seed:
     const expected = isBroken ? failed : [0];
     if (command === 'hunt')
       await expectStatus(expected, 'hunt', ...plan, ...set(isBroken), '--seeds', '1', '--workers', '1', '--no-explain');
-    else if (command === 'run') await expectStatus(expected, 'run', ...plan, ...set(isBroken), '--time-limit', '4');
-    else if ((await expectStatus(failed, 'run', ...plan, ...set(true), '--time-limit', '4')) === 1)
+    else if (command === 'run')
+      await expectStatus(expected, 'run', ...plan, ...set(isBroken), '--time-limit', String(seconds));
+    else if ((await expectStatus(failed, 'run', ...plan, ...set(true), '--time-limit', String(seconds))) === 1)
       await expectStatus(expected, 'retest', join(store, 'latest'), ...set(isBroken), '--seeds', '7', '--workers', '1');
   } finally {
     rmSync(folder, { recursive: true, force: true });
