@@ -6,7 +6,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 const computing = [
   'checker/**/*',
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
-  'cli/{antithesis,documented-steps,export,logs,maelstrom,node-limits}',
+  'cli/{antithesis,ci-job,documented-steps,export,logs,maelstrom,node-limits}',
   'cli/quorum/simulated-paxos',
   'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,explained,member-runs,operator-runs,places,retest,simulation,stops-and-memory,watching}',
   'cluster-node/simulator/**/*',

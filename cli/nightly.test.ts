@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { summarizeNight } from '../harness/nightly/classify.ts';
 import { NightFiles } from '../harness/nightly/night-files.ts';
 import { readSuite } from '../harness/nightly/suite.ts';
@@ -49,7 +50,15 @@ test('a shard checks the commands of other shards, but does not load their syste
 });
 
 test('the example suite is accepted, whatever this machine can run', async () => {
-  const suite = readSuite(join(import.meta.dirname, '../examples/ci/nightly.yaml'));
+  const suite = readSuite(join(import.meta.dirname, '../examples/built-in-night.yaml'));
+  await expect(refuseWrongCommands(suite, suite.tests)).resolves.toBeUndefined();
+});
+
+test.skipIf(isSupervisorAbsent)('the example suite for CI is accepted with the example systems', async () => {
+  const examples = join(import.meta.dirname, '../examples');
+  const text = readFileSync(join(examples, 'ci/nightly.yaml'), 'utf8');
+  writeFileSync(join(folder, 'ci.yaml'), text.replaceAll('--system ', `--system ${examples}/systems/`));
+  const suite = readSuite(join(folder, 'ci.yaml'));
   await expect(refuseWrongCommands(suite, suite.tests)).resolves.toBeUndefined();
 });
 

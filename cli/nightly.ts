@@ -46,7 +46,7 @@ export function addNightly(nightly: Command, end: (status: number) => void): voi
     });
 }
 
-const exampleNight = 'nightly examples/ci/nightly.yaml --time-limit 15m';
+const exampleNight = 'nightly examples/built-in-night.yaml --time-limit 15m';
 
 const nightlyHelp: HelpPage = {
   rare: ['--on', '--workers'],

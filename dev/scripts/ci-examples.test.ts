@@ -1,9 +1,12 @@
-import { cpSync, globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
+
+// cli/ci-job.test.ts and cli/ci-job.long.test.ts run the script that these files call.
 
 type Step = Readonly<{
   id?: string;
@@ -12,13 +15,15 @@ type Step = Readonly<{
   uses?: string;
   with?: Readonly<Record<string, unknown>>;
 }>;
+type Action = Readonly<{ inputs: Readonly<Record<string, unknown>>; runs: Readonly<{ steps: readonly Step[] }> }>;
 
-const examples = join(import.meta.dirname, '../../examples/ci');
-const textOf = (name: string): string => readFileSync(join(examples, name), 'utf8');
-const stepsOf = (name: string): readonly Step[] =>
-  Object.values((parse(textOf(name)) as { jobs: Record<string, { steps: Step[] }> }).jobs).flatMap((job) => job.steps);
-const steps = stepsOf('quorum-change.yml');
-const scriptWith = (words: string): string => steps.find(({ run }) => run?.includes(words))?.run ?? '';
+const textOf = (path: string): string => readFileSync(join(import.meta.dirname, '../..', path), 'utf8');
+const stepsOf = (path: string): readonly Step[] =>
+  Object.values((parse(textOf(path)) as { jobs: Record<string, { steps: Step[] }> }).jobs).flatMap((job) => job.steps);
+const action = parse(textOf('action.yml')) as Action;
+const examples = ['pull-request', 'github-actions', 'quorum-change'].map((name) => `examples/ci/${name}.yml`);
+const workflows = [...examples, '.github/workflows/ci.yml'];
+const placeholder = 'OWNER/ballotproof@main';
 
 let directory = '';
 let repository = '';
@@ -31,20 +36,109 @@ beforeEach(() => {
 
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-/** Runs a script as GitHub does. `npx` is replaced by a stub that prints its arguments and exits with `status`, and `sudo` by one that does nothing. */
-async function runStep(script: string, status = 0): Promise<Readonly<{ status: number | undefined; written: string }>> {
-  writeFileSync(join(directory, 'npx'), `#!/bin/sh\necho "$@"\nexit ${status}\n`, { mode: 0o755 });
-  writeFileSync(join(directory, 'sudo'), '#!/bin/sh\n', { mode: 0o755 });
-  const written = join(directory, 'written');
-  writeFileSync(written, '');
-  const path = [directory, process.env['PATH']].join(delimiter);
-  const { exitCode } = await execa('bash', ['-e', '-c', script], {
-    cwd: repository,
-    env: { PATH: path, GITHUB_OUTPUT: written, GITHUB_STEP_SUMMARY: written },
-    reject: false,
+describe.skipIf(spawnSync('actionlint', ['-version']).error !== undefined)('actionlint', () => {
+  /** Its complaints about a workflow. It checks the metadata and the inputs of an action only if that is local. */
+  async function complaints(workflow: string): Promise<string> {
+    const file = join(repository, '.github/workflows/checked.yml');
+    mkdirSync(dirname(file), { recursive: true });
+    mkdirSync(join(repository, '.git'));
+    writeFileSync(join(repository, 'action.yml'), textOf('action.yml'));
+    writeFileSync(file, workflow.replaceAll(placeholder, './'));
+    const options = { cwd: repository, reject: false, all: true } as const;
+    return (await execa('actionlint', ['-oneline', '-shellcheck=', '-pyflakes=', file], options)).all;
+  }
+
+  test.each(workflows)('accepts %s', async (path) => {
+    expect(await complaints(textOf(path))).toBe('');
   });
-  return { status: exitCode, written: readFileSync(written, 'utf8') };
-}
+
+  test('accepts the steps of the action, which it reads only as those of a workflow', async () => {
+    const inputs = Object.fromEntries(Object.keys(action.inputs).map((name) => [name, { type: 'string' }]));
+    const jobs = { steps: { 'runs-on': 'ubuntu-24.04', steps: action.runs.steps } };
+    expect(await complaints(stringify({ on: { workflow_call: { inputs } }, jobs }))).toBe('');
+  });
+
+  test('notices an input that the action lacks', async () => {
+    const misspelt = textOf('examples/ci/pull-request.yml').replace('command:', 'comand:');
+    expect(await complaints(misspelt)).toContain('input "comand" is not defined in action "Ballotproof"');
+  });
+});
+
+test('no expression is pasted into a script', () => {
+  const steps = [...action.runs.steps, ...workflows.flatMap(stepsOf)];
+  expect(steps.filter(({ run }) => run?.includes('${{'))).toEqual([]);
+});
+
+test('the action saves what it restores, and uploads the pages, also after a failure', () => {
+  const { steps } = action.runs;
+  const caches = (kind: string): readonly unknown[] =>
+    steps
+      .filter(({ uses }) => uses?.includes(`cache/${kind}`))
+      .map((step) => [step.with?.['path'], step.with?.['key']]);
+  expect(caches('save')).toEqual(caches('restore'));
+  const later = steps.slice(steps.findIndex(({ id }) => id === 'job') + 1);
+  expect(later.map((step) => step.if?.startsWith('always() && '))).toEqual([true, true, true]);
+});
+
+test('GitLab caches the same files, and calls the same script', () => {
+  const job = parse(textOf('examples/ci/gitlab-ci.yml'))['.ballotproof'];
+  const saved = action.runs.steps.filter(({ uses }) => uses?.includes('cache/save'));
+  const paths = saved.map((step) => String(step.with?.['path']).replace(/^.*\}\//, ''));
+  expect(job).toMatchObject({ cache: { when: 'always', paths }, artifacts: { when: 'always' } });
+  expect(job.script.at(-1)).toContain('/bin/ci-job.mjs');
+});
+
+test.each(['pull-request', 'github-actions', 'gitlab-ci'])('the manual shows %s.yml as it is shipped', (name) => {
+  expect(textOf('docs/ci.md')).toContain(textOf(`examples/ci/${name}.yml`));
+});
+
+/** The first major version of each action that runs on Node 24. GitHub has deprecated Node 20. */
+const versionsMin: Readonly<Record<string, number>> = {
+  checkout: 5,
+  cache: 5,
+  'upload-artifact': 6,
+  'setup-micromamba': 3,
+};
+
+test('no action needs Node 20', () => {
+  const outdated = [...action.runs.steps, ...workflows.flatMap(stepsOf)]
+    .flatMap(({ uses }) => uses ?? [])
+    .filter((uses) => {
+      const [, name = '', version = 0] = /^[\w-]+\/([\w-]+).*@v(\d+)$/.exec(uses) ?? [];
+      return uses !== placeholder && Number(version) < (versionsMin[name] ?? Infinity);
+    });
+  expect(outdated).toEqual([]);
+});
+
+describe('the job for changes of the quorums', () => {
+  const [, compare, certify] = stepsOf('examples/ci/quorum-change.yml');
+
+  /** Runs its script as GitHub does, and returns the outputs. */
+  async function outputs(): Promise<string> {
+    const file = join(directory, 'outputs');
+    writeFileSync(file, '');
+    await execa('bash', ['-e', '-c', compare?.run ?? ''], { cwd: repository, env: { GITHUB_OUTPUT: file } });
+    return readFileSync(file, 'utf8');
+  }
+
+  test('examines only a pull request that changes them', async () => {
+    await pullRequest({ 'readme.md': 'new' });
+    expect(await outputs()).toBe('');
+    expect(certify).toMatchObject({ if: 'steps.quorums.outputs.changed', uses: placeholder });
+  });
+
+  test('compares them with those of the target branch', async () => {
+    await pullRequest({ 'quorums.json': 'new' });
+    expect(await outputs()).toBe('changed=yes\ntoday=--today quorums-today.json\n');
+    expect(readFileSync(join(repository, 'quorums-today.json'), 'utf8')).toBe('old');
+    expect(certify?.with?.['command']).toMatch(/^quorum certify quorums.json \$\{\{ steps.quorums.outputs.today \}\} /);
+  });
+
+  test('compares the first quorum file of a repository with the default', async () => {
+    await pullRequest({ 'quorums.json': 'new' }, {});
+    expect(await outputs()).toBe('changed=yes\n');
+  });
+});
 
 async function git(...args: readonly string[]): Promise<void> {
   const user = ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false'];
@@ -70,97 +164,3 @@ async function pullRequest(
   await commit({ 'other.md': 'somebody else' });
   await git('merge', '--quiet', '--no-edit', 'topic');
 }
-
-test('only a pull request that changes the quorums is examined', async () => {
-  await pullRequest({ 'readme.md': 'new' });
-  expect(await runStep(scriptWith('git diff'))).toEqual({ status: 0, written: '' });
-  expect(steps.filter((step) => step.if === undefined).map(({ id, uses }) => id ?? uses)).toEqual([
-    expect.stringMatching(/^actions\/checkout@/),
-    'quorums',
-  ]);
-});
-
-test.each([0, 1, 2])(
-  'exit status %i of the command gates the merge, and the summary shows the result',
-  async (status) => {
-    await pullRequest({ 'quorums.json': 'new' });
-    expect((await runStep(scriptWith('git diff'))).written).toBe('changed=yes\n');
-    const examined = await runStep(scriptWith('certify'), status);
-    expect(examined).toEqual({
-      status,
-      written:
-        '--no ballotproof quorum certify quorums.json --today quorums-today.json --system my-paxos.yaml --require-contested-pick --time-limit 20m\n',
-    });
-    expect(readFileSync(join(repository, 'quorums-today.json'), 'utf8')).toBe('old');
-  },
-);
-
-test('the first quorum file of a repository is compared with the default', async () => {
-  await pullRequest({ 'quorums.json': 'new' }, {});
-  const { written } = await runStep(scriptWith('certify'));
-  expect(written).toBe(
-    '--no ballotproof quorum certify quorums.json --system my-paxos.yaml --require-contested-pick --time-limit 20m\n',
-  );
-});
-
-test('the page is kept even if the command fails', () => {
-  const upload = steps.find(({ uses }) => uses?.startsWith('actions/upload-artifact'));
-  expect(upload).toMatchObject({ if: expect.stringContaining('always()'), with: { path: 'store/certificates' } });
-});
-
-const jobFiles = readdirSync(examples).filter((name) => name.endsWith('.yml'));
-
-test.each(jobFiles)('%s never lets npx download a package', (name) => {
-  const calls = textOf(name)
-    .replaceAll(/^\s*#.*$/gm, '')
-    .match(/\bnpx \S+ \S+/g);
-  expect(new Set(calls)).toEqual(new Set(['npx --no ballotproof']));
-});
-
-/** The first major version of each action that runs on Node 24. GitHub has deprecated Node 20. */
-const versionsMin: Readonly<Record<string, number>> = { checkout: 5, 'setup-node': 5, cache: 5, 'upload-artifact': 6 };
-
-test.each(['github-actions.yml', 'quorum-change.yml'])('%s uses no action that needs Node 20', (name) => {
-  const outdated = stepsOf(name)
-    .flatMap(({ uses }) => uses ?? [])
-    .filter((uses) => {
-      const [, action = '', version = 0] = /^actions\/([\w-]+).*@v(\d+)$/.exec(uses) ?? [];
-      return Number(version) < (versionsMin[action] ?? Infinity);
-    });
-  expect(outdated).toEqual([]);
-});
-
-describe('the summary of a night on GitHub', () => {
-  const night = stepsOf('github-actions.yml');
-  const publish = night.find(({ run }) => run?.includes('GITHUB_STEP_SUMMARY'));
-  const cached = (action: string): string =>
-    String(night.find(({ uses }) => uses?.startsWith(`actions/cache/${action}`))?.with?.['path']);
-
-  function writeNight(root: string, name: string, text: string): void {
-    mkdirSync(join(root, 'store/nights', name), { recursive: true });
-    for (const file of ['summary.md', 'summary.json']) writeFileSync(join(root, 'store/nights', name, file), text);
-  }
-
-  /** Copies the files of an earlier night that the cache keeps. */
-  function restoreYesterday(): void {
-    writeNight(directory, '20260101T020000Z', 'yesterday');
-    for (const path of globSync(cached('save').trim().split('\n'), { cwd: directory })) {
-      mkdirSync(dirname(join(repository, path)), { recursive: true });
-      cpSync(join(directory, path), join(repository, path), { recursive: true });
-    }
-  }
-
-  test("is tonight's, and the cache has the findings of earlier nights", async () => {
-    restoreYesterday();
-    writeNight(repository, '20260102T020000Z', 'tonight');
-    expect(await runStep(publish?.run ?? '')).toEqual({ status: 0, written: 'tonight' });
-    expect(globSync('store/nights/*/summary.json', { cwd: repository })).toHaveLength(2);
-    expect(cached('restore')).toBe(cached('save'));
-  });
-
-  test.each([true, false])('says so if the night did not start (earlier nights: %s)', async (hasEarlier) => {
-    if (hasEarlier) restoreYesterday();
-    expect(publish?.if).toBe('always()');
-    expect((await runStep(publish?.run ?? '')).written).toMatch(/^The night did not finish\./);
-  });
-});

@@ -1,18 +1,16 @@
-# A night of 15 minutes on two cores. Every command also works on the command line, after "npx ballotproof".
-time-limit: 15m
+# A night of 30 minutes for your own system. Replace my-kv-process.yaml by your definition, and cached-kv.yaml by a build of your system
+# with a known bug. Paths are relative to the folder in which the night runs; this suite works in examples/systems.
+time-limit: 30m
 
 # Broken on purpose. If one of these passes, the night proves nothing.
 controls:
-  - run register --environment sim --reads local --nemesis partition --time-limit 15
+  - hunt --system cached-kv.yaml --environment sim --no-explain --time-limit 2m
 
 tests:
-  - command: run {workload} --environment {environment} --time-limit 30
-    workload: [register, append]
-    environment: [sim, process]
-  - run register --environment docker --nemesis partition+kill,link,restart --time-limit 45
-  - run register --system etcd --nemesis partition,kill,pause --time-limit 45
-  - command: hunt --seeds 2000
-    weight: 2
+  - command: hunt --system my-kv-process.yaml --environment sim --time-limit 5m
+    weight: 4
+  # Real processes show races that the simulator cannot see.
+  - run register --system my-kv-process.yaml --environment process --nemesis kill,pause --time-limit 60
 
 # Findings that somebody takes care of. They are shown, and make a night red again after "until".
 known: []

@@ -4,29 +4,21 @@ name: quorum change
 on: pull_request
 jobs:
   certify:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 2 # the first parent is the target branch
       - id: quorums
-        run: git diff --quiet HEAD^1 HEAD -- quorums.json || echo changed=yes >> "$GITHUB_OUTPUT"
-      - if: steps.quorums.outputs.changed
-        uses: actions/setup-node@v7
-        with:
-          node-version: 24
-      - if: steps.quorums.outputs.changed
-        run: npm ci
+        run: |
+          if git diff --quiet HEAD^1 HEAD -- quorums.json; then exit 0; fi
+          echo changed=yes >> "$GITHUB_OUTPUT"
+          if git show HEAD^1:quorums.json > quorums-today.json; then echo 'today=--today quorums-today.json' >> "$GITHUB_OUTPUT"; fi
       # my-paxos.yaml defines your nodes (docs/rollouts.md in Ballotproof). --require-contested-pick fails the job if it loses its "claims".
       # Status 1 is an objection. Status 2, not enough evidence, stops the merge too: nobody has shown that the change is harmless. Raise the
       # time limit, or let a person decide who has read the page.
       - if: steps.quorums.outputs.changed
-        run: |
-          if git show HEAD^1:quorums.json > quorums-today.json; then set -- --today quorums-today.json; fi
-          npx --no ballotproof quorum certify quorums.json "$@" --system my-paxos.yaml --require-contested-pick --time-limit 20m >> "$GITHUB_STEP_SUMMARY"
-      - if: always() && steps.quorums.outputs.changed
-        uses: actions/upload-artifact@v7
+        uses: OWNER/ballotproof@main
         with:
-          name: quorum-certificate
-          path: store/certificates
+          command: quorum certify quorums.json ${{ steps.quorums.outputs.today }} --system my-paxos.yaml --require-contested-pick --time-limit 20m

@@ -1,0 +1,72 @@
+# docs/ci.md describes this action, and bin/ci-job.mjs has its logic.
+name: Ballotproof
+description: Tests a distributed system under faults, writes the job summary, and keeps the results.
+
+inputs:
+  command:
+    description: The words after "ballotproof", such as "hunt --system my-kv.yaml --environment sim" or "nightly nightly.yaml".
+    required: true
+  working-directory:
+    description: The folder in which the command runs. Its results go to "store" in this folder.
+    default: .
+  name:
+    description: Names the caches and the archive of this job. It may have letters, digits, dots, dashes and underscores.
+    default: ${{ github.job }}-${{ strategy.job-index }}
+
+outputs:
+  status:
+    description: The exit status of the command. 0 means passed, 1 a violation, and 2 that nothing was proved.
+    value: ${{ steps.job.outputs.status }}
+
+runs:
+  using: composite
+  steps:
+    # A job without a memory of its own, as in a new pull request, begins with that of another job. Each system has its own file there.
+    - name: Restore the memory of hunts
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ inputs.working-directory }}/store/memory
+        key: ballotproof-memory:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: |
+          ballotproof-memory:${{ inputs.name }}:
+          ballotproof-memory:
+
+    # A night repeats the failures of the night before it, so it must never get the nights of another job.
+    - name: Restore earlier nights
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ inputs.working-directory }}/store/nights/*/summary.json
+        key: ballotproof-nights:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: |
+          ballotproof-nights:${{ inputs.name }}:
+
+    # With "exec", the script gets the signals of a cancelled job.
+    - name: Run Ballotproof
+      id: job
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        BALLOTPROOF_COMMAND: ${{ inputs.command }}
+        BALLOTPROOF_JOB_NAME: ${{ inputs.name }}
+      run: exec node "$GITHUB_ACTION_PATH/bin/ci-job.mjs"
+
+    - name: Save the memory of hunts
+      if: always() && steps.job.outputs.has-memory == 'true'
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ inputs.working-directory }}/store/memory
+        key: ballotproof-memory:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
+
+    - name: Save the nights
+      if: always() && steps.job.outputs.has-nights == 'true'
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ inputs.working-directory }}/store/nights/*/summary.json
+        key: ballotproof-nights:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
+
+    - name: Upload the pages and the runs
+      if: always() && steps.job.outputs.archive != ''
+      uses: actions/upload-artifact@v7
+      with:
+        path: ${{ steps.job.outputs.archive }}
+        archive: false

@@ -1,0 +1,184 @@
+#!/usr/bin/env node
+import { spawn, spawnSync } from 'node:child_process';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+// One job of a user's CI: installs this checkout, prepares the runner, runs BALLOTPROOF_COMMAND in the working directory, writes the job
+// summary, and ends with the status of the command. action.yml and examples/ci/gitlab-ci.yml call it; docs/reference/ci.md has its rules.
+// It runs before anything is installed, so it imports only modules of Node.
+
+const checkout = fileURLToPath(new URL('..', import.meta.url));
+const { env } = process;
+const wrongUsage = 254;
+const harnessFailed = 255;
+const meanings = new Map([
+  [0, 'passed'],
+  [1, 'found a problem'],
+  [2, 'reached no verdict'],
+  [wrongUsage, 'refused the command'],
+]);
+const summaryFile = 'store/job-summary.md';
+/** GitHub drops a summary of more than 1 MiB, and a character takes up to three bytes. */
+const charactersMax = 300_000;
+const errorLinesMax = 20;
+
+try {
+  process.exitCode = await runJob();
+} catch (error) {
+  console.error(error);
+  process.exitCode = harnessFailed; // Node's own 1 would mean a violation
+}
+
+async function runJob() {
+  const words = commandWords(env.BALLOTPROOF_COMMAND ?? '');
+  const name = env.BALLOTPROOF_JOB_NAME ?? 'job';
+  const earlierNights = nightFiles('summary.md');
+
+  const objection = objectionTo(words, name);
+  if (objection !== null) console.error(objection);
+  const ended = objection === null ? await installAndRun(words) : { status: wrongUsage, stdout: '', stderr: objection };
+
+  const night = nightFiles('summary.md').findLast((path) => !earlierNights.includes(path));
+  const archive = objection === null ? packStore(name) : null;
+  const summary = [night === undefined ? commandSummary(ended) : nightSummary(night), ...archiveAdvice(archive)];
+  const text = `${summary.join('\n\n')}\n`;
+  if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, text);
+  else {
+    mkdirSync('store', { recursive: true });
+    writeFileSync(summaryFile, text);
+  }
+  if (env.GITHUB_OUTPUT) tellGitHub(ended, archive);
+  return ended.status;
+}
+
+/** Splits a command as a suite does: quotes group words, and nothing is expanded. Null: a quote is not closed. */
+function commandWords(command) {
+  const word = /(?:'[^']*'|"[^"]*"|[^\s'"])+/g;
+  const line = command.replace(/^\s*(?:npx\s+)?ballotproof\s/, '');
+  if (line.replaceAll(word, '').trim() !== '') return null;
+  return (line.match(word) ?? []).map((one) => one.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'));
+}
+
+/** Why the job cannot start; null: it can. */
+function objectionTo(words, name) {
+  if (words === null) return 'The command has a quote that is not closed.';
+  if (words.length === 0)
+    return 'The job has no command. Set the input "command", or BALLOTPROOF_COMMAND, for example to "nightly nightly.yaml".';
+  if (words.some((word) => /^--store(?:=|$)/.test(word)))
+    return 'Leave out --store: the job caches and uploads the folder "store" of its working directory.';
+  return /^[\w.-]+$/.test(name)
+    ? null
+    : 'The name of the job may have only letters, digits, dots, dashes and underscores.';
+}
+
+async function installAndRun(words) {
+  const installed = await run(process.execPath, [join(checkout, 'dev/scripts/install-and-run.mjs'), 'true']);
+  if (installed.status !== 0) return { ...installed, status: harnessFailed, stdout: '' };
+  permitUserNamespaces();
+  // The checkout's Node is named by its path. PATH stays as it is, because the system under test may need another Node.
+  const node = join(checkout, `node_modules/node-${process.platform}-${process.arch}/bin/node`);
+  return run(existsSync(node) ? node : process.execPath, [join(checkout, 'bin/ballotproof.mjs'), ...words]);
+}
+
+/**
+ * Ubuntu 24.04 forbids the user namespaces that the simulator needs. Only GitHub's own runners are changed, because they are thrown away
+ * after the job. On other machines the owner decides, and the simulator names the setting if it needs it.
+ */
+function permitUserNamespaces() {
+  if (env.RUNNER_ENVIRONMENT !== 'github-hosted') return;
+  const setting = 'kernel.apparmor_restrict_unprivileged_userns';
+  if (spawnSync('sysctl', ['-n', setting], { encoding: 'utf8' }).stdout?.trim() !== '1') return;
+  const { status } = spawnSync('sudo', ['-n', 'sysctl', '-w', `${setting}=0`], { stdio: 'inherit' });
+  if (status !== 0) console.error(`Could not set ${setting}=0, so the simulator may not work on this runner.`);
+}
+
+/** Runs a program, shows its output as it comes, and passes signals on to it. Resolves with its status and its output. */
+function run(file, args) {
+  // In a session of its own, the program gets a signal once, also if the runner sends it to the whole process group.
+  const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  const output = { stdout: '', stderr: '' };
+  child.stdout.setEncoding('utf8').on('data', (text) => {
+    process.stdout.write(text);
+    if (output.stdout.length <= charactersMax) output.stdout += text;
+  });
+  child.stderr.setEncoding('utf8').on('data', (text) => {
+    process.stderr.write(text);
+    output.stderr = (output.stderr + text).slice(-charactersMax);
+  });
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
+  return new Promise((resolve, reject) => {
+    child.once('error', reject);
+    child.once('close', (status, signal) => resolve({ ...output, status: status ?? 128 + constants.signals[signal] }));
+  });
+}
+
+/** The paths of this file in all nights that have it, oldest first. */
+function nightFiles(file) {
+  const nights = existsSync('store/nights') ? readdirSync('store/nights').toSorted() : [];
+  return nights.map((night) => join('store/nights', night, file)).filter((path) => existsSync(path));
+}
+
+function nightSummary(path) {
+  return forSummary(readFileSync(path, 'utf8'));
+}
+
+/** The report of the command. If it ended without a verdict, its last messages follow, because they have the reason. */
+function commandSummary({ status, stdout, stderr }) {
+  const hasReport = status <= 2 && stdout.trim() !== '';
+  const text = forSummary(hasReport ? stdout : `${stdout}${lastLines(stderr, errorLinesMax)}`);
+  const longest = (text.match(/`+/g) ?? []).reduce((length, ticks) => Math.max(length, ticks.length), 2);
+  const fence = '`'.repeat(longest + 1);
+  return `# ${headline(status)}\n\n${fence}text\n${text}\n${fence}`;
+}
+
+function headline(status) {
+  return `Ballotproof ${meanings.get(status) ?? 'did not finish'} (exit status ${status})`;
+}
+
+/** Makes paths relative, so that they fit wherever the archive is unpacked, and cuts a text that is too long. */
+function forSummary(text) {
+  const relative = text.replaceAll(join(process.cwd(), 'store/'), 'store/').trimEnd();
+  if (text.length <= charactersMax) return relative;
+  return `${relative.slice(0, charactersMax)}\n… The log of the job has the rest.`;
+}
+
+function lastLines(text, count) {
+  return text.trimEnd().split('\n').slice(-count).join('\n');
+}
+
+/**
+ * Packs the store for GitHub, and returns the path of the archive; null: there is none. GitHub's own archives lose links, modes and hidden
+ * files, and refuse names with a colon, which the data of a node may have.
+ */
+function packStore(name) {
+  if (!env.RUNNER_TEMP || !existsSync('store')) return null;
+  const archive = join(env.RUNNER_TEMP, `ballotproof-${name}.tar.gz`);
+  const { status } = spawnSync('tar', ['--ignore-failed-read', '-czf', archive, 'store'], { stdio: 'inherit' });
+  if (status === 0 || status === 1) return archive; // 1: a file changed while it was read
+  console.error('Could not pack the folder "store", so the job has no archive.');
+  return null;
+}
+
+function archiveAdvice(archive) {
+  if (archive === null) return [];
+  const file = basename(archive);
+  return [
+    `To see the pages, download \`${file}\` from the artifacts of this run, and unpack it in your project with \`tar -xzf ${file}\`.`,
+  ];
+}
+
+/** Sets the outputs that action.yml reads. A failure also gets an annotation, which the checks of a pull request show. */
+function tellGitHub({ status, stdout, stderr }, archive) {
+  const outputs = {
+    status,
+    archive: archive ?? '',
+    'has-memory': existsSync('store/memory'),
+    'has-nights': nightFiles('summary.json').length > 0,
+  };
+  for (const [key, value] of Object.entries(outputs)) appendFileSync(env.GITHUB_OUTPUT, `${key}=${value}\n`);
+  if (status === 0) return;
+  const reason = (status <= 2 && stdout.trim().split('\n')[0]) || lastLines(stderr, 1);
+  console.log(`::error title=${headline(status)}::${reason.replaceAll('%', '%25').replaceAll('\r', '%0D')}`);
+}

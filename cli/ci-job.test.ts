@@ -1,0 +1,98 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ciRunner } from './testing/ci-runner.ts';
+
+// bin/ci-job.mjs in a checkout whose installation and command are stubs. ci-job.long.test.ts has the real ones.
+
+/** `body`: the code of the stub for `ballotproof`. */
+function runnerWith(body: string) {
+  const runner = ciRunner();
+  runner.write('checkout/bin/ci-job.mjs', readFileSync(join(import.meta.dirname, '../bin/ci-job.mjs'), 'utf8'));
+  runner.write('checkout/dev/scripts/install-and-run.mjs', '');
+  runner.write('checkout/bin/ballotproof.mjs', body);
+  return { ...runner, job: runner.job.bind(null, join(runner.folder, 'checkout')) };
+}
+
+test.each([
+  [0, 'passed', 'the report'],
+  [1, 'found a problem', 'the report'],
+  [2, 'reached no verdict', 'the report'],
+  [254, 'refused the command', 'the report\nthe reason'],
+  [255, 'did not finish', 'the report\nthe reason'],
+])('the job ends with the status %i of its command, and says what that means', async (status, meaning, text) => {
+  const { job } = runnerWith(`console.log('the report'); console.error('the reason'); process.exitCode = ${status};`);
+  const ended = await job('hunt');
+  expect(ended).toMatchObject({
+    status,
+    summary: `# Ballotproof ${meaning} (exit status ${status})\n\n\`\`\`text\n${text}\n\`\`\`\n`,
+    outputs: { status: String(status), archive: '', 'has-memory': 'false', 'has-nights': 'false' },
+  });
+  expect(/^::error .*::(.*)/m.exec(ended.log)?.[1]).toBe(status === 0 ? undefined : text.split('\n').at(-1));
+});
+
+test('the command is split into words, and no shell reads it', async () => {
+  const { job } = runnerWith('console.log(JSON.stringify(process.argv.slice(2)))');
+  const { summary } = await job(`npx ballotproof hunt\n --set 'a=b c' --nemesis hold@n1>n2 $HOME; *`);
+  expect(summary).toContain(JSON.stringify(['hunt', '--set', 'a=b c', '--nemesis', 'hold@n1>n2', '$HOME;', '*']));
+});
+
+test.each([
+  ['', 'a', 'has no command'],
+  ['hunt --set "a', 'a', 'quote that is not closed'],
+  ['hunt --store=other', 'a', 'Leave out --store'],
+  ['hunt', 'a/b', 'may have only letters'],
+])('the command "%s" with the name "%s" is refused', async (command, name, reason) => {
+  const ended = await runnerWith('').job(command, { BALLOTPROOF_JOB_NAME: name });
+  expect(ended).toMatchObject({ status: 254, summary: expect.stringContaining(reason) });
+});
+
+test('a failed installation does not look like a violation', async () => {
+  const { job, write } = runnerWith('');
+  write('checkout/dev/scripts/install-and-run.mjs', 'console.error("no registry"); process.exit(1);');
+  expect(await job('hunt')).toMatchObject({ status: 255, summary: expect.stringContaining('no registry') });
+});
+
+test.each([
+  ['github-hosted', 'echo 1', 'sudo -n sysctl -w kernel.apparmor_restrict_unprivileged_userns=0\n'],
+  ['github-hosted', 'echo 0', ''],
+  ['github-hosted', 'exit 1', ''],
+  ['self-hosted', 'echo 1', ''],
+])('on a %s runner whose sysctl does "%s", the job calls %j', async (kind, sysctl, calls) => {
+  const { job, write, sudoCalls } = runnerWith('');
+  write('stubs/sysctl', `#!/bin/sh\n${sysctl}\n`);
+  expect((await job('hunt', { RUNNER_ENVIRONMENT: kind })).status).toBe(0);
+  expect(sudoCalls()).toBe(calls);
+});
+
+test('the summary of an earlier night is not shown if this one does not finish', async () => {
+  const { job, write } = runnerWith('console.error("stopping"); process.exitCode = 2;');
+  write('project/store/nights/20260101T020000Z/summary.md', 'yesterday');
+  const { summary } = await job('nightly nightly.yaml');
+  expect(summary).toContain('stopping');
+  expect(summary).not.toContain('yesterday');
+});
+
+test('a long report with a fence in it stays in its block, and fits into a summary', async () => {
+  const { summary } = await runnerWith('console.log("```\\n" + "€".repeat(400_000))').job('hunt');
+  expect(summary).toMatch(/^# .*\n\n````text\n```\n€+\n… The log of the job has the rest.\n````\n$/);
+  expect(Buffer.byteLength(summary)).toBeLessThan(2 ** 20);
+});
+
+test('a cancelled job lets its command write a report', async () => {
+  const { job } = runnerWith(`
+    const timer = setInterval(() => {}, 1000);
+    process.on('SIGINT', () => { console.log('the runs so far'); clearInterval(timer); process.exitCode = 2; });
+    console.error('ready');`);
+  const ended = await job('hunt', {}, (child) => child.stderr?.once('data', () => child.kill('SIGINT')));
+  expect(ended).toMatchObject({ status: 2, summary: expect.stringContaining('the runs so far') });
+});
+
+test('outside of GitHub, the summary goes into the store, and the machine stays as it is', async () => {
+  const { job, project, folder, sudoCalls } = runnerWith('console.log("the report"); process.exitCode = 1;');
+  const names = ['RUNNER_ENVIRONMENT', 'RUNNER_TEMP', 'GITHUB_STEP_SUMMARY', 'GITHUB_OUTPUT', 'BALLOTPROOF_JOB_NAME'];
+  const ended = await job('hunt', Object.fromEntries(names.map((name) => [name, undefined])));
+  expect(ended).toEqual({ status: 1, log: 'the report', summary: '', outputs: {} });
+  expect(readFileSync(join(project, 'store/job-summary.md'), 'utf8')).toContain('the report');
+  expect([sudoCalls(), existsSync(join(folder, 'ballotproof-job.tar.gz'))]).toEqual(['', false]);
+});

@@ -1,0 +1,13 @@
+# .github/workflows/hunt.yml
+name: hunt
+on: pull_request
+jobs:
+  hunt:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      # Build your system here, if it needs a build.
+      - uses: OWNER/ballotproof@main
+        with:
+          command: hunt --system my-kv-process.yaml --environment sim --time-limit 5m
