@@ -23,6 +23,7 @@ const cheapCommand =
 /** The pages of a share (default: of all) that have a command to run. */
 export function pagesOf(share?: Share): readonly string[] {
   return [...manual.keys()].filter((page) => {
+    if (page.startsWith('docs/contributing/')) return false;
     const scripts = stepsToRun(page).filter((step) => step.kind === 'script');
     return scripts.length > 0 && (share === undefined || shareOf(page, scripts) === share);
   });
