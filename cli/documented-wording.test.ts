@@ -43,7 +43,7 @@ test('a message passes, and an invented one does not', () => {
 test.each([
   ['pieces of a line', 'the hunt has tried 3 seeds of etcd and found nothing', []],
   ['a singular', 'tried 1 seed', []],
-  ['paths and names', 'store/other-kv/x.json: r1 … <other>', []],
+  ['paths and names', 'store/other-kv/x.json: r1 … <other> RestartNode', []],
   ['an unknown word', 'the hunt has attempted 3 seeds', ['the hunt has attempted']],
   ['a word of a comment', 'seeds, secret', ['secret']],
   ['known words in another order', 'nothing has found hunt', ['nothing has found hunt']],

@@ -24,6 +24,9 @@ const commandMs = 540_000;
 /** They run before and around this test, and would replace its packages. The acceptance case `fresh-machine` runs both in a clone. */
 const runByCi = ['npm ci', 'npm test'];
 
+/** Where Debian installs the bundled systems that the manual runs. */
+const installedSystems: Readonly<Record<string, string>> = { etcd: '/usr/bin/etcd', redis: '/usr/bin/redis-server' };
+
 /**
  * One test for each page, which follows it in a shell; `atOnce` of them run side by side. On `repeatedPages`, the `Reproduce:` line of each run
  * of a definition has to repeat the plan and the verdict. So does that of the built-in node in each of `environments`.
@@ -97,6 +100,8 @@ function newTerminal(context: TestContext): Terminal {
 function missingFor(script: Script): string | null {
   const text = script.commands.map(({ command }) => command).join('\n');
   if (isDockerAbsent && needsDocker(script)) return 'Docker is unavailable';
+  const installed = installedSystems[/--system (\w+)\b/.exec(text)?.[1] ?? ''];
+  if (installed !== undefined && !existsSync(installed)) return `${installed} is missing; .ci/install installs it`;
   const isSimulated = text.includes('--environment sim');
   if (isSupervisorAbsent && isSimulated && text.includes('--system')) return 'the simulator is unavailable';
   return text.includes('+power') && !isSimulated ? (missingDisks() ?? missingTracing('processes')) : null;

@@ -6,7 +6,9 @@ export type Wording = (words: readonly string[]) => boolean;
  * things: a word that no source has, four words in a row of which no source has two together, and seven of which none has three together.
  */
 export function strangeWording(sample: string, isKnown: Wording): readonly string[] {
-  const rows = sample.match(/(?<![^\s("])[A-Za-z]+(?: [A-Za-z]+)*(?=[.,:;)"]*(?:\s|$))/g) ?? [];
+  // Paths and names such as `RestartNode` may come from the tested program.
+  const text = sample.replaceAll(/\w*[a-z][A-Z]\w*/g, '…');
+  const rows = text.match(/(?<![^\s("])[A-Za-z]+(?: [A-Za-z]+)*(?=[.,:;)"]*(?:\s|$))/g) ?? [];
   return rows.filter((row) =>
     pieces.some(({ among, together }) =>
       sequences(wordsOf(row), among).some((words) => !sequences(words, together).some(isKnown)),
