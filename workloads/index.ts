@@ -8,7 +8,13 @@
 
 export { keysOfTransaction } from './append.ts';
 export { openingBalance } from './bank.ts';
-export { bundledWorkload, bundledWorkloads, systemWorkloads, usualAliases } from './bundled-workloads.ts';
+export {
+  bundledWorkload,
+  bundledWorkloads,
+  systemWorkloadAdvice,
+  systemWorkloads,
+  usualAliases,
+} from './bundled-workloads.ts';
 export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
 export { Bursts } from './generator/bursts.ts';

@@ -90,6 +90,13 @@ test('so does the name of a workload', () => {
   expect(linesOf(() => asModule({ workloads: { regster: nothing } }))).toEqual([line.replace('error', 'warning')]);
 });
 
+test.each(['ranges', 'leases'])('only a module can have a client for %s, and YAML is told so', (name) => {
+  expect(linesOf(() => asYaml({ workloads: [name] }))).toEqual([
+    expect.stringContaining(`the workload "${name}" needs a client in a module`),
+  ]);
+  expect(linesOf(() => asModule({ workloads: { [name]: nothing } }))).toEqual([]);
+});
+
 test.each([asYaml, asModule])('an alarm that was a text to earlier releases is a warning: %o', (load) => {
   expect(linesOf(() => load({ alarms: ['/[a/'] }))).toEqual([expect.stringMatching(/^warning: "alarms" has/)]);
 });

@@ -1,5 +1,5 @@
 import { is } from '#harness/yaml';
-import { bundledWorkloads, usualAliases } from '#workloads';
+import { bundledWorkloads, systemWorkloadAdvice, usualAliases } from '#workloads';
 import { claimsFile, memberData, port } from './data-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
@@ -156,7 +156,10 @@ export const yamlKeys: is.Shape = {
     'The answer for a missing key (default: 404).',
   ),
   client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
-  workloads: optional(list(word(...workloadNames)), 'The workloads of `client` (default: `register`).'),
+  workloads: optional(
+    list(is.wordOr(workloadNames, systemWorkloadAdvice)),
+    'The workloads of `client` (default: `register`).',
+  ),
   keys: optional(word('strings', 'numbers'), 'The keys that `client` gets (default: `strings`).'),
   actions: optional(
     byName(either(text, fields(actionKeys, unknownKey(actionKeys))), '{ compact: POST /compact }'),

@@ -1,5 +1,6 @@
 import { suggestion, UsageError } from '#foundation';
 import { environmentNames, traitsOf, usualEnvironment } from './environment-traits.ts';
+import { refuseSystemWorkload } from './plan-workload.ts';
 import { type Preset, presets } from './presets.ts';
 import { type OptionContext, type OptionFields, type OptionName, type RunRequest, runOptions } from './run-options.ts';
 import type { RunPlan } from './run-plan.ts';
@@ -70,6 +71,7 @@ function presetOf(given: string | undefined, workload: string | undefined, all: 
   const found = all.findLast((candidate) => candidate.name === name);
   if (found !== undefined) return found;
   if (name.includes(',')) return { name, description: '', options: { workload: name } };
+  refuseSystemWorkload(name);
   const known = all.map((candidate) => candidate.name);
   throw new UsageError(`unknown preset "${name}"; ${suggestion(name, known)} Run "ballotproof list".`);
 }

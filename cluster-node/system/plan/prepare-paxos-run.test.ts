@@ -168,6 +168,12 @@ describe('invalid options are rejected with a one-line error', () => {
     expect(() => plan(asked)).toThrow(/^[^\n]*$/);
   });
 
+  test('a workload that only other systems have', () => {
+    const advice = 'the workload "leases" needs a client in a module';
+    expect(() => preparePaxosRun('leases', { seed: '1' })).toThrow(advice);
+    expect(() => preparePaxosRun('register', { seed: '1', workload: 'register,leases' })).toThrow(advice);
+  });
+
   test('an unknown preset', () => {
     expect(() => preparePaxosRun('registr', { seed: '1' })).toThrow(
       /^unknown preset "registr"; did you mean "register"\? Known: register, append, .*, long\. Run "ballotproof list"\.$/,
