@@ -21,23 +21,23 @@ const fraction = is.scalar((given) => decimalNumber(keyName, given, { min: 0, ma
 
 /** The keys whose values are plain data, and the same in YAML and in a module. After a change, run `npm run schemas`. */
 export const dataKeys: is.Shape = {
-  packages: optional(list(text), 'The Debian packages of the image.'),
+  packages: optional(list(text), 'Debian packages, from which Ballotproof builds the image of the nodes.'),
   image: optional(
     text,
-    'Or the name of an image, or its archive `FILE.tar`.',
+    'The image of the nodes: its name, or an archive `FILE.tar`.',
     'It may contain settings: `postgres:{tag}`.',
   ),
-  dockerfile: optional(text, 'Or the folder of a Dockerfile.'),
+  dockerfile: optional(text, 'The folder of a Dockerfile that builds the image of the nodes.'),
   versions: optional(
     fields({
       conda: optional(packageNames, 'Packages on conda-forge.'),
       debian: optional(packageNames, 'Packages in Debian.'),
     }),
-    'Adds the settings `version` and `upgrade`, for the first package of a list.',
-    'If `settings` has a default for it, the definition needs no other image.',
+    'Packages that have releases of your system. `--set version=3.5` then installs that version of the first package, and `--set upgrade=3.6` names the version for upgrades.',
+    'If `settings` has a default for `version`, the definition needs no other image.',
   ),
-  compose: optional(either(text, items(text, 1)), 'Or the Compose files that define the nodes.'),
-  containers: optional(text, 'Or the label of running containers, as `name=value`.'),
+  compose: optional(either(text, items(text, 1)), 'The Compose file or files that define the nodes.'),
+  containers: optional(text, 'A label, as `name=value`. The running containers that have it are the nodes.'),
   profiles: optional(list(text), 'The Compose profiles to enable (default: `COMPOSE_PROFILES`).'),
   services: optional(
     list(text),
@@ -50,98 +50,98 @@ export const dataKeys: is.Shape = {
   ),
   quorums: optional(
     text,
-    'Sizes such as `5/3/3/4`, or a quorum file. Replaces `nodes` and `needs`.',
+    'The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic rounds and 4 in fast rounds. It replaces `nodes` and `needs`.',
     '`--quorums` overrides it. The settings then have `phase1`, `classic` and `fast` (the sizes), and `quorums` (the content of a quorum file).',
   ),
   changeQuorums: optional(
     word('rolling-restart'),
-    'For `--nemesis quorum-change`: the nodes restart one by one with new quorums.',
+    'How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one.',
   ),
-  zones: optional(text, 'Zones that faults can target: `2,1` or `a=n1,n2;b=n3`.', '`--zones` overrides them.'),
+  zones: optional(text, 'Groups of nodes that a fault can hit together, such as data centres. Give their sizes (`2,1`) or their members (`a=n1,n2;b=n3`).', '`--zones` overrides them.'),
   ports: optional(
     byName(port, '"ports: { raft: 2380 }"', /^[A-Za-z]\w*$/),
-    'Further ports of a node: `{ raft: 2380 }`.',
+    'Names for the ports of a node other than the client port, such as `{ raft: 2380 }`.',
     'A local process gets free ports instead, so use `{port:raft}` and `{address:raft}`, or in a module `namedPorts` and `advertised` of the node.',
   ),
   settings: optional(
     byName(text, '{ sync: always }'),
-    'The settings of `--set`, with their defaults.',
-    'Others are refused.',
+    'Your own settings, with their defaults. Each is a placeholder, and `--set name=value` changes it.',
+    '`--set` refuses other names.',
   ),
   choices: optional(
     byName(either(items(text, 1), word('number')), '{ sync: [always, never] }'),
     'The values that a setting may have (default: any): a list, or `number` for whole numbers from 0.',
   ),
-  upgrade: optional(byName(text, '{ binary: ./new }'), 'The settings of upgraded nodes.'),
+  upgrade: optional(byName(text, '{ binary: ./new }'), 'The settings that change when `--nemesis upgrade` restarts a node, such as `{ binary: ./new }`.'),
   hunt: optional(
     fields({
       settings: optional(
         byName(list(text, 1), '{ batch: [1, 64] }'),
-        'The values to draw for each setting.',
+        'The values that a hunt tries for each setting.',
         'The system has to keep its promises with each of them. Other settings are never drawn.',
       ),
-      faults: optional(list(text), 'Further faults that the system has to survive, such as `power`.'),
-      without: optional(list(text), 'Workloads and faults that are not drawn.'),
+      faults: optional(list(text), 'Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them.'),
+      without: optional(list(text), 'Workloads and faults that a hunt leaves out.'),
       nodes: optional(
         list(wholeNumber(1, 31), 1),
-        'The numbers of nodes of dense runs (default without `nodes`: 3, 3, 5, 3).',
+        'The cluster sizes for the simulated runs with many short faults (default: `nodes` if it is set, otherwise 3, 3, 5, 3).',
       ),
     }),
-    'What `hunt` may draw.',
+    'Changes the settings, faults and workloads from which a hunt chooses its runs.',
   ),
   secrets: optional(
     list(textLike(/^[A-Za-z_]\w*$/, 'names of environment variables, such as "PASSWORD"')),
     'Environment variables that nodes and clients get, and that are never stored.',
     'Their values are also among the settings.',
   ),
-  data: optional(list(text), 'The data directories of a container, for the faults `power` and `disk`.'),
+  data: optional(list(text), 'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and without them a hunt kills no node.'),
   start: optional(
     word('together', 'first-alone'),
-    '`first-alone`: the others start when the first node is ready (default: `together`).',
+    'How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready.',
   ),
   startSeconds: optional(seconds(1, 3600), 'The time that a node may take to become ready (default: 60).'),
   memoryMegabytes: optional(
     wholeNumber(16, 1_048_576),
-    'A node that uses more memory is killed (default: 4096 if simulated).',
+    'The memory limit of a node. A node that uses more is killed (default: 4096 in the simulator).',
     'It applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.',
   ),
   logMegabytes: optional(
     wholeNumber(1, 2000),
-    'A longer log is cut, and the run is not valid (default: 256).',
+    'The size limit for the log of a node. A longer log is cut, and the run cannot be `valid` (default: 256).',
     'It applies to simulated nodes and to processes.',
   ),
   needs: optional(
     wholeNumber(1, 31, 'majority'),
-    'The connected nodes needed for progress (default: no progress is promised during a fault).',
+    'How many nodes have to be up and connected for the system to serve clients. Without this key, the system need not serve any during a fault.',
   ),
   load: optional(
     fields({
       concurrency: optional(
         textLike(/^([1-9]\d*n|[1-9][\d_.]*[kK]?)$/, 'a number of clients, such as 10 or 2n'),
-        'As `--concurrency`.',
+        'The number of clients, as for `--concurrency`.',
       ),
       rate: optional(
         textLike(/^(max|[\d.][\d_.e]* *[kK]?(\/s)?)$/, 'operations per second, such as 500, or "max"'),
-        'As `--rate`.',
+        'The operations per second, as for `--rate`.',
       ),
       lists: optional(
         fields({
-          keysInUse: required(count, 'The lists in use at the same time.'),
-          appendsPerKey: required(count, 'The appends after which a list is replaced.'),
-          microsMax: required(count, 'The most micro-operations in a transaction.'),
+          keysInUse: required(count, 'The number of lists that are in use at the same time.'),
+          appendsPerKey: required(count, 'The number of appends after which a new list takes the place of a list.'),
+          microsMax: required(count, 'The largest number of reads and appends in one transaction.'),
           scanFraction: optional(fraction, 'The share of transactions that read every list; the others only append.'),
-          keys: optional(word('even', 'skewed'), '`even`: few transactions conflict (default: `skewed`).'),
+          keys: optional(word('even', 'skewed'), 'How transactions choose their lists (default: `skewed`). With `even`, fewer of them conflict.'),
         }),
-        'For the workload `append`.',
+        'The shape of the transactions of the workload `append`.',
       ),
     }),
     'The default load. The command line overrides it.',
   ),
-  without: optional(list(word('cas', 'commit', 'zero')), 'What the workloads omit: `cas`, `commit`, or `zero` (0).'),
-  delivery: optional(word('exactly-once', 'at-least-once'), 'Whether logs may have duplicates.'),
+  without: optional(list(word('cas', 'commit', 'zero')), 'What clients must not send: `cas` (compare-and-set), `commit` (of an offset in a log), or `zero` (the value 0).'),
+  delivery: optional(word('exactly-once', 'at-least-once'), 'What the workload `log` expects. With `at-least-once`, a message may come twice.'),
   promisesRecovery: optional(
     flag,
-    'The system serves clients again within 20 seconds after the last heal.',
+    'Whether the system promises to serve clients again within 20 seconds after the last fault has ended.',
     'A run that does not recover is `invalid` if this is set, and `unknown` otherwise.',
   ),
   agreeSeconds: optional(
@@ -151,7 +151,7 @@ export const dataKeys: is.Shape = {
   ),
   deduplicates: optional(
     flag,
-    'An operation that is sent again with its request id takes effect once.',
+    'Whether an operation takes effect only once if it is sent again with the same request id.',
     'That holds at whichever nodes it arrives, and they repeat its answer. `--resend` and `--pipeline` need it.',
   ),
   alarms: optional(
@@ -166,14 +166,14 @@ export const dataKeys: is.Shape = {
   allowedAssertions: optional(list(text), 'The messages of Antithesis assertions that may fail.'),
   leaderLog: optional(
     textLike(/\S/, 'a text, such as "became leader at term"'),
-    'The text before the term in the log of a node that has won an election.',
+    'The text that a node logs before the term when it wins an election, such as `became leader at term`.',
   ),
 };
 
 /** The keys of `members` that are plain data. */
 export const memberData: is.Shape = {
-  join: optional(byName(text, '{ state: existing }'), 'The settings of new members.'),
-  startFirst: optional(flag, 'They start before `add`.'),
+  join: optional(byName(text, '{ state: existing }'), 'The settings with which a node starts when it joins as a new member.'),
+  startFirst: optional(flag, 'Whether a new member has to start before `add` is sent.'),
 };
 
 /** The key `file` of `claims`. */
@@ -182,5 +182,5 @@ export const claimsFile: is.Schema = optional(
     /^(?!(.*\/)?\.\.(\/|$))[^{}]*[^{}/]$/,
     `a file in the node's data, without placeholders and "..", such as votes.log`,
   ),
-  "A file in the node's data, or an absolute path in its container (default: the log).",
+  "The file with the reports: a path in the node's data, or an absolute path in its container (default: the node's log).",
 );

@@ -17,18 +17,18 @@ function code(form: string): is.Schema {
 
 const claimKeys = {
   file: claimsFile,
-  parse: optional(code('(line) => claims'), 'Reads one line (default: JSON).'),
+  parse: optional(code('(line) => claims'), 'Turns one line into the reports that it contains (default: the line is read as JSON).'),
   id: optional(code('(node) => name'), 'The name of a node among voters.'),
 };
 
 const attempt = code('(node, settings, tools) => promise');
 const actionKeys = {
-  perform: required(attempt, 'Makes one attempt.'),
-  at: optional(word('leader'), 'As in YAML.'),
+  perform: required(attempt, 'Tries the action once.'),
+  at: optional(word('leader'), 'Sends the action to the leader, unless `--nemesis` names another target.'),
 };
 const actions = byName(either(attempt, fields(actionKeys, unknownKey(actionKeys))), '{ compact: compactLog }');
 
-const memberKeys = { remove: required(attempt, 'As in YAML.'), add: optional(attempt, 'As in YAML.'), ...memberData };
+const memberKeys = { remove: required(attempt, 'Removes the node `other` from the cluster.'), add: optional(attempt, 'Adds the node `other` to the cluster.'), ...memberData };
 
 const faultStep = code('(control, victims) => promise');
 // A fault may keep its state in other keys.
@@ -36,10 +36,10 @@ const faults = byName(
   z.looseObject(
     {
       inject: required(faultStep, 'Starts the fault.'),
-      probe: required(faultStep, 'Observes it: `{ isInForce, evidence }`.'),
-      heal: required(faultStep, 'Undoes it.'),
-      objection: optional(code('(settings) => text'), 'Why it cannot work, or null.'),
-      needsContainers: optional(is.flag, 'Default: true.'),
+      probe: required(faultStep, 'Looks whether the fault is in force, and returns `{ isInForce, evidence }`.'),
+      heal: required(faultStep, 'Ends the fault.'),
+      objection: optional(code('(settings) => text'), 'Returns the reason why the fault cannot work with these settings, or null if it can.'),
+      needsContainers: optional(is.flag, 'Whether the fault works only on containers (default: true).'),
     },
     `"${keyName}" has to be an object with "inject", "probe" and "heal".`,
   ),
@@ -48,41 +48,41 @@ const faults = byName(
 
 const workloads = byName(
   fields({
-    next: required(code('(number, random) => operation'), 'The next operation.'),
+    next: required(code('(number, random) => operation'), 'Returns the next operation for a client.'),
     operations: optional(byName(z.unknown(), '{ read: rules }'), 'The rules of its operations.'),
-    final: optional(is.items(z.unknown()), 'Operations after the last heal.'),
-    check: required(either(code('(history) => verdict'), text), 'A function, or a model of `check --model`.'),
-    plant: optional(code('(history, random) => history'), 'Plants a violation that `check` must find.'),
+    final: optional(is.items(z.unknown()), 'The operations to perform at the end, when all faults have ended.'),
+    check: required(either(code('(history) => verdict'), text), 'A function that checks the history, or the name of a model of `check --model`.'),
+    plant: optional(code('(history, random) => history'), 'Returns a copy of the history with a violation in it. That tests `check`, which has to find it.'),
   }),
   '{ tickets: defineWorkload({ ... }) }',
 );
 
 /** The keys of commands and clients in a module, where they are functions. ../definition.ts has their types. */
 export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> = {
-  command: optional(code('(node, settings, occasion) => text'), 'As in YAML.'),
-  process: optional(code('(node, settings, occasion) => text'), 'As in YAML.'),
-  processes: optional(byName(code('(node, settings) => text'), '{ agent: agentCommand }'), 'As in YAML.'),
-  environment: optional(code('(settings, node) => variables'), 'As in YAML.'),
-  files: optional(code('(node, settings) => files'), 'As in YAML.'),
-  claims: optional(either(word('log'), fields(claimKeys, unknownKey(claimKeys))), 'As in YAML.'),
+  command: optional(code('(node, settings, occasion) => text'), 'Returns the command that runs a node in its container.'),
+  process: optional(code('(node, settings, occasion) => text'), 'Returns the command that runs a node as a local process or in the simulator.'),
+  processes: optional(byName(code('(node, settings) => text'), '{ agent: agentCommand }'), 'A function for each command that runs beside `command`.'),
+  environment: optional(code('(settings, node) => variables'), 'Returns the environment variables of a node.'),
+  files: optional(code('(node, settings) => files'), 'Returns the files of a container: the text for each path.'),
+  claims: optional(either(word('log'), fields(claimKeys, unknownKey(claimKeys))), 'Where the nodes report their promises, votes and chosen values, as in YAML.'),
   progress: optional(
     code('(node, settings) => text'),
-    "A command that prints how far a stopped node's data got. After all died, the furthest starts first.",
+    'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes have died, the one with the highest number starts first.',
   ),
   ready: required(code('(node, settings) => promise'), 'A function that says whether a node serves clients.'),
-  prepare: optional(code('(node, settings) => promise'), 'Called once when all nodes are ready.'),
-  leader: optional(code('(node, settings) => promise'), 'Whether the node leads. A leader may return `{ term }`.'),
-  digest: optional(code('(node, settings) => promise'), "The node's own state: `{ applied, hash }`."),
-  localRead: optional(code('(node, settings, key) => promise'), 'As in YAML.'),
-  promises: optional(code('(settings) => model'), 'The consistency of `append` (default: `strict-serializable`).'),
+  prepare: optional(code('(node, settings) => promise'), 'Is called once when all nodes are ready, for example to create tables.'),
+  leader: optional(code('(node, settings) => promise'), 'Returns whether the node is the leader. A leader may return `{ term }` instead of true.'),
+  digest: optional(code('(node, settings) => promise'), 'Returns `{ applied, hash }`: the index of the last applied log entry, and a hash of the state.'),
+  localRead: optional(code('(node, settings, key) => promise'), "Reads a key from the node's own copy. It needs `agreeSeconds`."),
+  promises: optional(code('(settings) => model'), 'Returns the consistency model that the system promises for the workload `append` (default: `strict-serializable`).'),
   workloads: required(
     byName(code('(node, settings) => session'), '{ register: openSession }'),
     'A client for each workload, such as `register`.',
   ),
-  actions: optional(actions, 'As in YAML.'),
-  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'As in YAML.'),
-  customFaults: optional(faults, 'Faults for `--nemesis NAME`.'),
+  actions: optional(actions, 'What operators do to a running node, with a function for each action.'),
+  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'How a node is removed from the cluster and added again.'),
+  customFaults: optional(faults, 'Your own faults, for `--nemesis NAME`.'),
   ownFaults: optional(faults, 'The earlier name of `customFaults`.'),
-  customWorkloads: optional(workloads, 'Workloads whose clients are in `workloads`.'),
+  customWorkloads: optional(workloads, 'Your own workloads. Their clients are in `workloads`, under the same names.'),
   ownWorkloads: optional(workloads, 'The earlier name of `customWorkloads`.'),
 };

@@ -32,20 +32,20 @@ const request = is.noted(
     text,
     fields({
       request: required(text, 'A line such as `GET /kv/{key}`.'),
-      headers: optional(headers, 'Its own headers.'),
+      headers: optional(headers, 'Headers for this request only.'),
     }),
   ),
   { label: 'request', tsType: 'YamlRequest' },
 );
 const statuses = list(wholeNumber(300, 599));
 const fileKeys = {
-  from: optional(text, 'A file to copy unchanged.'),
-  template: optional(text, 'A file with placeholders.'),
+  from: optional(text, 'The path of a file that is copied to the node unchanged.'),
+  template: optional(text, 'The path of a file that is copied to the node with its placeholders filled in.'),
 };
 const missingStatuses = list(wholeNumber(200, 599), 1);
 const missingKeys = {
-  status: optional(missingStatuses, 'Its status.'),
-  text: optional(textLike(/\S/, 'a text, such as "not found"'), 'A text in its body.'),
+  status: optional(missingStatuses, 'The HTTP status of that answer.'),
+  text: optional(textLike(/\S/, 'a text, such as "not found"'), 'A text that the body of that answer contains.'),
 };
 
 const claimKeys = {
@@ -54,35 +54,35 @@ const claimKeys = {
     textLike(/\{(node|index|number)\}/, 'a text with {node}, {index} or {number}'),
     'The name of a node among voters, such as `1.{number}`.',
   ),
-  promise: optional(list(text), 'Patterns with the group `round`.'),
-  vote: optional(list(text), 'Patterns with the groups `instance`, `round` and `value`.'),
-  choice: optional(list(text), 'Patterns with the groups `instance` and `value`.'),
-  election: optional(list(text), 'Patterns with the groups `round` and `voters`.'),
+  promise: optional(list(text), 'Patterns of the lines that report a promise, with the named group `round`.'),
+  vote: optional(list(text), 'Patterns of the lines that report a vote, with the named groups `instance`, `round` and `value`.'),
+  choice: optional(list(text), 'Patterns of the lines that report a chosen value, with the named groups `instance` and `value`.'),
+  election: optional(list(text), 'Patterns of the lines that report a won election, with the named groups `round` and `voters`.'),
 };
 
 const actionKeys = {
   request: optional(text, 'An HTTP request.'),
   command: optional(text, 'A shell command.'),
-  at: optional(word('leader'), 'Its usual target.'),
+  at: optional(word('leader'), 'Sends the action to the leader, unless `--nemesis` names another target.'),
 };
 
 const changeKeys = { request: actionKeys.request, command: actionKeys.command };
 const change = is.noted(either(text, fields(changeKeys, unknownKey(changeKeys))), { label: 'action' });
-const stepKeys = { ...changeKeys, at: optional(word('leader', 'all', 'others'), 'Default: the first node.') };
+const stepKeys = { ...changeKeys, at: optional(word('leader', 'all', 'others'), 'The nodes at which the step runs (default: the first node).') };
 const step = either(text, fields(stepKeys, unknownKey(stepKeys)));
 const memberKeys = {
-  remove: required(change, 'Removes `{other}`.'),
-  add: optional(change, 'Adds `{other}`.'),
+  remove: required(change, 'Removes the node `{other}` from the cluster.'),
+  add: optional(change, 'Adds the node `{other}` to the cluster.'),
   ...memberData,
 };
 
 const logKeys = {
-  send: required(request, 'Appends `{value}`; returns its offset.'),
-  poll: required(request, 'Lists messages from `{from}`.'),
-  offset: optional(text, 'The part of a message with its offset (default: `0`).'),
-  value: optional(text, 'The part of a message with its value (default: `1`).'),
-  start: optional(text, 'The part of an answer with the oldest offset, if the server deletes old messages.'),
-  commit: optional(request, 'Commits `{offset}`.'),
+  send: required(request, 'Appends `{value}` to a log, and returns its offset.'),
+  poll: required(request, 'Returns the messages from the offset `{from}` on.'),
+  offset: optional(text, 'Where a message has its offset (default: `0`, the first element of a list).'),
+  value: optional(text, 'Where a message has its value (default: `1`, the second element of a list).'),
+  start: optional(text, 'Where the answer to a poll has the oldest offset that still exists. Set it only if the server deletes old messages.'),
+  commit: optional(request, 'Stores `{offset}` as the committed offset.'),
   committed: optional(request, 'Returns the committed offset.'),
 };
 
@@ -105,7 +105,7 @@ export const yamlKeys: is.Shape = {
   environment: optional(byName(text, '{ NODE_ID: "{number}" }'), 'The environment variables of a node.'),
   files: optional(
     byName(either(text, fields(fileKeys, unknownKey(fileKeys))), '{ node.conf: "port {port}" }'),
-    'The files of a node: name and text.',
+    'Files that each node gets, such as its configuration. Each has a name, and a text with placeholders.',
     '`{file:NAME}` is the path of one. In a container, the name is its path.',
   ),
   prepare: optional(
@@ -115,37 +115,37 @@ export const yamlKeys: is.Shape = {
   ),
   claims: optional(
     either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
-    'Where nodes report promises, votes and choices, which every run checks. `log`: as JSON in their logs.',
+    'Where the nodes of a Paxos system report their promises, votes and chosen values, so that every run can check them. `log` means as JSON in their logs.',
   ),
   register: optional(
     fields({
       read: required(request, 'Returns the value, such as `GET /kv/{key}`.'),
       write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),
       cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
-      version: optional(text, "The part of a read's answer that `cas` gets as `{version}`."),
-      revision: optional(text, 'The part of answers with a revision, which never goes back.'),
+      version: optional(text, 'Where the answer to a read has the version of the key. `cas` can send it as `{version}`.'),
+      revision: optional(text, 'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.'),
     }),
-    'The HTTP requests of the clients. Required without `client` or `log`.',
+    'The HTTP requests that read and write a key. It is required unless the definition has `client` or `log`.',
   ),
-  log: optional(fields(logKeys, unknownKey(logKeys)), 'The HTTP requests of logs.'),
+  log: optional(fields(logKeys, unknownKey(logKeys)), 'The HTTP requests of the workload `log`, which tests ordered streams of messages.'),
   ready: optional(request, 'Succeeds when a node serves clients (default: a read).'),
-  leader: optional(request, 'Tells whether a node leads: `GET /status -> leader`.'),
-  term: optional(text, 'The part of that answer with the term, which only one node may lead.'),
+  leader: optional(request, 'Asks a node whether it is the leader, such as `GET /status -> leader`.'),
+  term: optional(text, 'Where the answer to `leader` has the term. A run is `invalid` if two nodes lead the same term.'),
   digest: optional(
     fields({
       request: required(request, "Returns the node's own state, such as `GET /dump`."),
-      applied: required(text, 'The part with the applied index.'),
-      hash: required(text, 'The part with the hash of the state at that index.'),
+      applied: required(text, 'Where the answer has the index of the last applied log entry.'),
+      hash: required(text, 'Where the answer has the hash of the state at that index.'),
     }),
-    'Equal indexes must have equal hashes.',
+    'Compares the replicas. Nodes that have applied the same log entries must report the same hash of their state.',
   ),
-  localRead: optional(request, "Reads `{key}` from the node's own state. Needs `agreeSeconds`."),
+  localRead: optional(request, "Reads `{key}` from the node's own copy, to check that all nodes agree at the end. It needs `agreeSeconds`."),
   headers: optional(headers, 'Headers of all requests.'),
   tls: optional(
     fields({
       ca: required(text, 'The certificate that signed the node certificates.'),
       cert: optional(text, 'The certificate of the clients.'),
-      key: optional(text, 'Its private key.'),
+      key: optional(text, 'The private key of the clients.'),
     }),
     'PEM files for HTTPS.',
   ),
@@ -158,13 +158,16 @@ export const yamlKeys: is.Shape = {
   client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
   workloads: optional(
     list(is.wordOr(workloadNames, systemWorkloadAdvice)),
-    'The workloads of `client` (default: `register`).',
+    'The workloads that the `client` program implements (default: `register`).',
   ),
-  keys: optional(word('strings', 'numbers'), 'The keys that `client` gets (default: `strings`).'),
+  keys: optional(
+    word('strings', 'numbers'),
+    'Whether `client` gets keys such as `r7` or such as 7 (default: `strings`).',
+  ),
   actions: optional(
     byName(either(text, fields(actionKeys, unknownKey(actionKeys))), '{ compact: POST /compact }'),
-    'What operators do, for `--nemesis NAME` and hunts.',
+    'What operators do to a running node, such as a compaction. Hunts and `--nemesis NAME` perform these actions.',
   ),
-  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'How members change.'),
+  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'How a node is removed from the cluster and added again, for the faults `remove-member` and `replace-member`.'),
   $schema: is.schemaKey,
 };

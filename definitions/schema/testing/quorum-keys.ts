@@ -33,8 +33,8 @@ const zoneRule = z.strictObject({
 });
 
 const forms = [
-  form(['cardinality'], 'Quorums by size.', { nodes: nodeCount, ...phases(size, 'The size of a quorum') }),
-  form(['majority', 'even-nodes', 'all-aboard', 'singleton'], 'Sizes by name.', {
+  form(['cardinality'], 'Any set of nodes of the given size is a quorum.', { nodes: nodeCount, ...phases(size, 'The size of a quorum') }),
+  form(['majority', 'even-nodes', 'all-aboard', 'singleton'], 'The sizes follow from the number of nodes, by the rule of this name.', {
     nodes: nodeCount,
     fast: optional(z.nullable(size), 'Another size of fast quorums; null: no fast rounds.'),
   }),
@@ -43,11 +43,11 @@ const forms = [
     eF: required(amount(0), 'The crashes that fast rounds survive.'),
     eC: required(amount(0), 'The crashes that classic rounds survive.'),
   }),
-  form(['weighted'], 'Quorums by total weight.', {
+  form(['weighted'], 'Each node has a weight. A set of nodes is a quorum if it reaches the given total weight.', {
     weights: required(z.union([z.array(amount(0)), z.record(node, amount(0))]), 'The weights, as a list or by node.'),
     ...phases(amount(1), 'The weight of a quorum'),
   }),
-  form(['grid'], 'Rows and columns.', {
+  form(['grid'], 'The nodes stand in a grid, and quorums consist of its rows or columns.', {
     rows: required(size, 'The number of rows.'),
     columns: required(size, 'The number of columns.'),
     fastColumns: optional(
@@ -55,11 +55,11 @@ const forms = [
       'The columns of a fast quorum (default: more than half); null: no fast rounds.',
     ),
   }),
-  form(['explicit'], 'Lists of quorums.', {
+  form(['explicit'], 'The file lists each quorum with its nodes.', {
     nodes: required(nodes, 'The names of the nodes.'),
     ...phases(z.array(nodes).check(z.minLength(1)), 'The quorums'),
   }),
-  form(['zones'], 'Each phase needs some `zones`, and `members` in each.', {
+  form(['zones'], 'A quorum needs a number of `zones`, and a number of `members` in each of those zones.', {
     zones: required(z.record(z.string(), nodes), 'The nodes of each zone.'),
     ...phases(zoneRule, 'The quorums'),
   }),
@@ -71,7 +71,7 @@ const forms = [
  */
 export const quorumsSchema: is.Schema = z.union([
   ...forms,
-  form(['per-round'], 'A system for each round; only for `quorum check`.', {
+  form(['per-round'], 'Each round has quorums of its own. Only `quorum check` takes such a file.', {
     rounds: required(z.array(z.union(forms)).check(z.minLength(1)), 'The systems, in the order of the rounds.'),
   }),
 ]);

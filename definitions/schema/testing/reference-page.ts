@@ -14,8 +14,13 @@ export function referencePage(): string {
 
 # Reference
 
-A key with * is required. In a definition, one value counts as a list of one, and paths begin at its folder. Editors complete and check a
-file that begins with this line, or with that of \`suite.json\`. A JSON file names its schema in the key \`$schema\`.
+This page lists all keys of three kinds of files: [definitions](definitions.md), the suites of [nightly tests](nightly.md), and quorum files.
+
+A key with * is required. \`a.b\` means the key \`b\` inside \`a\`, and \`NAME\` stands for a name of your choice. Where a definition expects a list, you
+can also write a single value. Its paths are relative to the folder of the definition.
+
+Editors can complete and check these keys. For that, begin a YAML definition with the following line. A suite names \`suite.json\` instead, and a JSON
+file names its schema in the key \`$schema\`.
 
 \`\`\`
 # yaml-language-server: $schema=node_modules/ballotproof/schemas/definition.json
@@ -23,15 +28,21 @@ file that begins with this line, or with that of \`suite.json\`. A JSON file nam
 
 ## Nodes
 
-These keys are the same in YAML and in a module.
+These keys are the same in YAML and in a [module](modules.md). Only one of \`packages\`, \`image\`, \`dockerfile\`, \`compose\` and \`containers\` may be
+given. A definition with \`process\` needs none of them. A *hunt* is a [search for a failure](reproducing.md) that makes many runs.
 
 ${keyTable(is.fields(dataKeys))}
 
 ## Commands and clients in YAML
 
+Commands can contain [placeholders](definitions.md#placeholders). A *request* is a line in [the form for HTTP](http-clients.md#operations). An *action* is
+[a request or a shell command](actions.md).
+
 ${keyTable(is.fields(yamlKeys))}
 
 ## Functions of a module
+
+A [module](modules.md) has these keys instead of those in the previous table.
 
 ${table(
   ['key', 'meaning'],
@@ -40,11 +51,15 @@ ${table(
 
 ## Suites
 
+A suite lists the tests of a [night](nightly.md).
+
 ${keyTable(suiteSchema)}
 
 ## Quorum files
 
-Their schema is \`quorums.json\`.
+A quorum file describes the [quorums of a Paxos system](rollouts.md). Its key \`system\` chooses a row of this table, and that row lists its other keys.
+\`phase1\` is about the quorums that elect a leader. \`classic\` and \`fast\` are about those that choose a value in a classic or a fast round. The schema of
+these files is \`quorums.json\`.
 
 ${table(['`system`', 'keys', 'meaning'], (partOf(quorumsSchema).anyOf ?? []).map(quorumRow))}
 `;
