@@ -2,15 +2,15 @@
 
 /** The keys of a definition whose values are plain data. */
 export type DefinitionData = Readonly<{
-  /** The Debian packages of the image. */
+  /** Debian packages, from which Ballotproof builds the image of the nodes. */
   packages?: readonly string[];
-  /** Or the name of an image, or its archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
+  /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
   image?: string;
-  /** Or the folder of a Dockerfile. */
+  /** The folder of a Dockerfile that builds the image of the nodes. */
   dockerfile?: string;
   /**
-   * Adds the settings `version` and `upgrade`, for the first package of a list. If `settings` has a default for it, the definition
-   * needs no other image.
+   * Packages that have releases of your system. `--set version=3.5` then installs that version of the first package, and `--set
+   * upgrade=3.6` names the version for upgrades. If `settings` has a default for `version`, the definition needs no other image.
    */
   versions?: Readonly<{
     /** Packages on conda-forge. */
@@ -18,9 +18,9 @@ export type DefinitionData = Readonly<{
     /** Packages in Debian. */
     debian?: readonly string[];
   }>;
-  /** Or the Compose files that define the nodes. */
+  /** The Compose file or files that define the nodes. */
   compose?: string | readonly string[];
-  /** Or the label of running containers, as `name=value`. */
+  /** A label, as `name=value`. The running containers that have it are the nodes. */
   containers?: string;
   /** The Compose profiles to enable (default: `COMPOSE_PROFILES`). */
   profiles?: readonly string[];
@@ -29,80 +29,93 @@ export type DefinitionData = Readonly<{
   /** The number of nodes (default: 3). `--nodes` overrides it. Externally defined nodes determine their own count. */
   nodes?: number;
   /**
-   * Sizes such as `5/3/3/4`, or a quorum file. Replaces `nodes` and `needs`. `--quorums` overrides it. The settings then have
-   * `phase1`, `classic` and `fast` (the sizes), and `quorums` (the content of a quorum file).
+   * The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic
+   * rounds and 4 in fast rounds. It replaces `nodes` and `needs`. `--quorums` overrides it. The settings then have `phase1`, `classic`
+   * and `fast` (the sizes), and `quorums` (the content of a quorum file).
    */
   quorums?: string;
-  /** For `--nemesis quorum-change`: the nodes restart one by one with new quorums. */
+  /** How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one. */
   changeQuorums?: 'rolling-restart';
-  /** Zones that faults can target: `2,1` or `a=n1,n2;b=n3`. `--zones` overrides them. */
+  /**
+   * Groups of nodes that a fault can hit together, such as data centres. Give their sizes (`2,1`) or their members (`a=n1,n2;b=n3`).
+   * `--zones` overrides them.
+   */
   zones?: string;
   /**
-   * Further ports of a node: `{ raft: 2380 }`. A local process gets free ports instead, so use `{port:raft}` and `{address:raft}`, or
-   * in a module `namedPorts` and `advertised` of the node.
+   * Names for the ports of a node other than the client port, such as `{ raft: 2380 }`. A local process gets free ports instead, so
+   * use `{port:raft}` and `{address:raft}`, or in a module `namedPorts` and `advertised` of the node.
    */
   ports?: Readonly<Record<string, number>>;
-  /** The settings of `--set`, with their defaults. Others are refused. */
+  /** Your own settings, with their defaults. Each is a placeholder, and `--set name=value` changes it. `--set` refuses other names. */
   settings?: Readonly<Record<string, string>>;
   /** The values that a setting may have (default: any): a list, or `number` for whole numbers from 0. */
   choices?: Readonly<Record<string, readonly string[] | 'number'>>;
-  /** The settings of upgraded nodes. */
+  /** The settings that change when `--nemesis upgrade` restarts a node, such as `{ binary: ./new }`. */
   upgrade?: Readonly<Record<string, string>>;
-  /** What `hunt` may draw. */
+  /** Changes the settings, faults and workloads from which a hunt chooses its runs. */
   hunt?: Readonly<{
-    /** The values to draw for each setting. The system has to keep its promises with each of them. Other settings are never drawn. */
+    /**
+     * The values that a hunt tries for each setting. The system has to keep its promises with each of them. Other settings are never
+     * drawn.
+     */
     settings?: Readonly<Record<string, readonly string[]>>;
-    /** Further faults that the system has to survive, such as `power`. */
+    /** Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them. */
     faults?: readonly string[];
-    /** Workloads and faults that are not drawn. */
+    /** Workloads and faults that a hunt leaves out. */
     without?: readonly string[];
-    /** The numbers of nodes of dense runs (default without `nodes`: 3, 3, 5, 3). */
+    /** The cluster sizes for the simulated runs with many short faults (default: `nodes` if it is set, otherwise 3, 3, 5, 3). */
     nodes?: readonly number[];
   }>;
   /** Environment variables that nodes and clients get, and that are never stored. Their values are also among the settings. */
   secrets?: readonly string[];
-  /** The data directories of a container, for the faults `power` and `disk`. */
+  /** The folders in which a container keeps its state. The faults `power` and `disk` hit them, and without them a hunt kills no node. */
   data?: readonly string[];
-  /** `first-alone`: the others start when the first node is ready (default: `together`). */
+  /** How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready. */
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
   /**
-   * A node that uses more memory is killed (default: 4096 if simulated). It applies to simulated nodes and to processes, and replaces
-   * `mem_limit` of a Compose file.
+   * The memory limit of a node. A node that uses more is killed (default: 4096 in the simulator). It applies to simulated nodes and to
+   * processes, and replaces `mem_limit` of a Compose file.
    */
   memoryMegabytes?: number;
-  /** A longer log is cut, and the run is not valid (default: 256). It applies to simulated nodes and to processes. */
+  /**
+   * The size limit for the log of a node. A longer log is cut, and the run cannot be `valid` (default: 256). It applies to simulated
+   * nodes and to processes.
+   */
   logMegabytes?: number;
-  /** The connected nodes needed for progress (default: no progress is promised during a fault). */
+  /**
+   * How many nodes have to be up and connected for the system to serve clients. Without this key, the system need not serve any during
+   * a fault.
+   */
   needs?: 'majority' | number;
   /** The default load. The command line overrides it. */
   load?: Readonly<{
-    /** As `--concurrency`. */
+    /** The number of clients, as for `--concurrency`. */
     concurrency?: string;
-    /** As `--rate`. */
+    /** The operations per second, as for `--rate`. */
     rate?: string;
-    /** For the workload `append`. */
+    /** The shape of the transactions of the workload `append`. */
     lists?: Readonly<{
-      /** The lists in use at the same time. */
+      /** The number of lists that are in use at the same time. */
       keysInUse: number;
-      /** The appends after which a list is replaced. */
+      /** The number of appends after which a new list takes the place of a list. */
       appendsPerKey: number;
-      /** The most micro-operations in a transaction. */
+      /** The largest number of reads and appends in one transaction. */
       microsMax: number;
       /** The share of transactions that read every list; the others only append. */
       scanFraction?: number;
-      /** `even`: few transactions conflict (default: `skewed`). */
+      /** How transactions choose their lists (default: `skewed`). With `even`, fewer of them conflict. */
       keys?: 'even' | 'skewed';
     }>;
   }>;
-  /** What the workloads omit: `cas`, `commit`, or `zero` (0). */
+  /** What clients must not send: `cas` (compare-and-set), `commit` (of an offset in a log), or `zero` (the value 0). */
   without?: readonly string[];
-  /** Whether logs may have duplicates. */
+  /** What the workload `log` expects. With `at-least-once`, a message may come twice. */
   delivery?: 'exactly-once' | 'at-least-once';
   /**
-   * The system serves clients again within 20 seconds after the last heal. A run that does not recover is `invalid` if this is set,
-   * and `unknown` otherwise.
+   * Whether the system promises to serve clients again within 20 seconds after the last fault has ended. A run that does not recover
+   * is `invalid` if this is set, and `unknown` otherwise.
    */
   promisesRecovery?: boolean;
   /**
@@ -111,8 +124,8 @@ export type DefinitionData = Readonly<{
    */
   agreeSeconds?: number;
   /**
-   * An operation that is sent again with its request id takes effect once. That holds at whichever nodes it arrives, and they repeat
-   * its answer. `--resend` and `--pipeline` need it.
+   * Whether an operation takes effect only once if it is sent again with the same request id. That holds at whichever nodes it
+   * arrives, and they repeat its answer. `--resend` and `--pipeline` need it.
    */
   deduplicates?: boolean;
   /**
@@ -124,7 +137,7 @@ export type DefinitionData = Readonly<{
   allowedAlarms?: readonly (string | RegExp)[];
   /** The messages of Antithesis assertions that may fail. */
   allowedAssertions?: readonly string[];
-  /** The text before the term in the log of a node that has won an election. */
+  /** The text that a node logs before the term when it wins an election, such as `became leader at term`. */
   leaderLog?: string;
 }>;
 
