@@ -57,7 +57,11 @@ export const dataKeys: is.Shape = {
     word('rolling-restart'),
     'How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one.',
   ),
-  zones: optional(text, 'Groups of nodes that a fault can hit together, such as data centres. Give their sizes (`2,1`) or their members (`a=n1,n2;b=n3`).', '`--zones` overrides them.'),
+  zones: optional(
+    text,
+    'Groups of nodes that a fault can hit together, such as data centres. Give their sizes (`2,1`) or their members (`a=n1,n2;b=n3`).',
+    '`--zones` overrides them.',
+  ),
   ports: optional(
     byName(port, '"ports: { raft: 2380 }"', /^[A-Za-z]\w*$/),
     'Names for the ports of a node other than the client port, such as `{ raft: 2380 }`.',
@@ -72,7 +76,10 @@ export const dataKeys: is.Shape = {
     byName(either(items(text, 1), word('number')), '{ sync: [always, never] }'),
     'The values that a setting may have (default: any): a list, or `number` for whole numbers from 0.',
   ),
-  upgrade: optional(byName(text, '{ binary: ./new }'), 'The settings that change when `--nemesis upgrade` restarts a node, such as `{ binary: ./new }`.'),
+  upgrade: optional(
+    byName(text, '{ binary: ./new }'),
+    'The settings that change when `--nemesis upgrade` restarts a node, such as `{ binary: ./new }`.',
+  ),
   hunt: optional(
     fields({
       settings: optional(
@@ -80,7 +87,10 @@ export const dataKeys: is.Shape = {
         'The values that a hunt tries for each setting.',
         'The system has to keep its promises with each of them. Other settings are never drawn.',
       ),
-      faults: optional(list(text), 'Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them.'),
+      faults: optional(
+        list(text),
+        'Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them.',
+      ),
       without: optional(list(text), 'Workloads and faults that a hunt leaves out.'),
       nodes: optional(
         list(wholeNumber(1, 31), 1),
@@ -94,7 +104,10 @@ export const dataKeys: is.Shape = {
     'Environment variables that nodes and clients get, and that are never stored.',
     'Their values are also among the settings.',
   ),
-  data: optional(list(text), 'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and without them a hunt kills no node.'),
+  data: optional(
+    list(text),
+    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and without them a hunt kills no node.',
+  ),
   start: optional(
     word('together', 'first-alone'),
     'How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready.',
@@ -130,15 +143,24 @@ export const dataKeys: is.Shape = {
           appendsPerKey: required(count, 'The number of appends after which a new list takes the place of a list.'),
           microsMax: required(count, 'The largest number of reads and appends in one transaction.'),
           scanFraction: optional(fraction, 'The share of transactions that read every list; the others only append.'),
-          keys: optional(word('even', 'skewed'), 'How transactions choose their lists (default: `skewed`). With `even`, fewer of them conflict.'),
+          keys: optional(
+            word('even', 'skewed'),
+            'How transactions choose their lists (default: `skewed`). With `even`, fewer of them conflict.',
+          ),
         }),
         'The shape of the transactions of the workload `append`.',
       ),
     }),
     'The default load. The command line overrides it.',
   ),
-  without: optional(list(word('cas', 'commit', 'zero')), 'What clients must not send: `cas` (compare-and-set), `commit` (of an offset in a log), or `zero` (the value 0).'),
-  delivery: optional(word('exactly-once', 'at-least-once'), 'What the workload `log` expects. With `at-least-once`, a message may come twice.'),
+  without: optional(
+    list(word('cas', 'commit', 'zero')),
+    'What clients must not send: `cas` (compare-and-set), `commit` (of an offset in a log), or `zero` (the value 0).',
+  ),
+  delivery: optional(
+    word('exactly-once', 'at-least-once'),
+    'What the workload `log` expects. With `at-least-once`, a message may come twice.',
+  ),
   promisesRecovery: optional(
     flag,
     'Whether the system promises to serve clients again within 20 seconds after the last fault has ended.',
@@ -172,7 +194,10 @@ export const dataKeys: is.Shape = {
 
 /** The keys of `members` that are plain data. */
 export const memberData: is.Shape = {
-  join: optional(byName(text, '{ state: existing }'), 'The settings with which a node starts when it joins as a new member.'),
+  join: optional(
+    byName(text, '{ state: existing }'),
+    'The settings with which a node starts when it joins as a new member.',
+  ),
   startFirst: optional(flag, 'Whether a new member has to start before `add` is sent.'),
 };
 

@@ -17,7 +17,10 @@ function code(form: string): is.Schema {
 
 const claimKeys = {
   file: claimsFile,
-  parse: optional(code('(line) => claims'), 'Turns one line into the reports that it contains (default: the line is read as JSON).'),
+  parse: optional(
+    code('(line) => claims'),
+    'Turns one line into the reports that it contains (default: the line is read as JSON).',
+  ),
   id: optional(code('(node) => name'), 'The name of a node among voters.'),
 };
 
@@ -28,7 +31,11 @@ const actionKeys = {
 };
 const actions = byName(either(attempt, fields(actionKeys, unknownKey(actionKeys))), '{ compact: compactLog }');
 
-const memberKeys = { remove: required(attempt, 'Removes the node `other` from the cluster.'), add: optional(attempt, 'Adds the node `other` to the cluster.'), ...memberData };
+const memberKeys = {
+  remove: required(attempt, 'Removes the node `other` from the cluster.'),
+  add: optional(attempt, 'Adds the node `other` to the cluster.'),
+  ...memberData,
+};
 
 const faultStep = code('(control, victims) => promise');
 // A fault may keep its state in other keys.
@@ -38,7 +45,10 @@ const faults = byName(
       inject: required(faultStep, 'Starts the fault.'),
       probe: required(faultStep, 'Looks whether the fault is in force, and returns `{ isInForce, evidence }`.'),
       heal: required(faultStep, 'Ends the fault.'),
-      objection: optional(code('(settings) => text'), 'Returns the reason why the fault cannot work with these settings, or null if it can.'),
+      objection: optional(
+        code('(settings) => text'),
+        'Returns the reason why the fault cannot work with these settings, or null if it can.',
+      ),
       needsContainers: optional(is.flag, 'Whether the fault works only on containers (default: true).'),
     },
     `"${keyName}" has to be an object with "inject", "probe" and "heal".`,
@@ -51,36 +61,72 @@ const workloads = byName(
     next: required(code('(number, random) => operation'), 'Returns the next operation for a client.'),
     operations: optional(byName(z.unknown(), '{ read: rules }'), 'The rules of its operations.'),
     final: optional(is.items(z.unknown()), 'The operations to perform at the end, when all faults have ended.'),
-    check: required(either(code('(history) => verdict'), text), 'A function that checks the history, or the name of a model of `check --model`.'),
-    plant: optional(code('(history, random) => history'), 'Returns a copy of the history with a violation in it. That tests `check`, which has to find it.'),
+    check: required(
+      either(code('(history) => verdict'), text),
+      'A function that checks the history, or the name of a model of `check --model`.',
+    ),
+    plant: optional(
+      code('(history, random) => history'),
+      'Returns a copy of the history with a violation in it. That tests `check`, which has to find it.',
+    ),
   }),
   '{ tickets: defineWorkload({ ... }) }',
 );
 
 /** The keys of commands and clients in a module, where they are functions. ../definition.ts has their types. */
 export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> = {
-  command: optional(code('(node, settings, occasion) => text'), 'Returns the command that runs a node in its container.'),
-  process: optional(code('(node, settings, occasion) => text'), 'Returns the command that runs a node as a local process or in the simulator.'),
-  processes: optional(byName(code('(node, settings) => text'), '{ agent: agentCommand }'), 'A function for each command that runs beside `command`.'),
+  command: optional(
+    code('(node, settings, occasion) => text'),
+    'Returns the command that runs a node in its container.',
+  ),
+  process: optional(
+    code('(node, settings, occasion) => text'),
+    'Returns the command that runs a node as a local process or in the simulator.',
+  ),
+  processes: optional(
+    byName(code('(node, settings) => text'), '{ agent: agentCommand }'),
+    'A function for each command that runs beside `command`.',
+  ),
   environment: optional(code('(settings, node) => variables'), 'Returns the environment variables of a node.'),
   files: optional(code('(node, settings) => files'), 'Returns the files of a container: the text for each path.'),
-  claims: optional(either(word('log'), fields(claimKeys, unknownKey(claimKeys))), 'Where the nodes report their promises, votes and chosen values, as in YAML.'),
+  claims: optional(
+    either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
+    'Where the nodes report their promises, votes and chosen values, as in YAML.',
+  ),
   progress: optional(
     code('(node, settings) => text'),
     'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes have died, the one with the highest number starts first.',
   ),
   ready: required(code('(node, settings) => promise'), 'A function that says whether a node serves clients.'),
-  prepare: optional(code('(node, settings) => promise'), 'Is called once when all nodes are ready, for example to create tables.'),
-  leader: optional(code('(node, settings) => promise'), 'Returns whether the node is the leader. A leader may return `{ term }` instead of true.'),
-  digest: optional(code('(node, settings) => promise'), 'Returns `{ applied, hash }`: the index of the last applied log entry, and a hash of the state.'),
-  localRead: optional(code('(node, settings, key) => promise'), "Reads a key from the node's own copy. It needs `agreeSeconds`."),
-  promises: optional(code('(settings) => model'), 'Returns the consistency model that the system promises for the workload `append` (default: `strict-serializable`).'),
+  prepare: optional(
+    code('(node, settings) => promise'),
+    'Is called once when all nodes are ready, for example to create tables.',
+  ),
+  leader: optional(
+    code('(node, settings) => promise'),
+    'Returns whether the node is the leader. A leader may return `{ term }` instead of true.',
+  ),
+  digest: optional(
+    code('(node, settings) => promise'),
+    'Returns `{ applied, hash }`: the index of the last applied log entry, and a hash of the state.',
+  ),
+  localRead: optional(
+    code('(node, settings, key) => promise'),
+    "Reads a key from the node's own copy. It needs `agreeSeconds`.",
+  ),
+  promises: optional(
+    code('(settings) => model'),
+    'Returns the consistency model that the system promises for the workload `append` (default: `strict-serializable`).',
+  ),
   workloads: required(
     byName(code('(node, settings) => session'), '{ register: openSession }'),
     'A client for each workload, such as `register`.',
   ),
   actions: optional(actions, 'What operators do to a running node, with a function for each action.'),
-  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'How a node is removed from the cluster and added again.'),
+  members: optional(
+    fields(memberKeys, unknownKey(memberKeys)),
+    'How a node is removed from the cluster and added again.',
+  ),
   customFaults: optional(faults, 'Your own faults, for `--nemesis NAME`.'),
   ownFaults: optional(faults, 'The earlier name of `customFaults`.'),
   customWorkloads: optional(workloads, 'Your own workloads. Their clients are in `workloads`, under the same names.'),

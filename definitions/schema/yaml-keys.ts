@@ -55,9 +55,18 @@ const claimKeys = {
     'The name of a node among voters, such as `1.{number}`.',
   ),
   promise: optional(list(text), 'Patterns of the lines that report a promise, with the named group `round`.'),
-  vote: optional(list(text), 'Patterns of the lines that report a vote, with the named groups `instance`, `round` and `value`.'),
-  choice: optional(list(text), 'Patterns of the lines that report a chosen value, with the named groups `instance` and `value`.'),
-  election: optional(list(text), 'Patterns of the lines that report a won election, with the named groups `round` and `voters`.'),
+  vote: optional(
+    list(text),
+    'Patterns of the lines that report a vote, with the named groups `instance`, `round` and `value`.',
+  ),
+  choice: optional(
+    list(text),
+    'Patterns of the lines that report a chosen value, with the named groups `instance` and `value`.',
+  ),
+  election: optional(
+    list(text),
+    'Patterns of the lines that report a won election, with the named groups `round` and `voters`.',
+  ),
 };
 
 const actionKeys = {
@@ -68,7 +77,10 @@ const actionKeys = {
 
 const changeKeys = { request: actionKeys.request, command: actionKeys.command };
 const change = is.noted(either(text, fields(changeKeys, unknownKey(changeKeys))), { label: 'action' });
-const stepKeys = { ...changeKeys, at: optional(word('leader', 'all', 'others'), 'The nodes at which the step runs (default: the first node).') };
+const stepKeys = {
+  ...changeKeys,
+  at: optional(word('leader', 'all', 'others'), 'The nodes at which the step runs (default: the first node).'),
+};
 const step = either(text, fields(stepKeys, unknownKey(stepKeys)));
 const memberKeys = {
   remove: required(change, 'Removes the node `{other}` from the cluster.'),
@@ -81,7 +93,10 @@ const logKeys = {
   poll: required(request, 'Returns the messages from the offset `{from}` on.'),
   offset: optional(text, 'Where a message has its offset (default: `0`, the first element of a list).'),
   value: optional(text, 'Where a message has its value (default: `1`, the second element of a list).'),
-  start: optional(text, 'Where the answer to a poll has the oldest offset that still exists. Set it only if the server deletes old messages.'),
+  start: optional(
+    text,
+    'Where the answer to a poll has the oldest offset that still exists. Set it only if the server deletes old messages.',
+  ),
   commit: optional(request, 'Stores `{offset}` as the committed offset.'),
   committed: optional(request, 'Returns the committed offset.'),
 };
@@ -122,15 +137,27 @@ export const yamlKeys: is.Shape = {
       read: required(request, 'Returns the value, such as `GET /kv/{key}`.'),
       write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),
       cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
-      version: optional(text, 'Where the answer to a read has the version of the key. `cas` can send it as `{version}`.'),
-      revision: optional(text, 'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.'),
+      version: optional(
+        text,
+        'Where the answer to a read has the version of the key. `cas` can send it as `{version}`.',
+      ),
+      revision: optional(
+        text,
+        'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.',
+      ),
     }),
     'The HTTP requests that read and write a key. It is required unless the definition has `client` or `log`.',
   ),
-  log: optional(fields(logKeys, unknownKey(logKeys)), 'The HTTP requests of the workload `log`, which tests ordered streams of messages.'),
+  log: optional(
+    fields(logKeys, unknownKey(logKeys)),
+    'The HTTP requests of the workload `log`, which tests ordered streams of messages.',
+  ),
   ready: optional(request, 'Succeeds when a node serves clients (default: a read).'),
   leader: optional(request, 'Asks a node whether it is the leader, such as `GET /status -> leader`.'),
-  term: optional(text, 'Where the answer to `leader` has the term. A run is `invalid` if two nodes lead the same term.'),
+  term: optional(
+    text,
+    'Where the answer to `leader` has the term. A run is `invalid` if two nodes lead the same term.',
+  ),
   digest: optional(
     fields({
       request: required(request, "Returns the node's own state, such as `GET /dump`."),
@@ -139,7 +166,10 @@ export const yamlKeys: is.Shape = {
     }),
     'Compares the replicas. Nodes that have applied the same log entries must report the same hash of their state.',
   ),
-  localRead: optional(request, "Reads `{key}` from the node's own copy, to check that all nodes agree at the end. It needs `agreeSeconds`."),
+  localRead: optional(
+    request,
+    "Reads `{key}` from the node's own copy, to check that all nodes agree at the end. It needs `agreeSeconds`.",
+  ),
   headers: optional(headers, 'Headers of all requests.'),
   tls: optional(
     fields({
@@ -168,6 +198,9 @@ export const yamlKeys: is.Shape = {
     byName(either(text, fields(actionKeys, unknownKey(actionKeys))), '{ compact: POST /compact }'),
     'What operators do to a running node, such as a compaction. Hunts and `--nemesis NAME` perform these actions.',
   ),
-  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'How a node is removed from the cluster and added again, for the faults `remove-member` and `replace-member`.'),
+  members: optional(
+    fields(memberKeys, unknownKey(memberKeys)),
+    'How a node is removed from the cluster and added again, for the faults `remove-member` and `replace-member`.',
+  ),
   $schema: is.schemaKey,
 };

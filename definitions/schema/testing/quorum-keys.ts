@@ -33,11 +33,18 @@ const zoneRule = z.strictObject({
 });
 
 const forms = [
-  form(['cardinality'], 'Any set of nodes of the given size is a quorum.', { nodes: nodeCount, ...phases(size, 'The size of a quorum') }),
-  form(['majority', 'even-nodes', 'all-aboard', 'singleton'], 'The sizes follow from the number of nodes, by the rule of this name.', {
+  form(['cardinality'], 'Any set of nodes of the given size is a quorum.', {
     nodes: nodeCount,
-    fast: optional(z.nullable(size), 'Another size of fast quorums; null: no fast rounds.'),
+    ...phases(size, 'The size of a quorum'),
   }),
+  form(
+    ['majority', 'even-nodes', 'all-aboard', 'singleton'],
+    'The sizes follow from the number of nodes, by the rule of this name.',
+    {
+      nodes: nodeCount,
+      fast: optional(z.nullable(size), 'Another size of fast quorums; null: no fast rounds.'),
+    },
+  ),
   form(['lamport'], 'Sizes that survive `eF` crashes in fast rounds, and `eC` in classic ones.', {
     nodes: nodeCount,
     eF: required(amount(0), 'The crashes that fast rounds survive.'),
