@@ -9,6 +9,7 @@ export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinitio
   'mongodb-sharded': async () => (await import('./mongodb-sharded/mongodb-sharded.ts')).mongodbSharded,
   mongodb: async () => (await import('./mongodb/mongodb.ts')).mongodb,
   nats: async () => (await import('./nats/nats.ts')).nats,
+  ovsdb: async () => (await import('./ovsdb/ovsdb.ts')).ovsdb,
   'postgres-replicated': async () => (await import('./postgres-replicated/postgres-replicated.ts')).postgresReplicated,
   postgres: async () => (await import('./postgres/postgres.ts')).postgres,
   rabbitmq: async () => (await import('./rabbitmq/rabbitmq.ts')).rabbitmq,
