@@ -58,7 +58,7 @@ export function addFindings(command: Command, end: (status: number) => void): vo
 
 const help: HelpPage = {
   notes: [
-    'A try repeats its run with new seeds until it finds the violation or the time ends. The control must then stay valid for as many runs. The control is the release that fixed the bug, or the correct configuration. A run that ends as unknown is repeated once.',
+    'A try repeats its run with new seeds until it finds the violation or the time ends. The control must then stay valid for as many runs. The control is the release that fixed the bug, the correct configuration, or a run that avoids the bug. A run that ends as unknown is repeated once.',
   ],
   statuses:
     '0 every finding appeared and every control was valid, 1 a control was invalid, 2 a finding did not appear or a run was unknown, 254 wrong usage or a finding cannot run here, 255 internal error',
@@ -116,20 +116,24 @@ function findingsNamed(name: string): readonly PublishedBug[] {
 }
 
 function listText(): string {
-  const lines = textTable(
-    findings.map(({ name, sentence, version, fixed }) => [
-      `  ${name}`,
-      fixed === undefined ? sentence : `${sentence} ${version}, fixed in ${fixed}.`,
-    ]),
-  );
-  const realCount = findings.filter(({ kind }) => kind === 'real bug').length;
+  const lines = textTable(findings.map((finding) => [`  ${finding.name}`, listedSentence(finding)]));
+  const linesOf = (...kinds: readonly PublishedBug['kind'][]): readonly string[] =>
+    lines.filter((_, index) => kinds.some((kind) => kind === findings[index]?.kind));
   return [
+    'New bugs, which hunts have found and their makers have not confirmed',
+    ...linesOf('new bug'),
+    '',
     'Real bugs, which a later release fixed',
-    ...lines.slice(0, realCount),
+    ...linesOf('real bug'),
     '',
     'Weak settings and known behaviour',
-    ...lines.slice(realCount),
+    ...linesOf('same version', 'same mechanism', 'documented'),
     '',
     'Run one with its control: ballotproof findings NAME',
   ].join('\n');
+}
+
+function listedSentence({ sentence, kind, version, fixed }: PublishedBug): string {
+  if (kind === 'new bug') return `${sentence} ${version}.`;
+  return fixed === undefined ? sentence : `${sentence} ${version}, fixed in ${fixed}.`;
 }

@@ -197,7 +197,7 @@ export function commandLine(end: (status: number) => void): Command {
   withHelp(program.command('list'), { example: ['list'] })
     .description('list the presets and workloads of "run"')
     .action(async () => end((await import('./list.ts')).listCommand()));
-  program.command('findings').description('reproduce published bugs of databases');
+  program.command('findings').description('reproduce known bugs of databases');
   program.commandsGroup('Choose quorums:');
   program.command('quorum').description('check, compare and test quorum sizes');
   program.commandsGroup('This machine:');

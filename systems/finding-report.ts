@@ -10,6 +10,7 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
   const lines = [
     `${name}: detected in ${convicted.length} of ${shown.length}, control valid in ${valid.length} of ${controls.length}`,
     `  ${finding.sentence}`,
+    ...(finding.kind === 'new bug' ? [`  The makers of ${finding.version} have not confirmed this bug.`] : []),
     ...(first === undefined
       ? []
       : [`  ${first.sentence}`, `  Detected after ${convicted.map(effortText).join(', ')}.`]),

@@ -71,18 +71,17 @@ const shapes: Readonly<Record<string, Shape>> = {
   'nats-diverged-log': lostElement,
 };
 
-/** In these findings a node exits or logs a runtime error, and the history is correct. */
+/** In these findings, and in the new bugs, a node exits, logs a runtime error or is stuck. The history is correct. */
 const exits = new Set(['zookeeper-power', 'zookeeper-sync-thread', 'etcd-defragment-panic']);
 /** These workloads have their own checks, whose tests name the anomalies. */
 const withoutModel = new Set(['ranges', 'leases']);
 
-test.each(findings.filter(({ name, workload }) => !exits.has(name) && !withoutModel.has(workload)))(
-  'the first sentence of $name names its anomaly',
-  ({ name, workload }) => {
-    const check = bundledWorkload(workload)?.check;
-    const shape = shapes[name];
-    if (typeof check !== 'object' || shape === undefined) throw new Error(`${name} needs a model and a history`);
-    const { anomaly, history, consistency = check.consistency } = shape;
-    expect(sentenceOf(history, { ...check, consistency })).toMatch(new RegExp(`^${anomaly}( on n\\d)?: `));
-  },
-);
+test.each(
+  findings.filter(({ name, kind, workload }) => kind !== 'new bug' && !exits.has(name) && !withoutModel.has(workload)),
+)('the first sentence of $name names its anomaly', ({ name, workload }) => {
+  const check = bundledWorkload(workload)?.check;
+  const shape = shapes[name];
+  if (typeof check !== 'object' || shape === undefined) throw new Error(`${name} needs a model and a history`);
+  const { anomaly, history, consistency = check.consistency } = shape;
+  expect(sentenceOf(history, { ...check, consistency })).toMatch(new RegExp(`^${anomaly}( on n\\d)?: `));
+});

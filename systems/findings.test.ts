@@ -13,6 +13,7 @@ const page = ['../docs/track-record.md', 'README.md']
 
 /** The expected table row of a finding. The page adds how often it was seen. */
 function row({ name, sentence, published, kind, version, fixed }: PublishedBug): string {
+  if (published === undefined) return `|\`${name}\`|${sentence}|${version}|`;
   const versions = kind === 'real bug' ? `${version}|${fixed ?? 'no package'}` : `${kind}, ${version}`;
   return `|\`${name}\`|${sentence}|[${published.title}](${published.url})|${versions}|`;
 }

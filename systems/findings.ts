@@ -1,13 +1,15 @@
+import { newBugs } from './new-bugs.ts';
 import type { FindingOptions, PublishedBug } from './published-bug.ts';
 import { realBugs } from './real-bugs.ts';
 import { weaknesses } from './weaknesses.ts';
 
 /** All findings, in the order of `ballotproof findings`. */
-export const findings: readonly PublishedBug[] = [...realBugs, ...weaknesses];
+export const findings: readonly PublishedBug[] = [...newBugs, ...realBugs, ...weaknesses];
 
 /** The options that reproduce a finding, or those of its control. */
 export function findingOptions({ options, control }: PublishedBug, isControl: boolean): FindingOptions {
-  return isControl ? { ...options, ...control } : options;
+  const all = isControl ? { ...options, ...control } : options;
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value.length > 0));
 }
 
 /** The command line that reproduces a finding, or that of its control. */

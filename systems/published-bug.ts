@@ -1,18 +1,18 @@
-/** The relevant options of `run`, by their command-line names. */
+/** The relevant options of `run`, by their command-line names. In a control, an empty list leaves the option out. */
 export type FindingOptions = Readonly<Record<string, string | readonly string[]>>;
 
-/** A published finding that one command reproduces: plain data. */
+/** A finding that one command reproduces: plain data. */
 export type PublishedBug = Readonly<{
   name: string;
   /** The problem, in one sentence. */
   sentence: string;
-  /** The original publication. */
-  published: Readonly<{ title: string; url: string }>;
+  /** The original publication. A new bug has none. */
+  published?: Readonly<{ title: string; url: string }>;
   /**
-   * `real bug`: its makers have fixed it; `same version`: as in the report; `same mechanism`: the same problem in
-   * another version; `documented`: the vendor's documentation admits it.
+   * `new bug`: a hunt has found it, and its makers have not confirmed it; `real bug`: its makers have fixed it; `same version`: as in the
+   * report; `same mechanism`: the same problem in another version; `documented`: the vendor's documentation admits it.
    */
-  kind: 'real bug' | 'same version' | 'same mechanism' | 'documented';
+  kind: 'new bug' | 'real bug' | 'same version' | 'same mechanism' | 'documented';
   /** The program and the version that shows the problem. */
   version: string;
   /** For a real bug, the version of the control; absent: no release with the fix can be installed. */
@@ -25,7 +25,7 @@ export type PublishedBug = Readonly<{
 }>;
 
 /** An analysis on jepsen.io. */
-export const jepsen = (title: string, page: string): PublishedBug['published'] => ({
+export const jepsen = (title: string, page: string): NonNullable<PublishedBug['published']> => ({
   title: `Jepsen: ${title}`,
   url: `https://jepsen.io/analyses/${page}`,
 });

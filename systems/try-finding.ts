@@ -11,7 +11,7 @@ import { type FindingReport, type Reproduction, reproduceFinding, type Try } fro
 export class FindingUnavailable extends UsageError {}
 
 /**
- * Tries a published finding and its control `count` times each. `environment` absent: its own, or else Docker.
+ * Tries a finding and its control `count` times each. `environment` absent: its own, or else Docker.
  * @throws VersionUnavailable; FindingUnavailable
  */
 export async function tryFinding(

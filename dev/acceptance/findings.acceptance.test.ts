@@ -7,7 +7,7 @@ import { ballotproof, expectJson } from './testing/ballotproof.ts';
 const shown = isShort ? findings.filter(({ name }) => name === 'etcd-stale-reads') : findings;
 
 for (const { name, kind } of shown) {
-  const [tries, detectionsMin] = isShort ? [1, 1] : kind === 'real bug' ? [3, 2] : [10, 9];
+  const [tries, detectionsMin] = isShort ? [1, 1] : kind === 'real bug' || kind === 'new bug' ? [3, 2] : [10, 9];
   test(`${name} reproduces, and its control stays valid`, async ({ shell }) => {
     const options = ['--tries', String(tries), '--json', '--store', shell.storeDirectory];
     const report = expectJson<FindingReport>(await ballotproof(shell, ['findings', name, ...options]));
