@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { chromium, type Page } from 'playwright-core';
 
-// `npm run docs:pictures [-- FOLDER]`: makes the runs of the tutorial, and takes the pictures of the manual from their pages. That takes a few
+// `npm run docs:pictures [-- FOLDER]`: makes the tutorial's hunt, shrinks its run, and takes the pictures of the manual from the pages. That takes a few
 // minutes. With a FOLDER, the runs are kept there, and the next call uses them again.
 
 type Picture = Readonly<{
@@ -49,7 +49,7 @@ const pictures: readonly Picture[] = [
   },
   {
     file: 'docs/report.png',
-    page: oldest('store/shrunk/*/report.html'),
+    page: join(oldest('store/tries/*/*/shrink.json'), '../report.html'),
     parts: 'header, .command, h2:has(+ .explained), .explained, h2:has(+ .scroll > svg), h2 + .scroll:has(> svg)',
   },
 ];
