@@ -67,7 +67,9 @@ test('pages referenced in source files exist', () => {
 });
 
 test.each([
-  ['docs', 'README.md'],
+  ['docs', 'docs/README.md'],
+  ['docs/concepts', 'docs/README.md'],
+  ['docs/reference', 'docs/README.md'],
   ['docs/paxos', 'docs/paxos/README.md'],
   ['docs/contributing', 'docs/contributing/README.md'],
 ])('every page in %s is linked from %s', (folder, index) => {

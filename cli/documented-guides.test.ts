@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { manual } from './testing/documented-definitions.ts';
+import { documentedSteps } from './testing/documented-steps.ts';
+
+/** The other pages directly in `docs` are the index and the reference. */
+const isGuide = (page: string): boolean => /^docs\/(?!(?:README|reference|features|track-record)\.md)[^/]+$/.test(page);
+
+/** Blocks that need no output, by their page and a part of their command. */
+const exceptions: readonly Readonly<{ page: string; part: string; reason: string }>[] = [
+  { page: 'docs/kubernetes.md', part: 'nightly', reason: 'it prints the report that docs/nightly.md shows' },
+  { page: 'docs/nightly.md', part: 'nightly merge', reason: 'it prints a report like the one earlier on the page' },
+  { page: 'docs/rollouts.md', part: 'certify 5/3/3/4', reason: 'it prints a report like those earlier on the page' },
+  { page: 'docs/rollouts.md', part: '--change-to', reason: 'it only shows an option of "run"' },
+];
+
+test('in a guide, each block of Ballotproof commands is followed by its output', () => {
+  const bare = [...manual]
+    .filter(([page]) => isGuide(page))
+    .flatMap(([page, content]) => documentedSteps(page, content))
+    .flatMap((step) =>
+      step.kind === 'script' && step.output === null
+        ? `${step.place}: ${step.commands.map(({ command }) => command).join('; ')}`
+        : [],
+    )
+    .filter((block) => block.includes('npx ballotproof '));
+  const excuses = ({ page, part }: (typeof exceptions)[number], block: string): boolean =>
+    block.startsWith(`${page}:`) && block.includes(part);
+
+  const unexcused = bare.filter((block) => !exceptions.some((exception) => excuses(exception, block)));
+  expect(unexcused, 'put a "text" block directly after the commands').toEqual([]);
+  const unused = exceptions.filter((exception) => !bare.some((block) => excuses(exception, block)));
+  expect(unused, 'remove these exceptions').toEqual([]);
+});
