@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { EnoughSteps } from './enough-steps.ts';
-import { lastEpisodes, performedSteps } from './fresh-plans.ts';
+import { lastEpisodes } from './fresh-plans.ts';
 import { roundWords } from './step-words.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
 
@@ -25,10 +25,15 @@ async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, worke
 test('keeps the steps that are needed, also those of an earlier episode', async () => {
   const { search } = await searched((plan) => has(plan, 'stop', 'kill'));
   expect(search.best?.round.live).toEqual([2, 7]);
-  expect(search.best && roundWords(performedSteps(search.best.round), stored.nodes)).toEqual([
+  expect(search.best && roundWords(search.best.round, stored.nodes)).toEqual([
     'a clean stop of a node',
     'a kill of another node',
   ]);
+});
+
+test('names the steps in the order in which they took effect', () => {
+  const round = { ...lastEpisodes(stored, stepsOf(stored), 0), live: [7, 5] };
+  expect(roundWords(round, stored.nodes).map((words) => words.split(' of ')[0])).toEqual(['a kill', 'a pause']);
 });
 
 test('repeats the steps in one run, on other nodes each time', async () => {

@@ -21,7 +21,7 @@ import { type LastStep, lastStep, type StoredCourse } from './last-step.ts';
 import { type MilderTwins, milderTwins } from './milder-twins.ts';
 import { roundWords, triggerWords } from './step-words.ts';
 import { storeExplained } from './store-explained.ts';
-import { type StruckCall, struckCall } from './struck-call.ts';
+import { changesName, type StruckCall, struckCall } from './struck-call.ts';
 
 export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
 
@@ -43,7 +43,7 @@ export type ExplainedFailure = Readonly<{
  * that, and the twins have to be compared. Milder twins leave enough for `freshRuns` in a fresh cluster. The trigger of a short run takes
  * about `shortTwins` whole runs of it.
  */
-const budget = { runs: 13, least: 650_000, freshRuns: 4, shortTwins: 2 } as const;
+const budget = { runs: 12, least: 650_000, freshRuns: 4, shortTwins: 2 } as const;
 /** The numbers of earlier episodes with which the last one is tried. */
 const earlierEpisodes = [0, 1, 3];
 
@@ -145,7 +145,7 @@ function candidates({ plan }: Failed, kept: readonly BegunStep[], struck: Trigge
   const { step, call } = struck;
   const isAtPlace = 'rules' in step.fault && step.fault.rules[0]?.place !== undefined;
   const isOneNode = 'nodes' in step.fault && step.fault.nodes.length === 1;
-  if (isAtPlace || !isOneNode || ['write', 'sync'].includes(call.place.call)) return different;
+  if (isAtPlace || !isOneNode || !changesName(call.place)) return different;
   return different.map((round) => pinned(round, { index: step.index, ...call }, plan));
 }
 
@@ -186,13 +186,13 @@ function conclusion(
         ? null
         : {
             window: struck.step.index + 1,
-            text: triggerWords(struck.step, struck.call?.shown ?? null),
+            text: triggerWords(struck.step, struck.call),
             atMs: Math.round(struck.step.effectMs),
             ...(last === short?.last && { isOfShortRun: true }),
             twins: [...(muted === null ? [] : [muted.sentence]), ...(milder?.sentences ?? [])],
           },
     enough: best && {
-      steps: roundWords(performedSteps(best.round), best.run.plan.nodes),
+      steps: roundWords(best.round, best.run.plan.nodes),
       rounds: best.rounds,
       seeds: seeds(fresh?.measured ?? []),
       failedSeeds: seeds(fresh?.measured.filter(({ outcome }) => outcome === 'fails') ?? []),

@@ -10,7 +10,7 @@ import { withWindows } from '../edit-plan.ts';
 import { isRepeatable, repeatedWindows, rotated } from '../repeated-steps.ts';
 import type { BegunStep } from './begun-steps.ts';
 
-/** Some steps of a stored plan, with their places in it. Those that are not `live` are muted. `spanMs`: how long they took. */
+/** Some steps of a stored plan, with their places in it. `live`: those that are not muted, in the order of their effects. `spanMs`: how long they took. */
 export type Round = Readonly<{
   steps: readonly Readonly<{ index: number; step: FaultStep }>[];
   live: readonly number[];

@@ -1,25 +1,36 @@
-import type { Place, WindowFault } from '#interfaces';
+import type { WindowFault } from '#interfaces';
 import { cueTexts, type FaultPlan, type FaultStep, faultOnLeader, placeRuleOf, placeText } from '#nemesis';
 import { faultPhrase, type NodeWords } from '../../report/cause/fault-phrase.ts';
 import type { BegunStep } from './begun-steps.ts';
+import { performedSteps, type Round } from './fresh-plans.ts';
+import type { StruckCall } from './struck-call.ts';
 
 const and = new Intl.ListFormat('en-GB');
 
-/** A step of one run, with its true nodes. `call`: the call to the disk at which it ended its node, or just after which it did. */
-export function triggerWords({ fault, leader, window }: BegunStep, call: Place | null): string {
+/** A step of one run, with its true nodes. `struck`: the call to the disk at which it ended its node, or just after which it did. */
+export function triggerWords({ fault, leader, window }: BegunStep, struck: StruckCall | null): string {
+  const { shown: call = null, earlier = null } = struck ?? {};
+  const since = earlier === null ? '' : `, ${Math.ceil(earlier.agoMs)} ms after its ${placeText(earlier.shown)}`;
   const who: NodeWords = (nodes) => and.format(nodes.map((node) => (node === leader ? `${node} (the leader)` : node)));
   const isRefused = window.outcome === 'idle' && ['action', 'remove-member', 'replace-member'].includes(fault.kind);
   const refusal = isRefused ? `, although its request failed (${window.evidence})` : '';
   if ('rules' in fault) {
     const rules = call === null ? fault.rules : fault.rules.map((rule) => ({ ...rule, place: call }));
-    return faultPhrase({ ...fault, rules }, who);
+    return `${faultPhrase({ ...fault, rules }, who)}${since}`;
   }
   const moment = call === null ? window.cue : `after its ${placeText(call)}`;
-  return `${faultPhrase(fault, who)}${refusal}${moment === undefined ? '' : `, just ${moment}`}`;
+  return `${faultPhrase(fault, who)}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
 }
 
-/** The live steps of a round, with roles in place of the nodes, because those differ from run to run. */
-export function roundWords(steps: readonly FaultStep[], nodes: readonly string[]): readonly string[] {
+/** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. */
+export function roundWords(round: Round, nodes: readonly string[]): readonly string[] {
+  const planned = round.live.toSorted((one, other) => one - other);
+  const words = plannedWords(performedSteps(round), nodes);
+  return round.live.map((index) => words[planned.indexOf(index)] ?? '');
+}
+
+/** With roles in place of the nodes, because those differ from run to run. */
+function plannedWords(steps: readonly FaultStep[], nodes: readonly string[]): readonly string[] {
   const [top = ''] = nodes;
   let roles = new Roles(nodes, null);
   const unaimed = new Roles(nodes, null);

@@ -7,11 +7,20 @@ import type { BegunStep } from './begun-steps.ts';
 
 type CallPlace = Extract<Place, { kind: 'call' }>;
 
-/** `place` holds for other runs too. `shown` has the true file, and the line in the source. `isAfter`: the call was made. */
-export type StruckCall = Readonly<{ place: CallPlace; shown: CallPlace; isAfter: boolean }>;
+export type StruckCall = Readonly<{
+  /** It holds for other runs too. */
+  place: CallPlace;
+  /** With the true file, and the line in the source. */
+  shown: CallPlace;
+  /** Whether the call was made. */
+  isAfter: boolean;
+  /** The change of a name that the node has made just before. A crash between two such changes is a common cause of damage. */
+  earlier: Readonly<{ shown: CallPlace; agoMs: number }> | null;
+}>;
 
 /** A kill that follows a change of a name so closely has probably hit between two such changes. */
 const nearMs = 3;
+const earlierMs = 100;
 const framesShown = 3;
 
 /** The call to the disk at which a step has struck its node; null: it has nothing to do with one. Pure. */
@@ -31,8 +40,7 @@ export function struckCall(
   const last = calls.findLast(({ atNs, place }) =>
     isKill ? atNs <= window.endNs : place.call === wanted && atNs >= window.injectedNs && atNs <= window.endNs,
   );
-  const isNear =
-    last !== undefined && last.atNs / 1e6 >= effectMs - nearMs && !['write', 'sync'].includes(last.place.call);
+  const isNear = last !== undefined && last.atNs / 1e6 >= effectMs - nearMs && changesName(last.place);
   if (last === undefined || (isKill ? !isNear : fault.kind !== 'crash')) return null;
   const { place, path, program, address } = last;
   const line = address === undefined ? null : lines.at(program, address);
@@ -41,5 +49,19 @@ export function struckCall(
     innermost === undefined
       ? []
       : [line === null ? innermost : `${innermost} (${basename(line.file)}:${line.line})`, ...outer];
-  return { place, shown: { ...place, files: path, stack }, isAfter: rule?.outcome !== 'halt-before' };
+  const before = calls
+    .slice(0, calls.indexOf(last))
+    .findLast((call) => call.host === last.host && changesName(call.place) && last.atNs - call.atNs <= earlierMs * 1e6);
+  return {
+    place,
+    shown: { ...place, files: path, stack },
+    isAfter: rule?.outcome !== 'halt-before',
+    earlier: before
+      ? { shown: { ...before.place, files: before.path, stack: [] }, agoMs: (last.atNs - before.atNs) / 1e6 }
+      : null,
+  };
+}
+
+export function changesName({ call }: CallPlace): boolean {
+  return call !== 'write' && call !== 'sync';
 }
