@@ -12,6 +12,8 @@ export type Explained = Readonly<{
   kind: string;
   /** Whether it also fails with all faults muted. */
   needsNoFault: boolean;
+  /** Whether it passes with a kill in place of its power failure (default: false). */
+  needsDataLoss?: boolean;
   trigger: Trigger | null;
   enough: Enough | null;
   /** The number of runs in a fresh cluster, if none of them failed; otherwise null. */

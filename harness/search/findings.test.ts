@@ -69,6 +69,17 @@ test('a later violation is a consequence unless an experiment has it first', () 
   expect(listedAfter([stuck])).toEqual(['abort in append: 1', 'stuck: 1']);
 });
 
+test('failed starts with different words are one finding only if each needs the loss of unsynced data', () => {
+  const start = (words: string): Symptom => ({ ...symptom(words, 'report'), isAtStart: true });
+  const { findings, run, listed } = hunt();
+  const lossy = { ...explanation('a power failure'), needsDataLoss: true };
+  findings.explain(run(start('bad checksum')), lossy, [[start('no metadata')]]);
+  run(start('no metadata'));
+  findings.explain(run(start('log not found')), lossy, []);
+  findings.explain(run(start('segments overlap')), explanation('a kill'), []);
+  expect(listed()).toEqual(['bad checksum: 3', 'segments overlap: 1']);
+});
+
 test('a finding lists each different trigger once', () => {
   const { findings, run } = hunt();
   for (const step of ['a kill', 'a partition', 'a kill']) findings.explain(run(stale), explanation(step), [[stale]]);

@@ -110,18 +110,26 @@ export class Findings {
     }
     // Wrong data has many faces. Two of them are one finding if neither needs a fault, or if one run has both.
     const together = seen.flat().filter(({ family }) => family === 'data');
+    const isSameData = (other: Finding): boolean =>
+      [symptom, other.symptom].every(({ family }) => family === 'data') &&
+      (needsNoFault(other)
+        ? explained.needsNoFault
+        : !this.#isUnavoidable(other) && together.some(({ kind }) => other.kinds.has(kind)));
+    // So have the files that a power failure leaves.
+    const isDamaged = isDamagedStart(symptom, [explained]);
     const same = this.#all.find(
       (other) =>
-        other !== finding &&
-        [symptom, other.symptom].every(({ family }) => family === 'data') &&
-        (needsNoFault(other)
-          ? explained.needsNoFault
-          : !this.#isUnavoidable(other) && together.some(({ kind }) => other.kinds.has(kind))),
+        other !== finding && (isSameData(other) || (isDamaged && isDamagedStart(other.symptom, other.explanations))),
     );
     const owner = same ?? finding;
     if (owner.explanations.every((other) => !isSameTrigger(other, explained))) owner.explanations.push(explained);
     if (symptom.family === 'data' && !explained.needsNoFault)
       for (const { kind } of together) if (this.ofKind(kind) === undefined) owner.consequences.add(kind);
+    for (const { kind, sentence, isAtStart } of isDamaged ? seen.flat() : []) {
+      if (isAtStart !== true || this.ofKind(kind) !== undefined) continue;
+      owner.kinds.add(kind);
+      owner.alsoSeen.push(sentence);
+    }
     if (same === undefined) return finding;
     for (const kind of finding.kinds) same.kinds.add(kind);
     same.alsoSeen.push(symptom.sentence);
@@ -183,6 +191,10 @@ export function fingerprintsOf({ first, symptom, behind }: Finding): readonly st
 
 function needsNoFault({ explanations }: Finding): boolean {
   return explanations.some((explained) => explained.needsNoFault);
+}
+
+function isDamagedStart({ isAtStart }: Symptom, explanations: readonly Explained[]): boolean {
+  return isAtStart === true && explanations.some(({ needsDataLoss }) => needsDataLoss === true);
 }
 
 function isSameTrigger(one: Explained, other: Explained): boolean {

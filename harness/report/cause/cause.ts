@@ -95,6 +95,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
       sentence: sentenceOf(trouble, judgement),
       check: failedCheck(judgement),
       atMs: moment === null ? null : (moment.shownMs ?? moment.toMs),
+      ...(trouble.isAtStart === true && { isAtStart: true }),
     };
     return [{ trouble, symptom }];
   });

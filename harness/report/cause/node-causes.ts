@@ -15,6 +15,8 @@ export type Trouble = Readonly<{
   quote?: string | undefined;
   moment: Moment | null;
   isLasting?: boolean;
+  /** Whether a node has ended by itself while it started again (default: false). */
+  isAtStart?: boolean;
 }>;
 
 /** `windows`: only those that may have hit. */
@@ -53,7 +55,7 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
     sinceMs < 1000
       ? `${node} did not start again, but ended by itself (${status})`
       : `${node} ended by itself (${status}) ${Math.round(sinceMs / 1000)} s into a restart`;
-  return { what, quote, moment: moment && { ...moment, fromMs: first.startNs / 1e6 } };
+  return { what, quote, moment: moment && { ...moment, fromMs: first.startNs / 1e6 }, isAtStart: sinceMs < 1000 };
 }
 
 /** A node that is not ready at the end; null: it has served a client since the last fault that ended it. */

@@ -26,6 +26,8 @@ export type Symptom = Readonly<{
   check: string;
   /** The time from which the run shows it; null: only its end does. */
   atMs: number | null;
+  /** Whether a node has ended by itself while it started again (default: false). */
+  isAtStart?: boolean;
 }>;
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;

@@ -57,6 +57,8 @@ export class Experiments implements Laboratory, Disposable {
   /** The symptoms of each run that had the wanted one. */
   readonly seen: (readonly Symptom[])[] = [];
   count = 0;
+  /** Whether each node that does not start again counts as the wanted symptom, whatever it says. */
+  acceptsAnyFailedStart = false;
   readonly #parts: ExperimentsParts;
   readonly #owned = new Set<string>();
   #spent = 0;
@@ -100,7 +102,9 @@ export class Experiments implements Laboratory, Disposable {
       abandon.throwIfAborted();
       const ended = { plan, cost: simulationCost(files) };
       const symptoms = cause.symptoms.filter(({ kind }) => kind === wanted || !ignored.includes(kind));
-      const symptom = symptoms.find(({ kind }) => kind === wanted);
+      const symptom = symptoms.find(
+        ({ kind, isAtStart }) => kind === wanted || (this.acceptsAnyFailedStart && isAtStart === true),
+      );
       if (symptom !== undefined) {
         this.seen.push(cause.symptoms);
         return { ...ended, outcome: 'fails', files, symptom };

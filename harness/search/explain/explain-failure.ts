@@ -12,7 +12,7 @@ import { readCapture } from '../../report/messages/read-capture.ts';
 import { type RepeatableRun, simulationCost } from '../plan-search.ts';
 import { rawCapture, rawName } from '../replay-messages.ts';
 import type { SideFailure } from '../side-failures.ts';
-import { type Avoided, avoidedOf } from './avoidance.ts';
+import { type Avoided, avoidedOf, widened } from './avoidance.ts';
 import { type BegunStep, begunSteps } from './begun-steps.ts';
 import { EnoughSteps } from './enough-steps.ts';
 import { Experiments, type ExperimentsParts, type Failed, OutOfTime } from './experiments.ts';
@@ -79,6 +79,8 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     const { last, milder, struck } = stored;
     // A list of operations fits only its own run.
     if (last === null || milder === null || plan.operations !== undefined) return;
+    // Lost data leaves any garbage, and a node has other words for each kind of it.
+    lab.acceptsAnyFailedStart = symptom.isAtStart === true && milder.needsDataLoss;
     const rounds = candidates(milder.failing, last.kept, struck);
     const index = last.kept.at(-1)?.index ?? 0;
     const fresh = new EnoughSteps({ stored: milder.failing.plan, rounds, last: index, lab, workers });
@@ -181,6 +183,7 @@ function conclusion(
     version: 1,
     kind: symptom.kind,
     needsNoFault,
+    ...(!isIdle && milder?.needsDataLoss === true && { needsDataLoss: true }),
     trigger:
       nearest === null || struck === null
         ? null
@@ -217,12 +220,14 @@ function shownAnswers({ stored, short }: Answers): TriggerAnswers {
   return short?.struck && short.last?.passing ? short : stored;
 }
 
-function avoidedIn(answers: Answers, { trigger }: Explained): Avoided | null {
+function avoidedIn(answers: Answers, { trigger, needsDataLoss }: Explained): Avoided | null {
   const { fresh } = answers;
   const { milder, struck } = shownAnswers(answers);
   const live = fresh?.best ? performedSteps(fresh.best.round).filter(({ isMuted }) => isMuted !== true) : [];
   const step = trigger === null ? live.at(-1) : milder?.failing.plan.schedule[trigger.window - 1];
   if (step === undefined || milder === null) return null;
   const place = trigger === null ? null : (struck?.call?.place ?? null);
-  return avoidedOf({ step, place, enough: live }, milder.failing.plan.nodes);
+  const avoided = avoidedOf({ step, place, enough: live }, milder.failing.plan.nodes);
+  // Any power failure may lose that data, and other bugs can mostly be reached with kills.
+  return needsDataLoss === true ? widened(avoided) : avoided;
 }

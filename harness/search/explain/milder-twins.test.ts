@@ -24,6 +24,7 @@ test('a milder fault that passes becomes the nearest twin', async () => {
     mildest: on('power', 'n1'),
     nearest: { sentence: 'With a kill in place of the power failure, the run passes.' },
     notNeeded: [],
+    needsDataLoss: true,
   });
 });
 

@@ -19,7 +19,11 @@ export type MilderTwins = Readonly<{
   nearest: Readonly<{ run: Passed; sentence: string }> | null;
   sentences: readonly string[];
   notNeeded: readonly string[];
+  /** Whether a kill in place of the power failure has passed. */
+  needsDataLoss: boolean;
 }>;
+
+const dataLoss = 'the loss of unsynced data';
 
 /** Replaces one step of a failing run by milder faults, one respect after the other, as long as `mayRun`. */
 export async function milderTwins(
@@ -28,6 +32,7 @@ export async function milderTwins(
   { lab, mayRun }: Readonly<{ lab: Laboratory; mayRun: () => boolean }>,
 ): Promise<MilderTwins> {
   let failing = first;
+  let needsDataLoss = false;
   let nearest: MilderTwins['nearest'] = null;
   const [sentences, notNeeded]: [string[], string[]] = [[], []];
   for (const twinsOf of respects) {
@@ -41,6 +46,7 @@ export async function milderTwins(
       if (ended.outcome === 'passes') {
         nearest = { run: ended, sentence: `${instead}, the run passes.` };
         sentences.push(nearest.sentence);
+        needsDataLoss ||= spares === dataLoss;
       }
       if (ended.outcome !== 'fails') continue;
       if (spares === null) sentences.push(`${instead}, the run fails too.`);
@@ -52,7 +58,7 @@ export async function milderTwins(
       }
     }
   }
-  return { failing, nearest, sentences, notNeeded };
+  return { failing, nearest, sentences, notNeeded, needsDataLoss };
 }
 
 /** The last one gives the nearest twin. */
@@ -83,7 +89,7 @@ function killForPower(plan: FaultPlan): readonly Twin[] {
     {
       plan: changed(plan, kill),
       instead: 'With a kill in place of the power failure',
-      spares: 'the loss of unsynced data',
+      spares: dataLoss,
     },
   ];
 }
