@@ -107,7 +107,7 @@ test('a crash at a start is told as that, and quotes the message of a log in JSO
 
 test('a cluster that takes no write is placed at its last one, with the error that tells most', () => {
   const usual = 'PUT /kv was answered with 503: not the leader';
-  const { sentence } = causeIn({
+  const { sentence, symptoms } = causeIn({
     faults: [
       [1, kill],
       [5, cut],
@@ -128,6 +128,7 @@ test('a cluster that takes no write is placed at its last one, with the error th
     },
   });
   expect(sentence).toBe('the cluster took no write for 20 s after all faults had ended: 500: read-only');
+  expect(symptoms.map(({ kind }) => kind)).toEqual(['stuck: read-only']);
 });
 
 test('a quorum that takes no write is quoted with its own error, not with that of a node that is cut off', () => {

@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import { maskedText } from '#foundation';
 import { failedCheck } from '../../judge/failed-check.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
@@ -89,8 +90,9 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     if (trouble === null) return [];
     const { moment } = trouble;
     const place = moment !== null && family === 'report' ? crashFunction(moment, sources.logs) : null;
+    const words = trouble.isTypical === true ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
     const symptom = {
-      kind: place === null ? kind : `${kind} in ${place}`,
+      kind: place === null ? `${kind}${words}` : `${kind} in ${place}`,
       family,
       sentence: sentenceOf(trouble, judgement),
       check: failedCheck(judgement),

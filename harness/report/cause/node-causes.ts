@@ -13,6 +13,8 @@ export type Trouble = Readonly<{
   /** The row of its finding (default: that of the first one). */
   row?: string;
   quote?: string | undefined;
+  /** Whether the quote is an error that a healthy node does not give, and that keeps coming (default: false). */
+  isTypical?: boolean;
   moment: Moment | null;
   isLasting?: boolean;
   /** Whether a node has ended by itself while it started again (default: false). */
@@ -24,6 +26,7 @@ export type Course = Readonly<{ ops: readonly Op[]; windows: readonly FaultWindo
 
 /** An exit within this time is told as a part of the restart. */
 const restartMs = 10_000;
+const typicalShare = 1 / 8;
 const endingKinds: readonly string[] = [
   'kill',
   'stop',
@@ -78,7 +81,7 @@ export function silenceTrouble({ nodes: [node = ''], forMs }: Outage, { ops }: C
   const what = `${node} answered nothing for ${Math.floor(forMs / 1000)} s after all faults had ended`;
   return {
     what,
-    quote: tellingError(failed),
+    ...tellingError(failed),
     moment: served === undefined ? null : { ...turn(served, failed), node },
     isLasting: true,
   };
@@ -90,7 +93,7 @@ export function writeTrouble(what: string, { ops }: Course, isWrite: (op: Op) =>
   const failed = ops.filter((op) => op.index > (written?.index ?? 0) && isWrite(op));
   return {
     what,
-    quote: tellingError(failed),
+    ...tellingError(failed),
     moment: written === undefined ? null : turn(written, failed),
     isLasting: true,
   };
@@ -124,9 +127,13 @@ function isServedBy({ type, node: home, answeredBy = home }: Op, node: string): 
 }
 
 /** The most frequent error of the later half of these operations. One that a healthy node gives too comes last. */
-function tellingError(ops: readonly Op[]): string | undefined {
+function tellingError(ops: readonly Op[]): Pick<Trouble, 'quote' | 'isTypical'> {
   const errors = ops.slice(Math.floor(ops.length / 2)).flatMap(({ error }) => error ?? []);
   const kinds = [...Map.groupBy(errors, (error) => error.replace(/^.* was answered with /s, '')).entries()];
   const rank = ([error, all]: (typeof kinds)[number]): number => all.length / (isUsualError.test(error) ? 100 : 1);
-  return kinds.toSorted((one, other) => rank(other) - rank(one))[0]?.[0];
+  const [quote, same = []] = kinds.toSorted((one, other) => rank(other) - rank(one))[0] ?? [];
+  return {
+    quote,
+    isTypical: quote !== undefined && !isUsualError.test(quote) && same.length >= errors.length * typicalShare,
+  };
 }
