@@ -14,14 +14,15 @@ import { rawCapture, rawName } from '../replay-messages.ts';
 import type { SideFailure } from '../side-failures.ts';
 import { type Avoided, avoidedOf, widened } from './avoidance.ts';
 import { type BegunStep, begunSteps } from './begun-steps.ts';
+import { candidateRounds } from './candidate-rounds.ts';
 import { EnoughSteps } from './enough-steps.ts';
 import { Experiments, type ExperimentsParts, type Failed, OutOfTime } from './experiments.ts';
-import { lastEpisodes, performedSteps, pinned, type Round } from './fresh-plans.ts';
+import { performedSteps } from './fresh-plans.ts';
 import { type LastStep, lastStep, type StoredCourse } from './last-step.ts';
 import { type MilderTwins, milderTwins } from './milder-twins.ts';
 import { roundWords, triggerWords } from './step-words.ts';
 import { storeExplained } from './store-explained.ts';
-import { changesName, type StruckCall, struckCall } from './struck-call.ts';
+import { type StruckCall, struckCall } from './struck-call.ts';
 
 export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
 
@@ -44,8 +45,6 @@ export type ExplainedFailure = Readonly<{
  * about `shortTwins` whole runs of it.
  */
 const budget = { runs: 12, least: 650_000, freshRuns: 4, shortTwins: 2 } as const;
-/** The numbers of earlier episodes with which the last one is tried. */
-const earlierEpisodes = [0, 1, 3];
 
 /** The answers about the trigger of one run. */
 type TriggerAnswers = {
@@ -81,7 +80,7 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     if (last === null || milder === null || plan.operations !== undefined) return;
     // Lost data leaves any garbage, and a node has other words for each kind of it.
     lab.acceptsAnyFailedStart = symptom.isAtStart === true && milder.needsDataLoss;
-    const rounds = candidates(milder.failing, last.kept, struck);
+    const rounds = candidateRounds(milder.failing.plan, last.kept, struck);
     const index = last.kept.at(-1)?.index ?? 0;
     const fresh = new EnoughSteps({ stored: milder.failing.plan, rounds, last: index, lab, workers });
     answers.fresh = fresh;
@@ -137,18 +136,6 @@ function isCoincidence({ stored, fresh }: Answers): boolean {
 async function struckIn({ files, plan }: Failed, index: number, lines: SourceLines): Promise<TriggerAnswers['struck']> {
   const step = begunSteps((await readHistory(files.history)).ops, plan).find((one) => one.index === index);
   return step === undefined ? null : { step, call: struckCall(step, await readCapture(rawCapture(files)), lines) };
-}
-
-/** The rounds to try in a fresh cluster, the smallest first. */
-function candidates({ plan }: Failed, kept: readonly BegunStep[], struck: TriggerAnswers['struck']): readonly Round[] {
-  const rounds = earlierEpisodes.map((earlier) => lastEpisodes(plan, kept, earlier));
-  const different = rounds.filter((round, at) => round.live.length !== rounds[at - 1]?.live.length);
-  if (struck?.call === undefined || struck.call === null || plan.when === undefined) return different;
-  const { step, call } = struck;
-  const isAtPlace = 'rules' in step.fault && step.fault.rules[0]?.place !== undefined;
-  const isOneNode = 'nodes' in step.fault && step.fault.nodes.length === 1;
-  if (isAtPlace || !isOneNode || !changesName(call.place)) return different;
-  return different.map((round) => pinned(round, { index: step.index, ...call }, plan));
 }
 
 type Circumstances = Readonly<{ symptom: Symptom; steps: readonly BegunStep[]; isCutShort: boolean; runs: number }>;

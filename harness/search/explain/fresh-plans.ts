@@ -2,9 +2,7 @@
  * Removing an early step of a run shifts everything after it, so nearly every step looks needed. These plans avoid that: they take only
  * the last episodes of a run, and repeat them in a fresh cluster, so that the timing of no single round matters.
  */
-import { seededRng } from '#foundation';
-import type { Place } from '#interfaces';
-import { type FaultStep, placeFault } from '#nemesis';
+import type { FaultStep } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from '../edit-plan.ts';
 import { isRepeatable, repeatedWindows, rotated } from '../repeated-steps.ts';
@@ -19,7 +17,7 @@ export type Round = Readonly<{
 
 /** A round of few steps is repeated 8 times. A long one comes less often, so that the run costs about as much. */
 const repeats = { most: 8, least: 3, steps: 32, ofWindows: 3 } as const;
-const waitIntervals = { write: 6, strike: 4 } as const;
+const recoveryIntervals = 6;
 
 /** The episode of the last of the `kept` steps, with those that began before it took effect, and with `earlier` more before them. */
 export function lastEpisodes({ schedule, when }: RunPlan, kept: readonly BegunStep[], earlier: number): Round {
@@ -73,38 +71,12 @@ export function freshPlan(stored: RunPlan, round: Round, seed: number): Readonly
       return { ...rotated(at === 0 ? afterRecovery(step, stored) : step, stored, number), atMs };
     }),
   );
-  const timeLimitMs = Math.ceil(rounds * 2 * (round.spanMs + waitIntervals.write * stored.nemesisIntervalMs));
+  const timeLimitMs = Math.ceil(rounds * 2 * (round.spanMs + recoveryIntervals * stored.nemesisIntervalMs));
   return { plan: { ...withWindows(base, schedule.flat()), timeLimitMs }, rounds };
 }
 
 /** A round begins when the cluster has recovered from the one before. */
 function afterRecovery(step: FaultStep, { nemesisIntervalMs }: RunPlan): FaultStep {
-  const cue = { on: 'write', nth: 1, withinMs: waitIntervals.write * nemesisIntervalMs, afterMs: 0 } as const;
+  const cue = { on: 'write', nth: 1, withinMs: recoveryIntervals * nemesisIntervalMs, afterMs: 0 } as const;
   return { cue, ...step, isOpening: true };
-}
-
-/**
- * The round in which a step that ended one node waits for the very call at which it did that. A step that counts renames, or that
- * only follows one, would hit another call in most runs.
- */
-export function pinned(
-  round: Round,
-  { index, place, isAfter }: Readonly<{ index: number; place: Place; isAfter: boolean }>,
-  { nodes, nemesisIntervalMs, seed }: RunPlan,
-): Round {
-  const pin = ({ cue: _cue, ...step }: FaultStep): FaultStep => {
-    const fault = step.plan.on === 'nodes' ? step.plan.fault : step.plan;
-    const isPower = ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power');
-    const outcome = `${isPower ? 'power' : 'crash'}-${isAfter ? 'after' : 'before'}` as const;
-    const withinMs = step.hitWithinMs ?? waitIntervals.strike * nemesisIntervalMs;
-    const plan = placeFault(place, outcome, nodes, seededRng(seed));
-    return {
-      ...step,
-      ...(step.aim === 'cue' && { aim: 'same' }),
-      plan,
-      hitWithinMs: withinMs,
-      strikeWithinMs: withinMs,
-    };
-  };
-  return { ...round, steps: round.steps.map((one) => (one.index === index ? { index, step: pin(one.step) } : one)) };
 }

@@ -1,0 +1,64 @@
+import { seededRng } from '#foundation';
+import type { Place } from '#interfaces';
+import { type FaultStep, placeFault } from '#nemesis';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import type { BegunStep } from './begun-steps.ts';
+import { lastEpisodes, type Round } from './fresh-plans.ts';
+import { changesName, type StruckCall } from './struck-call.ts';
+
+/** The numbers of earlier episodes with which the last one is tried. */
+const earlierEpisodes = [0, 1, 3];
+const strikeIntervals = 4;
+
+/** The rounds to try in a fresh cluster, the smallest first. `struck`: the last of the `kept` steps, and its call. Pure. */
+export function candidateRounds(
+  plan: RunPlan,
+  kept: readonly BegunStep[],
+  struck: Readonly<{ step: BegunStep; call: StruckCall | null }> | null,
+): readonly Round[] {
+  const all = earlierEpisodes.map((earlier) =>
+    lastEpisodes({ ...plan, schedule: plan.schedule.map(onAllItsNodes) }, kept, earlier),
+  );
+  const rounds = all.filter((round, at) => round.live.length !== all[at - 1]?.live.length);
+  if (struck === null || struck.call === null || plan.when === undefined) return rounds;
+  const { step, call } = struck;
+  const [rule] = 'rules' in step.fault ? step.fault.rules : [];
+  const isExact = rule !== undefined && (rule.place !== undefined || rule.files !== null);
+  const isOneNode = 'nodes' in step.fault && step.fault.nodes.length === 1;
+  if (isExact || !isOneNode || !changesName(call.place)) return rounds;
+  return rounds.map((round) => pinned(round, { index: step.index, ...call }, plan));
+}
+
+/** One node may have sufficed in the stored run. In another run, it is not known which node will make the call that the fault waits for. */
+function onAllItsNodes(step: FaultStep): FaultStep {
+  const { plan, replaced, aim } = step;
+  if (aim !== undefined || plan.on !== 'nodes' || replaced?.on !== 'nodes') return step;
+  if (!('rules' in plan.fault && 'rules' in replaced.fault)) return step;
+  return { ...step, plan: { ...plan, target: replaced.target, fault: { ...plan.fault, nodes: replaced.fault.nodes } } };
+}
+
+/**
+ * The round in which a step that ended one node waits for the very call at which it did that. A step that counts renames, or that
+ * only follows one, would hit another call in most runs.
+ */
+function pinned(
+  round: Round,
+  { index, place, isAfter }: Readonly<{ index: number; place: Place; isAfter: boolean }>,
+  { nodes, nemesisIntervalMs, seed }: RunPlan,
+): Round {
+  const pin = ({ cue: _cue, ...step }: FaultStep): FaultStep => {
+    const fault = step.plan.on === 'nodes' ? step.plan.fault : step.plan;
+    const isPower = ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power');
+    const outcome = `${isPower ? 'power' : 'crash'}-${isAfter ? 'after' : 'before'}` as const;
+    const withinMs = step.hitWithinMs ?? strikeIntervals * nemesisIntervalMs;
+    const plan = placeFault(place, outcome, nodes, seededRng(seed));
+    return {
+      ...step,
+      ...(step.aim === 'cue' && { aim: 'same' }),
+      plan,
+      hitWithinMs: withinMs,
+      strikeWithinMs: withinMs,
+    };
+  };
+  return { ...round, steps: round.steps.map((one) => (one.index === index ? { index, step: pin(one.step) } : one)) };
+}
