@@ -14,7 +14,7 @@ export class CommandGuard implements Disposable {
   readonly #beats = new Int32Array(new SharedArrayBuffer(4));
   readonly #signals = new Int32Array(new SharedArrayBuffer(4));
   readonly #resources = new DisposableStack();
-  readonly #folders: ReadonlyMap<string, WatchedFolder>;
+  readonly #folders: Map<string, WatchedFolder>;
 
   constructor({ store, delayMs, ...limit }: GuardOptions) {
     const resources = this.#resources;
@@ -55,6 +55,11 @@ export class CommandGuard implements Disposable {
       this.noteSignals(2);
     }
     return this.lost.aborted ? (this.lost.reason as UsageError) : null;
+  }
+
+  /** For a command that is about to remove its store by itself. */
+  releaseStore(): void {
+    this.#folders.delete('store');
   }
 
   /** Tells the thread how many interrupts were handled. With 2, the command is aborted. */

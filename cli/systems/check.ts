@@ -18,6 +18,7 @@ import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#
 import { newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
 import { loadDefinition } from '#systems';
+import { CommandGuard } from '../guard/command-guard.ts';
 import { storeDefault } from '../help-texts.ts';
 import { planRuns } from '../run.ts';
 import { terminalRunner } from '../terminal-runner.ts';
@@ -113,6 +114,7 @@ export async function checkSystemCommand(
     return violations + problems > 0 ? exitStatus.invalid : exitStatus.unknown;
   }
   rmSync(directory, { recursive: true, force: true });
+  CommandGuard.current?.releaseStore();
   for (const folder of created) if (readdirSync(folder).length === 0) rmdirSync(folder);
   const next = [
     'npx ballotproof hunt',
