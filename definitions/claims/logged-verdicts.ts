@@ -1,4 +1,5 @@
 import { Findings, listed, NodeBits } from '#checker';
+import { counted } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { claimVerdicts } from './claim-verdicts.ts';
 import type { LoggedRun, NodeClaims } from './claimed-run.ts';
@@ -38,6 +39,6 @@ function electionVerdict({ nodes, permitted, elections, roundText }: LoggedRun):
   }
   return {
     checker: 'counted promises',
-    verdict: findings.verdict([`${elections.length} elections counted a phase-1 quorum.`]),
+    verdict: findings.verdict([`${counted(elections.length, 'election')} counted a phase-1 quorum.`]),
   };
 }

@@ -40,7 +40,7 @@ export type NightSummary = Readonly<{
   version: 1;
   startedAt: string;
   tookMs: number;
-  /** `unknown`: no test reached a verdict. */
+  /** `unknown`: a test reached no verdict, or none ran. */
   verdict: keyof typeof nightVerdicts;
   /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
   notes?: readonly string[];
@@ -61,7 +61,7 @@ export type Shard = Readonly<{ part: number; parts: number }>;
 export const nightVerdicts = {
   green: { kind: 'valid', sentence: 'nothing needs attention' },
   red: { kind: 'invalid', sentence: 'this needs attention' },
-  unknown: { kind: 'unknown', sentence: 'no test reached a verdict; give the night more time or a quieter machine' },
+  unknown: { kind: 'unknown', sentence: 'a test reached no verdict; give the night more time or a quieter machine' },
 } as const;
 
 /** The record with other paths for the runs of its findings; null: that run is not here. */
