@@ -53,6 +53,11 @@ export class Findings {
     return this.#all.flatMap((finding) => (this.#isUnavoidable(finding) ? [...finding.kinds] : []));
   }
 
+  /** Whether a finding is a start that fails only after the loss of unsynced data. */
+  get hasDamagedStart(): boolean {
+    return this.#all.some(({ symptom, explanations }) => isDamagedStart(symptom, explanations));
+  }
+
   ofKind(kind: string): Finding | undefined {
     return this.#all.find(({ kinds }) => kinds.has(kind));
   }
@@ -122,7 +127,9 @@ export class Findings {
         other !== finding && (isSameData(other) || (isDamaged && isDamagedStart(other.symptom, other.explanations))),
     );
     const owner = same ?? finding;
-    if (owner.explanations.every((other) => !isSameTrigger(other, explained))) owner.explanations.push(explained);
+    const isRepeated = isDamaged && same !== undefined;
+    if (!isRepeated && owner.explanations.every((other) => !isSameTrigger(other, explained)))
+      owner.explanations.push(explained);
     if (symptom.family === 'data' && !explained.needsNoFault)
       for (const { kind } of together) if (this.ofKind(kind) === undefined) owner.consequences.add(kind);
     for (const { kind, sentence, isAtStart } of isDamaged ? seen.flat() : []) {

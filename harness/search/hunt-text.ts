@@ -83,7 +83,7 @@ function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly
 function avoidedLines({ avoided = [] }: HuntedSystem): readonly string[] {
   return avoided.length === 0
     ? []
-    : [`Four runs in five avoided the triggers of ${counted(avoided.length, 'finding')}, once those were known.`];
+    : [`Seven runs in eight avoided the triggers of ${counted(avoided.length, 'finding')}, once those were known.`];
 }
 
 export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {

@@ -26,9 +26,12 @@ import { type StruckCall, struckCall } from './struck-call.ts';
 
 export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
 
-/** `isOwnPage`: whether the symptom is the first of its run, so that the run gets the explanation too. */
+/**
+ * `isOwnPage`: whether the symptom is the first of its run, so that the run gets the explanation too. `knowsDamagedStart`: the
+ * hunt has explained a start that fails after a power failure, so the questions end when this one turns out to be another.
+ */
 export type ExplainRequest = Pick<ExperimentsParts, 'runner' | 'store' | 'deadline' | 'ignored'> &
-  Readonly<{ symptom: Symptom; workers: number; isOwnPage: boolean }>;
+  Readonly<{ symptom: Symptom; workers: number; isOwnPage: boolean; knowsDamagedStart?: boolean }>;
 
 /** An explanation, and what else its experiments have shown. `avoided` null: no step is known that a hunt could avoid. */
 export type ExplainedFailure = Readonly<{
@@ -80,6 +83,7 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     if (last === null || milder === null || plan.operations !== undefined) return;
     // Lost data leaves any garbage, and a node has other words for each kind of it.
     lab.acceptsAnyFailedStart = symptom.isAtStart === true && milder.needsDataLoss;
+    if (lab.acceptsAnyFailedStart && request.knowsDamagedStart === true) return;
     const rounds = candidateRounds(milder.failing.plan, last.kept, struck);
     const index = last.kept.at(-1)?.index ?? 0;
     const fresh = new EnoughSteps({ stored: milder.failing.plan, rounds, last: index, lab, workers });

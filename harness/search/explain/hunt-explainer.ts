@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { seededRng } from '#foundation';
 import type { TestedSystem } from '../../plan/tested-system.ts';
 import { explainedLines } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
@@ -33,8 +32,8 @@ export type ExplainerParts = Readonly<{
 /** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
 const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
 const explanationsMax = 3;
-/** This share of the runs avoids nothing, and so shows whether the known bugs are still there. */
-const checkingShare = 1 / 5;
+/** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
+const checkingEvery = 8;
 /** A finding that comes in so many of so many runs is avoided more widely. */
 const frequent = { times: 3, runs: 6 } as const;
 
@@ -46,6 +45,8 @@ export class HuntExplainer {
   readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
   readonly #tries = new Map<Finding, number>();
   #spentMs = 0;
+  /** The runs since the first trigger is known. */
+  #drawn = 0;
 
   constructor(parts: ExplainerParts) {
     const { system, memory, known, say } = parts;
@@ -66,8 +67,7 @@ export class HuntExplainer {
   /** Call it when the run is drawn, so that it does not depend on when other runs end. */
   avoiding({ avoided: _earlier, ...one }: Combination): Combination {
     const avoided = [...this.#avoided.values()].flatMap((finding) => finding.avoided);
-    const isChecking = seededRng(one.seed).fork('known findings').fraction() < checkingShare;
-    return avoided.length === 0 || isChecking ? one : { ...one, avoided };
+    return avoided.length === 0 || ++this.#drawn % checkingEvery === 0 ? one : { ...one, avoided };
   }
 
   /** Explains the findings of a run that are new, or that came although their trigger was avoided. `goesOn`: whether the hunt will. */
@@ -112,6 +112,7 @@ export class HuntExplainer {
         isOwnPage,
         deadline: AbortSignal.any([deadline, ...share]),
         ignored: record.findings.unavoidable,
+        knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
       },
     );
     this.#spentMs += performance.now() - startMs;
@@ -119,7 +120,9 @@ export class HuntExplainer {
     for (const other of others) if (!record.setAside(other)) removeRun(other.directory, runner.say);
     if (!owner.explanations.includes(explained) && !isOwnPage)
       for (const directory of new Set(Object.values(explained.directories))) removeRun(directory, runner.say);
-    if (goesOn) for (const line of explainedLines(explained)) say(`  ${line}`);
+    const lines =
+      owner === finding ? explainedLines(explained) : [`it is the same finding as: ${owner.symptom.sentence}`];
+    if (goesOn) for (const line of lines) say(`  ${line}`);
     if (avoided !== null && (owner === finding || owner.explanations.includes(explained)))
       this.#avoid(owner, [avoided], goesOn);
   }
