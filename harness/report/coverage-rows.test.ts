@@ -37,3 +37,13 @@ test('the table shows the outcomes for each fault and target, and which never oc
     'Not requested: stop, pause, restart, power, disk, starve, delay, crash, error, stall, link, connection, remove-member, replace-member, upgrade, clock',
   ]);
 });
+
+test('no target is called missing if the faults name none', () => {
+  const aimed: FaultStep = {
+    ...times,
+    aim: 'leader',
+    plan: { on: 'nodes', target: null, fault: { kind: 'kill', nodes: ['n1'] } },
+  };
+  const coverage = faultCoverage({ schedule: [aimed], nodes, nemesis: 'kill' }, [{ number: 1, outcome: 'effective' }]);
+  expect(neverHappened(coverage).join()).not.toContain('Targets never hit');
+});

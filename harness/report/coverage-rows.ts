@@ -29,6 +29,8 @@ export function neverHappened(coverage: readonly FaultCoverage[]): readonly stri
   const planned = new Set(asked.filter(isPlanned).map(({ fault }) => fault));
   const faults = new Set(asked.map(({ fault }) => fault).filter((fault) => !planned.has(fault)));
   const targets = [...planned].flatMap((fault) => {
+    // The episodes of a dense run aim their faults without naming a target.
+    if (coverage.some((each) => each.fault === fault && each.target === null && isPlanned(each))) return [];
     const missing = asked.filter((each) => each.fault === fault && !isPlanned(each)).map(({ target }) => target);
     return missing.length === 0 ? [] : [`${fault} on ${missing.join(', ')}`];
   });

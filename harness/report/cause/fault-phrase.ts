@@ -41,7 +41,9 @@ const nouns: Readonly<Partial<Record<Fault['kind'], string>>> = {
 function callPhrase({ kind, ending, rules: [rule] }: Extract<Fault, { rules: unknown }>, who: string): string {
   if (rule === undefined) return `a fault of ${who}`;
   const where =
-    rule.place === undefined ? `a ${rule.call}` : `${rule.place.kind === 'call' ? 'the ' : ''}${placeText(rule.place)}`;
+    rule.place === undefined
+      ? `a ${rule.call}${rule.call === 'write' ? ' to the disk' : ''}`
+      : `${rule.place.kind === 'call' ? 'the ' : ''}${placeText(rule.place)}`;
   const end = `${ending === 'power' ? 'a power failure' : 'a kill'} of ${who}`;
   if (kind === 'crash') return `${end} just ${rule.outcome === 'halt-after' ? 'after' : 'before'} ${where}`;
   const trouble = kind === 'delay' ? `a delay of ${where}` : `the error ${rule.outcome} for ${where}`;

@@ -44,7 +44,7 @@ export type TimelineParts = Readonly<{
 
 const controller = 'controller';
 const valueLength = 100;
-const framesShown = 2;
+const framesShown = 3;
 
 /** All that happened in a run, by time. */
 export function timelineOf({ capture, messages, operations, blamed, logs }: TimelineParts): readonly Row[] {
