@@ -16,6 +16,8 @@ export type FreshSearch = Readonly<{
 const measuring = { least: 3, most: 8 } as const;
 /** A result with more steps is hard to understand, so dropping steps comes before the measurement. */
 const stepsWanted = 4;
+/** Steps that are not needed mislead. So the first cuts, which are the largest, come before the measurement too. */
+const firstCuts = 2;
 
 /** Looks for steps that suffice in a fresh cluster. Its fields hold what is known so far, also after an interrupt. */
 export class EnoughSteps {
@@ -27,6 +29,7 @@ export class EnoughSteps {
   readonly measured: Experiment[] = [];
   readonly #search: FreshSearch;
   #seedsUsed = 0;
+  #cuts = 0;
 
   constructor(search: FreshSearch) {
     this.#search = search;
@@ -102,7 +105,8 @@ export class EnoughSteps {
 
   #mayDrop(): boolean {
     const isLong = (this.best?.round.live.length ?? 0) > stepsWanted;
-    return this.hasRoomFor(isLong ? 1 - measuring.least : 1);
+    const isFirst = this.#cuts++ < firstCuts;
+    return this.hasRoomFor(isLong ? 1 - measuring.least : isFirst ? 2 - measuring.least : 1);
   }
 
   async #fails(round: Round, question: string): Promise<boolean> {
