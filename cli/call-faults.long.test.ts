@@ -44,7 +44,7 @@ async function summaryOf(...run: Parameters<typeof startRun>): Promise<string> {
 }
 
 describe.skipIf(missingTracing('processes') !== null)('on processes', () => {
-  // The manual has the broken store, and documented-definitions.long.test.ts runs it.
+  // The manual has the broken store, and its tests run that in the simulator.
   test.skipIf(missingDisks() !== null)('a store that syncs first survives a power failure after a rename', async () => {
     const summary = await summaryOf('crash:after-rename+power', 4, ...renaming, '--set', 'order=sync-first');
     expect(summary).toMatch(/^VALID:/);

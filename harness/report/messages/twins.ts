@@ -69,7 +69,7 @@ export function partingMs(one: readonly Row[], other: readonly Row[]): number {
     rows.filter(({ kind, lane }) => kind !== 'fault' || lane !== null),
   );
   const isSame = (row: Row, twin: Row | undefined): boolean =>
-    row.atMs === twin?.atMs && row.lane === twin.lane && row.text === twin.text;
+    row.atMs === twin?.atMs && row.lane === twin.lane && row.text === twin.text && row.fate === twin.fate;
   const place = own.findIndex((row, at) => !isSame(row, others[at]));
   const at = place < 0 ? own.length : place;
   return Math.min(own[at]?.atMs ?? Number.POSITIVE_INFINITY, others[at]?.atMs ?? Number.POSITIVE_INFINITY);

@@ -24,11 +24,13 @@ export function explainedList(explained: Explained, linkTo: (directory: string, 
 }
 
 export function twinsSection({ difference, partedMs, shared, failing, passing }: Twins): Markup {
+  const table = (rows: readonly TwinRow[]): Markup => markup`<table><tbody>${rows.map(twinRow)}</tbody></table>`;
   const column = (heading: string, rows: readonly TwinRow[]): Markup =>
-    markup`<div><h3>${heading}</h3><table><tbody>${rows.map(twinRow)}</tbody></table></div>`;
+    markup`<div><h3>${heading}</h3>${table(rows)}</div>`;
   return markup`<h2 id="twins">The failing run beside its passing twin</h2>
-<p>Both runs are the same until ${seconds(partedMs)} s, and then differ only in the trigger. ${difference} Bold rows are log lines and calls to the disk of a kind that only one twin has from then on.</p>
-<div class="twins"><div class="shared">${column('Both runs, just before they part', shared)}</div>
+<p>Both runs are the same until ${seconds(partedMs)} s, and then differ only in the trigger. ${difference} A log line or a call to the disk is bold if the other twin has none of its kind from then on. The rows of the violation are red.</p>
+<h3>Both runs, just before they part</h3>
+<div class="twins"><div class="shared"><div>${table(shared)}</div></div>
 ${column('This run, which fails', failing)}${column('The twin, which passes', passing)}</div>`;
 }
 

@@ -14,7 +14,7 @@ export type StruckCall = Readonly<{
   shown: CallPlace;
   /** Whether the call was made. */
   isAfter: boolean;
-  /** The change of a name that the node has made just before. A crash between two such changes is a common cause of damage. */
+  /** The rename or removal that the node has made just before. A crash between two such changes is a common cause of damage. */
   earlier: Readonly<{ shown: CallPlace; agoMs: number }> | null;
 }>;
 
@@ -51,7 +51,8 @@ export function struckCall(
       : [line === null ? innermost : `${innermost} (${basename(line.file)}:${line.line})`, ...outer];
   const before = calls
     .slice(0, calls.indexOf(last))
-    .findLast((call) => call.host === last.host && changesName(call.place) && last.atNs - call.atNs <= earlierMs * 1e6);
+    .filter((call) => call.host === last.host && call.place.call !== 'create')
+    .findLast((call) => changesName(call.place) && last.atNs - call.atNs <= earlierMs * 1e6);
   return {
     place,
     shown: { ...place, files: path, stack },
