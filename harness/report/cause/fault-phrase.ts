@@ -40,9 +40,10 @@ const nouns: Readonly<Partial<Record<Fault['kind'], string>>> = {
 
 function callPhrase({ kind, ending, rules: [rule] }: Extract<Fault, { rules: unknown }>, who: string): string {
   if (rule === undefined) return `a fault of ${who}`;
+  const files = rule.files === null ? (rule.call === 'write' ? ' to the disk' : '') : ` of ${rule.files}`;
   const where =
     rule.place === undefined
-      ? `a ${rule.call}${rule.call === 'write' ? ' to the disk' : ''}`
+      ? `a ${rule.call}${files}`
       : `${rule.place.kind === 'call' ? 'the ' : ''}${placeText(rule.place)}`;
   const end = `${ending === 'power' ? 'a power failure' : 'a kill'} of ${who}`;
   if (kind === 'crash') return `${end} just ${rule.outcome === 'halt-after' ? 'after' : 'before'} ${where}`;
