@@ -164,7 +164,7 @@ function conclusion(
   const seeds = (some: readonly Readonly<{ plan: Readonly<{ seed: number }> }>[]): readonly number[] =>
     some.map(({ plan }) => plan.seed);
   const gap = isCutShort
-    ? 'The time ran out before all experiments were made. "shrink" makes them all.'
+    ? 'A time limit or Ctrl-C has stopped the experiments. "shrink" makes them all.'
     : last === null
       ? 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.'
       : needsNoFault || nearest !== null || isIdle

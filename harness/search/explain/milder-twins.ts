@@ -46,6 +46,8 @@ export async function milderTwins(
       if (ended.outcome === 'passes') {
         nearest = { run: ended, sentence: `${instead}, the run passes.` };
         sentences.push(nearest.sentence);
+        if (spares === dataLoss)
+          sentences.push('So the failure needs the loss of data that was written but not synced.');
         needsDataLoss ||= spares === dataLoss;
       }
       if (ended.outcome !== 'fails') continue;

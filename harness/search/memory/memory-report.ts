@@ -37,7 +37,7 @@ export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): reado
   return [
     ...(families.size === 0
       ? []
-      : [`Of the ${families.size ** 2} ways to combine two kinds of fault, ${effective} have been tested${since}.`]),
+      : [`Of the ${families.size ** 2} ways to combine two kinds of fault, the hunt has tested ${effective}${since}.`]),
     ...(places.length === 0
       ? []
       : [
