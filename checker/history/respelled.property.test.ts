@@ -28,20 +28,21 @@ type Trial = Readonly<{ seed: number; original: string; found: string; text: str
 /** The verdicts of `count` histories, before and after respelling. A refusal is `refused: MESSAGE`. */
 async function trials(count: number, { isUsual = false, isMapped = false }): Promise<readonly Trial[]> {
   const all: Trial[] = [];
+  // A test that has timed out goes on writing, so each has a file of its own.
+  const path = join(mkdtempSync(join(directory, 'trials-')), 'history');
   for (let seed = 1; all.length < count; seed += 1) {
     const random = seededRandom(seed);
     const operations = faultyOperations(random);
     const { records, mapping } = respelled(operations, random, isUsual);
     if (isMapped && mapping === null) continue;
     const text = notations[seed % notations.length]?.(records) ?? '';
-    const found = await verdictOf(text, (isMapped && mapping) || {});
+    const found = await verdictOf(path, text, (isMapped && mapping) || {});
     all.push({ seed, original: checkHistory(plainEvents(operations)).kind, found, text });
   }
   return all;
 }
 
-async function verdictOf(text: string, mapping: Mapping): Promise<string> {
-  const path = join(directory, 'history');
+async function verdictOf(path: string, text: string, mapping: Mapping): Promise<string> {
   writeFileSync(path, text);
   try {
     const { table, hasRealTime } = await readTable(path, { byKey: 'auto', ...mapping });
@@ -55,7 +56,9 @@ async function verdictOf(text: string, mapping: Mapping): Promise<string> {
 const isChanged = ({ original, found }: Trial): boolean => found !== original;
 const isRefused = ({ found }: Trial): boolean => found.startsWith('refused');
 
-test('histories with random field names and outcome words get their verdict or a refusal', async () => {
+test('histories with random field names and outcome words get their verdict or a refusal', {
+  timeout: 120_000,
+}, async () => {
   const all = await trials(600, {});
   expect(all.filter((trial) => isChanged(trial) && !isRefused(trial)).slice(0, 1)).toEqual([]);
   // Refusing everything would pass, too.

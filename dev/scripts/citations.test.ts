@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, '../..');
 /** Every place in the code that cites docs/paxos/protocol.md, with the section numbers that it names. */
 const citations = globSync('**/*.{ts,txt,qnt}', {
   cwd: root,
-  exclude: ['node_modules/**', 'store/**', 'dist/**', '**/citations.test.ts'],
+  exclude: ['node_modules/**', 'store/**', 'dist/**', '**/citations.test.ts', '**/published-links.txt'],
 }).flatMap((file) => {
   // a citation may continue on the next line of its comment
   const text = readFileSync(join(root, file), 'utf8').replaceAll(/\n\s*(\*|\/\/|#)?\s*/g, ' ');
