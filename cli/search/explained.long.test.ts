@@ -33,7 +33,7 @@ describe.skipIf(isSupervisorAbsent)('a simulated finding', { timeout: 300_000 },
     expect(explained?.enough?.steps).toHaveLength(1);
     expect(explained?.enough?.failedSeeds.length).toBeGreaterThan(0);
 
-    const before = (directory: unknown): readonly string[] =>
+    const before = (directory: string | null | undefined): readonly string[] =>
       readFileSync(`${directory}/history.jsonl`, 'utf8')
         .split('\n')
         .filter((line) => line !== '' && !line.includes('"nemesis"'))

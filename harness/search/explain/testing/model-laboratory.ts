@@ -52,5 +52,5 @@ export function faultsOf({ schedule }: RunPlan): readonly Fault[] {
 }
 
 export function on(kind: 'kill' | 'pause' | 'stop' | 'power', ...nodes: readonly string[]): Fault {
-  return { kind, nodes } as Fault;
+  return { kind, nodes };
 }
