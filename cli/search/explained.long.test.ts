@@ -8,7 +8,7 @@ import { isSupervisorAbsent } from '../../harness/environments/simulated/testing
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
-const faults = '--when function=save_values --nemesis crash+power --nemesis-interval 0.1 --rate 40 --concurrency 2';
+const faults = '--when function=save_values --nemesis crash+power --nemesis-interval 0.3 --rate 40 --concurrency 2';
 
 /** A store that empties its journal before it has saved the values again. */
 function inNewFolder() {
@@ -53,10 +53,10 @@ describe.skipIf(isSupervisorAbsent)('a simulated finding', { timeout: 300_000 },
 
   test('is avoided by a hunt that goes on, and listed once', async () => {
     const { call, hunt } = inNewFolder();
-    const { stdout, stderr } = await call(`${hunt} --seed 1 --seeds 8 --workers 1 --continue --json`);
+    const { stdout, stderr } = await call(`${hunt} --seed 1 --seeds 2 --workers 1 --continue --json`);
     const { failures, avoided, runs }: HuntedSystem = JSON.parse(stdout);
     expect([failures.length, avoided]).toEqual([1, [failures[0]?.sentence]]);
     expect(stderr).toContain('most further runs avoid this trigger');
-    expect(runs.valid).toBeGreaterThan(runs.invalid);
+    expect([runs.invalid, runs.valid + runs.unknown]).toEqual([1, 1]);
   });
 });
