@@ -45,7 +45,8 @@ const paced = [
 ].map((name) => `${name}.long.test.ts`);
 
 /** They take over a minute, so they begin first, and do not leave a core idle at the end. */
-const slowest = /cli\/(?:documented-steps|maelstrom|search\/(?:dense-runs|stored-plan)|simulated-programs)\./;
+const slowest =
+  /cli\/(?:documented-steps|maelstrom|search\/(?:crossed-checks|declared-checks|dense-runs|explained|stored-plan)|simulated-programs)\./;
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

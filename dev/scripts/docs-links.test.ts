@@ -28,7 +28,8 @@ test('links between documents point to an existing file and heading', () => {
   expect(links.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
 });
 
-test('the pages of the package link only to files of the package', () => {
+// npm alone takes 20 CPU seconds to list the files.
+test('the pages of the package link only to files of the package', { timeout: 180_000 }, () => {
   const listing = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
     cwd: root,
     encoding: 'utf8',
