@@ -39,9 +39,12 @@ from urllib.parse import unquote
 sys.dont_write_bytecode = True
 from store_operations import Declined, perform
 
-EARLY, BUG_FROM = 8, 16
 node, port, nodes, data, bugs, hiding = sys.argv[1:]
 bugs = bugs.split(",")
+EARLY, BUG_FROM = 8, 16
+# The trial of a log and the first sends outrun the first poll of a node, and a run refuses a client that never works.
+if hiding == "poll:late":
+    EARLY = BUG_FROM = 32
 log, values, first_values, lock = [], {}, {}, threading.Lock()
 answers, followed_at, operated = {}, {}, threading.Event()
 file = open(f"{data}/log", "a+")
@@ -62,9 +65,7 @@ def is_wrong(part):
 def shown(part, true, same, other):
     """`silent`: no answer. `late`: none after the first entries. `same`: always one answer. `other`: one that the definition does not expect."""
     how = hiding.removeprefix(f"{part}:")
-    # The first sends may outrun the first poll of a node, and a run refuses a client that never works.
-    early = BUG_FROM if part == "poll" else EARLY
-    if how == "silent" or (how == "late" and len(log) >= early):
+    if how == "silent" or (how == "late" and len(log) >= EARLY):
         raise Silent
     return {"same": same, "other": other}.get(how, true)
 
