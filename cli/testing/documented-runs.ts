@@ -121,7 +121,7 @@ async function expectScript(script: Script, terminal: Terminal, isRepeated: bool
       printed += await expectStatus({ command: await adapted(command, terminal), status }, terminal);
     }
   }
-  if (script.output !== null && !script.isNotRun) {
+  if (script.output !== null && !script.isNotRun && !script.isVarying) {
     const line = missingLine(withOwnProjectName(script.output), printed, script.numbers);
     terminal.context.expect.soft(line, `${script.place} shows a line that is not in:\n${printed}\n`).toBeNull();
   }

@@ -15,6 +15,8 @@ export type Script = Readonly<{
   output: string | null;
   /** Whether `<!-- not run: REASON -->` stands before it. */
   isNotRun: boolean;
+  /** Whether `<!-- output varies: REASON -->` stands before it. */
+  isVarying: boolean;
   /** `exact` if `<!-- exact numbers -->` stands before it. */
   numbers: 'any' | 'exact';
   /** The complete definition that these commands start; null: none. */
@@ -47,6 +49,7 @@ export function documentedSteps(page: string, content: string): readonly Step[] 
         commands: commandsOf(code),
         output: next?.language === 'text' && next.before.trim() === '' ? next.code : null,
         isNotRun: /<!-- not run: \S/.test(comments),
+        isVarying: /<!-- output varies: \S/.test(comments),
         numbers: comments.includes('<!-- exact numbers -->') ? 'exact' : 'any',
         definition: definitionAt(blocks[at - 1]),
       },
