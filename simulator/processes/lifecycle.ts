@@ -1,5 +1,5 @@
 /** How processes and threads begin and end. */
-import { openSync, writeSync } from 'node:fs';
+import { existsSync, openSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { Command, Exit } from '#interfaces';
 import {
@@ -195,8 +195,11 @@ function tellChildren(parent: Process): void {
   for (const child of parent.host.processes.values()) {
     const [first] = child.threads;
     if (child.parent !== parent || first === undefined) continue;
-    if ((signalState(first).pending & signalBit(SIGNAL.SIGKILL)) === 0n) noticeSignal(child);
-    else endProcess(child, null);
+    // On a busy machine, a child that the signal has killed may already be gone.
+    const isKilled =
+      !existsSync(`/proc/${first.tid}`) || (signalState(first).pending & signalBit(SIGNAL.SIGKILL)) !== 0n;
+    if (isKilled) endProcess(child, null);
+    else noticeSignal(child);
   }
 }
 
