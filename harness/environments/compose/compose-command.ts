@@ -9,7 +9,7 @@ const candidates = [
   { file: 'docker-compose', args: [] },
 ] as const;
 
-const answerTimeoutMs = 10_000;
+const answerTimeoutMs = 60_000;
 const forceMs = 5_000;
 
 /** How to install Compose. */
