@@ -48,7 +48,7 @@ describe.skipIf(missingTracing('processes') !== null)('on processes', () => {
   test.skipIf(missingDisks() !== null)('a store that syncs first survives a power failure after a rename', async () => {
     const summary = await summaryOf('crash:after-rename+power', 4, ...renaming, '--set', 'order=sync-first');
     expect(summary).toMatch(/^VALID:/);
-    expect(summary).toContain('window 1: n1 crashed after rename of data/values.new to data/values');
+    expect(summary).toMatch(/window 1: n1 crashed after rename(at2?)? of data\/values\.new to data\/values/);
   });
 
   test('a run whose fault hits no call is unknown', async () => {

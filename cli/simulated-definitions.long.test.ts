@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { callNumber } from '#simulator/tracer/call-numbers';
 import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -168,7 +169,11 @@ links = [server.accept()]`;
       `${grown}; print(size, flush=True)`,
       /^PROBLEM repeat: .* line \d of nodes\/n1\/node.log/,
     ],
-    ['uses an unsupported call', 'ctypes.CDLL(None).syscall(184)', /^PROBLEM simulation: .* uses the system call /],
+    [
+      'uses an unsupported call',
+      `ctypes.CDLL(None).syscall(${callNumber('nfsservctl')})`,
+      /^PROBLEM simulation: .* uses the system call /,
+    ],
   ])('fails "systems check" if it %s', async (_what, start, line) => {
     expect(await check(start)).toEqual([1, expect.arrayContaining([expect.stringMatching(line)])]);
   });

@@ -24,6 +24,11 @@ export function cachePath(name: string): string {
   return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'ballotproof', name);
 }
 
+/** The name of an entry that depends on the architecture, because machines may share a cache. Earlier releases knew only x86-64. */
+export function localName(name: string, architecture: string = process.arch): string {
+  return architecture === 'x64' ? name : `${name}-${architecture}`;
+}
+
 /** Makes the folder, closes it to other users, and returns its path without links. */
 export async function madeFolder(path: string): Promise<string> {
   await mkdir(path, { recursive: true, mode: 0o700 });

@@ -1,4 +1,4 @@
-import { UsageError } from '#foundation';
+import { imageArchitecture, UsageError } from '#foundation';
 import type { ImageSource, System } from '#interfaces';
 import { dockerCommand } from '../environments/docker/docker-command.ts';
 import { type Engine, findEngine, isEngine } from '../environments/docker/engine.ts';
@@ -42,7 +42,7 @@ export class ClusterImages {
 
   /** As Kubernetes names it. */
   get architecture(): string {
-    return this.#engine.architecture.replace('x64', 'amd64');
+    return imageArchitecture(this.#engine.architecture);
   }
 
   /** As in `PodApi.image`. Each source is built once. */

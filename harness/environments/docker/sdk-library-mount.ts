@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type Docker from 'dockerode';
+import { imageArchitecture, kernelArchitecture } from '#foundation';
 import { sdkLibrary, sdkLibraryPath } from '#simulator';
 import { imageId } from './build-image.ts';
 import { unlessRefused } from './engine.ts';
@@ -14,9 +15,14 @@ export type SdkLibraryWish = Readonly<{
   platform?: unknown;
 }>;
 
-/** The file to mount at `sdkLibraryPath`. Null: the container is not for x86-64, and an SDK would exit if it could not load the file. */
+/** Whether `sdkLibrary` has code for the architecture of this process. */
+export const hasSdkLibrary: boolean = process.arch === 'x64' || process.arch === 'arm64';
+
+/** The file to mount at `sdkLibraryPath`. Null: the container has another architecture, and an SDK would exit if it could not load the file. */
 export async function sdkLibraryToMount(docker: Docker, wish: SdkLibraryWish): Promise<string | null> {
-  if (!/\b(?:amd64|x86_64)\b/.test(await platformOf(docker, wish))) return null;
+  const local = [imageArchitecture(process.arch), kernelArchitecture(process.arch)];
+  const words = (await platformOf(docker, wish)).split('/');
+  if (!hasSdkLibrary || !words.some((word) => local.includes(word))) return null;
   const path = join(wish.folder, basename(sdkLibraryPath));
   if (existsSync(path)) return path;
   mkdirSync(wish.folder, { recursive: true });
@@ -39,7 +45,7 @@ export async function hasOtherSdkLibrary(container: Docker.Container): Promise<b
 
 /** An image that is yet to be pulled or built will be for the engine. */
 async function platformOf(docker: Docker, { image, platform }: SdkLibraryWish): Promise<string> {
-  if (typeof platform === 'string') return platform;
+  if (typeof platform === 'string' && platform !== 'linux') return platform;
   const id = image === undefined ? null : await imageId(docker, image);
   return id === null ? (await docker.version()).Arch : (await docker.getImage(id).inspect()).Architecture;
 }

@@ -19,7 +19,7 @@ import type { ImageSource } from '#interfaces';
 import { contextDigest } from './context-digest.ts';
 import { exportedImage } from './exported-image.ts';
 import { noteSource, saveImage, type UnpackedImage } from './image-cache.ts';
-import { type Entry, ociArchive, type Packing, tarOf } from './testing/archives.ts';
+import { architectures, type Entry, ociArchive, type Packing, tarOf } from './testing/archives.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -107,7 +107,11 @@ test.each<[string, () => Promise<Buffer>, string]>([
   ['the files of a container', () => tarOf([{ name: 'bin/sh' }]), 'it has no index.json'],
   ['two images', () => tarOf([{ name: 'manifest.json', text: '[{"Config":"a"},{"Config":"b"}]' }]), 'it has 2 images'],
   ['a layer without a digest', () => ociArchive({ rootfs: {} }, [[]]), 'it has 1 layers, and digests for 0'],
-  ['another processor', () => ociArchive({ architecture: 'arm64' }, []), 'is for linux/arm64'],
+  [
+    'another processor',
+    () => ociArchive({ architecture: architectures.other }, []),
+    `is for linux/${architectures.other}`,
+  ],
 ])('an archive of %s is refused', async (_, archive, sentence) => {
   await expect(fromArchive(archive())).rejects.toThrow(sentence);
 });
@@ -137,9 +141,9 @@ test.each<[string, Packing]>([
     'builds for other systems and processors',
     {
       listed: [
-        { digest: 'sha256:absent', platform: { architecture: 'amd64', os: 'windows' } },
-        { platform: { architecture: 'amd64', os: 'linux' } },
-        { digest: 'sha256:absent', platform: { architecture: 'amd64', os: 'linux', variant: 'v3' } },
+        { digest: 'sha256:absent', platform: { architecture: architectures.local, os: 'windows' } },
+        { platform: { architecture: architectures.local, os: 'linux' } },
+        { digest: 'sha256:absent', platform: { architecture: architectures.local, os: 'linux', variant: 'v3' } },
       ],
     },
   ],

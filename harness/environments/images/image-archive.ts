@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import { pipeline } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { type Extract, extract } from 'tar-stream';
-import { errorMessage, UsageError } from '#foundation';
+import { errorMessage, imageArchitecture, UsageError } from '#foundation';
 import type { ImageConfig } from './image-settings.ts';
 import { layerEntries, type Part, streamOf } from './layer-entries.ts';
 
@@ -52,8 +52,9 @@ async function pathsInIndex(name: string, jsonOf: (name: string) => Promise<Mani
   const pathOf = ({ digest }: Descriptor): string => `blobs/${digest.replace(':', '/')}`;
   const { manifests = [], config, layers = [] } = await jsonOf(name);
   if (config !== undefined) return { Config: pathOf(config), Layers: layers.map(pathOf) };
+  const local = imageArchitecture(process.arch);
   const fitting = manifests.filter(
-    ({ platform: { os = 'linux', architecture = 'amd64' } = {} }) => os === 'linux' && architecture === 'amd64',
+    ({ platform: { os = 'linux', architecture = local } = {} }) => os === 'linux' && architecture === local,
   );
   // Entries with a platform are builds of one image, and the first that fits counts. Others may be different images.
   const choices = fitting.every(({ platform }) => platform !== undefined)

@@ -8,8 +8,8 @@ import { mkdir, mkdtemp, readFile, rename, rm, utimes, writeFile } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { errorMessage, fileTextOrNull, pathInRoot, UsageError } from '#foundation';
-import { cachePath, holdEntry, madeFolder, trimCache } from '../user-cache.ts';
+import { errorMessage, fileTextOrNull, imageArchitecture, pathInRoot, UsageError } from '#foundation';
+import { cachePath, holdEntry, localName, madeFolder, trimCache } from '../user-cache.ts';
 import { readArchive } from './image-archive.ts';
 import { type ImageConfig, type ImageSettings, imageSettings } from './image-settings.ts';
 import { unpackLayers } from './unpack-layers.ts';
@@ -18,9 +18,9 @@ export type UnpackedImage = Readonly<{ id: string; root: string; settings: Image
 
 const digits = (id: string): string => id.replace('sha256:', '');
 /** Earlier releases did not compare layers with their digests, and their roots have no suffix. */
-const rootName = (id: string): string => `${digits(id)}-checked`;
+const rootName = (id: string): string => localName(`${digits(id)}-checked`);
 export const archiveOf = (id: string): string => join(cachePath('images'), `${digits(id)}.tar`);
-const sourceFile = (source: string): string => join(cachePath('images'), '.sources', hash('sha256', source));
+const sourceFile = (source: string): string => join(cachePath('images'), '.sources', localName(hash('sha256', source)));
 
 /** The image that `source` gave last; null: none, or it has been removed. */
 export async function imageOfSource(source: string): Promise<UnpackedImage | null> {
@@ -70,10 +70,11 @@ export async function saveImage(archive: NodeJS.ReadableStream, signal: AbortSig
 /** @throws UsageError */
 export async function imageInArchive(path: string): Promise<UnpackedImage> {
   const { id, config, layers } = await readArchive(path);
-  const { os = 'linux', architecture = 'amd64' } = config;
-  if (os !== 'linux' || architecture !== 'amd64')
+  const local = imageArchitecture(process.arch);
+  const { os = 'linux', architecture = local } = config;
+  if (os !== 'linux' || architecture !== local)
     throw new UsageError(
-      `the image ${id.slice(0, 19)} is for ${os}/${architecture}, but the simulator runs linux/amd64. Use that platform.`,
+      `the image ${id.slice(0, 19)} is for ${os}/${architecture}, but the simulator on this machine runs linux/${local}. Use that platform.`,
     );
   const known = await unpacked(id);
   if (known !== null) return known;

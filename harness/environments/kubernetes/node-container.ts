@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { hiddenSecrets, OperatingError, type Secrets, scriptQuoted, UsageError } from '#foundation';
 import { sdkLibraryPath } from '#simulator';
 import { filesInside } from '../docker/container-start.ts';
+import { hasSdkLibrary } from '../docker/sdk-library-mount.ts';
 import type { ImageSettings } from '../images/image-settings.ts';
 import { copyScript, findScript, packScript, unpackScript } from './job-scripts.ts';
 import { hostsFile, type LaunchedContainer, sharedFile } from './node-pod.ts';
@@ -25,7 +26,7 @@ export function nodeContainerSpec(
   const { settings } = image;
   const canCopy = !isConfined && /^(?:root|0|)(?::|$)/.test(settings.user);
   // All pods of a run have the architecture of the controller.
-  const library = process.arch === 'x64' ? [sdkLibraryPath] : [];
+  const library = hasSdkLibrary ? [sdkLibraryPath] : [];
   const mounted = new Set([hostsFile, ...library, ...(canCopy ? [] : files.map((path) => posix.resolve('/', path)))]);
   return { name, image, settings, files: [...mounted], securityContext: isConfined ? confined : {} };
 }

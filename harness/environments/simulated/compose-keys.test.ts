@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { imageArchitecture } from '#foundation';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { ignoredKeys, objectionTo } from './compose-keys.ts';
 
@@ -13,8 +14,11 @@ test.each<[ComposeService, string]>([
   expect(objectionTo('db', service)).toContain(objection);
 });
 
+const platform = `linux/${imageArchitecture(process.arch)}`;
+
 test.each<[ComposeService, readonly string[]]>([
-  [{ mem_limit: '1g', 'x-note': 1, labels: { a: 'b' }, read_only: false, platform: 'linux/amd64', devices: [] }, []],
+  [{ mem_limit: '1g', 'x-note': 1, labels: { a: 'b' }, read_only: false, platform, devices: [] }, []],
+  [{ platform: 'linux/riscv64' }, ['platform']],
   [{ networks: ['a'], volumes: ['data:/data', '/etc/localtime:/etc/localtime:ro'], configs: ['a'] }, []],
   [{ networks: { a: null, 'x-b': { aliases: ['c'], ipv6_address: 'fd00::2' } } }, ['networks.ipv6_address']],
   [{ depends_on: { a: { condition: 'service_started', restart: true } }, pre_stop: [{ command: 'a' }] }, ['pre_stop']],

@@ -1,4 +1,5 @@
 /** What becomes of each key of a Compose service in a simulation: it is honoured, harmless, ignored with a warning, or refused. */
+import { imageArchitecture, kernelArchitecture } from '#foundation';
 import { clientsSender } from '#nemesis';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
 import { otherKeys, quietKeys } from '../compose/ignored-keys.ts';
@@ -26,7 +27,8 @@ const harmless = [
   // Only for Swarm or Windows.
   `deploy.mode deploy.labels deploy.endpoint_mode deploy.placement deploy.update_config deploy.rollback_config credential_spec isolation`,
   // The simulator does just that.
-  'platform=linux/amd64 platform=linux/x86_64 platform=linux ipc=private ipc=shareable',
+  `platform=linux/${imageArchitecture(process.arch)} platform=linux/${kernelArchitecture(process.arch)} platform=linux
+    ${process.arch === 'arm64' ? 'platform=linux/arm64/v8' : ''} ipc=private ipc=shareable`,
 ].join(' ');
 
 /** Programs may notice that these have no effect. So they get a warning, like each part of a key that is not listed above. */

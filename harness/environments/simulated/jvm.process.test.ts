@@ -42,7 +42,7 @@ describe.skipIf(isSupervisorAbsent)('a program in Java', { timeout: 120_000 }, (
     using run = await simulate('java_runs.py', { args: ['--call', 'strike', ...command()] });
     expect(run.logs[0]?.trimEnd().split('\n')).toEqual([
       'demo/store/Ledger.Snapshots.take ledger:20 snapshot:20',
-      'rename of data/snapshot ledger:50',
+      expect.stringMatching(/^rename(at2?)? of data\/snapshot ledger:50$/),
     ]);
   });
 

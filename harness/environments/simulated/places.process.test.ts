@@ -44,7 +44,13 @@ describe.skipIf(isSupervisorAbsent)('places in a program without frame pointers'
 
   test('are struck only on the first node that reaches them', async () => {
     using run = await simulate('place_runs.py', { args: ['--call', 'strike', program] });
-    expect(run.logs[0]?.trimEnd().split('\n')).toEqual([
+    // On arm64, the C library renames with another call.
+    expect(
+      run.logs[0]
+        ?.replaceAll(/renameat2?/g, 'rename')
+        .trimEnd()
+        .split('\n'),
+    ).toEqual([
       'n3 1 rename of data/old.log old.log,part-3.log old.log,part-0.log,part-3.log',
       'n3 3 rename of data/old.log old.log,part-3.log part-0.log,part-1.log,part-2.log,part-3.log',
       'n3 1 None old.log,part-3.log old.log,part-1.log',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { VersionUnavailable } from '#foundation';
 import type { VersionSource } from '#interfaces';
 import { condaInstall } from '../docker/versions/conda-build.ts';
-import { cachePath, holdEntry, madeFolder, trimCache } from '../user-cache.ts';
+import { cachePath, holdEntry, localName, madeFolder, trimCache } from '../user-cache.ts';
 import { debianUnpack } from './debian-unpack.ts';
 
 /** `programs`: the folders in `folder` that have its programs. */
@@ -30,7 +30,7 @@ export async function unpackedVersion(request: UnpackRequest): Promise<UnpackedV
   const cache = await madeFolder(cachePath('versions'));
   const { version, conda = [], debian = [] } = source;
   const name = `${conda[0] ?? debian[0]}-${version}-${hash('sha256', JSON.stringify([conda, debian])).slice(0, 8)}`;
-  const folder = join(cache, name);
+  const folder = join(cache, localName(name));
   await holdEntry(folder);
   if (!existsSync(folder)) {
     const unpacking = underWay.get(folder) ?? unpack(request, cache, folder).finally(() => underWay.delete(folder));

@@ -1,7 +1,6 @@
 # A set with two copies. With ACKNOWLEDGE=early, the head acknowledges an element that the tail may not have.
 x-store: &store
   image: ballotproof-base:bookworm
-  platform: linux/amd64
   init: true
   volumes: ['./programs:/programs:ro']
 

@@ -2,6 +2,13 @@ import { hash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { type Pack, pack } from 'tar-stream';
+import { imageArchitecture } from '#foundation';
+
+/** The architecture of this machine in an image, and the other one that the simulator knows. */
+export const architectures: Readonly<Record<'local' | 'other', string>> = {
+  local: imageArchitecture(process.arch),
+  other: process.arch === 'x64' ? 'arm64' : 'amd64',
+};
 
 export type Entry = Parameters<Pack['entry']>[0] & Readonly<{ text?: string | Buffer }>;
 
@@ -19,7 +26,7 @@ export type Packing = Readonly<{ compress?: (layer: Buffer) => Buffer; listed?: 
 export async function ociArchive(
   config: object,
   layers: readonly (readonly Entry[])[],
-  { compress = gzipSync, listed = [{ platform: { architecture: 'amd64' } }] }: Packing = {},
+  { compress = gzipSync, listed = [{ platform: { architecture: architectures.local } }] }: Packing = {},
 ): Promise<Buffer> {
   const blobs: Entry[] = [];
   const add = (content: Buffer | object): Readonly<{ digest: string }> => {
@@ -31,7 +38,7 @@ export async function ociArchive(
   const rootfs = { diff_ids: packed.map((layer) => `sha256:${hash('sha256', layer)}`) };
   const manifest = add({ config: add({ rootfs, ...config }), layers: packed.map((layer) => add(compress(layer))) });
   const platforms = [
-    { digest: 'sha256:absent', platform: { architecture: 'arm64' } },
+    { digest: 'sha256:absent', platform: { architecture: architectures.other } },
     ...listed.map((fields) => ({ ...manifest, ...fields })),
   ];
   const index = JSON.stringify({ manifests: [add({ manifests: platforms })] });
