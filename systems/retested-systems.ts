@@ -2,7 +2,7 @@ import { realpathSync } from 'node:fs';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
 import type { Judgement } from '#harness/judge';
-import { type RunFiles, readJson, runFiles } from '#harness/run';
+import { type RunFiles, readJson, refuseOtherArchitecture, runFiles } from '#harness/run';
 import { isSupervised } from '#harness/runner';
 import { type ChangedSystem, failedAssertions, type RepeatableRun } from '#harness/search';
 import { plannedSystem, storedSource } from './load-definition.ts';
@@ -23,6 +23,7 @@ export async function retestedSystems(
     throw new UsageError(
       `retest needs a run of a definition with --environment sim, and ${directory} is none. Use "replay" or "hunt".`,
     );
+  refuseOtherArchitecture(stored.files, 'retest');
   const plan = stored.plan as DefinedRunPlan;
   const find = (): string => storedSource(stored.files, plan.system.source);
   const oldSource = given === undefined ? find() : orElse(find, given);

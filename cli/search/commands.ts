@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { usualFindingTries } from '#harness/search';
 import { sayFirst } from '../built-in-notice.ts';
 import { type HelpPage, withHelp } from '../help-page.ts';
 import { builtInHeading, exampleHunt, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
@@ -54,7 +55,10 @@ export function addHunt(command: Command, end: (status: number) => void): void {
 export function addReplay(command: Command, end: (status: number) => void): void {
   withHelp(command, replayHelp)
     .argument('<run>', runHelp)
-    .option('--tries <n>', `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1)`)
+    .option(
+      '--tries <n>',
+      `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1; a failure from another architecture: up to ${usualFindingTries})`,
+    )
     .option(
       '--until <moment>',
       'stop a simulated run at a time such as 12.4s, at op=NUMBER, log=TEXT or NODE:LINE (built-in node: after this event number)',
@@ -184,6 +188,7 @@ const replayHelp: HelpPage = {
   notes: ['--messages, --until and --core need a simulated run.'],
   details: [
     'A simulated run is run once and compared with the stored run; the first difference is shown. A run on real nodes is run --tries times, with its plan and the targets that were hit.',
+    'A simulated failure from another architecture cannot repeat, because another binary makes another run. So the local build runs its explained steps under several seeds, and the first run with the same failure is kept. The exit status is 2 if no run fails.',
     'With --until or --core it stops early, and leaves the files, logs and cores of the nodes in STORE/moments. The exit status is then 0 if the run was the same up to there, else 2.',
     'The built-in node repeats exactly. Its simulated run is compared byte by byte; with --until up to that event, and without a verdict. Its run on processes or containers is repeated for each node separately, without a diagram. The exit status is 2 if it differs from the record. A shrunk plan on real nodes is run --tries times.',
   ],

@@ -49,6 +49,14 @@ describe.skipIf(isSupervisorAbsent)('a simulated finding', { timeout: 300_000 },
     expect(execFileSync('tar', ['-xOf', archive, 'bug/README.md'], { encoding: 'utf8' })).toContain(
       '## What experiments show',
     );
+
+    // The archive lacks the short run, but another architecture still gets its steps.
+    execFileSync('tar', ['-xf', archive], { cwd: folder });
+    const record = join(folder, 'bug/run/simulation.json');
+    const architecture = process.arch === 'x64' ? 'arm64' : 'x64';
+    writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), architecture }));
+    const found = await call(`replay ${folder}/bug/run --system ${folder}/kv.yaml`);
+    expect(found.stdout).toMatch(/^INVALID: [^]*The local run has the explained steps.* It repeats exactly/);
   });
 
   test('is avoided by a hunt that goes on, and listed once', async () => {

@@ -1,8 +1,11 @@
+import { existsSync } from 'node:fs';
 import type { findRun } from '#cluster-node/system';
 import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { writeJson } from '#harness/run';
+import { otherArchitecture, refuseOtherArchitecture, writeJson } from '#harness/run';
 import {
+  findAgain,
+  foundAgainText,
   messageLines,
   type RepeatableRun,
   replayedPlanText,
@@ -14,6 +17,8 @@ import {
   shrinkPlan,
   shrunkPlanText,
   stoppedReplayText,
+  storedFingerprint,
+  usualFindingTries,
 } from '#harness/search';
 import { repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
@@ -52,6 +57,7 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
   const other = (['tries', 'messages'] as const).find((name) => name in options);
   if (stopping !== null && other !== undefined) throw new UsageError(`${stopping} and --${other} cannot be combined.`);
   if (messages === true && 'tries' in options) throw new UsageError('--messages and --tries cannot be combined.');
+  if (stopping !== null || messages === true) refuseOtherArchitecture(run.files, stopping ?? '--messages');
   if (
     (messages === true || core !== undefined) &&
     Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0
@@ -60,7 +66,10 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
       `the ${core === undefined ? 'messages' : 'cores'} may hold the secrets of the definition, so do not pass them on`,
     );
   if (stopping !== null) return replayUntilCommand(run, options);
-  const place = placeOf({ ...(run.isSupervised && { tries: '1' }), ...options });
+  const hasFailed = (): boolean => existsSync(run.files.results) && storedFingerprint(run.files) !== null;
+  const architecture = otherArchitecture(run.files);
+  const isSearch = architecture !== null && hasFailed();
+  const place = placeOf({ ...(run.isSupervised && { tries: String(isSearch ? usualFindingTries : 1) }), ...options });
   using runner = terminalRunner(options.store, {
     stopping: 'stopping: the finished tries are the result',
     isQuiet: true,
@@ -69,6 +78,11 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
     const shown = await replayMessages(run, { ...place, runner }, aroundMs);
     printResult(options, shown, () => replayedSimulationText(shown, shown.messages && messageLines(shown.messages)));
     return exitStatus[shown.verdict];
+  }
+  if (isSearch) {
+    const found = await findAgain(run, architecture, { ...place, runner });
+    printResult(options, found, () => foundAgainText(found));
+    return exitStatus[found.verdict];
   }
   if (run.isSupervised) {
     const simulated = await replaySimulation(run, { ...place, runner });

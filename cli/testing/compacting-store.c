@@ -11,7 +11,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#ifndef APART
 #define APART __attribute__((noinline))
+#endif
 enum { KEYS = 4096, COMPACT_EVERY = 12 };
 static char keys[KEYS][64], values[KEYS][64];
 static int count, writes, writes_left = -1, journal;

@@ -59,7 +59,8 @@ export function copyRun(
     else if (/^nodes\/[^/]+\/[^/]+\//.test(name) && !checked.includes(name)) return;
     else if (!status.isFile()) stage.leaveOut(member, 'it is a link, or no regular file');
     else if (status.size > bytesMax) stage.leaveOut(member, `it has more than ${bytesMax / 2 ** 20} MiB`);
-    else if (name === 'trace.gz') stage.put(member, readFileSync(path));
+    // Like the plan, it has private text only in its system, which it lacks.
+    else if (name === 'trace.gz' || name === 'short-plan.json') stage.put(member, readFileSync(path));
     else if (name === 'explanation.json') putExplained(member);
     else if (data.test(name)) stage.putJson(member, replacedInJson(readJson(path), clean.output, clean.paths));
     else if (/^definition(?:\.\w+)?$|^project\//.test(name))

@@ -1,11 +1,11 @@
-import { counted, shellQuoted } from '#foundation';
+import { architectureText, counted, shellQuoted } from '#foundation';
 import { firstErrorLine } from '../judge/first-error-line.ts';
 import type { Cause } from '../report/cause/cause.ts';
 import { quoted } from '../report/cause/server-errors.ts';
 import { explainedParts } from '../report/explained.ts';
 import { isTooLongForTerminal } from '../report/reproduce-line.ts';
 import type { RunResults } from '../report/write-report.ts';
-import { onPath, type SimulationRecord } from '../run/simulation-record.ts';
+import { architectureOf, onPath, type SimulationRecord } from '../run/simulation-record.ts';
 import { archived } from './cleaners.ts';
 import type { Content } from './contents.ts';
 import { expectation } from './expectation.ts';
@@ -147,7 +147,7 @@ function repetition(parts: PageParts): readonly string[] {
   const isShort = results.plan.isEdited !== true && !isTooLongForTerminal(results.reproduce);
   return [
     '## Repeat it',
-    `You need ${record === null ? '' : 'Linux on x86-64, '}Node 20 or newer, and the package file of Ballotproof, which the reporter has.`,
+    `You need ${record === null ? '' : `Linux on ${architectureText(architectureOf(record))}, `}Node 20 or newer, and the package file of Ballotproof, which the reporter has.`,
     ...needs(parts),
     variables.length === 0
       ? ''
@@ -167,6 +167,9 @@ function repetition(parts: PageParts): readonly string[] {
             ? `With the same programs this prints \`${results.verdict.toUpperCase()}: the same run\`${again}. The export has tried that.`
             : `The export tried this, and did not get the same run: ${inline(quoted(trial?.reason ?? '', sentenceMax))}`,
           'With other builds it prints `not a repetition` and the verdict of a similar run. That may fail in the same way, or pass by chance.',
+          ...(results.verdict === 'invalid'
+            ? ['On another architecture it looks for the same failure with the local build.']
+            : []),
         ].join(' '),
     ...(isShort
       ? [

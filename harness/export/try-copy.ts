@@ -1,7 +1,8 @@
 import { copyFileSync, existsSync, lstatSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorLine, OperatingError, UsageError } from '#foundation';
+import { architectureText, errorLine, OperatingError, UsageError } from '#foundation';
 import { readCapture } from '../report/messages/read-capture.ts';
+import { otherArchitecture } from '../run/other-architecture.ts';
 import { changedPrograms, runDifference } from '../run/run-difference.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import type { RepeatableRun } from '../search/plan-search.ts';
@@ -26,6 +27,8 @@ export async function tryCopy(
   const { capture } = copy.files.messages;
   const simulate = async (run: RepeatableRun): Promise<string | null> => {
     if (!isWholeSimulation(run.files)) return 'the stored run was interrupted.';
+    const other = otherArchitecture(run.files);
+    if (other !== null) return `the run was made on ${architectureText(other)}, and exported on another architecture.`;
     if (isOfOtherVersion(run.files)) return 'another version of Ballotproof made the stored run.';
     try {
       return await withCapture(run, { runner, store: join(stage.temporary, 'store') }, async (made, again) => {

@@ -1,6 +1,9 @@
+import { existsSync, rmSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { counted, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import type { RunPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
 
 /**
  * What experiments have shown about one violation of a simulated run. It is the content of `explanation.json`, in the run itself and in
@@ -109,7 +112,11 @@ export function labelled({ label, lines }: ExplainedPart): readonly string[] {
   return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd('Not needed: '.length)}${line}`);
 }
 
-export function writeExplained({ directory, explanation }: RunFiles, explained: Explained): void {
+/** The run also gets the plan of the short run, because it may be copied to another machine without that one. */
+export function writeExplained({ directory, explanation, shortPlan }: RunFiles, explained: Explained): void {
+  const short = shortRunOf(explained);
+  if (short === null) rmSync(shortPlan, { force: true });
+  else writeJson(shortPlan, { ...readPlan(short), system: undefined });
   writeJson(
     explanation,
     withDirectories(explained, (other) => relative(directory, other) || '.'),
@@ -125,6 +132,22 @@ export function readExplained({ directory, explanation }: RunFiles): Explained |
     explainedParts(explained); // it throws if a field is damaged
     return explained;
   }, null);
+}
+
+/** The plan with the steps that are enough, for the system of `stored`, which is the run's own plan. Null: it has none. @throws OperatingError */
+export function readShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
+  const explained = readExplained(files);
+  // Earlier releases kept the plan only in the short run.
+  const path = existsSync(files.shortPlan) ? files.shortPlan : explained && shortRunOf(explained)?.plan;
+  if (!path) return null;
+  const { environment, system }: RunPlan & Readonly<{ system?: unknown }> = stored;
+  const ofRun = { environment, system };
+  return { ...readPlan({ ...files, plan: path }), ...ofRun };
+}
+
+/** Null: no steps are known to be enough, or their run is gone. */
+function shortRunOf({ enough, directories: { result } }: Explained): RunFiles | null {
+  return enough !== null && result !== null && existsSync(runFiles(result).plan) ? runFiles(result) : null;
 }
 
 export function withDirectories(explained: Explained, pathOf: (directory: string) => string | null): Explained {

@@ -4,7 +4,7 @@ import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation
 import { firstDifference, relocatedPath } from '#simulator';
 import { programsOf } from './kept-programs.ts';
 import { type RunFiles, readJson } from './run-store.ts';
-import { modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
+import { architectureOf, modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
 export type RunDifference = Readonly<{ place: string; one: string | null; other: string | null }>;
@@ -84,6 +84,8 @@ export function differenceLines({ place, one, other }: RunDifference, names: rea
 }
 
 function traceDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
+  const architectures = new Set([one, other].flatMap((files) => readSimulationRecord(files) ?? []).map(architectureOf));
+  invariant(architectures.size < 2, 'only traces of one architecture are compared', { directory: one.directory });
   try {
     const found = firstDifference(one.trace, other.trace, nodes);
     return found && { place: `record ${found.number} of the trace`, one: found.one, other: found.other };

@@ -18,6 +18,8 @@ export type RunFiles = Readonly<{
   /** Only in a failing simulated run that was explained: what the experiments have shown, and in one such run its twins side by side. */
   explanation: string;
   twins: string;
+  /** Beside an explanation: the plan of the steps that are enough, without its system. */
+  shortPlan: string;
   /** Only in a simulated run of a definition: its hash and inputs, and its system calls and packets. */
   simulation: string;
   trace: string;
@@ -55,6 +57,7 @@ export function runFiles(directory: string): RunFiles {
     shrink: inside('shrink.json'),
     explanation: inside('explanation.json'),
     twins: inside('twins.json'),
+    shortPlan: inside('short-plan.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
     places: inside('places.json'),

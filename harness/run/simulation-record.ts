@@ -15,6 +15,8 @@ export type SimulationRecord = Omit<
     version: 1;
     /** The `simulationModel` that made the run. Absent: 1. */
     model?: number;
+    /** That of its programs, in Node's naming. Absent: `x64`. */
+    architecture?: string;
     /** What programs asked for and did not get, if it may have changed the run. Absent: nothing. */
     gaps?: readonly string[];
     /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
@@ -71,6 +73,7 @@ export async function simulationRecord(
   return {
     version: 1,
     model: simulationModel,
+    architecture: process.arch,
     ...figures,
     ...(figures.offDisk !== undefined && {
       offDisk: figures.offDisk.map((file) => ({ ...file, path: outsidePath(file.path, folders) })),
@@ -94,6 +97,11 @@ export function readSimulationRecord({ simulation }: RunFiles): SimulationRecord
   if (value === undefined) return null;
   assertVersion1(value, simulation);
   return value as SimulationRecord;
+}
+
+/** Earlier releases simulated only on x86-64. */
+export function architectureOf({ architecture = 'x64' }: SimulationRecord): string {
+  return architecture;
 }
 
 /** The `simulationModel` of a run. The first one was not recorded. */

@@ -32,7 +32,12 @@ import { definitionPlace } from '../run/definition-place.ts';
 import { keepScripts } from '../run/keep-scripts.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { type RunFiles, readJson, runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
-import { readSimulationRecord, type SimulationRecord, simulationRecord } from '../run/simulation-record.ts';
+import {
+  architectureOf,
+  readSimulationRecord,
+  type SimulationRecord,
+  simulationRecord,
+} from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { repeatedVariables } from './repeated-variables.ts';
 import type { RunExecution } from './test-cluster.ts';
@@ -75,7 +80,9 @@ export async function superviseRun(
   const folders = { home: homeFolder(), project: place?.project ?? null };
   const { PATH, BALLOTPROOF_UNPACKED } = variablesOf(upgrade, folders, null);
   const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify({ PATH, BALLOTPROOF_UNPACKED }) };
-  const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, stored);
+  // The search paths and the images of another architecture lead to programs that cannot run here.
+  const isForeign = stored !== null && architectureOf(stored) !== process.arch;
+  const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, isForeign ? null : stored);
   const args = [
     // One thread and one seed, so that the clients repeat too.
     '--single-threaded',
@@ -99,7 +106,7 @@ export async function superviseRun(
       ...(await simulatedHosts(system, {
         files,
         hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
-        repeats: hasNewImages ? undefined : repeats,
+        repeats: hasNewImages || isForeign ? undefined : repeats,
         signal: AbortSignal.any([stop, abandon]),
       })),
       logBytes: system.logBytes,

@@ -7,10 +7,11 @@
  */
 
 export { type FixedOptions, likelyCombinations } from './combinations.ts';
+export { findAgain, foundAgainText, usualFindingTries } from './find-again.ts';
 export type { HuntedSystem } from './hunt-report.ts';
 export { type HuntContext, huntSystem } from './hunt-system.ts';
 export { huntedSystemText } from './hunt-text.ts';
-export type { RepeatableRun } from './plan-search.ts';
+export { type RepeatableRun, storedFingerprint } from './plan-search.ts';
 export { messageLines, replayMessages } from './replay-messages.ts';
 export { replayedPlanText, replayPlan } from './replay-plan.ts';
 export { replayedSimulationText, replaySimulation } from './replay-simulation.ts';

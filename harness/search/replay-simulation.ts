@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
-import { counted, visibleText } from '#foundation';
+import { architectureText, counted, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
+import { otherArchitecture } from '../run/other-architecture.ts';
 import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { modelOf, readSimulationRecord, simulationModel } from '../run/simulation-record.ts';
@@ -30,11 +31,12 @@ export async function replaySimulation(
   { files, plan, open }: RepeatableRun,
   { runner, store, tries }: SearchContext,
 ): Promise<ReplayedSimulation> {
-  const isWhole = isWholeSimulation(files);
+  const other = otherArchitecture(files);
+  const isComparable = other === null && isWholeSimulation(files);
   const fingerprint = existsSync(files.results) ? storedFingerprint(files) : null;
   const runs: Attempt[] = [];
   let comparison: Comparison = { difference: null, changed: [] };
-  while (runs.length < (isWhole ? tries : 1) && comparison.difference === null && !runner.stop.aborted) {
+  while (runs.length < (isComparable ? tries : 1) && comparison.difference === null && !runner.stop.aborted) {
     runner.say(`simulating seed ${plan.seed} again${tries === 1 ? '' : `, try ${runs.length + 1}`}`);
     const startMs = performance.now();
     const again = await runner.run(await open(plan), { store: join(store, triesFolder) });
@@ -42,18 +44,18 @@ export async function replaySimulation(
     const { verdict, sentence, directory, commit } = again.results;
     const tookMs = performance.now() - startMs;
     runs.push({ verdict, sentence, fingerprint: fingerprintOf(again.judgement), directory, tookMs });
-    if (!isWhole) break;
+    if (!isComparable) break;
     comparison = {
       difference: runDifference(files, again.files, plan.nodes),
       changed: changedInputs(files, again.files, commit),
     };
   }
   const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
-  const isSame = isWhole && runs.length > 0 && comparison.difference === null;
+  const isSame = isComparable && runs.length > 0 && comparison.difference === null;
   return {
     version: 1,
     verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
-    sentence: sentenceOf(runs.length, { isWhole, isSame, isOfOtherVersion: isOfOtherVersion(files) }),
+    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: isOfOtherVersion(files) }),
     tally: tallyOf(runs, fingerprint),
     runs,
     isSame,
@@ -112,13 +114,16 @@ export function comparisonLines({ difference, changed }: Comparison): readonly s
   return [...differenceLines(difference, ['stored', 'new']), ...causes];
 }
 
+/** `other`: the architecture of the stored run; null: it is that of this machine. */
 function sentenceOf(
   count: number,
-  facts: Readonly<Record<'isWhole' | 'isSame' | 'isOfOtherVersion', boolean>>,
+  facts: Readonly<Record<'isComparable' | 'isSame' | 'isOfOtherVersion', boolean> & { other: string | null }>,
 ): string {
-  const { isWhole, isSame } = facts;
+  const { other, isComparable, isSame } = facts;
   if (count === 0) return 'interrupted before a run ended';
-  if (!isWhole) return 'not a repetition: the stored run was interrupted, and this one ran its plan to the end';
+  if (other !== null)
+    return `not a repetition: the stored run was made on ${architectureText(other)}, and a binary for ${architectureText(process.arch)} makes another run of its seed`;
+  if (!isComparable) return 'not a repetition: the stored run was interrupted, and this one ran its plan to the end';
   if (!isSame && facts.isOfOtherVersion)
     return 'not a repetition: another version of Ballotproof made the stored run, and its seed gives another run in this one';
   if (!isSame) return `not a repetition: ${count === 1 ? 'the run' : `try ${count}`} differs from the stored run`;

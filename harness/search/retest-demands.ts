@@ -20,7 +20,7 @@ export function retestDemands({ ops, assertions, allowed }: Reach): ReadonlyMap<
         : `the new program never reached the assertion "${message}", which failed before`,
     ]),
     ...struckPlaces(ops).map((place): [string, string] => [
-      JSON.stringify(place),
+      placeKey(place),
       `the new program never reached ${placeText(place)}, where a fault struck before. If the code has moved, aim at it again`,
     ]),
   ]);
@@ -29,16 +29,18 @@ export function retestDemands({ ops, assertions, allowed }: Reach): ReadonlyMap<
 /** The keys of the demands that a run meets. An `unreachable` assertion holds if it is declared and not reached. */
 export function metDemands({ ops, assertions }: Omit<Reach, 'allowed'>): readonly string[] {
   const made = assertions.filter(({ kind, result }) => kind === 'unreachable' || result !== 'declared');
-  const keys = [
-    ...made.map(({ message }) => assertionKey(message)),
-    ...struckPlaces(ops).map((one) => JSON.stringify(one)),
-  ];
+  const keys = [...made.map(({ message }) => assertionKey(message)), ...struckPlaces(ops).map(placeKey)];
   return [...new Set(keys)];
 }
 
 /** The messages of the assertions that failed in a stored run. */
 export function failedAssertions(files: RunFiles): readonly string[] {
   return (readObservations(files)?.records?.assertions ?? []).filter(isFailedAssertion).map(({ message }) => message);
+}
+
+/** The key of the demand that a fault strikes at a place. */
+export function placeKey(place: Parameters<typeof placeText>[0]): string {
+  return JSON.stringify(place);
 }
 
 function assertionKey(message: string): string {

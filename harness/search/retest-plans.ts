@@ -1,5 +1,9 @@
+import { existsSync } from 'node:fs';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
 import { isRepeatable, repeatedWindows } from './repeated-steps.ts';
+import type { ShrunkPlan } from './shrink-plan.ts';
 
 export type NamedPlan = Readonly<{ name: string; plan: RunPlan }>;
 
@@ -33,4 +37,15 @@ export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly
     ...wider,
     ...(original === null ? [] : [{ name: 'the plan before shrinking', plan: original }]),
   ].map(({ name, plan }) => ({ name, plan: { ...plan, isEdited: true } }));
+}
+
+/** Far from the stored seed, because `hunt` and `shrink` have selected among its neighbours. */
+export function laterSeed({ seed }: RunPlan, count: number): number {
+  return (seed + 1_000_000 + count) % 2 ** 31;
+}
+
+/** Null: the run is no result of `shrink`, or the run that was shrunk is gone. */
+export function planBeforeShrinking({ shrink }: RunFiles): RunPlan | null {
+  const { from } = (readJson(shrink) ?? {}) as Partial<ShrunkPlan>;
+  return from !== undefined && existsSync(runFiles(from).plan) ? readPlan(runFiles(from)) : null;
 }

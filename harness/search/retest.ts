@@ -21,14 +21,13 @@ import { keptProgram, programsOf } from '../run/kept-programs.ts';
 import { changedPrograms } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
-import { readObservations, readPlan } from '../run/stored-run.ts';
+import { readObservations } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
 import { retestDemands } from './retest-demands.ts';
-import { type NamedPlan, retestPlans } from './retest-plans.ts';
+import { laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
 import { type RetestAttempt, RetestRuns } from './retest-runs.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
-import type { ShrunkPlan } from './shrink-plan.ts';
 import { failureKey, type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
 import { attemptText, outcomeOf } from './tally.ts';
 
@@ -226,17 +225,6 @@ async function likeliestPlan(
   for (const { named, failed, ended } of scores) say(`  ${named.name}: failed ${failed} of ${counted(ended, 'time')}`);
   const rate = ({ failed, cost }: Score): number => failed / Math.max(1, cost);
   return scores.reduce((best, other) => (rate(other) >= rate(best) ? other : best)).named;
-}
-
-/** Far from the stored seed, because `hunt` and `shrink` have selected among its neighbours. */
-function laterSeed({ seed }: RunPlan, count: number): number {
-  return (seed + 1_000_000 + count) % 2 ** 31;
-}
-
-/** Null: the run is no result of `shrink`, or the run that was shrunk is gone. */
-function planBeforeShrinking({ shrink }: RunFiles): RunPlan | null {
-  const { from } = (readJson(shrink) ?? {}) as Partial<ShrunkPlan>;
-  return from !== undefined && existsSync(runFiles(from).plan) ? readPlan(runFiles(from)) : null;
 }
 
 export function retestedText({

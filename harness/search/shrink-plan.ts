@@ -4,6 +4,7 @@ import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foun
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
+import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
@@ -66,6 +67,7 @@ export async function shrinkPlan(
   const { runner, store, timeLimitMs, workers } = place;
   const stored = storedFingerprint(run.files);
   if (stored === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
+  refuseOtherArchitecture(run.files, 'shrink');
   const startMs = performance.now();
   const elapsedMs = (): number => performance.now() - startMs;
   const { log = runner.say } = runner;

@@ -32,8 +32,8 @@ export async function explainStored(
   return { explained, isNew: true };
 }
 
-/** The results of earlier releases lack them. */
-async function storedSymptoms({ files }: RepeatableRun): Promise<readonly Symptom[]> {
+/** The symptoms of a judged run. The results of earlier releases lack them. */
+export async function storedSymptoms({ files }: Pick<RepeatableRun, 'files'>): Promise<readonly Symptom[]> {
   const judged = readJson(files.results) as RunResults;
   if (judged.symptoms !== undefined) return judged.symptoms;
   const { ops, logs, observations } = await runRecords(files, judged);

@@ -1,0 +1,185 @@
+/** A failure from another architecture cannot be repeated, because another binary makes another run. So `replay` looks for it. */
+import { architectureText, counted, shellQuoted, visibleText } from '#foundation';
+import type { Place } from '#interfaces';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { simulatedWith } from '../plan/tested-system.ts';
+import type { Symptom } from '../report/cause/symptoms.ts';
+import { readExplained, readShortPlan } from '../report/explained.ts';
+import type { RunResults } from '../report/write-report.ts';
+import { readPlaces } from '../run/reached-places.ts';
+import { readJson, runFiles } from '../run/run-store.ts';
+import { storedSymptoms } from './explain/explain-stored.ts';
+import { hasPlaces, withLocalPlaces } from './local-places.ts';
+import { type RepeatableRun, type SearchContext, storedFingerprint } from './plan-search.ts';
+import { removeRun } from './remove-run.ts';
+import { type Comparison, comparisonLines, type ReplayedSimulation, replaySimulation } from './replay-simulation.ts';
+import { placeKey } from './retest-demands.ts';
+import { laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
+import { RetestRuns } from './retest-runs.ts';
+import type { Attempt } from './search.ts';
+import { type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
+import { attemptText, type Tally, tallyOf } from './tally.ts';
+
+/** The output of `replay --json` for a failing run from another architecture. Its comparison is that of two runs of `found`. */
+export type FoundAgain = ReplayedSimulation &
+  Readonly<{
+    /** That of the stored run. */
+    architecture: string;
+    storedSentence: string;
+    /** The local run with the same failure; null: there is none. `plan`: in words. `repeats` null: its second run was interrupted. */
+    found: Readonly<{
+      sentence: string;
+      directory: string;
+      plan: string;
+      seed: number;
+      repeats: boolean | null;
+    }> | null;
+    /** The first run of each other kind of failure. Absent: none. */
+    otherFailures?: readonly SideFailure[];
+  }>;
+
+export const usualFindingTries = 20;
+/** The explained steps are short and fail often, so they get this many runs before the other plans get any. */
+const firstOfExplained = 4;
+const whyAside = 'It came up in the search for the stored failure, and may be another bug.';
+
+/** Runs the explained steps and the plans of `retest` under several seeds, until one has the failure of `run`. @throws UsageError */
+export async function findAgain(run: RepeatableRun, architecture: string, place: SearchContext): Promise<FoundAgain> {
+  const { runner, store, tries } = place;
+  const [there, here] = [architectureText(architecture), architectureText(process.arch)];
+  const say = (line: string): void => runner.say(visibleText(line));
+  say(`the stored run was made on ${there}, and this machine is ${here}. Another binary makes another run.`);
+  say(`looking for the same failure with the local build for ${here}, in up to ${counted(tries, 'run')}`);
+  const isWanted = await wantedSymptom(run);
+  const fingerprint = storedFingerprint(run.files);
+  using runs = new RetestRuns({ runner, store, deadline: new AbortController().signal });
+  const attempts: Attempt[] = [];
+  const tallied: Attempt[] = [];
+  const aside = new SideFailures();
+  const local: Place[] = [];
+  const met = new Set<string>();
+  const stored = readPlaces(run.files).map((reached) => reached.place);
+  let found: Readonly<{ name: string; plan: RunPlan; directory: string; sentence: string }> | null = null;
+  for (const { name, plan: planned, turn } of seededPlans(run, tries)) {
+    const plan = withLocalPlaces(planned, { stored, local, hasStruck: (one) => met.has(placeKey(one)) }, turn);
+    runner.show?.({ doing: `run ${attempts.length + 1} of up to ${tries}: ${name}` });
+    const test = simulatedWith(await run.open(plan), { listsPlaces: hasPlaces(plan) && 'calls' });
+    const ended = await runs.once(test, runner.stop, attempts.length === 0);
+    if (ended === null) break;
+    const { verdict, sentence, directory, tookMs } = ended;
+    const files = directory === null ? null : runFiles(directory);
+    const isSame = files !== null && verdict === 'invalid' && (await storedSymptoms({ files })).some(isWanted);
+    const isNewKind = !isSame && verdict === 'invalid' && aside.add(sideFailure(ended, whyAside));
+    const kept = isSame || isNewKind ? directory : null;
+    attempts.push({ verdict, sentence, fingerprint: ended.fingerprint, directory: kept, tookMs });
+    // One check may fail for several reasons, so the symptoms decide what counts as the same way.
+    const bySymptoms = { ...ended, fingerprint: isSame ? fingerprint : null };
+    tallied.push(bySymptoms);
+    say(`${name}, seed ${plan.seed}: ${attemptText(bySymptoms, fingerprint)}`);
+    local.push(...(files === null ? [] : readPlaces(files).map((reached) => reached.place)));
+    for (const key of ended.met ?? []) met.add(key);
+    runs.settle(directory, kept !== null);
+    if (isSame) found = { name, plan, directory: files.directory, sentence };
+    if (isSame) break;
+  }
+  const tally = tallyOf(tallied, fingerprint);
+  const { repeats, ...comparison } =
+    found === null ? { repeats: null, difference: null, changed: [] } : await secondRun(run, found, place);
+  return {
+    version: 1,
+    verdict: tally.same + tally.other > 0 ? 'invalid' : 'unknown',
+    sentence: `not a repetition: the stored run was made on ${there}, and ${outcomeText(tally, runner.stop.aborted)}`,
+    tally,
+    runs: attempts,
+    isSame: false,
+    ...comparison,
+    architecture,
+    storedSentence: (readJson(run.files.results) as RunResults).sentence,
+    found: found && {
+      sentence: found.sentence,
+      directory: found.directory,
+      plan: found.name,
+      seed: found.plan.seed,
+      repeats,
+    },
+    ...(aside.all.length > 0 && { otherFailures: aside.all }),
+  };
+}
+
+export function foundAgainText({ verdict, sentence, storedSentence, found, ...more }: FoundAgain): string {
+  const head = [`${verdict.toUpperCase()}: ${sentence}.`, `  stored: ${storedSentence}`];
+  const lines =
+    found === null
+      ? [
+          ...head,
+          'That does not show that the failure is gone. Raise --tries, or use "hunt".',
+          ...sideFailureLines(more.otherFailures),
+        ]
+      : [
+          ...head,
+          `  local:  ${found.sentence}`,
+          `The local run has ${found.plan}, and seed ${found.seed}. ${repetitionText(found.repeats)}`,
+          ...comparisonLines(more),
+          ...sideFailureLines(more.otherFailures),
+          `Files: ${found.directory}`,
+          `Repeat: npx ballotproof replay ${shellQuoted(found.directory)}`,
+        ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** Each plan has its own seed first, because a similar program often makes a similar run. `turn` counts the runs of that plan. */
+function seededPlans(
+  { files, plan }: RepeatableRun,
+  count: number,
+): readonly (NamedPlan & Readonly<{ turn: number }>)[] {
+  const short = readShortPlan(files, plan);
+  const explained = short === null ? [] : [{ name: 'the explained steps', plan: short }];
+  const round = retestPlans(plan, planBeforeShrinking(files)).flatMap((named) => [named, ...explained]);
+  const times = (length: number, plans: readonly NamedPlan[]) => Array.from({ length }, () => plans).flat();
+  const order = [...times(firstOfExplained, explained), ...times(count, round)].slice(0, count);
+  return order.map((named, at) => {
+    const turn = order.slice(0, at).filter((earlier) => earlier === named).length;
+    return { ...named, turn, ...(turn > 0 && { plan: { ...named.plan, seed: laterSeed(named.plan, at) } }) };
+  });
+}
+
+/** The symptom that was explained, or else the first one. */
+async function wantedSymptom(run: RepeatableRun): Promise<(symptom: Symptom) => boolean> {
+  const explained = readExplained(run.files);
+  const symptoms = await storedSymptoms(run);
+  const wanted = symptoms.find(({ kind }) => kind === explained?.kind) ?? symptoms[0];
+  // Lost data leaves any garbage, and a node has other words for each kind of it.
+  const acceptsAnyFailedStart = wanted?.isAtStart === true && explained?.needsDataLoss === true;
+  return ({ kind, isAtStart }) => kind === wanted?.kind || (acceptsAnyFailedStart && isAtStart === true);
+}
+
+/** Replays the run that was found, as its user will. */
+async function secondRun(
+  run: RepeatableRun,
+  { plan, directory }: Readonly<{ plan: RunPlan; directory: string }>,
+  place: SearchContext,
+): Promise<Comparison & Readonly<{ repeats: boolean | null }>> {
+  const open = async (one: RunPlan) => simulatedWith(await run.open(one), { repeats: directory });
+  const local = { ...run, files: runFiles(directory), plan, open };
+  const { runs, isSame, difference, changed } = await replaySimulation(local, { ...place, tries: 1 });
+  for (const again of runs) removeRun(again.directory, place.runner.say);
+  return { repeats: runs.length === 0 ? null : isSame, difference, changed: isSame ? [] : changed };
+}
+
+function outcomeText({ tries, same, other, unknown }: Tally, isInterrupted: boolean): string {
+  const build = `the local build for ${architectureText(process.arch)}`;
+  if (same > 0) return `${build} fails in the same way`;
+  const notes = [
+    ...(other === 0 ? [] : [`${other} failed in another way`]),
+    ...(unknown === 0 ? [] : [`${unknown} ended unknown`]),
+    ...(isInterrupted ? ['interrupted'] : []),
+  ];
+  return [`its failure did not come back in ${counted(tries, 'run')} of ${build}`, ...notes].join('; ');
+}
+
+function repetitionText(repeats: boolean | null): string {
+  if (repeats === null) return 'An interrupt has stopped its second run.';
+  return repeats
+    ? 'It repeats exactly, so give it to "replay", "shrink" and "retest".'
+    : 'It does not repeat: a second run of it differed.';
+}
