@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { System } from '#interfaces';
+import { missingClockPatch } from '../../injectors/clock/index.ts';
 import { KubernetesEnvironment } from './kubernetes-environment.ts';
 import { holderCapabilities } from './pod-needs.ts';
 
@@ -7,7 +8,8 @@ const outside = new KubernetesEnvironment(null);
 
 test('faults that no pod can have are refused outside of the cluster', async () => {
   const { faults, missing } = await outside.capabilities({ hidesClocks: true });
-  expect(faults).toEqual(expect.arrayContaining(['partition', 'kill', 'pause', 'clock', 'link']));
+  expect(faults).toEqual(expect.arrayContaining(['partition', 'kill', 'pause', 'link']));
+  expect(faults.includes('clock')).toBe(missingClockPatch() === null);
   expect(Object.keys(missing)).toEqual(expect.arrayContaining(['power', 'disk', 'crash', 'starve:files', 'stall']));
 });
 
