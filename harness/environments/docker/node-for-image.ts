@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { orElse, packageRoot } from '#foundation';
+import { cachedPackage, nodePackage } from './linux-package.ts';
 
 /** `libraries`: the shared libraries that the binary needs, except those of glibc, as name → path. */
 export type NodeBinary = Readonly<{ binary: string; version: string; libraries: Readonly<Record<string, string>> }>;
@@ -11,11 +13,12 @@ export type NodeBinary = Readonly<{ binary: string; version: string; libraries: 
 const glibc = /^(ld-|lib(c|m|mvec|dl|rt|pthread|util|resolv|anl)\.so)/;
 const lddTimeoutMs = 10_000;
 
-/** The Node binaries that may work in an image of `architecture`, best first: the running one, then one from an npm package. */
+/** The Node binaries that may work in an image of `architecture`, best first: the running one, then one from an npm package, installed or in the cache. */
 export async function nodesForImage(architecture: string): Promise<readonly NodeBinary[]> {
   const found = process.arch === architecture && usesGlibc() ? [[process.execPath, process.versions.node]] : [];
-  const manifest = packageFile(`node-linux-${architecture}/package.json`);
-  if (manifest !== null) {
+  const wanted = nodePackage(architecture);
+  const manifest = packageFile(`${wanted.name}/package.json`) ?? join(cachedPackage(wanted), 'package.json');
+  if (existsSync(manifest)) {
     const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string };
     const binary = join(dirname(manifest), 'bin/node');
     if (found[0]?.[0] !== binary) found.push([binary, version]);

@@ -7,6 +7,7 @@ import { fileAsRun, isCheckout, OperatingError, packageRoot, programRoot } from 
 import type { Installation } from '#interfaces';
 import { type BuildComplaint, buildImage, type ContextFile, imageId } from './build-image.ts';
 import { type Engine, unlessRefused } from './engine.ts';
+import { fetchedPackage, nodePackage } from './linux-package.ts';
 import { type NodeBinary, nodeRemedy, nodesForImage } from './node-for-image.ts';
 import { type NodeUser, nodeUser } from './node-user.ts';
 
@@ -35,7 +36,7 @@ const nodeDoesNotStart = /code: 86\b/;
 /**
  * The image for nodes and holders, built if the engine does not have it. Its tag is a hash of all its inputs. `announce` is
  * called when it has to be built, which takes a few seconds. `givenBase`: the id of a Debian image that replaces the usual base.
- * @throws OperatingError IMAGE_NOT_BUILT
+ * If no Node fits the engine, as on a Mac, it downloads one. @throws OperatingError IMAGE_NOT_BUILT, UsageError
  */
 export async function ensureNodeImage(
   engine: Engine,
@@ -44,10 +45,14 @@ export async function ensureNodeImage(
   givenBase?: string,
 ): Promise<string> {
   const { docker, architecture } = engine;
-  const builds = await possibleBuilds(engine, givenBase);
+  let builds = await possibleBuilds(engine, givenBase);
+  if (builds.length === 0) {
+    await fetchedPackage(nodePackage(architecture), (line) => void process.stderr.write(`${line}\n`), signal);
+    builds = await possibleBuilds(engine, givenBase);
+  }
   for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return tag;
-  let problem = needsNode(architecture);
-  if (builds.length > 0) announce();
+  let problem = `the image needs Node for linux ${architecture}`;
+  announce();
   for (const build of builds) {
     const { tag, base, node } = build;
     const complaint = await buildNodeImage(docker, build, signal);
@@ -69,15 +74,10 @@ export async function ensureNodeImage(
   throw new OperatingError('IMAGE_NOT_BUILT', `${problem}: ${nodeRemedy(architecture)}.`);
 }
 
-/**
- * The image for nodes, without building it. `isCurrent` false: it is of other sources or another Node. Null: the engine has none.
- * @throws OperatingError IMAGE_NOT_BUILT if no Node fits the engine
- */
+/** The image for nodes, without building it. `isCurrent` false: it is of other sources or another Node. Null: the engine has none. */
 export async function existingNodeImage(engine: Engine): Promise<Readonly<{ tag: string; isCurrent: boolean }> | null> {
-  const { docker, architecture } = engine;
+  const { docker } = engine;
   const builds = await possibleBuilds(engine);
-  if (builds.length === 0)
-    throw new OperatingError('IMAGE_NOT_BUILT', `${needsNode(architecture)}: ${nodeRemedy(architecture)}.`);
   for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return { tag, isCurrent: true };
   const others = await docker.listImages({ filters: { label: [`${imageLabel}=node`] } });
   const tag = others
@@ -85,10 +85,6 @@ export async function existingNodeImage(engine: Engine): Promise<Readonly<{ tag:
     .flatMap(({ RepoTags }) => RepoTags ?? [])
     .find((name) => name.startsWith(`${repository}:`));
   return tag === undefined ? null : { tag, isCurrent: false };
-}
-
-function needsNode(architecture: string): string {
-  return `the image needs Node for linux ${architecture}`;
 }
 
 type ImageBuild = Readonly<{
