@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { type DefinedRunPlan, type MaelstromOptions, maelstromRun, networkLogName } from '#definitions';
 import { oneOf, visibleText } from '#foundation';
-import { missingSupervision } from '#harness/environments';
+import { consent, missingSupervision, whyNoSimulatingContainer } from '#harness/environments';
 import type { RunFiles } from '#harness/run';
 import { prepareTests } from '#harness/runner';
 import { loadSystem } from '#systems';
@@ -112,7 +112,7 @@ async function test(args: readonly string[], command: Command): Promise<number> 
     ...request,
     preset: request.workload,
     testCount,
-    environment: environmentOf(environment),
+    environment: await environmentOf(environment),
     ...(seed !== undefined && { seed }),
   };
   const tests = (await prepareTests(tested, asked, { store, say })).map(({ plan }) => {
@@ -123,7 +123,7 @@ async function test(args: readonly string[], command: Command): Promise<number> 
   return runTests(tests, { store, json }, ({ plan }, files) => printLogs(files, logStderr === true ? plan.nodes : []));
 }
 
-function hunt(args: readonly string[], command: Command): Promise<number> {
+async function hunt(args: readonly string[], command: Command): Promise<number> {
   const { seed, environment, store, json, timeLimit, workers } = command.opts<
     OwnOptions & Readonly<{ timeLimit?: string; workers?: string }>
   >();
@@ -131,7 +131,7 @@ function hunt(args: readonly string[], command: Command): Promise<number> {
   const { nemesis, timeLimit: _limit, nemesisInterval: _interval, ...fixed } = request;
   const given = Object.entries({ seed, json, timeLimit, workers, nemesis: nemesis === 'none' ? undefined : nemesis });
   const own = Object.fromEntries(given.filter(([, value]) => value !== undefined));
-  return huntSystemCommand({ ...fixed, ...own, system, store, environment: environmentOf(environment) }, command);
+  return huntSystemCommand({ ...fixed, ...own, system, store, environment: await environmentOf(environment) }, command);
 }
 
 function givenFlags(command: Command): MaelstromOptions {
@@ -142,11 +142,12 @@ function givenFlags(command: Command): MaelstromOptions {
 }
 
 /** @throws UsageError */
-function environmentOf(asked: string | undefined): string {
+async function environmentOf(asked: string | undefined): Promise<string> {
   if (asked !== undefined) return oneOf('--environment', asked, ['sim', 'process']);
   const missing = missingSupervision();
-  if (missing !== null) say(`the nodes run as processes, so a seed will not repeat the run: ${missing}`);
-  return missing === null ? 'sim' : 'process';
+  if (missing === null || (consent() === true && (await whyNoSimulatingContainer()) === null)) return 'sim';
+  say(`the nodes run as processes, so a seed will not repeat the run: ${missing}`);
+  return 'process';
 }
 
 /** Prints the logs of `nodes`, and that of the network if the run has one. */

@@ -24,6 +24,7 @@ import { showProgress } from './progress/show-progress.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
 import { withShippedFiles } from './shipped-files.ts';
 import { withVisibleText } from './visible-output.ts';
+import { clusterAccess } from './workers-cluster.ts';
 
 /** Runs a command line (without the program's name) and returns its exit status; never rejects. */
 export async function main(argv: readonly string[]): Promise<number> {
@@ -44,6 +45,8 @@ export async function main(argv: readonly string[]): Promise<number> {
     store = named.opts<{ store?: string }>().store ?? store;
     command = named;
     refuseUnusedCluster(program, named);
+    if (program.getOptionValue('privileged') === true)
+      process.env[(await import('#harness/environments')).consentVariable] = 'yes';
     const name = commandName(named);
     const guard = guardOf(name, named.opts());
     if (guard !== null) guards.use(guard);
@@ -58,14 +61,15 @@ export async function main(argv: readonly string[]): Promise<number> {
     })();
     await parsed.catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
-      const { engineOrThrow, OutsideOfCluster } = await import('#harness/environments');
+      const { OutsideOfCluster } = await import('#harness/environments');
       if (error instanceof OutsideOfCluster) {
         const { inCluster } = await import('./in-cluster.ts');
-        status = await inCluster(argv, { place: program.opts(), system: error.system, store, command });
+        status = await inCluster(argv, { place: clusterAccess(program), system: error.system, store, command });
         return;
       }
-      say(`${error.fact}, so the command starts again in a container`);
-      status = await (await import('./in-controller.ts')).inController(await engineOrThrow(), argv);
+      // The command in the container has its own guard. A question or a download must not count against the time limit.
+      guards.dispose();
+      status = await (await import('./in-controller.ts')).moveIntoContainer(error, argv);
     });
     const lost = CommandGuard.current?.lostFolder() ?? null;
     // A violation stays one, although its files are gone.
@@ -130,7 +134,7 @@ function endOnStoreError(storeOf: () => string): Disposable {
 /** @throws UsageError if a command would ignore the options of Kubernetes, and load this machine */
 function refuseUnusedCluster(program: Command, named: Command): void {
   const { environment = '', on } = named.opts<{ environment?: string; on?: string }>();
-  const given = program.options.find((option) => program.getOptionValueSource(option.attributeName()) === 'cli');
+  const given = program.options.find((option) => option.attributeName() in clusterAccess(program));
   if (given === undefined || on !== undefined || traitsOf(environment).isRemote === true) return;
   // These may find the environment in a stored run.
   if (['doctor', 'replay', 'shrink'].includes(named.name())) return;
@@ -155,13 +159,14 @@ export function commandLine(end: (status: number) => void): Command {
     .description('Fault-injection tests for distributed systems: real nodes, real faults, a verdict with evidence.')
     .version(packageVersion(), '--version', 'print the version')
     .option('--help-all', 'like --help, but with all commands and options')
+    .option('--privileged', 'if this machine cannot simulate, use a privileged Docker container without asking')
     .configureOutput({
       writeOut: (text) => process.stdout.write(withShippedFiles(text)),
       writeErr: () => undefined, // errors are printed once, by `main`
     })
     .exitOverride();
   withHelp(program, {
-    rare: ['--help-all', ...clusterOptionHelps.map(([flag]) => flag.replace(/ .*/, ''))],
+    rare: ['--help-all', '--privileged', ...clusterOptionHelps.map(([flag]) => flag.replace(/ .*/, ''))],
     notes: ['Every command has --help. Start with "systems new", and then "hunt".'],
     statuses: exitStatuses,
     example: ['systems new my-kv'],
@@ -206,7 +211,7 @@ export function commandLine(end: (status: number) => void): Command {
     example: ['doctor'],
   })
     .description('show which environments work here, and how to enable the others')
-    .action(async () => end(await (await import('./doctor.ts')).doctorCommand(program.opts())));
+    .action(async () => end(await (await import('./doctor.ts')).doctorCommand(clusterAccess(program))));
   withHelp(program.command('clean'), { example: ['clean'] })
     .description('remove the processes, containers and networks of killed runs')
     .option('--store <dir>', storeHelp, storeDefault)

@@ -1,9 +1,10 @@
 import { type Command, CommanderError } from 'commander';
 import { type HuntOptions, planHunt } from '#cluster-node/system';
-import { errorLine, UsageError } from '#foundation';
+import { errorLine, NoRoute, UsageError } from '#foundation';
+import { CannotSimulate, missingSupervision, whyNoSimulatingContainer } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { type Suite, type SuiteTest } from '#harness/nightly';
-import { type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
+import { asksForVirtualTime, type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
 import { huntTrials, type Trial } from '#harness/remote';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
 import { commandWords } from '#harness/subcommand';
@@ -49,6 +50,7 @@ async function objectionTo(command: string, check: (parsed: Command) => Promise<
     await program.parseAsync([...commandWords(command)], { from: 'user' });
     return null;
   } catch (error) {
+    if (error instanceof NoRoute) throw error; // the whole night starts again in a container
     if (error instanceof CommanderError) return error.exitCode === 0 ? 'it only prints a text.' : usageLine(error);
     // Other errors, such as a Docker engine that does not answer, fail only their own test.
     return errorStatus(error) === exitStatus.usage ? errorLine(error) : null;
@@ -60,7 +62,13 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
   const [argument] = command.args;
   if (command.name() === 'hunt') {
     if (!isSystemHunt(command, argument)) planHunt(argument, { ...command.opts<HuntOptions>(), seed: '1' });
-    else if (runsHere) await planSystemHunt({ ...command.opts<SystemHuntOptions>(), seed: '1' });
+    else if (runsHere) {
+      const options = command.opts<SystemHuntOptions>();
+      await planSystemHunt({ ...options, seed: '1' });
+      // A night that cannot move into a container still runs its other tests.
+      const missing = asksForVirtualTime(options) ? missingSupervision() : null;
+      if (missing !== null && (await whyNoSimulatingContainer()) === null) throw new CannotSimulate(missing);
+    }
     return;
   }
   const options = command.opts<RunCommandOptions>();

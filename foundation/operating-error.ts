@@ -30,12 +30,12 @@ export class NodeLost extends OperatingError {
 export class VersionUnavailable extends UsageError {}
 
 /**
- * This machine has no route to containers. It is no `OperatingError`, so that it ends the whole command and not one run. The command
+ * This machine has no route to containers, or lacks something else that a container has. It is no `OperatingError`, so that it ends the whole command and not one run. The command
  * then starts again in a container.
  */
 export class NoRoute extends Error {
   override readonly name = 'NoRoute';
-  readonly code = 'CONTAINERS_NOT_REACHABLE';
+  readonly code: string = 'CONTAINERS_NOT_REACHABLE';
   /** The message without the remedy. */
   readonly fact: string;
 

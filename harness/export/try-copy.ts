@@ -1,6 +1,7 @@
 import { copyFileSync, existsSync, lstatSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { architectureText, errorLine, OperatingError, UsageError } from '#foundation';
+import { CannotSimulate, consent } from '../environments/index.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
 import { changedPrograms, runDifference } from '../run/run-difference.ts';
@@ -38,6 +39,8 @@ export async function tryCopy(
         return `${[`it differs at ${difference.place}`, ...changedPrograms(run.files, again).slice(0, 3)].join('; ')}.`;
       });
     } catch (error) {
+      // An archive is useful without this trial, so only a user who has permitted a container gets one.
+      if (error instanceof CannotSimulate && consent() !== true) return errorLine(error);
       if (error instanceof UsageError || error instanceof OperatingError) return errorLine(error);
       throw error;
     }

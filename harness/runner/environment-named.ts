@@ -1,6 +1,7 @@
 import { OperatingError, UsageError } from '#foundation';
 import type { Capabilities, Environment, SystemProfile } from '#interfaces';
 import { plannedWords } from '#nemesis';
+import { CannotSimulate, whyNoSimulatingContainer } from '../environments/docker/controller/cannot-simulate.ts';
 import { DockerEnvironment, findEngine, isEngine } from '../environments/docker/index.ts';
 import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
 import { ProcessEnvironment } from '../environments/process/index.ts';
@@ -38,7 +39,7 @@ export async function environmentFor(system: TestedSystem): ReturnType<typeof de
 
 /**
  * The environment with this name. `faults`: the faults that it must support, as `kind` or `kind:variant`.
- * @throws UsageError when it cannot run here, or cannot inject one of them
+ * @throws UsageError when it cannot run here, or cannot inject one of them; CannotSimulate
  */
 export async function environmentNamed(
   name: string,
@@ -49,7 +50,14 @@ export async function environmentNamed(
     ? await simulation?.()
     : environments.find((candidate) => candidate.name === name);
   if (environment === undefined) throw new UsageError(`this version has no environment "${name}".`);
-  refuseMissingFaults(name, await environment.capabilities({ hidesClocks }), faults);
+  const capabilities = await environment.capabilities({ hidesClocks });
+  if (!capabilities.available && traitsOf(name).isVirtual) {
+    const refusal = new CannotSimulate(capabilities.remedies.join(' '));
+    const obstacle = await whyNoSimulatingContainer();
+    if (obstacle === null) throw refusal;
+    throw new UsageError(`${refusal.fact}. The command cannot move into a container, because ${obstacle}.`);
+  }
+  refuseMissingFaults(name, capabilities, faults);
   return environment;
 }
 

@@ -6,6 +6,7 @@ import type { RunRequest } from '../plan/run-options.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import { environmentFor, environmentNamed, faultsOfPlan } from './environment-named.ts';
 import { type CleanUpOptions, removeAllLeftOvers } from './remove-all-left-overs.ts';
+import { isSupervised } from './supervise-run.ts';
 
 /** The options of `run`, with those of the system. `testCount`: the number of runs, with consecutive seeds (default: 1). */
 export type TestRequest = RunRequest & Readonly<{ preset?: string | undefined; testCount?: string }>;
@@ -42,6 +43,8 @@ export async function prepareTests(
     await environment.reach?.(opened, new AbortController().signal); // before anything is printed, because the command starts again
     return tests;
   }
+  // Before anything is printed, because the command may start again in a container.
+  if (first !== undefined && isSupervised(first)) await environmentNamed(first.plan.environment, [], first.profile);
   await removeAllLeftOvers({ store, environment: request.environment, say });
   if (request.environment !== undefined) return tests;
   const { name, reason } = await environmentFor(system);

@@ -25,6 +25,7 @@ import {
 } from '../environments/simulated/index.ts';
 import type { Service } from '../environments/simulated/service.ts';
 import type { UnpackedVersion } from '../environments/simulated/unpacked-version.ts';
+import { virtualMachineVariable } from '../injectors/controller-variable.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -155,7 +156,7 @@ export async function superviseRun(
       plan.nodes,
     );
     if (!isUsage) throw new OperatingError('CONTROLLER_FAILED', explained);
-    refusal = new UsageError(explained);
+    refusal = new UsageError(system.process === undefined ? explained : withLinuxAdvice(explained));
   }
   // A violation may be the cause of a refused start. Then the run needs its record, so that it can be replayed.
   if (refusal !== null && readObservations(files)?.isRefused !== true) throw refusal;
@@ -200,6 +201,12 @@ function variablesOf(
 
 function withRealPaths(sentence: string, folders: UserFolders): string {
   return sentence.replaceAll(/\/run\/ballotproof\/[\w/]*\w/g, (path) => outsidePath(path, folders));
+}
+
+/** In the virtual machine of a Mac, a program may be missing or be built for macOS. A shell then ends with 127 or 126. */
+function withLinuxAdvice(sentence: string): string {
+  if (process.env[virtualMachineVariable] === undefined || !/\bstatus 12[67]\b/.test(sentence)) return sentence;
+  return `${sentence.replace(/\.?$/, '.')} The simulator runs in a Linux container, which has Node and Python 3, but cannot run the programs of your machine. Give the definition an "image" or a "dockerfile", or name a build for Linux on ${process.arch}.`;
 }
 
 /** Two names may stand for one version. `hashes`: of the files that have run, by path. */

@@ -1,8 +1,18 @@
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { controllerVariable } from '../../injectors/controller-variable.ts';
 
 const own = ['--mount', '--pid', '--net', '--uts', '--ipc', '--fork', '--kill-child', '--mount-proc'];
-/** Root needs no namespace of users, and would lose its access to the files of others in one. */
-const choices = [...(process.getuid?.() === 0 ? [own] : []), ['--user', '--map-root-user', ...own]];
+const ofUser = ['--user', '--map-root-user', ...own];
+const isMoved = process.env[controllerVariable] !== undefined;
+/**
+ * Root needs no namespace of users, and would lose its access to the files of others in one. A command that has moved into a container
+ * has the capabilities to do without one, if the kernel permits none.
+ */
+const choices = process.getuid?.() === 0 ? [own, ofUser] : [ofUser, ...(isMoved ? [own] : [])];
+
+/** A command may have moved because the user's PATH has no `unshare` that works. */
+export const unshare: string = isMoved && existsSync('/usr/bin/unshare') ? '/usr/bin/unshare' : 'unshare';
 
 type Found = Readonly<{ options: readonly string[] }> | Readonly<{ missing: string }>;
 
@@ -18,7 +28,7 @@ function find(): Found {
   let complaint = '';
   for (const options of choices) {
     const probe = ['/bin/sh', '-c', 'echo 99 >/proc/sys/kernel/ns_last_pid'];
-    const { status, stderr, error } = spawnSync('unshare', [...options, ...probe], {
+    const { status, stderr, error } = spawnSync(unshare, [...options, ...probe], {
       encoding: 'utf8',
       timeout: 20_000,
     });

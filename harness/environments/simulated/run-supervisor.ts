@@ -13,7 +13,7 @@ import {
   supervisorProgram,
 } from '#simulator';
 import type { CoverageOption } from '../../plan/tested-system.ts';
-import { namespaces } from './namespaces.ts';
+import { namespaces, unshare } from './namespaces.ts';
 
 export type SupervisorWatch = Readonly<{
   /** Gets what the controller tells. */
@@ -38,7 +38,7 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
   invariant('options' in found, 'the environment has checked the namespaces');
   const program = [process.execPath, ...smallHeap, fileURLToPath(supervisorProgram)];
   // Detached, so that Ctrl-C in the terminal reaches only the command.
-  const child = spawn('unshare', [...found.options, ...program], { detached: true, stdio: 'pipe' });
+  const child = spawn(unshare, [...found.options, ...program], { detached: true, stdio: 'pipe' });
   const closed = once(child, 'close');
   await using _reaper = reaperOf(child.pid);
   child.stdin.on('error', () => undefined); // it has ended, and its status says why

@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type Docker from 'dockerode';
 import { OperatingError, packageRoot } from '#foundation';
+import { virtualMachineVariable } from '../../../injectors/controller-variable.ts';
+import { cachePath } from '../../user-cache.ts';
 import { buildImage, imageId } from '../build-image.ts';
 import type { Engine } from '../engine.ts';
 import { ensureNodeImage, installedInImage } from '../node-image.ts';
@@ -26,9 +28,9 @@ export type ControllerContext = Readonly<{
 }>;
 
 /** The Debian packages that replace the user's programs in a virtual machine. */
-const tools = ['docker.io', 'docker-compose', 'git', 'python3'];
+const tools = ['binutils', 'docker.io', 'docker-compose', 'git', 'python3'];
 /** The engine provides these itself, or no program needs them. */
-const notMounted = ['/boot', '/dev', '/lost+found', '/proc', '/run', '/sys'];
+const notMounted = ['/boot', '/dev', '/lost+found', '/node_modules', '/proc', '/run', '/sys'];
 
 /** The path of the engine's socket in the container. */
 export const socketInController = '/run/docker.sock';
@@ -48,9 +50,19 @@ export function virtualHostname(): string {
  * An engine on this machine gives the controller all files of the machine, and so the user's own Node, Compose and client programs. In
  * a virtual machine those would not run, and an image provides them. @throws OperatingError IMAGE_NOT_BUILT
  */
-export async function controllerPlace(engine: Engine, announce: (line: string) => void): Promise<ControllerContext> {
-  const image = await ensureNodeImage(engine);
-  const needed = [process.cwd(), resolve(fileURLToPath(packageRoot)), homedir(), tmpdir()].filter(existsSync);
+export async function controllerPlace(
+  engine: Engine,
+  announce: (line: string) => void,
+  signal: AbortSignal,
+): Promise<ControllerContext> {
+  const image = await ensureNodeImage(
+    engine,
+    () => announce('building the node image (needed once for these sources) ...'),
+    signal,
+  );
+  const needed = [process.cwd(), resolve(fileURLToPath(packageRoot)), homedir(), tmpdir(), cachePath('')].filter(
+    existsSync,
+  );
   if (!engine.isInVirtualMachine) {
     const top = readdirSync('/', { withFileTypes: true }).filter((entry) => entry.isDirectory());
     return {
@@ -64,13 +76,14 @@ export async function controllerPlace(engine: Engine, announce: (line: string) =
     };
   }
   return {
-    image: await imageWithTools(engine.docker, image, announce),
+    image: await imageWithTools(engine.docker, image, announce, signal),
     node: installedInImage.node,
     hostname: virtualHostname(),
     folders: outermost(['/tmp', ...needed.flatMap((path) => [resolve(path), realpathSync(path)])]),
     socket: '/var/run/docker.sock',
     devices: [tunDevice],
     variables: {
+      [virtualMachineVariable]: '1',
       PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
       // The user's configuration names plugins and credential helpers for another operating system.
       DOCKER_CONFIG: join(tmpdir(), 'ballotproof-docker'),
@@ -90,13 +103,18 @@ function socketOf({ modem }: Docker): string | undefined {
   return 'socketPath' in modem && typeof modem.socketPath === 'string' ? modem.socketPath : undefined;
 }
 
-async function imageWithTools(docker: Docker, nodeImage: string, announce: (line: string) => void): Promise<string> {
+async function imageWithTools(
+  docker: Docker,
+  nodeImage: string,
+  announce: (line: string) => void,
+  signal: AbortSignal,
+): Promise<string> {
   const tag = nodeImage.replace(/^[^:]+/, 'ballotproof-controller');
   if ((await imageId(docker, tag)) !== null) return tag;
   announce('building the image of the controller (needed once for these sources) ...');
   const install = `apt-get update && apt-get install -y --no-install-recommends ${tools.join(' ')}`;
   const content = Buffer.from(`FROM ${nodeImage}\nUSER 0:0\nRUN ${install} && rm -rf /var/lib/apt/lists/*\n`);
-  const failure = await buildImage(docker, [{ name: 'Dockerfile', content }], { t: tag });
+  const failure = await buildImage(docker, [{ name: 'Dockerfile', content }], { t: tag, abortSignal: signal });
   if (failure === null) return tag;
   const cause = `${failure.error} (${failure.output.join(' | ')})`;
   throw new OperatingError('IMAGE_NOT_BUILT', `the image of the controller could not be built: ${cause}.`);

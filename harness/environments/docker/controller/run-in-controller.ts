@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { constants } from 'node:os';
 import { PassThrough } from 'node:stream';
 import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
@@ -10,25 +11,42 @@ import { labelsOf } from '../labels.ts';
 import { nodeUser } from '../node-user.ts';
 import { removeContainer } from '../remove-cluster.ts';
 import { type ControllerContext, controllerPlace, socketInController } from './controller-place.ts';
+import { simulatingContainer } from './simulating-container.ts';
 
-export type ControllerRequest = RemoteCommand & Readonly<{ announce(line: string): void }>;
+/** `simulates`: the container is privileged. Only the user may decide that. */
+export type ControllerRequest = RemoteCommand & Readonly<{ announce: (line: string) => void; simulates?: boolean }>;
 
 /**
- * Runs a command of Ballotproof in a container, where it can join the network of each run, and returns its exit status.
- * @throws OperatingError CONTROLLER_FAILED, IMAGE_NOT_BUILT
+ * Runs a command of Ballotproof in a container, where it can join the network of each run or simulate, and returns its exit status.
+ * @throws OperatingError CONTROLLER_FAILED, IMAGE_NOT_BUILT, UsageError
  */
 export async function runInController(engine: Engine, request: ControllerRequest): Promise<number> {
   const { docker } = engine;
-  const place = await controllerPlace(engine, request.announce);
+  const { announce, simulates = false } = request;
+  const signal = AbortSignal.any([...request.interrupts]);
   const name = `ballotproof-controller-${randomBytes(6).toString('hex')}`;
-  const container = await docker.createContainer(containerOptions(engine, name, place));
+  let place: ControllerContext;
+  let options: Docker.ContainerCreateOptions;
+  try {
+    place = await controllerPlace(engine, announce, signal);
+    options = containerOptions(engine, name, place);
+    if (simulates) options = await simulatingContainer(engine, options, { announce, signal });
+  } catch (error) {
+    if (signal.aborted) return 128 + constants.signals.SIGINT;
+    throw error;
+  }
+  const container = await docker.createContainer(options);
   try {
     const stream = await agentStream(container);
     const output = new PassThrough();
     const errors = new PassThrough();
     docker.modem.demuxStream(stream, output, errors);
     for (const event of ['end', 'close', 'error']) stream.on(event, () => output.end());
-    await container.start();
+    await container.start().catch((cause: unknown) => {
+      throw new OperatingError('CONTROLLER_FAILED', 'the engine could not start the container of the controller.', {
+        cause,
+      });
+    });
     const engineHere = { DOCKER_HOST: `unix://${socketInController}`, DOCKER_CONTEXT: '' };
     const env = { ...process.env, ...place.variables, ...engineHere, [controllerVariable]: name };
     const status = await followCommand({ input: stream, output }, request, env);
@@ -52,7 +70,7 @@ function containerOptions(engine: Engine, name: string, place: ControllerContext
     // In a virtual machine, only root may be sure to open the socket.
     User: engine.isInVirtualMachine ? '0:0' : `${id}:${group}`,
     WorkingDir: process.cwd(),
-    Entrypoint: [place.node, '-e', commandStarter],
+    Entrypoint: [place.node, '-e', `process.umask(${process.umask()});${commandStarter}`],
     OpenStdin: true,
     StdinOnce: true,
     AttachStdin: true,
