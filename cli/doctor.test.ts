@@ -40,7 +40,9 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   const supervisor = missingSupervision() === null ? 'supervisor ok ran a test process' : 'supervisor absent';
   expect(lines).toContainEqual(expect.stringContaining(supervisor));
   const simulated =
-    missingSupervision() === null ? /^environment sim ok faults: .*power.*disk/ : /^environment sim absent/;
+    missingSupervision() === null
+      ? /^environment sim ok faults: .*power.*disk/
+      : /^environment sim .* move into a privileged container/;
   expect(lines).toContainEqual(expect.stringMatching(simulated));
   expect(lines).toContainEqual(expect.stringMatching(/^environment sim, built-in node ok .* No power: /));
   expect(lines.join('\n')).not.toMatch(/(,|No) own\b/);

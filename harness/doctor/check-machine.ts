@@ -8,6 +8,7 @@ import { namedFaults } from '#nemesis';
 import { exitText } from '../environments/exit.ts';
 import {
   composeRemedy,
+  consent,
   type Engine,
   existingNodeImage,
   findCompose,
@@ -17,6 +18,7 @@ import {
   missingTunnels,
   reachContainers,
   SupervisedEnvironment,
+  whyNoSimulatingContainer,
   workingPacketFilter,
 } from '../environments/index.ts';
 import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
@@ -39,7 +41,7 @@ export async function checkMachine(builtInSimulation: Environment): Promise<read
   const ofEngine = await checkEngine();
   return [
     { what: 'node', state: 'ok', detail: process.version },
-    checkProc(),
+    checkProc(ofEngine[0]?.state === 'ok'),
     ...ofEngine,
     checkRelay(),
     await checkTracer(),
@@ -52,7 +54,9 @@ export async function checkMachine(builtInSimulation: Environment): Promise<read
   ];
 }
 
-function checkProc(): Requirement {
+function checkProc(hasEngine: boolean): Requirement {
+  if (!hasProc() && hasEngine)
+    return { what: '/proc', state: 'absent', detail: 'only needed by --environment process' };
   const detail = 'processes of killed runs can be recognised';
   return hasProc()
     ? { what: '/proc', state: 'ok', detail }
@@ -122,7 +126,8 @@ async function checkEnvironments(
     ].map(async (environment): Promise<Requirement> => {
       const { available, remedies, faults, missing } = await environment.capabilities();
       const what = `environment ${environment.name}${environment === builtInSimulation ? ', built-in node' : ''}`;
-      const { hasContainers } = traitsOf(environment.name);
+      const { hasContainers, isVirtual } = traitsOf(environment.name);
+      if (!available && isVirtual && (await whyNoSimulatingContainer()) === null) return { what, ...movedSimulation() };
       if (available && hasContainers && lacking !== undefined) {
         const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
         return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
@@ -136,6 +141,19 @@ async function checkEnvironments(
         : { what, state: 'absent', detail: remedies.join(' ') };
     }),
   );
+}
+
+/** Only a run may start a privileged container, so it is not tried. */
+function movedSimulation(): Omit<Requirement, 'what'> {
+  const moves =
+    'this machine cannot simulate (see "supervisor" above), so simulations move into a privileged container';
+  const isGiven = consent();
+  if (isGiven === false)
+    return { state: 'absent', detail: `${moves} only with --privileged, because you have said no` };
+  return {
+    state: 'untried',
+    detail: isGiven === true ? moves : `${moves}; Ballotproof asks first, or takes --privileged`,
+  };
 }
 
 /** A kind of fault as users know it. Custom faults and actions have no common word in `--nemesis`. */
