@@ -12,7 +12,7 @@ const answerTimeoutMs = 300_000;
 
 /** Returns only if the user permits a privileged container. It asks on a terminal, and remembers the answer. @throws UsageError */
 export async function askConsent(
-  { fact, lack }: CannotSimulate,
+  { lack }: CannotSimulate,
   terminal: Terminal = { input: process.stdin, output: process.stderr },
 ): Promise<void> {
   const known = consent();
@@ -28,7 +28,9 @@ export async function askConsent(
   if (answer === true) return;
   const source = process.env[consentVariable] ? consentVariable : consentFile();
   const refusal = answer === false ? ` (${source} says no)` : '';
-  throw new UsageError(`${fact}. To simulate in a privileged Docker container, add --privileged${refusal}.`);
+  throw new UsageError(
+    `environment "sim" cannot be used here: ${lack}. See "ballotproof doctor", or simulate in a privileged Docker container: add --privileged${refusal}.`,
+  );
 }
 
 /** Null: the user gave no answer, or pressed Ctrl-C. */

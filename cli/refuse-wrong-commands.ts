@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { type HuntOptions, planHunt } from '#cluster-node/system';
 import { errorLine, NoRoute, UsageError } from '#foundation';
-import { CannotSimulate, missingSupervision, whyNoSimulatingContainer } from '#harness/environments';
+import { moveEarlyToSimulate } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { type Suite, type SuiteTest } from '#harness/nightly';
 import { asksForVirtualTime, type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
@@ -66,8 +66,7 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
       const options = command.opts<SystemHuntOptions>();
       await planSystemHunt({ ...options, seed: '1' });
       // A night that cannot move into a container still runs its other tests.
-      const missing = asksForVirtualTime(options) ? missingSupervision() : null;
-      if (missing !== null && (await whyNoSimulatingContainer()) === null) throw new CannotSimulate(missing);
+      if (asksForVirtualTime(options)) await moveEarlyToSimulate();
     }
     return;
   }

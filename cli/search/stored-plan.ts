@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { findRun } from '#cluster-node/system';
 import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
+import { moveEarlyToSimulate } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { otherArchitecture, refuseOtherArchitecture, writeJson } from '#harness/run';
 import {
@@ -57,6 +58,7 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
   const other = (['tries', 'messages'] as const).find((name) => name in options);
   if (stopping !== null && other !== undefined) throw new UsageError(`${stopping} and --${other} cannot be combined.`);
   if (messages === true && 'tries' in options) throw new UsageError('--messages and --tries cannot be combined.');
+  if (run.isSupervised) await moveEarlyToSimulate();
   if (stopping !== null || messages === true) refuseOtherArchitecture(run.files, stopping ?? '--messages');
   if (
     (messages === true || core !== undefined) &&
@@ -115,6 +117,7 @@ export async function shrinkPlanCommand(
   refuseWithoutFolder('--out', out);
   const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
   const place = placeOf(options);
+  if (run.isSupervised) await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest run so far is the result', isQuiet: true });
   const result = await shrinkPlan(run, { ...place, runner, timeLimitMs, workers });
   printResult(options, result, () => shrunkPlanText(result, run.isSupervised));

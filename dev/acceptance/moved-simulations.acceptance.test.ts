@@ -103,6 +103,8 @@ test('a seed gives the same run in the container as outside, and its failure rep
   );
   expect(traces[0]).toBe(traces[1]);
 
+  for (const command of ['replay', 'shrink'])
+    expect((await start(`${command} outside/latest`)).stderr).toMatch(/^.*add --privileged\.$/);
   const there = await start('replay outside/latest', { env: { BALLOTPROOF_PRIVILEGED: 'yes' } });
   expect([there.exitCode, there.stderr]).toEqual([1, expect.stringContaining(moves)]);
   expect(there.stdout).toMatch(/^INVALID: the same run/);

@@ -9,7 +9,7 @@
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, assertionRecords, withAssertionVariables } from './assertion-files.ts';
 export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';
-export { CannotSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
+export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentFile, consentVariable, rememberConsent } from './docker/controller/consent.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';
 export { runInController } from './docker/controller/run-in-controller.ts';

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { wholeNumber } from '#foundation';
+import { moveEarlyToSimulate } from '../environments/docker/controller/cannot-simulate.ts';
 import { traitsOf, usualEnvironment } from '../plan/environment-traits.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunRequest } from '../plan/run-options.ts';
@@ -43,8 +44,7 @@ export async function prepareTests(
     await environment.reach?.(opened, new AbortController().signal); // before anything is printed, because the command starts again
     return tests;
   }
-  // Before anything is printed, because the command may start again in a container.
-  if (first !== undefined && isSupervised(first)) await environmentNamed(first.plan.environment, [], first.profile);
+  if (first !== undefined && isSupervised(first)) await moveEarlyToSimulate();
   await removeAllLeftOvers({ store, environment: request.environment, say });
   if (request.environment !== undefined) return tests;
   const { name, reason } = await environmentFor(system);

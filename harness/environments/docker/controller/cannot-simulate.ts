@@ -1,6 +1,7 @@
 import { NoRoute } from '#foundation';
 import { missingForTracer } from '#simulator/tracer/availability';
 import { controllerVariable } from '../../../injectors/controller-variable.ts';
+import { missingSupervision } from '../../simulated/index.ts';
 import { findEngine, isEngine } from '../engine.ts';
 import { whyNoController } from './controller-place.ts';
 
@@ -19,6 +20,12 @@ export class CannotSimulate extends NoRoute {
     );
     this.lack = missing.replace(/[.;](?: (?![^(]*\)).*)?$/, '');
   }
+}
+
+/** For a command that will simulate a definition, before it prints anything. Without an engine it does nothing. @throws CannotSimulate */
+export async function moveEarlyToSimulate(): Promise<void> {
+  const missing = missingSupervision();
+  if (missing !== null && (await whyNoSimulatingContainer()) === null) throw new CannotSimulate(missing);
 }
 
 /** Why simulations cannot move into a container; null if they can. */
