@@ -58,7 +58,7 @@ export const policy = {
     /** If the start of a node costs more than this, as on a JVM, the episodes that restart several nodes become rarer in proportion. */
     cheapNodeStart: 4000,
     /** Early runs are short, so that each kind of fault comes soon. Later a run may cost a share of all before it, so that its start weighs less. */
-    ofRun: { timesItsStart: [2.5, 10], share: 0.3 },
+    ofRun: { timesItsStart: [4, 10], share: 0.5 },
     /** The first run is short, because its interval is only a guess. Others have room for a few episodes, however dear the system is. */
     length: { first: 2, unmeasured: 24, limits: [10, 240] },
   },

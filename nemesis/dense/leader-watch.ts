@@ -16,6 +16,8 @@ const restIntervals = 1 / 4;
 const trusted = { ms: 10, withLeaderLogIntervals: 8 } as const;
 /** The answer of a rival may come this much later than that of the leader. */
 const rivalMs = 5;
+/** Once a line is known to announce a leader, most changes are seen by it. So a refresh spares the rivals that have answered within this time. */
+const rivalIntervals = 1;
 const refreshIntervals = 1 / 10;
 /** A node may write its line before its status shows the new role. */
 const lineLagIntervals = 1 / 50;
@@ -76,9 +78,9 @@ export class LeaderWatch {
     if (leader === null || this.#isTrusted) return;
     const over = new AbortController();
     const rest = (ms: number): Promise<void> => cluster.clock.sleep(ms, over.signal).catch(() => undefined);
-    const rivals = this.#hasLeaderLog
-      ? []
-      : cluster.nodes.filter((node) => node !== leader).map((node) => this.#ask(node));
+    const mayLead = (node: string): boolean =>
+      node !== leader && !this.#hasLeaderLog && this.#restedFor(node, this.#signs.isKnown ? rivalIntervals : 0);
+    const rivals = cluster.nodes.filter(mayLead).map((node) => this.#ask(node));
     const all = [this.#ask(leader), ...rivals];
     const claim = new Promise<void>((resolve) => {
       for (const answer of all) void answer.then((leads) => leads && resolve());
@@ -90,7 +92,7 @@ export class LeaderWatch {
   }
 
   take(event: NodeEvent): void {
-    const { cluster, intervalMs } = this.#parts;
+    const { cluster } = this.#parts;
     const { kind, node } = event;
     if (kind === 'exit' && node === this.leader) this.#exitedNs = cluster.clock.nowNs();
     if (kind === 'exit') this.#drop(node);
@@ -100,11 +102,16 @@ export class LeaderWatch {
     const isExpected = this.#isChangeDue || this.leader === null;
     if (words !== null && words !== '' && this.#signs.isWorthAsking(words, isExpected))
       return void this.#askAnew(node, [words]);
-    const isRested = cluster.clock.nowNs() - (this.#askedNs.get(node) ?? 0) >= intervalMs * restIntervals * 1e6;
+    const isRested = this.#restedFor(node, restIntervals);
     const claim = this.#claims.get(node);
     // Unless a replaced leader names its terms, its next one would look like the old one, so we have to see it step down.
     const mayHaveChanged = claim === undefined ? words === null : claim === noTerm;
     if (mayHaveChanged && (isRested || (isExpected && claim === undefined))) void this.#askAnew(node);
+  }
+
+  #restedFor(node: string, intervals: number): boolean {
+    const { cluster, intervalMs } = this.#parts;
+    return cluster.clock.nowNs() - (this.#askedNs.get(node) ?? 0) >= intervalMs * intervals * 1e6;
   }
 
   get #isTrusted(): boolean {
