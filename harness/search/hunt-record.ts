@@ -1,6 +1,6 @@
 import { fingerprintInSystem } from '../subcommand/fingerprint.ts';
 import { type Finding, Findings, fingerprintsOf } from './findings.ts';
-import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
+import { type HuntedPlan, type HuntedSystem, huntedSystem, type Untried } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import type { HuntedCases } from './merged-runs.ts';
 import { RuleYields } from './rule-yields.ts';
@@ -8,7 +8,6 @@ import { RunsByKind } from './runs-by-kind.ts';
 import { failureKey, type SideFailure, SideFailures } from './side-failures.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 import { type OfferedFaults, Unproved } from './unproved.ts';
-import { type FinishedRun, type Untried, untried } from './untried.ts';
 
 type Offer = OfferedFaults &
   Readonly<{
@@ -28,7 +27,7 @@ export class HuntRecord {
   readonly #known: readonly string[];
   readonly #name: string;
   readonly #offer: Offer;
-  readonly #finished: FinishedRun[] = [];
+  readonly #done = { runs: 0, faults: new Set<string>(), workloads: new Set<string>() };
   readonly #unknown = new RunsByKind('unknown', unknownKindsMax);
   readonly #aside = new SideFailures();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
@@ -51,7 +50,10 @@ export class HuntRecord {
   }
 
   get untried(): Untried {
-    return untried({ faults: this.#offer.kinds, workloads: this.#offer.combinations.workloads }, this.#finished);
+    return {
+      faults: this.#offer.kinds.filter((name) => !this.#done.faults.has(name)),
+      workloads: this.#offer.combinations.workloads.filter((name) => !this.#done.workloads.has(name)),
+    };
   }
 
   /** The faults that no run has injected, and those of the definition that have not taken effect, because the hunt is not `valid` without them. */
@@ -93,7 +95,9 @@ export class HuntRecord {
     this.#unknown.add(ended);
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
     // A dense run injects only some of the faults that it is allowed.
-    this.#finished.push({ faults: injected ?? one.faults.map(({ name }) => name), workload: one.workload });
+    for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
+    if (ended.isTooShort !== true) this.#done.workloads.add(one.workload);
+    this.#done.runs += 1;
     this.#unproved.add(ended);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
@@ -119,10 +123,10 @@ export class HuntRecord {
       unproved: this.#unproved.missingProofs,
       idleFaults: this.#unproved.idle,
       missedFaults:
-        this.#finished.length === runsMax
+        this.#done.runs === runsMax
           ? this.untried.faults.filter((name) => this.#unproved.declared.includes(name))
           : this.untried.faults,
-      hasAllRuns: this.#finished.length === runsMax,
+      hasAllRuns: this.#done.runs === runsMax,
       repeats: this.#offer.isSimulated ? { ...this.#repeats, name: this.#name } : null,
       ...ending,
     });

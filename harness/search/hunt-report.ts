@@ -18,7 +18,9 @@ import type { Attempt } from './search.ts';
 import type { SideFailure } from './side-failures.ts';
 import type { Tried } from './tried.ts';
 import type { MissingProof } from './unproved.ts';
-import type { Untried } from './untried.ts';
+
+/** The kinds of faults and the workloads that a hunt could draw, and that no finished run had. Each has its name in `--nemesis` or `--workload`. */
+export type Untried = Readonly<{ faults: readonly string[]; workloads: readonly string[] }>;
 
 export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
 
