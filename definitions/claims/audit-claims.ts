@@ -156,7 +156,7 @@ function countsText({ promises, votes, choices, decided, decidingRounds }: Claim
 }
 
 function pickEvidence(picks: ContestedPicks): readonly string[] {
-  return picks.ofRounds + picks.splitVotes === 0 ? [] : [`New leaders made ${contestedText(picks)}.`];
+  return picks.ofRounds + picks.splitVotes === 0 ? [] : [`The votes show ${contestedText(picks)}.`];
 }
 
 function notJudged(
