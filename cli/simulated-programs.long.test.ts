@@ -78,7 +78,7 @@ function expectCause({ status, stdout, stderr }: Ended, sentence: string): void 
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   const outside = 'got ECONNREFUSED for 127.0.0.1:PORT, which is outside the simulated cluster';
-  const unsupported = 'uses the system call modify_ldt, which is not simulated';
+  const unsupported = 'uses the system call vhangup, which is not simulated';
 
   test.each([
     ['spin', 'thread', 'spins: its thread \\d+ \\(python\\S*, in \\S+ of \\S+\\) .* without a system call'],

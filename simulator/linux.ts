@@ -2,7 +2,7 @@
 import { constants } from 'node:os';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { ERRNO, SYS } from '#simulator/tracer/constants';
-import { pollfd } from '#simulator/tracer/structures';
+import { pollfd, timespec } from '#simulator/tracer/structures';
 
 export const SIGNAL: typeof constants.signals = { ...constants.signals };
 
@@ -14,6 +14,7 @@ export const SECOND = 1_000_000_000;
 export type Watched = Readonly<{ descriptor: number; events: number }>;
 
 let polled = new NativeBuffer(1024);
+const noTime = new NativeBuffer(timespec.sizeof);
 
 /** Polls without waiting. Returns how many are ready; until the next call, `isPolledReady` says which. */
 export function pollNow(watched: readonly Watched[]): number {
@@ -26,7 +27,7 @@ export function pollNow(watched: readonly Watched[]): number {
     at += pollfd.sizeof;
   }
   for (;;) {
-    const ready = syscall(SYS.poll, polled.address, watched.length, 0);
+    const ready = syscall(SYS.ppoll, polled.address, watched.length, noTime.address);
     if (ready !== -ERRNO.EINTR) return ready;
   }
 }

@@ -1,7 +1,7 @@
 /** The supervisor of one simulated run. It is the first process of new namespaces, so everything that it starts ends with it. */
 import { existsSync } from 'node:fs';
 import { storeFull } from '#foundation';
-import { NativeBuffer, syscall } from '#simulator/tracer';
+import { NativeBuffer, processor, syscall } from '#simulator/tracer';
 import { RUSAGE_CHILDREN, RUSAGE_SELF, SYS } from '#simulator/tracer/constants';
 import { type Field, rusage, timeval } from '#simulator/tracer/structures';
 import { ReachedCode } from './code/reached-code.ts';
@@ -9,7 +9,6 @@ import { CommandInput } from './control/command-input.ts';
 import { Controller, tellCommand } from './control/control.ts';
 import { MS, SECOND } from './linux.ts';
 import { lowLimits } from './machine/limits.ts';
-import { seenProcessor, trapOwnCpuid } from './machine/processor.ts';
 import { places, storeFullStatus } from './places.ts';
 import { killProcesses } from './processes/lifecycle.ts';
 import type { EndReason } from './protocol.ts';
@@ -46,7 +45,7 @@ const memoryBytes: number[] = [];
 
 every(lookEveryNs, lookOutside);
 every(60 * SECOND, () => memoryBytes.push(process.memoryUsage.rss()));
-trapOwnCpuid();
+processor.speedUpSwitches?.();
 const reason = run();
 const inspected = world.inspector?.close();
 for (const host of world.hosts) killProcesses([...host.processes.values()]);
@@ -70,7 +69,7 @@ tellCommand({
   ...(inspected !== undefined && { inspected }),
   ...(offDisk.length > 0 && { offDisk }),
   ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
-  machine: { processor: seenProcessor, lowLimits },
+  machine: { processor: processor.seen(), lowLimits },
   gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
 });
 process.exit(0);
@@ -87,7 +86,7 @@ function run(): EndReason {
 }
 
 function lookOutside(): void {
-  trapOwnCpuid();
+  processor.speedUpSwitches?.();
   if (input.look().hasEnded) world.end ??= { kind: 'abandoned' };
   if (input.takeStop()) world.control.send({ kind: 'stop' });
   core.reconsider(() => world.hosts.flatMap((host) => Array.from(host.threads(), ({ tid }) => tid)));

@@ -38,6 +38,8 @@ export type SimulationRequest = Readonly<{
   restsIdleMonitors?: boolean;
   /** Whether the own classes of a JVM get probes, which gives it functions but changes its run (default: false). */
   weavesClasses?: boolean;
+  /** Whether programs get the cache of the loader with its real size, as in runs before the model 6 (default: false). */
+  hasRealLoaderCache?: boolean;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;

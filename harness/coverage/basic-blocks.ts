@@ -1,4 +1,5 @@
 import { lastAtMost, type ProgramFunction } from '#simulator';
+import { architecture } from '#simulator/tracer/architecture';
 import { binutils } from './binutils.ts';
 import type { Blocks } from './blocks.ts';
 import type { CodeFile } from './dwarf-lines.ts';
@@ -15,7 +16,7 @@ type Reading = {
 
 /** objdump reads about 2 MB of code a second. */
 const codeBytesMax = 24 * 2 ** 20;
-const prefixes = /^(?:(?:bnd|notrack|repz?|data16|cs|ds|addr32) +)*/;
+const { disassembly } = architecture;
 
 /** The basic blocks of functions, for a program without lines. `functions` ascend, and do not overlap. @throws NotCoverable */
 export async function basicBlocks(
@@ -75,13 +76,13 @@ async function blockStarts(
       followsJump = false;
     }
     if (reading === null) return;
-    const [operation = '', operand = ''] = text.replace(prefixes, '').split(/ +/);
+    const instruction = text.replace(disassembly.prefixes, '');
     reading.instructions.add(address);
-    reading.isDamaged ||= text.includes('(bad)') || operation === '.byte';
-    if (/^(?:nop|int3)/.test(operation) || operand === '%ax,%ax') return;
+    reading.isDamaged ||= disassembly.data.test(instruction);
+    if (disassembly.padding.test(instruction)) return;
     if (followsJump) reading.starts.add(address);
-    followsJump = /^(?:j|ret|ud2|hlt)/.test(operation);
-    const target = operation.startsWith('j') ? Number.parseInt(operand, 16) - entry : Number.NaN;
+    followsJump = disassembly.endsBlock.test(instruction);
+    const target = Number.parseInt(disassembly.target.exec(instruction)?.[1] ?? '', 16) - entry;
     if (target >= reading.address && target < reading.address + reading.size) reading.starts.add(target);
   };
   await binutils('objdump', {

@@ -6,7 +6,7 @@ import { inFolder, type LineTable } from './line-tables.ts';
 
 const standardLibrary = new RegExp(
   [
-    String.raw`^/usr/include/(?:[^/]+$|(?:x86_64-[\w-]+|bits|sys|linux)/)|^/rustc/|^/rust/deps/|^library/(?:std|core|alloc)/|/lib/rustlib/`,
+    String.raw`^/usr/include/(?:[^/]+$|(?:(?:x86_64|aarch64)-[\w-]+|bits|sys|linux)/)|^/rustc/|^/rust/deps/|^library/(?:std|core|alloc)/|/lib/rustlib/`,
     String.raw`/include/c\+\+/|/lib/(?:gcc|clang)/|/sysroot/|/(?:libgcc|libstdc\+\+-v3|libsanitizer|compiler-rt|sysdeps)/`,
     String.raw`/(?:glibc|musl)(?:-[\d.]+)?/|<[\w-]+>$`,
   ].join('|'),

@@ -1,4 +1,5 @@
 import { goLibrary, goTable, type ProgramFunction, type Sections, type Span } from '#simulator';
+import { architecture } from '#simulator/tracer/architecture';
 import { LineRows, NotCoverable } from './blocks.ts';
 import type { LeftOut } from './left-out.ts';
 
@@ -7,9 +8,6 @@ const moreOfLibrary = /^(?:sync|index|image|plugin|structs|simd)\//;
 /** Only names that no person chooses. A name such as `kind_string.go` or `id_gen.go` may be that of a hand-written file. */
 const generated = /(?:\.pb|\.pb\.gw|_generated|\/zz_generated[^/]*)\.go$/;
 const ofCgo = /(?:_cgo_\w+|\.cgo1)\.go$/;
-/** In hexadecimal: code that only moves values between registers and the stack, with its padding. */
-const onlyMoves =
-  /^(?:(?:66|f[23])?(?:4.)?(?:8[89ab]|0f1[01]|0fb[67])(?:[c-f].|[0-3][4c]24|[4-7][4c]24..|[89ab][4c]24.{8})|6690|(?:66)?0f1f(?:00|40..|44.{4}|80.{8}|84.{10}))+$/;
 
 /**
  * The lines of a Go program outside the standard library, from the table that even a stripped program has. `main`: the address of `main.main`
@@ -62,7 +60,9 @@ export function goLines(
     const pieces = piecesOf(files, one.lines()).map((piece) => ({
       piece,
       key: piece.file * 2 ** 32 + piece.line,
-      isMove: onlyMoves.test(code.toString('hex', codeOffset + piece.start, codeOffset + piece.end)),
+      isMove: architecture.disassembly.goMoves.test(
+        code.toString('hex', codeOffset + piece.start, codeOffset + piece.end),
+      ),
     }));
     // The compiler saves and loads a value far from its use, but gives that code the line of the use.
     const withWork = new Set(pieces.flatMap(({ key, isMove }) => (isMove ? [] : key)));

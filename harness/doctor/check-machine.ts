@@ -5,6 +5,7 @@ import { execa } from 'execa';
 import { errorLine, isCheckout, NoRoute } from '#foundation';
 import type { Environment } from '#interfaces';
 import { namedFaults } from '#nemesis';
+import type { SimulationEnd } from '#simulator';
 import { exitText } from '../environments/exit.ts';
 import {
   composeRemedy,
@@ -195,10 +196,23 @@ async function checkTracer(): Promise<Requirement> {
 
 async function checkSupervisor(): Promise<Requirement> {
   const what = 'supervisor';
-  const failure = await trySimulation();
-  if (failure !== null)
-    return { what, state: 'absent', detail: `only needed by --environment sim with --system: ${failure}` };
-  return { what, state: 'ok', detail: 'ran a test process in virtual time, so --environment sim works with --system' };
+  const tried = await trySimulation();
+  if (typeof tried === 'string')
+    return { what, state: 'absent', detail: `only needed by --environment sim with --system: ${tried}` };
+  const works = 'ran a test process in virtual time, so --environment sim works with --system';
+  return {
+    what,
+    state: 'ok',
+    detail: tried.processor === 'simulated' ? works : `${works}. ${realProcessorText(tried.processor)}`,
+  };
+}
+
+/** What a seed depends on if the processor cannot be hidden. */
+function realProcessorText(processor: string): string {
+  const seen = `Programs see the real processor, ${processor}, so a seed may give another run on another machine`;
+  return process.arch === 'x64'
+    ? `${seen}. A program that uses rdrand does not repeat. To hide it, the processor needs cpuid_fault and the features of x86-64-v3`
+    : `${seen}. A program that reads a real counter does not repeat; Linux 6.12 or newer can hide that`;
 }
 
 /** Only definitions with a Compose file need it. */
@@ -219,15 +233,15 @@ async function checkEtcd(): Promise<Requirement> {
       state: 'absent',
       detail: 'only needed by benchmarks; apt-get install etcd-server',
     };
-  return { what: 'etcd', state: 'ok', detail: version.stdout.split('\n')[0] ?? '' };
+  return { what: 'etcd', state: 'ok', detail: /^etcd Version.*/m.exec(version.stdout)?.[0] ?? '' };
 }
 
 const timeLimitMs = 30_000;
 /** Longer than the time limit, so only virtual time lets it end. */
 const sleepSeconds = 60;
 
-/** Lets a test process sleep in virtual time. Returns why that fails, with the remedy; null: it works. */
-async function trySimulation(): Promise<string | null> {
+/** Lets a test process sleep in virtual time. Returns the machine that it has seen, or why it fails, with the remedy. */
+async function trySimulation(): Promise<SimulationEnd['machine'] | string> {
   const missing = missingSupervision();
   if (missing !== null) return missing;
   let directory: string | undefined;
@@ -238,7 +252,7 @@ async function trySimulation(): Promise<string | null> {
       args: ['-c', `sleep ${sleepSeconds}`],
       env: { PATH: process.env['PATH'] ?? '' },
     };
-    const { reason } = await runSupervisor(
+    const { reason, machine } = await runSupervisor(
       {
         seed: 1,
         epochSeconds: Date.parse(usualStartDate) / 1000,
@@ -257,7 +271,7 @@ async function trySimulation(): Promise<string | null> {
     );
     if (reason.kind === 'refused') return `a test process was refused: ${reason.sentence}`;
     if (reason.kind !== 'exited') return `a test process did not end within ${timeLimitMs / 1000} s`;
-    return 'code' in reason.exit && reason.exit.code === 0 ? null : `a test process ${exitText(reason.exit)}`;
+    return 'code' in reason.exit && reason.exit.code === 0 ? machine : `a test process ${exitText(reason.exit)}`;
   } catch (error) {
     return errorLine(error);
   } finally {

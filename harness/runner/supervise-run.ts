@@ -114,6 +114,7 @@ export async function superviseRun(
       leaderLog: profile.oracles?.leaderLog,
       restsIdleMonitors: plan.when !== undefined,
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
+      hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,
       directory: files.directory,
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],

@@ -1,22 +1,28 @@
 import { readFileSync } from 'node:fs';
 import { firstWhere } from '#foundation';
 import type { RemoteMemory } from '#simulator/tracer';
+import { architecture } from '#simulator/tracer/architecture';
 import { PT_GNU_EH_FRAME, PT_LOAD } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
 import { withSections } from '../code/elf-sections.ts';
 import type { Thread } from '../processes/thread.ts';
 
 /**
- * How to find the caller of a function. Its frame begins at `offset` above a register, and the return address lies just below that.
- * `savedBaseAt`: where the caller's `rbp` is, counted from there; null: it is unchanged. `register` null: there is no caller that we can find.
+ * How to find the caller of a function. Its frame begins at `offset` above a register; `register` null: there is no caller that we can find.
+ * `savedBaseAt` and `returnAt`: where the caller's frame pointer and the return address are, counted from there; null: still in their registers.
  */
-export type FrameRule = Readonly<{ register: 'rsp' | 'rbp' | null; offset: number; savedBaseAt: number | null }>;
+export type FrameRule = Readonly<{
+  register: 'stack' | 'frame' | null;
+  offset: number;
+  savedBaseAt: number | null;
+  returnAt: number | null;
+}>;
 
 /** The rule of a function that keeps a frame pointer. */
-export const framePointerRule: FrameRule = { register: 'rbp', offset: 16, savedBaseAt: -16 };
+export const framePointerRule: FrameRule = { register: 'frame', offset: 16, savedBaseAt: -16, returnAt: -8 };
 
-/** DWARF's numbers of registers, and the layouts of `.eh_frame_hdr` and of an entry of `.eh_frame` with 32-bit numbers. No C header has them. */
-const dwarf = { rbp: 6, rsp: 7, returnAddress: 16 } as const;
+const { dwarf } = architecture;
+/** The layouts of `.eh_frame_hdr` and of an entry of `.eh_frame` with 32-bit numbers. No C header has them. */
 const index = { header: '011b033b', count: 8, rows: 12, rowBytes: 8 } as const;
 const entry = { common: 4, start: 8, size: 12 } as const;
 const entryBytesMax = 2 ** 16;
@@ -93,14 +99,16 @@ function ruleIn(common: Buffer, own: Buffer, distance: number): FrameRule {
   const [codeUnit, dataUnit] = [head.unsigned(), head.signed()];
   head.unsigned(); // the register of the return address
   for (const record of hasExtras ? [head, body] : []) record.skipBlock();
-  let rule: FrameRule = { register: null, offset: 0, savedBaseAt: null };
+  let rule: FrameRule = { register: null, offset: 0, savedBaseAt: null, returnAt: null };
   let at = 0;
   const remembered: FrameRule[] = [];
   const change = (part: Partial<FrameRule>): void => void (rule = { ...rule, ...part });
   const named = (number: number): FrameRule['register'] =>
-    number === dwarf.rsp ? 'rsp' : number === dwarf.rbp ? 'rbp' : null;
+    number === dwarf.stack ? 'stack' : number === dwarf.frame ? 'frame' : null;
   const save = (register: number, units: number | null): void => {
-    if (register === dwarf.rbp) change({ savedBaseAt: units === null ? null : units * dataUnit });
+    const savedAt = units === null ? null : units * dataUnit;
+    if (register === dwarf.frame) change({ savedBaseAt: savedAt });
+    if (register === dwarf.returnAddress) change({ returnAt: savedAt });
   };
   for (const code of [head, body]) {
     while (!code.isOver && at <= distance) {
@@ -132,6 +140,8 @@ function ruleIn(common: Buffer, own: Buffer, distance: number): FrameRule {
         change({ offset: code.unsigned() }); // def_cfa_offset
       else if (op === 0x2e)
         code.unsigned(); // GNU_args_size
+      else if (op === 0x2d)
+        continue; // negate_ra_state, for a signed return address
       else if (op === 0x09)
         code.skipNumbers(2); // register
       // `undefined` for the return address marks the outermost frame. Expressions occur only in signal frames and realigned stacks.

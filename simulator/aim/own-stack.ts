@@ -1,5 +1,5 @@
 import { shortName } from '#nemesis';
-import { REGISTER } from '#simulator/tracer/structures';
+import { architecture, REGISTER } from '#simulator/tracer/architecture';
 import { javaStack } from '../jvm/java-stack.ts';
 import type { SourceLine } from '../jvm/source-map.ts';
 import { AsyncCall } from '../processes/async-call.ts';
@@ -31,23 +31,27 @@ export function ownStack(thread: Thread, count: number): readonly Frame[] {
   };
   const stack: Frame[] = [];
   const now = {
-    rip: registers.word(REGISTER.rip),
-    rsp: registers.word(REGISTER.rsp),
-    rbp: registers.word(REGISTER.rbp),
+    code: registers.word(REGISTER.programCounter),
+    stack: registers.word(REGISTER.stack),
+    frame: registers.word(REGISTER.frame),
   };
-  for (let depth = 0; depth < framesMax && now.rip > 0; depth++) {
+  for (let depth = 0; depth < framesMax && now.code > 0; depth++) {
     // A return address may be the first byte of the next function.
-    const callAt = now.rip - 1 - process.space.breakpoints.entry;
+    const callAt = now.code - 1 - process.space.breakpoints.entry;
     const own = functions.at(callAt);
     // Go calls a method of a value through one of its pointer.
     const isNew = own !== null && !isWrapper(own) && shortName(own.name) !== shortName(stack.at(-1)?.name ?? '');
     if (isNew && stack.push({ ...own, callAt }) === count) break;
-    const { register, offset, savedBaseAt } = functions.isGo ? framePointerRule : knownRule(thread, now.rip - 1);
+    const { register, offset, savedBaseAt, returnAt } = functions.isGo
+      ? framePointerRule
+      : knownRule(thread, now.code - 1);
     const frame = register === null ? 0 : now[register] + offset;
-    if (frame <= now.rsp || frame >= 2 ** 47) break;
-    if (savedBaseAt !== null) now.rbp = wordAt(frame + savedBaseAt);
-    now.rip = wordAt(frame - 8);
-    now.rsp = frame;
+    // Only the innermost function can have its return address in a register, and it may need no frame then.
+    const link = depth === 0 && REGISTER.link !== null ? registers.word(REGISTER.link) : 0;
+    if (frame < now.stack + Number(returnAt !== null) || frame >= architecture.addressEnd) break;
+    if (savedBaseAt !== null) now.frame = wordAt(frame + savedBaseAt);
+    now.code = returnAt === null ? link : wordAt(frame + returnAt);
+    now.stack = frame;
   }
   return stack;
 }

@@ -1,7 +1,7 @@
 import { constants, readlinkSync } from 'node:fs';
 import { hiddenSecrets, logMessage } from '#foundation';
 import type { DiskCall, Place } from '#interfaces';
-import { callNumber, callNumbers, numbersOfKind, pathAt, spansOf } from '#simulator/tracer';
+import { callNumbers, numbersOfKind, pathAt, spansOf } from '#simulator/tracer';
 import { AT_FDCWD } from '#simulator/tracer/constants';
 import { statusAt } from '../disk/name-journal.ts';
 import { nodePlaces } from '../places.ts';
@@ -13,7 +13,6 @@ import { type Frame, ownStack } from './own-stack.ts';
 /** A place at which a thread stands. `detail`: the path of the file, or what is written to the log. */
 export type Visit = Readonly<{ place: Place; functions: readonly Frame[]; detail: string }>;
 
-const creat = callNumber('creat');
 const stackSize = 4;
 const lineBytesMax = 2048;
 
@@ -54,7 +53,7 @@ export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' |
 
 /** For a call that names a path. Null: that is not on the disk, or the call will do nothing. */
 function visitOfPath(thread: Thread, call: DiskCall): Visit | null {
-  const { tid, host, args, registers } = thread;
+  const { tid, host, args } = thread;
   const { folder = AT_FDCWD, nameAt = 0, flags = 0 } = args;
   const path = pathAt(tid, folder, nameAt);
   const outside = host.root.outside(path, call !== 'unlink' && call !== 'rename');
@@ -62,7 +61,7 @@ function visitOfPath(thread: Thread, call: DiskCall): Visit | null {
   const isThere = statusAt(outside) !== undefined;
   if (call === 'open' && (flags & (isThere ? constants.O_TRUNC : constants.O_CREAT)) !== 0)
     return visitOf(thread, 'create', path);
-  const works = call === 'create' ? !isThere || registers.call === creat : isThere || call === 'rename';
+  const works = call === 'create' ? !isThere || thread.callName === 'creat' : isThere || call === 'rename';
   return works ? visitOf(thread, call, path) : null;
 }
 

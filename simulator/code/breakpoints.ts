@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { REGISTER } from '#simulator/tracer/structures';
+import { architecture, REGISTER } from '#simulator/tracer/architecture';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { lastAtMost } from './last-at-most.ts';
@@ -15,20 +15,26 @@ export type BreakpointOwner = Readonly<{
   atBreakpoint(thread: Thread, address: number): void;
 }>;
 
-/** The breakpoints of one call of `set`. `originals` has the byte that each has replaced, or `int3` if it is gone. */
-type Batch = { readonly owner: BreakpointOwner; readonly addresses: Int32Array; originals: Buffer; left: number };
+/** Pieces of code that have the size of a breakpoint. */
+type Units = Uint8Array | Uint32Array;
+
+/** The breakpoints of one call of `set`. `originals` has the code that each has replaced, or `trap` if it is gone. */
+type Batch = { readonly owner: BreakpointOwner; readonly addresses: Int32Array; originals: Units; left: number };
 
 type Hit = Readonly<{ batch: Batch; place: number; original: number }>;
-type Replace = (byte: number, place: number, address: number) => number;
+type Replace = (code: number, place: number, address: number) => number;
 
 /** What `set` has done to a program that had just been loaded: its batch, and the bytes that it wrote, by address. */
 type Patched = Readonly<{ batch: Batch; writes: ReadonlyMap<number, Buffer> }>;
 
 const patchedAtExec = new WeakMap<Int32Array, Patched>();
-const int3 = 0xcc;
+const unitBytes = architecture.instructions.breakpoint.length / 2;
+const Units = unitBytes === 1 ? Uint8Array : Uint32Array;
+const trap = Buffer.from(architecture.instructions.breakpoint, 'hex').readUIntLE(0, unitBytes);
 const pageBytes = 4096;
 const chunkPages = 64;
 const chunk = Buffer.alloc(chunkPages * pageBytes);
+const chunkUnits = new Units(chunk.buffer);
 
 /**
  * The breakpoints in one address space. Each fires once. Several owners may have one at the same address, and none can notice another.
@@ -74,13 +80,13 @@ export class Breakpoints {
     { owner, addresses }: Pick<Batch, 'owner' | 'addresses'>,
     writes?: Map<number, Buffer>,
   ): Batch {
-    const batch = { owner, addresses, originals: Buffer.alloc(addresses.length, int3), left: 0 };
-    const replace: Replace = (byte, place, address) => {
-      const shared = byte === int3 ? this.#at(address) : null;
-      if (address === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true) return byte;
-      batch.originals[place] = shared?.[0]?.original ?? byte;
-      if (batch.originals[place] !== int3) batch.left += 1;
-      return int3;
+    const batch = { owner, addresses, originals: new Units(addresses.length).fill(trap), left: 0 };
+    const replace: Replace = (code, place, address) => {
+      const shared = code === trap ? this.#at(address) : null;
+      if (address === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true) return code;
+      batch.originals[place] = shared?.[0]?.original ?? code;
+      if (batch.originals[place] !== trap) batch.left += 1;
+      return trap;
     };
     this.#patch(process, addresses, replace, writes);
     if (batch.left > 0) this.#batches.push(batch);
@@ -99,10 +105,10 @@ export class Breakpoints {
   /** Removes those of the owner's breakpoints that are at `addresses`, in ascending order. */
   remove(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
     const left = addresses.filter((address) => this.#at(address).some(({ batch }) => batch.owner === owner));
-    this.#patch(process, left, (byte, _, address) => {
+    this.#patch(process, left, (code, _, address) => {
       const hits = this.#at(address);
       this.#forget(hits.filter(({ batch }) => batch.owner === owner));
-      return hits.length === 1 ? (hits[0]?.original ?? byte) : byte;
+      return hits.length === 1 ? (hits[0]?.original ?? code) : code;
     });
   }
 
@@ -117,12 +123,12 @@ export class Breakpoints {
   passes(thread: Thread): boolean {
     if (this.#batches.length === 0) return false;
     const { process, registers } = thread;
-    const address = registers.load().word(REGISTER.rip) - 1 - this.entry;
+    const address = registers.load().word(REGISTER.programCounter) - architecture.breakpointAdvance - this.entry;
     const hits = this.#at(address);
     const [first] = hits;
     if (first === undefined) return false;
-    withMemory(process, (memory) => writeSync(memory, Buffer.of(first.original), 0, 1, this.entry + address));
-    registers.setWord(REGISTER.rip, this.entry + address);
+    withMemory(process, (memory) => writeSync(memory, Units.of(first.original), 0, unitBytes, this.entry + address));
+    registers.setWord(REGISTER.programCounter, this.entry + address);
     registers.store();
     restoreTrapAction(thread);
     this.#forget(hits);
@@ -152,7 +158,7 @@ export class Breakpoints {
 
   #forget(hits: readonly Hit[]): void {
     for (const { batch, place } of hits) {
-      batch.originals[place] = int3;
+      batch.originals[place] = trap;
       batch.left -= 1;
     }
     this.#batches = this.#batches.filter(({ left }) => left > 0);
@@ -162,8 +168,8 @@ export class Breakpoints {
     return this.#batches.flatMap((batch) => {
       let place = lastAtMost(batch.addresses, address);
       while (batch.addresses[place - 1] === address) place -= 1;
-      const original = batch.originals[place] ?? int3;
-      return batch.addresses[place] === address && original !== int3 ? [{ batch, place, original }] : [];
+      const original = batch.originals[place] ?? trap;
+      return batch.addresses[place] === address && original !== trap ? [{ batch, place, original }] : [];
     });
   }
 
@@ -171,13 +177,13 @@ export class Breakpoints {
     const dropped = this.#batches.filter(isDropped);
     this.#batches = this.#batches.filter((batch) => !isDropped(batch));
     for (const { addresses, originals } of dropped)
-      this.#patch(process, addresses, (byte, place, address) => {
-        const original = originals[place] ?? int3;
-        return original === int3 || this.#at(address).length > 0 ? byte : original;
+      this.#patch(process, addresses, (code, place, address) => {
+        const original = originals[place] ?? trap;
+        return original === trap || this.#at(address).length > 0 ? code : original;
       });
   }
 
-  /** Replaces the byte at each address. Pages that follow each other take one read and one write. */
+  /** Replaces the code at each address. Pages that follow each other take one read and one write. */
   #patch(process: Process, addresses: Int32Array, replace: Replace, writes?: Map<number, Buffer>): void {
     if (addresses.length === 0) return;
     const { entry } = this;
@@ -187,11 +193,12 @@ export class Breakpoints {
         for (let page = pageAt(first); pageAt(end) === page && page < pageAt(first) + chunkPages; page++)
           end = lastAtMost(addresses, (page + 1) * pageBytes - 1 - entry) + 1;
         const start = addresses[first] ?? 0;
-        const length = (addresses[end - 1] ?? 0) - start + 1;
+        const length = (addresses[end - 1] ?? 0) - start + unitBytes;
         readSync(memory, chunk, 0, length, entry + start);
         for (let place = first; place < end; place++) {
           const address = addresses[place] ?? 0;
-          chunk[address - start] = replace(chunk[address - start] ?? int3, place, address);
+          const at = (address - start) / unitBytes;
+          chunkUnits[at] = replace(chunkUnits[at] ?? trap, place, address);
         }
         this.#write(memory, chunk.subarray(0, length), start);
         writes?.set(start, Buffer.from(chunk.subarray(0, length)));
@@ -208,7 +215,7 @@ export class Breakpoints {
 }
 
 function copyOf(batch: Batch): Batch {
-  return { ...batch, originals: Buffer.from(batch.originals) };
+  return { ...batch, originals: batch.originals.slice() };
 }
 
 /** Only procfs can write to code. */

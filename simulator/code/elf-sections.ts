@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { R_X86_64_RELATIVE, SHF_COMPRESSED, SHF_EXECINSTR } from '#simulator/tracer/constants';
+import { architecture } from '#simulator/tracer/architecture';
+import { SHF_COMPRESSED, SHF_EXECINSTR } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Rela, Elf64_Shdr } from '#simulator/tracer/structures';
 
 /** `at`: its offset in the file. `bytes` are as in the file, also if they are compressed. */
@@ -49,7 +50,8 @@ function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer):
 /** The pointer that the loader writes to `address`, before it adds the base of the program; 0: it writes none. Some linkers leave 0 in the file. */
 export function relocatedPointer(sections: Sections, address: number): number {
   const found = rows(sections.get('.rela.dyn')?.bytes() ?? Buffer.alloc(0), Elf64_Rela.sizeof).find(
-    (row) => Elf64_Rela.r_offset.get(row) === address && Elf64_Rela.r_info.get(row) === R_X86_64_RELATIVE,
+    (row) =>
+      Elf64_Rela.r_offset.get(row) === address && Elf64_Rela.r_info.get(row) === architecture.elf.relativeRelocation,
   );
   return found === undefined ? 0 : Elf64_Rela.r_addend.get(found);
 }

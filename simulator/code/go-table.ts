@@ -21,6 +21,7 @@ export type Span<Value> = Readonly<{ end: number; value: Value }>;
 
 /** The offsets in Go's `pcHeader`, `functab`, `_func` and `moduledata`. No C header has them. */
 const pcHeader = {
+  minLC: 6,
   nfunc: 8,
   textStart: 24,
   funcname: 32,
@@ -33,8 +34,10 @@ const pcHeader = {
 const functab = { funcoff: 4, sizeof: 8 } as const;
 const goFunc = { entryOff: 0, nameOff: 4, pcfile: 20, pcln: 24, cuOffset: 32 } as const;
 const moduledata = { text: 176 } as const;
-/** How the tables of Go 1.18 and of Go 1.20 and later begin on x86-64. */
-const beginnings = ['f0ffffff00000108', 'f1ffffff00000108'].map((hex) => Buffer.from(hex, 'hex'));
+/** How the tables of Go 1.18 and of Go 1.20 and later begin, for instructions that are multiples of one byte or of four. */
+const beginnings = ['f0', 'f1'].flatMap((version) =>
+  ['01', '04'].map((unit) => Buffer.from(`${version}ffffff0000${unit}08`, 'hex')),
+);
 /** With cgo and PIE, the linker of the system merges the table into the last one. */
 const sectionNames = ['.gopclntab', '.data.rel.ro.gopclntab', '.data.rel.ro'];
 
@@ -117,7 +120,7 @@ function spans(table: Buffer, start: number): readonly Span<number>[] {
   const found: Span<number>[] = [];
   for (let value = -1, end = 0, change = next(); change !== 0 || found.length === 0; change = next()) {
     value += -(change & 1) ^ (change >>> 1);
-    end += next();
+    end += next() * table.readUInt8(pcHeader.minLC);
     found.push({ end, value });
   }
   return found;

@@ -2,9 +2,11 @@
  * If a thread meets a breakpoint while SIGTRAP is blocked or ignored, the kernel unblocks the signal and resets its action. This file undoes
  * that, so the filter stops each `rt_sigaction` for SIGTRAP.
  */
+
 import { blockedSignals, EVENT, Registers, type Report, resume, resumeUntilReturn, waitFor } from '#simulator/tracer';
+import { REGISTER } from '#simulator/tracer/architecture';
 import { SA_RESETHAND, SYS } from '#simulator/tracer/constants';
-import { REGISTER, sigaction } from '#simulator/tracer/structures';
+import { sigaction } from '#simulator/tracer/structures';
 import { SIGNAL } from '../linux.ts';
 import { signalBit, signalState } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -28,7 +30,7 @@ export function noteTrapAction({ args, memory, process, registers, tid }: Thread
   const bytes = memory.read(actionAt, sigaction.sizeof);
   const lasts =
     sigaction.sa_handler.get(bytes) !== defaultAction && (sigaction.sa_flags.get(bytes) & SA_RESETHAND) === 0;
-  process.trapAction = lasts ? { bytes, callAt: registers.word(REGISTER.rip) - 2 } : null;
+  process.trapAction = lasts ? { bytes, callAt: registers.callAt } : null;
 }
 
 /** After a hit, when the registers are as the program needs them. */
@@ -47,14 +49,12 @@ export function restoreTrapAction(thread: Thread): void {
 
 /** Leaves all signals blocked. A single step would reset the action again, so the call runs as any other. */
 function setAction({ tid, memory, registers }: Thread, { bytes, callAt }: TrapAction): void {
-  const actionAt = registers.word(REGISTER.rsp) - belowStack;
+  const actionAt = registers.word(REGISTER.stack) - belowStack;
   const before = memory.read(actionAt, bytes.length);
   const call = new Registers(tid).load();
   memory.write(actionAt, bytes);
-  call.setWord(REGISTER.rip, callAt);
-  call.setWord(REGISTER.rax, SYS.rt_sigaction);
   call.setArguments([SIGNAL.SIGTRAP, actionAt, 0, sigaction.sa_mask.size]);
-  call.store();
+  call.issue(SYS.rt_sigaction, callAt);
   blockedSignals(tid, allSignals);
   // The watchdog may have asked for a stop, too.
   do resume(tid);

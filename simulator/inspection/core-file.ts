@@ -1,7 +1,7 @@
 /** Writes the core file of a stopped process. The kernel would do that only as the machine is set up, and would end the process. */
 import { closeSync, ftruncateSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { orElse } from '#foundation';
-import { NativeBuffer, Registers, syscall } from '#simulator/tracer';
+import { Registers, vectorRegisters } from '#simulator/tracer';
 import {
   ET_CORE,
   NT_AUXV,
@@ -13,8 +13,6 @@ import {
   PF_X,
   PT_LOAD,
   PT_NOTE,
-  PTRACE_GETFPREGS,
-  SYS,
 } from '#simulator/tracer/constants';
 import {
   Elf64_Ehdr,
@@ -23,7 +21,6 @@ import {
   elf_prpsinfo,
   elf_prstatus,
   elf_siginfo,
-  user_fpregs_struct,
 } from '#simulator/tracer/structures';
 import { elfHeader } from '../machine/elf.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -127,11 +124,9 @@ function pageStates(pagemap: number, address: number, count: number): Uint8Array
 
 /** `struct elf_prstatus`, and the registers of floating point. */
 function threadNotes({ tid }: Thread, signal: number): readonly Buffer[] {
-  const status = elf_prstatus.encode({ pr_cursig: signal, pr_pid: tid, pr_reg: new Registers(tid).load().bytes });
+  const status = elf_prstatus.encode({ pr_cursig: signal, pr_pid: tid, pr_reg: new Registers(tid).load().general });
   elf_siginfo.si_signo.set(status, signal, elf_prstatus.pr_info.offset);
-  const floating = new NativeBuffer(user_fpregs_struct.sizeof);
-  syscall(SYS.ptrace, PTRACE_GETFPREGS, tid, 0, floating.address);
-  return [note(NT_PRSTATUS, status), note(NT_PRFPREG, floating.bytes)];
+  return [note(NT_PRSTATUS, status), note(NT_PRFPREG, vectorRegisters(tid, NT_PRFPREG))];
 }
 
 /** `struct elf_prpsinfo`. */

@@ -1,4 +1,5 @@
 /** Reads the stack of a thread from the memory of its JVM, as a debugger does. The program runs no code for that. */
+import { architecture } from '#simulator/tracer/architecture';
 import type { Thread } from '../processes/thread.ts';
 import { blobAt, isCompiledMethod, type Scope, scopesAt } from './compiled-code.ts';
 import type { Jvm } from './jvm.ts';
@@ -17,8 +18,7 @@ type Known = Readonly<{
   calls: Map<number, Readonly<{ blob: number; id: number; scopes: readonly Scope[] }>>;
 }>;
 
-/** Offsets from the frame pointer on x86-64, as in HotSpot's `frame_x86.hpp`. */
-const SLOT = { returnAddress: 8, callerStack: -8, method: -24, callWrapper: -48, instruction: -64 } as const;
+const SLOT = architecture.javaFrame;
 const framesMax = 256;
 const threadsMax = 100_000;
 

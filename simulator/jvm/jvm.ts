@@ -3,11 +3,12 @@
  * which every class loader defines its classes, and hands that function a woven class in place of each of the program's own.
  * Weaving does not depend on what the supervisor watches, so the run is the same with and without lists, coverage and traps.
  */
+
 import { readFileSync, writeSync } from 'node:fs';
 import { orElse } from '#foundation';
 import { Injector, type RemoteMemory, SYS } from '#simulator/tracer';
-import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE } from '#simulator/tracer/constants';
-import { REGISTER } from '#simulator/tracer/structures';
+import { architecture, REGISTER } from '#simulator/tracer/architecture';
+import { AT_FDCWD, MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE } from '#simulator/tracer/constants';
 import { withMemory } from '../code/breakpoints.ts';
 import { SIGNAL } from '../linux.ts';
 import type { Process } from '../processes/process.ts';
@@ -19,18 +20,12 @@ import { Probes, tableBytes, trapsBytes } from './probes.ts';
 import type { WovenMethod } from './weave-class.ts';
 import { classesFile, type StoredClass, type WovenClasses } from './woven-classes.ts';
 
-/** The arguments of `JVM_DefineClassWithSource`. The seventh is on the stack, and has the URL of the jar or folder. */
-const ARGUMENT = {
-  env: REGISTER.rdi,
-  name: REGISTER.rsi,
-  loader: REGISTER.rdx,
-  bytes: REGISTER.rcx,
-  size: REGISTER.r8,
-  domain: REGISTER.r9,
-} as const;
-/** `push rbp`, which may follow `endbr64`. */
-const prologue = /^(?:f30f1efa)?(?=55)/;
-const int3 = 0xcc;
+const { hook, instructions, breakpointAdvance } = architecture;
+const breakpoint = Buffer.from(instructions.breakpoint, 'hex');
+/** The first six arguments of `JVM_DefineClassWithSource`. The seventh has the URL of the jar or folder. */
+const ARGUMENT = Object.fromEntries(
+  ['env', 'name', 'loader', 'bytes', 'size', 'domain'].map((name, index) => [name, REGISTER.functionArguments[index]]),
+) as Readonly<Record<'env' | 'name' | 'loader' | 'bytes' | 'size', number>>;
 /** In the table of JNI's functions. */
 const exceptionClearAt = 17 * 8;
 /** Classes from such an archive are not defined by their loader, so their code would seem never to run. */
@@ -55,6 +50,8 @@ export class Jvm {
   readonly #process: Process;
   readonly #woven: WovenClasses;
   readonly #hookAt: number;
+  /** The instruction under the breakpoint. */
+  readonly #hooked: Buffer;
   /** Undefined: no class has needed it yet; null: it has failed, so the program runs as it is. */
   #prepared: Prepared | null | undefined;
   #detour: Detour | null = null;
@@ -66,18 +63,19 @@ export class Jvm {
       return;
     const library = jvmLibrary(thread);
     const defineAt = library?.addressOf('JVM_DefineClassWithSource') ?? 0;
-    const before = prologue.exec(memory.read(defineAt, 5).toString('hex'))?.[0];
-    if (library === null || before === undefined || library.addressOf('gHotSpotVMStructs') === 0) return;
+    const offset = hook.offsetIn(memory.read(defineAt, 16));
+    if (library === null || offset === null || library.addressOf('gHotSpotVMStructs') === 0) return;
     if (withArchive.test(process.commandLine + readFileSync(`/proc/${thread.tid}/environ`, 'latin1'))) return;
-    process.space.jvm = new Jvm(process, library, world.wovenClasses, defineAt + before.length / 2);
+    process.space.jvm = new Jvm(thread, library, world.wovenClasses, defineAt + offset);
   }
 
-  private constructor(process: Process, library: JvmLibrary, woven: WovenClasses, hookAt: number) {
+  private constructor({ process, memory }: Thread, library: JvmLibrary, woven: WovenClasses, hookAt: number) {
     this.#process = process;
     this.library = library;
     this.#woven = woven;
     this.#hookAt = hookAt;
-    withMemory(process, (memory) => writeSync(memory, Buffer.of(int3), 0, 1, hookAt));
+    this.#hooked = memory.read(hookAt, breakpoint.length);
+    withMemory(process, (file) => writeSync(file, breakpoint, 0, breakpoint.length, hookAt));
   }
 
   /** Null: it has no woven class. */
@@ -97,11 +95,16 @@ export class Jvm {
       const hit = this.probes?.takeHit(registers.load()) ?? null;
       return hit !== null && process.space.breakpoints.announce(thread, hit.address, hit.owners);
     }
-    if (signal !== SIGNAL.SIGTRAP || registers.load().word(REGISTER.rip) !== this.#hookAt + 1) return false;
+    if (
+      signal !== SIGNAL.SIGTRAP ||
+      registers.load().word(REGISTER.programCounter) !== this.#hookAt + breakpointAdvance
+    )
+      return false;
+    registers.setWord(REGISTER.programCounter, this.#hookAt + breakpoint.length);
     const detour = this.#detour;
     if (detour?.thread !== thread) this.#define(thread);
     else {
-      const result = registers.word(REGISTER.rax);
+      const result = registers.word(REGISTER.result);
       this.#detour = null;
       registers.bytes.set(detour.registers);
       detour.onReturn(result);
@@ -123,7 +126,7 @@ export class Jvm {
         : null;
     const stored = original === null ? null : this.#woven.woven(name, original);
     if (stored !== null && this.#prepared) {
-      const sourceAt = memory.readWord(registers.word(REGISTER.rsp) + 8);
+      const sourceAt = hook.seventhArgument(registers, memory);
       const source = sourceAt === 0 ? '' : memory.readText(sourceAt);
       registers.setWord(ARGUMENT.bytes, this.#prepared.classesAt + stored.at);
       registers.setWord(ARGUMENT.size, stored.size);
@@ -148,13 +151,13 @@ export class Jvm {
     const bytes = probeClass(Math.max(table, 0), this.library.addressOf('JVM_DefineModule') !== 0);
     const place = (part: Buffer): number => orElse(() => injector.place(part), -1);
     const [bytesAt, nameAt] = [place(bytes), place(Buffer.from(`${probeClassName}\0`))];
-    const file = injector.call(SYS.open, place(Buffer.from(`${classesFile.path}\0`)), 0);
+    const file = injector.call(SYS.openat, AT_FDCWD, place(Buffer.from(`${classesFile.path}\0`)), 0);
     const classesAt = file < 0 ? file : map(classesFile.bytesMax, PROT_READ, file);
     injector.call(SYS.close, file);
     injector.restore();
     if (Math.min(table, traps, bytesAt, nameAt, classesAt) < 0) return false;
     const env = registers.word(ARGUMENT.env);
-    this.#call(thread, this.#hookAt + 1, [env, nameAt, 0, bytesAt, bytes.length, 0], (result) => {
+    this.#call(thread, this.#hookAt + breakpoint.length, [env, nameAt, 0, bytesAt, bytes.length, 0], (result) => {
       if (result === 0) {
         const clearAt = memory.readWord(memory.readWord(env) + exceptionClearAt);
         return this.#call(thread, clearAt, [env], () => this.#define(thread));
@@ -170,21 +173,13 @@ export class Jvm {
   #call(thread: Thread, address: number, values: readonly number[], onReturn: Detour['onReturn']): void {
     const { registers } = thread;
     this.#detour = { thread, registers: Buffer.from(registers.bytes), onReturn };
-    this.#push(thread, 0); // a seventh argument, which also aligns the stack
-    this.#push(thread, this.#hookAt);
-    for (const [index, offset] of Object.values(ARGUMENT).entries()) registers.setWord(offset, values[index] ?? 0);
-    registers.setWord(REGISTER.rip, address);
+    hook.prepareCall(this.#hookAt, registers, thread.memory);
+    for (const [index, offset] of REGISTER.functionArguments.entries()) registers.setWord(offset, values[index] ?? 0);
+    registers.setWord(REGISTER.programCounter, address);
   }
 
-  /** Does what the instruction under the breakpoint would do. The register may have any 64 bits, which a number cannot hold. */
   #enter({ registers, memory }: Thread): void {
-    registers.setWord(REGISTER.rsp, registers.word(REGISTER.rsp) - 8);
-    memory.write(registers.word(REGISTER.rsp), registers.bytes.subarray(REGISTER.rbp, REGISTER.rbp + 8));
-  }
-
-  #push({ registers, memory }: Thread, value: number): void {
-    registers.setWord(REGISTER.rsp, registers.word(REGISTER.rsp) - 8);
-    memory.writeWords(registers.word(REGISTER.rsp), value);
+    hook.pass(this.#hooked, registers, memory);
   }
 
   /** Through a living thread, because the main thread may have ended. */

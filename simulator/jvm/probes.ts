@@ -1,5 +1,5 @@
 import type { Registers, RemoteMemory } from '#simulator/tracer';
-import { REGISTER } from '#simulator/tracer/structures';
+import { REGISTER } from '#simulator/tracer/architecture';
 import type { BreakpointOwner } from '../code/breakpoints.ts';
 import { probesMax, slotBytes } from './probe-class.ts';
 
@@ -8,8 +8,7 @@ const margin = 4096;
 /** The slots, and behind them the byte that a probe writes if nobody watches it. */
 export const tableBytes: number = slotBytes * probesMax + 1;
 export const trapsBytes: number = probesMax + 2 * margin;
-/** The general registers come first. */
-const registerOffsets = Array.from({ length: REGISTER.orig_rax / 8 }, (_, index) => 8 * index);
+const registerOffsets = Array.from({ length: REGISTER.generalEnd / 8 }, (_, index) => 8 * index);
 
 /**
  * The probes of one JVM, which serve as its breakpoints. A probe writes to the address in its slot. For a probe that is watched, that address is

@@ -1,12 +1,13 @@
 /** The parts of ELF that several files need. */
-import { AT_NULL, ELFCLASS64, ELFDATA2LSB, EM_X86_64, EV_CURRENT } from '#simulator/tracer/constants';
+import { architecture } from '#simulator/tracer/architecture';
+import { AT_NULL, ELFCLASS64, ELFDATA2LSB, EV_CURRENT } from '#simulator/tracer/constants';
 import { Elf64_auxv_t, Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
 
-/** The header of a file for x86-64 whose program headers follow it. */
+/** The header of a file for this architecture whose program headers follow it. */
 export function elfHeader(own: Readonly<{ e_type: number; e_phnum: number; e_shentsize?: number }>): Buffer {
   return Elf64_Ehdr.encode({
     e_ident: Buffer.from([...Buffer.from('\x7fELF'), ELFCLASS64, ELFDATA2LSB, EV_CURRENT]),
-    e_machine: EM_X86_64,
+    e_machine: architecture.elf.machine,
     e_version: EV_CURRENT,
     e_phoff: Elf64_Ehdr.sizeof,
     e_ehsize: Elf64_Ehdr.sizeof,

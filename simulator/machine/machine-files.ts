@@ -1,24 +1,10 @@
 /** The machine that programs see: one processor, 4 GiB, and one user. Files that tell about the real one are replaced or hidden. */
+import { architecture } from '#simulator/tracer/architecture';
 import { hostAddress } from '../network/host-address.ts';
 import { places } from '../places.ts';
 import type { HostNetworks } from '../protocol.ts';
 import { kernelFiles } from './kernel-files.ts';
 import { userId } from './users.ts';
-
-/** As in `processor.ts`. Scripts look at the flags before they start a server. */
-const cpuinfo = `processor\t: 0
-vendor_id\t: GenuineIntel
-cpu family\t: 6
-model\t\t: 60
-model name\t: simulated
-cpu MHz\t\t: 1000.000
-physical id\t: 0
-siblings\t: 1
-core id\t\t: 0
-cpu cores\t: 1
-flags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2 lm pni pclmulqdq ssse3 fma cx16 sse4_1 sse4_2 movbe popcnt aes xsave avx f16c lahf_lm abm bmi1 avx2 bmi2 erms
-
-`;
 
 /** The replaced files by path. `/proc/self` stands for any process. */
 export function machineFiles(nodes: readonly string[], networks?: HostNetworks): Readonly<Record<string, string>> {
@@ -30,7 +16,7 @@ export function machineFiles(nodes: readonly string[], networks?: HostNetworks):
     '/etc/resolv.conf': '',
     '/etc/passwd': `root:x:0:0::/root:/bin/sh\nballotproof:x:${userId}:${userId}::${places.home}:/bin/sh\n`,
     '/etc/group': `root:x:0:\nballotproof:x:${userId}:\n`,
-    '/proc/cpuinfo': cpuinfo,
+    '/proc/cpuinfo': architecture.cpuinfo,
     '/proc/net/if_inet6': `${'1'.padStart(32, '0')} 01 80 10 80       lo\n`,
   };
 }

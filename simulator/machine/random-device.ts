@@ -1,12 +1,14 @@
 /**
- * Two libraries make random numbers that the seed would not decide. `std::random_device` of C++ uses the instruction `rdseed`, which
+ * Two libraries make random numbers that the seed would not decide. `std::random_device` of C++ uses an instruction such as `rdseed`, which
  * cannot be trapped. OpenSSL mixes in addresses, which move with every path and variable. So their functions are replaced by ones that ask
  * the kernel.
  */
+
 import { hash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
+import { architecture } from '#simulator/tracer/architecture';
 import { MAP_PRIVATE, PROT_READ, PT_LOAD, SYS } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
 import { dynamicSymbols, machineCode, patchCode } from '#simulator/tracer/vdso';
@@ -19,42 +21,7 @@ type Patch = Readonly<{ address: number; code: Buffer }>;
 const library = /\/lib(?:stdc\+\+|crypto)\.so[.\d]*$/;
 /** Node has OpenSSL in its program. */
 const nodeProgram = /^node(?:js)?[-.\d]*$/;
-/** Each of the two beginnings goes on with `fill`. */
-export const listings: Readonly<Record<'getValue' | 'bytes' | 'bytesEx' | 'fill', string>> = {
-  getValue: `
-    ; Returns 4 bytes from getrandom.
-    00  50          ; push rax
-    01  4889e7      ; mov rdi,rsp
-    04  be04000000  ; mov esi,0x4
-    09  31d2        ; xor edx,edx
-    0b  b83e010000  ; mov eax,0x13e
-    10  0f05        ; syscall
-    12  58          ; pop rax
-    13  c3          ; ret
-  `,
-  bytes: `
-    ; RAND_bytes(buffer, count)
-    00  4863f6  ; movsxd rsi,esi
-  `,
-  bytesEx: `
-    ; RAND_bytes_ex(context, buffer, count)
-    00  4889f7  ; mov rdi,rsi
-    03  4889d6  ; mov rsi,rdx
-  `,
-  fill: `
-    ; Fills rsi bytes at rdi from getrandom, and returns 1.
-    00  4885f6      ; test rsi,rsi
-    03  7e11        ; jle 16
-    05  31d2        ; xor edx,edx
-    07  b83e010000  ; mov eax,0x13e
-    0c  0f05        ; syscall
-    0e  4801c7      ; add rdi,rax
-    11  4829c6      ; sub rsi,rax
-    14  ebea        ; jmp 0
-    16  b801000000  ; mov eax,0x1
-    1b  c3          ; ret
-  `,
-};
+const { listings } = architecture;
 const functions: Readonly<Record<string, readonly string[]>> = {
   _ZNSt13random_device9_M_getvalEv: [listings.getValue], // std::random_device::_M_getval()
   RAND_bytes: [listings.bytes, listings.fill],

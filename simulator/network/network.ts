@@ -154,7 +154,7 @@ export class Network {
   /** Sends what the programs of a host have written to their sockets, in an order that does not depend on the kernel. */
   collect({ index }: Host): void {
     const { address, bytes } = this.#events;
-    const count = syscall(SYS.epoll_wait, this.#pollers[index], address, eventsMax, 0);
+    const count = syscall(SYS.epoll_pwait, this.#pollers[index], address, eventsMax, 0);
     if (count <= 0) return;
     const ids = Array.from({ length: count }, (_, at) => epoll_event.data.get(bytes, epoll_event.sizeof * at));
     for (const id of ids.sort((one, other) => one - other)) this.#watched.get(id)?.collect();

@@ -1,5 +1,5 @@
 import { type AnyArguments, placeOf, syscall } from '#simulator/tracer';
-import { REGISTER } from '#simulator/tracer/structures';
+import { REGISTER } from '#simulator/tracer/architecture';
 import type { Process } from './process.ts';
 import { Thread } from './thread.ts';
 
@@ -26,7 +26,7 @@ export class AsyncCall extends Thread {
   private constructor(owner: Process, request: AsyncRequest) {
     super(process.pid, owner);
     this.#request = request;
-    this.registers.setWord(REGISTER.orig_rax, request.call);
+    this.registers.setWord(REGISTER.call, request.call);
     this.registers.setArguments(request.values);
     this.hasNewCall = true;
     owner.cleanUps.add(this.#cancel);

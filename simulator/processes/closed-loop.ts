@@ -2,17 +2,10 @@
  * A loop is closed if each round leaves all registers and all memory as they were, except for counters that it never reads. Only another thread
  * can end it. Its states are the same whenever we look, so one of them can be chosen without the real time.
  */
-import {
-  blockedSignals,
-  EVENT,
-  memoryUse,
-  type Report,
-  stepOneInstruction,
-  vectorRegisters,
-  waitFor,
-} from '#simulator/tracer';
-import { X86_EFLAGS_AF, X86_EFLAGS_PF, X86_EFLAGS_RF } from '#simulator/tracer/constants';
-import { REGISTER } from '#simulator/tracer/structures';
+
+import { blockedSignals, EVENT, type Report, stepOneInstruction, vectorRegisters, waitFor } from '#simulator/tracer';
+import { architecture, REGISTER } from '#simulator/tracer/architecture';
+
 import { SIGNAL } from '../linux.ts';
 import { signalBit } from './signal-state.ts';
 import type { Thread } from './thread.ts';
@@ -22,10 +15,7 @@ export type LoopSearch = Readonly<{ kind: 'closed'; length: number } | { kind: '
 
 const pageBytes = 4096;
 const pagesMax = 1024;
-const addressMax = 2 ** 47;
 const codeBytes = 32;
-/** Parity and half carry follow each counter. The flag for resuming depends on where the thread was interrupted. */
-const ignoredFlags = X86_EFLAGS_PF | X86_EFLAGS_AF | X86_EFLAGS_RF;
 /** No thread counts through a block in real time. `landing` is no simple part of it, so that other counters do not land near an edge. */
 const counting = { block: 2n ** 40n, landing: 298_876_543_211n, max: 2n ** 62n } as const;
 
@@ -123,14 +113,15 @@ class Stepper {
   /** Returns the registers afterwards, beginning with the address of the code; null: it cannot go on. */
   step(): string | null {
     const { tid, registers, memory } = this.#thread;
-    const use = memoryUse(memory.read(registers.word(REGISTER.rip), codeBytes), registers);
+    const use = architecture.memoryUse(memory.read(registers.word(REGISTER.programCounter), codeBytes), registers);
     if (use === null || this.#pages.size > pagesMax) return null;
     for (const operand of use.operands) {
       const word = operand - (operand % 8);
       this.#isCounter.set(word, use.counts && word === operand && this.#isCounter.get(word) !== false);
     }
     for (const page of use.places.map((place) => place - (place % pageBytes)))
-      if (page > 0 && page < addressMax && !this.#pages.has(page)) this.#pages.set(page, memory.read(page, pageBytes));
+      if (page > 0 && page < architecture.addressEnd && !this.#pages.has(page))
+        this.#pages.set(page, memory.read(page, pageBytes));
     stepOneInstruction(tid);
     const report = waitFor(tid);
     if (report?.kind !== 'stopped' || report.event !== EVENT.NONE || report.signal !== SIGNAL.SIGTRAP) {
@@ -138,7 +129,7 @@ class Stepper {
       return null;
     }
     const bytes = Buffer.from(registers.load().bytes);
-    bytes.writeUInt32LE(bytes.readUInt32LE(REGISTER.eflags) & ~ignoredFlags, REGISTER.eflags);
-    return String(registers.word(REGISTER.rip)).padStart(16) + bytes.toString('latin1');
+    bytes.writeInt32LE(bytes.readInt32LE(REGISTER.flags) & ~REGISTER.unsteadyFlags, REGISTER.flags);
+    return String(registers.word(REGISTER.programCounter)).padStart(16) + bytes.toString('latin1');
   }
 }

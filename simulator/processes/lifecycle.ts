@@ -9,19 +9,12 @@ import {
   NoProgram,
   newThreadOf,
   type Program,
+  processor,
   type Report,
   syscall,
   waitFor,
 } from '#simulator/tracer';
-import {
-  ADDR_NO_RANDOMIZE,
-  CLONE_THREAD,
-  CLONE_VFORK,
-  CLONE_VM,
-  PR_SET_TSC,
-  PR_TSC_SIGSEGV,
-  SYS,
-} from '#simulator/tracer/constants';
+import { ADDR_NO_RANDOMIZE, CLONE_THREAD, CLONE_VFORK, CLONE_VM, SYS } from '#simulator/tracer/constants';
 import { SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { userIn } from '../machine/users.ts';
@@ -75,7 +68,7 @@ function start(
     pid = launch({ command: [command.file, ...command.args], env, stdio, outside }, (injector, placeholder) => {
       root.enter(injector, placeholder, command.folder);
       check(injector.call(SYS.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
-      check(injector.call(SYS.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
+      processor.prepareProcess?.((...values) => injector.call(...values));
       installFilter(injector, host.isNode ? host.reads.filter(callFilter) : clientFilter);
     });
   } catch (error) {

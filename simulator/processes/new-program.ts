@@ -1,6 +1,7 @@
 import { constants, readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
-import { check, Injector, resumeUntilReturn, waitFor } from '#simulator/tracer';
+import { check, Injector, processor, resumeUntilReturn, waitFor } from '#simulator/tracer';
+import { REGISTER } from '#simulator/tracer/architecture';
 import {
   AT_BASE,
   AT_CLKTCK,
@@ -9,6 +10,7 @@ import {
   AT_EUID,
   AT_EXECFD,
   AT_EXECFN,
+  AT_FDCWD,
   AT_FLAGS,
   AT_GID,
   AT_HWCAP,
@@ -28,13 +30,11 @@ import {
   PROT_WRITE,
   SYS,
 } from '#simulator/tracer/constants';
-import { REGISTER } from '#simulator/tracer/structures';
 import { patchCode, readVdso } from '#simulator/tracer/vdso';
 import { page, virtualVdso } from '../clock/clock-code.ts';
 import { Breakpoints } from '../code/breakpoints.ts';
 import { auxiliaryVector } from '../machine/elf.ts';
 import { filesMax, limitFiles } from '../machine/file-limit.ts';
-import { basicFeatures, trapCpuid } from '../machine/processor.ts';
 import { seedProgram } from '../machine/random-device.ts';
 import { lostSdkVariable } from '../machine/sdk-output.ts';
 import type { Thread } from './thread.ts';
@@ -42,8 +42,6 @@ import type { Thread } from './thread.ts';
 /** The clock page lies at such an address, and its mapping fills the gap up to the vDSO. So the size of that does not move the libraries. */
 const roundAddress = 2 ** 20;
 const vdsoDataBytesMax = 2 ** 16;
-/** `__USER_CS`, the code segment of a 64-bit program. */
-const codeSegmentOf64Bits = 0x33;
 
 /** At an exec event: gives the new program the virtual clocks and processor, and random bytes from the seed. */
 export function prepareProgram(thread: Thread): void {
@@ -55,13 +53,13 @@ export function prepareProgram(thread: Thread): void {
   process.name = basename(program).replaceAll(/\p{Cc}/gu, '?');
   process.commandLine = readFileSync(`/proc/${tid}/cmdline`, 'latin1');
   process.beganNs = host.world.agenda.nowNs;
-  if (thread.registers.load().word(REGISTER.cs) !== codeSegmentOf64Bits) throw thread.refusal('is a 32-bit program');
+  if (thread.registers.load().word(REGISTER.stack) < 2 ** 32) throw thread.refusal('is a 32-bit program');
   if (!process.isController) host.noteInput(program);
 
   const injector = new Injector(tid);
   const limit = limitFiles(tid, filesMax); // its own may leave no room for the clock
   const file = check(
-    injector.call(SYS.open, injector.place(Buffer.from(`${host.clock.path}\0`)), constants.O_RDWR),
+    injector.call(SYS.openat, AT_FDCWD, injector.place(Buffer.from(`${host.clock.path}\0`)), constants.O_RDWR),
     'open',
   );
   const vdso = readVdso(tid);
@@ -70,7 +68,7 @@ export function prepareProgram(thread: Thread): void {
   const clockPage = check(injector.call(SYS.mmap, 0, size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0), 'mmap');
   injector.call(SYS.close, file);
   limitFiles(tid, limit);
-  trapCpuid(injector);
+  processor.prepareProgram((...values) => injector.call(...values));
   injector.restore();
   patchCode(tid, vdso.address, virtualVdso(vdso, clockPage));
   const entry = fixFirstStack(thread);
@@ -99,8 +97,6 @@ const kept: readonly number[] = [
   AT_EXECFN,
   AT_SYSINFO_EHDR,
 ];
-/** Enough for the registers of AVX-512, which the kernel saves if the real processor has them. */
-const signalStackBytes = 3632;
 const alignment = 32_768;
 
 /**
@@ -110,7 +106,7 @@ const alignment = 32_768;
  */
 function fixFirstStack(thread: Thread): number {
   const { registers, memory, host, process } = thread;
-  const start = registers.load().word(REGISTER.rsp);
+  const start = registers.load().word(REGISTER.stack);
   // The text of the first argument lies behind all lists.
   const stack = memory.read(start, Math.max(memory.readWord(start + 8) - start, 1024));
   const word = (at: number): number => Number(stack.readBigUInt64LE(at));
@@ -123,9 +119,9 @@ function fixFirstStack(thread: Thread): number {
   const vector = [
     ...[...given].filter(([kind]) => kept.includes(kind)),
     [AT_UID, user[0], AT_EUID, user[1], AT_GID, group[0], AT_EGID, group[1]],
-    [AT_HWCAP, basicFeatures],
+    [AT_HWCAP, processor.features()],
     [AT_HWCAP2, 0],
-    [AT_MINSIGSTKSZ, signalStackBytes],
+    [AT_MINSIGSTKSZ, processor.signalStackBytes],
     [0, 0],
   ].flat();
   const lost = lostSdkVariable(thread);
@@ -141,7 +137,7 @@ function fixFirstStack(thread: Thread): number {
     memory.writeWords(moved + variablesAt, textAt);
   }
   memory.write(given.get(AT_RANDOM) ?? 0, host.randomBytes(16));
-  registers.setWord(REGISTER.rsp, moved);
+  registers.setWord(REGISTER.stack, moved);
   registers.store();
   return given.get(AT_ENTRY) ?? 0;
 }

@@ -9,8 +9,8 @@ import {
   resumeUntilReturn,
   syscall,
 } from '#simulator/tracer';
+import { REGISTER } from '#simulator/tracer/architecture';
 import { SYS } from '#simulator/tracer/constants';
-import { REGISTER } from '#simulator/tracer/structures';
 import { Timer } from '../clock/agenda.ts';
 import type { Deadline } from '../clock/host-clock.ts';
 import type { Watched } from '../linux.ts';
@@ -107,13 +107,8 @@ export class Thread {
 
   /** Completes the call with this result, or negated error number. */
   answer(result: number): void {
-    const { registers } = this;
-    const { call } = registers;
     this.world.turns.requireTurn(this);
-    registers.setWord(REGISTER.orig_rax, -1);
-    registers.setWord(REGISTER.rax, result);
-    registers.store();
-    registers.setWord(REGISTER.orig_rax, call);
+    this.registers.answer(result);
     this.isCallDone = true;
   }
 
@@ -126,7 +121,7 @@ export class Thread {
     this.world.turns.requireTurn(this);
     if (changes !== undefined) {
       own.bytes.set(this.registers.bytes);
-      own.setWord(REGISTER.orig_rax, call);
+      own.setWord(REGISTER.call, call);
       for (const [name, value] of Object.entries(changes)) own.setWord(placeOf(call, name).offset, value);
       own.store();
     }
@@ -134,7 +129,7 @@ export class Thread {
     resumeUntilReturn(this.tid);
     const report = this.world.watchdog.waitFor(this, this.tid);
     if (report?.kind !== 'stopped' || report.signal !== RETURN_TRAP) throw this.refusal('was killed from outside');
-    const result = own.load().word(REGISTER.rax);
+    const result = own.load().word(REGISTER.result);
     if (changes !== undefined) this.answer(result); // and gives the program its own arguments back
     this.isCallDone = true;
     return result;
@@ -142,8 +137,10 @@ export class Thread {
 
   /** After `execute`: makes the program issue the same call again. */
   repeatCall(): void {
-    this.registers.setWord(REGISTER.rip, this.registers.word(REGISTER.rip) - 2);
-    this.answer(this.registers.call);
+    const { registers } = this;
+    this.world.turns.requireTurn(this);
+    registers.issue(registers.call, registers.callAt);
+    this.isCallDone = true;
   }
 
   /** A copy of one of its descriptors, until the call ends; negative: it is not open. */

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { fileTextOrNull } from '#foundation';
 import { interrupt, isStopped, waitFor } from '#simulator/tracer';
-import { REGISTER } from '#simulator/tracer/structures';
+import { REGISTER } from '#simulator/tracer/architecture';
 import { functionAt } from '../code/program-functions.ts';
 import type { Thread } from '../processes/thread.ts';
 import { Refusal } from './refusal.ts';
@@ -25,7 +25,7 @@ function placeOf({ tid, registers }: Thread): string {
     interrupt(tid);
     waitFor(tid);
   }
-  const address = registers.load().word(REGISTER.rip);
+  const address = registers.load().word(REGISTER.programCounter);
   const maps = fileTextOrNull(`/proc/${tid}/maps`) ?? '';
   for (const [, ...fields] of maps.matchAll(/^(\w+)-(\w+) \S+ (\w+) \S+ \d+ +(\S.*)/gm)) {
     const [start = 0, end = 0, offset = 0] = fields.map((field) => Number.parseInt(field, 16));

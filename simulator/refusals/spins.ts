@@ -72,7 +72,7 @@ export class Spins {
     return rounds === 0 ? 0 : Math.min(preemption.lastNs, 100 * US * 2 ** rounds);
   }
 
-  /** At each `rdtsc`. @throws Refusal */
+  /** At each reading of the processor's counter. @throws Refusal */
   noteTicks(thread: Thread): void {
     this.#poll(thread, ticking);
   }

@@ -10,28 +10,32 @@ import {
   syscall,
   waitFor,
 } from '#simulator/tracer';
+import { architecture } from '#simulator/tracer/architecture';
 import { ITIMER_REAL, SYS } from '#simulator/tracer/constants';
-import { itimerval, REGISTER, timeval } from '#simulator/tracer/structures';
+import { itimerval, timeval } from '#simulator/tracer/structures';
 import { SECOND, SIGNAL } from '../linux.ts';
 import { findClosedLoop, type LoopSearch } from '../processes/closed-loop.ts';
 import type { Thread } from '../processes/thread.ts';
 import { Spin } from './spin.ts';
 
 const tickMs = 100;
+/**
+ * The limits of processor time are for a usual machine, on which the supervisor has needed less than 0.4 s to get here. They grow on one that
+ * is slower, such as an emulated one, where even the start of our own controller would exceed them.
+ */
+const slowness = Math.max(1, Math.round(process.cpuUsage().user / 400_000));
 /** After so much processor time in one step, the watchdog looks for a closed loop. It looks again, and further, each time that has doubled. */
-const search = { firstMs: 40, instructionsPerMs: 8 } as const;
-/** Only the kernel's inner headers have it. */
-const ERESTARTNOINTR = 513;
+const search = { firstMs: 40 * slowness, instructionsPerMs: 8 / slowness } as const;
 /** The processor time of one step. The limit is not in real time, so that a busy machine does not end a run. */
-const spinMs = 5000;
+const spinMs = 5000 * slowness;
 /** The processor time of one thread in one simulated second. A program may need much for its start. */
-const crawlMs = 20_000;
+const crawlMs = 20_000 * slowness;
 /** Each call lets time pass, so it adds to that limit. */
-const crawlMsPerCall = 1;
+const crawlMsPerCall = slowness;
 /** A thread that computes for longer between its calls does not poll. It may be an interpreter that looks at its timers. */
-const pollRoundMs = 10;
+const pollRoundMs = 10 * slowness;
 const blockedMs = 5000;
-const stuckMs = 120_000;
+const stuckMs = 120_000 * slowness;
 const msPerJiffy = 10;
 
 /** The processor time of a thread, and the calls of its process. */
@@ -75,7 +79,7 @@ export class Watchdog {
 
   /** The same while it runs its own code, where it may be found in a closed loop. @throws Refusal */
   waitForStep(thread: Thread, target: number): Exclude<LoopSearch, { kind: 'open' }> | undefined {
-    const { tid, registers } = thread;
+    const { tid, registers, memory } = thread;
     this.#thread = thread;
     this.#ticks = 0;
     this.#searchMs = search.firstMs;
@@ -87,7 +91,8 @@ export class Watchdog {
       if (report.event === EVENT.SECCOMP && isRestarting) isRestarting = false;
       else if (report.event !== EVENT.STOP) return report;
       // An interrupt that came too late for its step makes the kernel restart a `fork`, which must not count twice.
-      else if (this.#lengthMax === 0) isRestarting = registers.load().word(REGISTER.rax) === -ERESTARTNOINTR;
+      else if (this.#lengthMax === 0)
+        isRestarting = architecture.restartsFork(registers.load(), (...range) => memory.read(...range));
       else {
         const found = findClosedLoop(thread, this.#lengthMax);
         this.#lengthMax = 0;
@@ -118,7 +123,7 @@ export class Watchdog {
     }
     this.#checkPace(thread, cpuMs);
     if (state === 'R' && userMs - this.#firstUserMs >= this.#searchMs) {
-      this.#lengthMax = Math.max(this.#longestLoop, this.#searchMs * search.instructionsPerMs);
+      this.#lengthMax = Math.max(this.#longestLoop, Math.round(this.#searchMs * search.instructionsPerMs));
       this.#searchMs *= 2;
       interrupt(thread.tid);
     }

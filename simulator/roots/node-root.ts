@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync } from 'node:fs';
 import { pathInRoot } from '#foundation';
 import type { Command } from '#interfaces';
 import { check, type Injector } from '#simulator/tracer';
-import { CLONE_NEWIPC, SYS } from '#simulator/tracer/constants';
+import { AT_FDCWD, CLONE_NEWIPC, SYS } from '#simulator/tracer/constants';
 import type { Host } from '../machine/host.ts';
 import { machinePath } from '../machine/machine-files.ts';
 import { type User, usualUser } from '../machine/users.ts';
@@ -76,7 +76,7 @@ export abstract class NodeRoot implements Root {
       check(injector.call(SYS.unshare, CLONE_NEWIPC), 'making a namespace for shared memory');
       this.#ipcNamespace = openSync(`/proc/${pid}/ns/ipc`, 'r');
     } else {
-      const namespace = check(injector.call(SYS.open, text(`/proc/1/fd/${this.#ipcNamespace}`), 0), 'open');
+      const namespace = check(injector.call(SYS.openat, AT_FDCWD, text(`/proc/1/fd/${this.#ipcNamespace}`), 0), 'open');
       check(injector.call(SYS.setns, namespace, CLONE_NEWIPC), 'joining the namespace for shared memory');
       injector.call(SYS.close, namespace);
     }

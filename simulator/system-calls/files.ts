@@ -25,6 +25,7 @@ import type { Disk } from '../disk/disk.ts';
 import { statusAt } from '../disk/name-journal.ts';
 import { Jvm } from '../jvm/jvm.ts';
 import { MS } from '../linux.ts';
+import { paddedLoaderCache } from '../machine/loader-cache.ts';
 import { pathFor } from '../machine/process-files.ts';
 import { seededLibrary } from '../machine/random-device.ts';
 import { isAppendOnly, openedSdkLibrary, seenSdkLibrary } from '../machine/sdk-output.ts';
@@ -85,7 +86,8 @@ function open(thread: Thread, { folder, nameAt, flags }: Arguments<'openat'>, ha
   if (library !== null) return void thread.execute(redirection(thread, path, library) ?? undefined);
   if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path);
   if (isRead) noteUnseen(thread, path);
-  const other = isRead ? seededLibrary(root, path) : idleSettings.test(path) ? '/dev/null' : null;
+  const cache = isRead && host.world.request.hasRealLoaderCache !== true ? paddedLoaderCache(root, path) : null;
+  const other = isRead ? (cache ?? seededLibrary(root, path)) : idleSettings.test(path) ? '/dev/null' : null;
   const changes = redirection(thread, path, other ?? pathFor(thread, path));
   if (changes === null) thread.answer(-ERRNO.ENOENT);
   else if (changes !== undefined) thread.execute(changes);

@@ -1,6 +1,7 @@
 /** What programs ask about their machine. */
 
-import { ERRNO } from '#simulator/tracer/constants';
+import { architecture } from '#simulator/tracer/architecture';
+import { ERRNO, MEMBARRIER_CMD_QUERY } from '#simulator/tracer/constants';
 import { rusage, sysinfo, timespec, tms, utsname } from '#simulator/tracer/structures';
 import { MS, SECOND } from '../linux.ts';
 import { kernelRelease } from '../machine/kernel-files.ts';
@@ -9,11 +10,13 @@ import type { Thread } from '../processes/thread.ts';
 import { answering, answerMissing, type Handlers, handlers } from './handlers.ts';
 
 const randomBytesMax = 2 ** 25 - 1;
+/** The commands of `membarrier` in Linux 6.1. */
+const barriers = 0x1ff;
 
 export const machineCalls: Handlers = handlers({
   getrandom: (thread, { bufferAt, size }) => giveRandomBytes(thread, bufferAt, size),
   uname: (thread, { resultAt }) => {
-    const fields = ['Linux', thread.host.root.hostname, kernelRelease, '#1', 'x86_64', '(none)'];
+    const fields = ['Linux', thread.host.root.hostname, kernelRelease, '#1', architecture.machine, '(none)'];
     give(thread, resultAt, Buffer.from(fields.map((field) => field.padEnd(utsname.sysname.size, '\0')).join('')));
   },
   sysinfo: (thread, { resultAt }) => {
@@ -43,6 +46,10 @@ export const machineCalls: Handlers = handlers({
   // Programs test their own addresses in this way.
   'process_vm_readv process_vm_writev': (thread, { pid }) => {
     if (pid !== thread.process.pid) answerMissing(thread, 'access to the memory of another process', 'EPERM');
+  },
+  membarrier: (thread, { command }) => {
+    const known = command === MEMBARRIER_CMD_QUERY ? thread.execute() : -1;
+    if (known > 0) thread.answer(known & barriers);
   },
   getpriority: answering(20), // a nice value of 0
   'sched_setaffinity setpriority sched_setscheduler sched_setparam ioprio_set ioprio_get': answering(0),

@@ -1,24 +1,20 @@
 /** A program may stop its own threads and read their registers, from a child that shares its memory. LeakSanitizer does so at each exit. */
+
 import { Registers, vectorRegisters } from '#simulator/tracer';
-import {
-  ERRNO,
-  NT_PRSTATUS,
-  NT_X86_XSTATE,
-  PTRACE_ATTACH,
-  PTRACE_DETACH,
-  PTRACE_GETREGS,
-  PTRACE_GETREGSET,
-} from '#simulator/tracer/constants';
+import { architecture } from '#simulator/tracer/architecture';
+import { ERRNO, NT_PRSTATUS, PTRACE_ATTACH, PTRACE_DETACH, PTRACE_GETREGSET } from '#simulator/tracer/constants';
 import { iovec } from '#simulator/tracer/structures';
 import { SIGNAL } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { answerMissing, type Handlers, handlers } from './handlers.ts';
 
+const { readRequest, vectorSet } = architecture.ptrace;
+
 export const tracingCalls: Handlers = handlers({
   ptrace: (thread, { command, tid, value, resultAt }) => {
     const { host, process, memory } = thread;
     const target = [...host.threads()].find((one) => one.tid === tid);
-    const isKnown = [PTRACE_GETREGS, PTRACE_ATTACH, PTRACE_DETACH, PTRACE_GETREGSET].includes(command);
+    const isKnown = [readRequest, PTRACE_ATTACH, PTRACE_DETACH, PTRACE_GETREGSET].includes(command);
     if (isKnown && target === undefined) return thread.answer(-ERRNO.ESRCH);
     if (!isKnown || target?.process.space !== process.space || target.process === process)
       return answerMissing(thread, 'the system call ptrace', 'EPERM');
@@ -27,10 +23,10 @@ export const tracingCalls: Handlers = handlers({
       process.cleanUps.add(() => detach(target));
     } else if (target.tracer !== process) return thread.answer(-ERRNO.ESRCH);
     else if (command === PTRACE_DETACH) detach(target);
-    else if (command === PTRACE_GETREGS) memory.write(resultAt, new Registers(tid).load().bytes);
-    else if (![NT_PRSTATUS, NT_X86_XSTATE].includes(value)) return thread.answer(-ERRNO.EINVAL);
+    else if (command === readRequest) memory.write(resultAt, new Registers(tid).load().general);
+    else if (![NT_PRSTATUS, vectorSet].includes(value)) return thread.answer(-ERRNO.EINVAL);
     else {
-      const all = value === NT_PRSTATUS ? new Registers(tid).load().bytes : vectorRegisters(tid);
+      const all = value === NT_PRSTATUS ? new Registers(tid).load().general : vectorRegisters(tid);
       const bytes = all.subarray(0, memory.get(iovec.iov_len, resultAt));
       memory.write(memory.get(iovec.iov_base, resultAt), bytes);
       memory.set(iovec.iov_len, resultAt, bytes.length);

@@ -1,7 +1,7 @@
 /** The arguments of system calls, by name. No other file knows their positions. */
+import { REGISTER } from './architecture/index.ts';
 import { callName, callNumbers, type Words } from './call-numbers.ts';
 import type { NativeBuffer } from './native.ts';
-import { REGISTER } from './structures.ts';
 
 /**
  * The arguments in their order. Those at the end that nothing uses are left out. An `int` has 32 bits, and the upper half of its register may
@@ -47,6 +47,9 @@ const signatures = {
   ftruncate: 'int descriptor, long size',
   fallocate: 'int descriptor, int mode, long offset, long size',
   mmap: 'ptr memoryAt, long size, int protection, int flags, int descriptor, long offset',
+  madvise: 'ptr memoryAt, long size, int advice',
+  memfd_create: 'ptr nameAt, int flags',
+  membarrier: 'int command',
   munmap: 'ptr memoryAt, long size',
   mprotect: 'ptr memoryAt, long size, int protection',
   msync: 'ptr memoryAt, long size, int flags',
@@ -149,16 +152,6 @@ export type Arguments<Calls extends string> = Readonly<OneOf<Words<Calls>>> & An
 /** The arguments of a call that is not known to the type checker. A name that the call lacks is undefined. */
 export type AnyArguments<Name extends string = ArgumentName> = Readonly<Partial<Record<Name, number>>>;
 
-/** The offsets of the registers that hold the arguments. */
-export const argumentOffsets: readonly number[] = [
-  REGISTER.rdi,
-  REGISTER.rsi,
-  REGISTER.rdx,
-  REGISTER.r10,
-  REGISTER.r8,
-  REGISTER.r9,
-];
-
 type ArgumentSlot = Readonly<{ index: number; offset: number; isInt: boolean }>;
 type Source = NativeBuffer & Readonly<{ call: number }>;
 
@@ -168,7 +161,7 @@ for (const [calls, signature] of Object.entries(signatures)) {
   for (const [index, declaration] of signature.split(', ').entries()) {
     const [kind, name = ''] = declaration.split(' ');
     const byCall = places.get(name) ?? [];
-    const place = { index, offset: argumentOffsets[index] ?? Number.NaN, isInt: kind === 'int' };
+    const place = { index, offset: REGISTER.arguments[index] ?? Number.NaN, isInt: kind === 'int' };
     for (const call of callNumbers(calls)) byCall[call] = place;
     places.set(name, byCall);
   }
@@ -176,8 +169,8 @@ for (const [calls, signature] of Object.entries(signatures)) {
 
 const getters = {};
 for (const [name, byCall] of places) {
-  // Each stop reads several arguments, and a byte is found faster than an object. Offsets are even, and an `int` adds 1.
-  const codes = new Uint8Array(512);
+  // Each stop reads several arguments, and a number is found faster than an object. Offsets are even, and an `int` adds 1.
+  const codes = new Uint16Array(512);
   byCall.forEach((place, call) => void (codes[call] = (place?.offset ?? 0) + Number(place?.isInt)));
   Object.defineProperty(getters, name, {
     get(this: Readonly<{ registers: Source }>): number | undefined {

@@ -1,11 +1,11 @@
 /**
- * Numbers of Linux on x86-64, under the names that they have in the C headers. `kernel-headers.test.ts` checks each. This file needs no FFI.
+ * Numbers that Linux has on every architecture, under the names that they have in the C headers. `kernel-headers.test.ts` checks each. This file needs no FFI.
  */
 import { constants } from 'node:os';
 import { callTable, type Words } from './call-numbers.ts';
 
 const ownCalls = `
-  read write open close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 poll chroot epoll_create1 open_tree setns unshare epoll_ctl epoll_wait
+  read write openat close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 ppoll chroot epoll_create1 open_tree setns unshare epoll_ctl epoll_pwait
   socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
   clone execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
   chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu
@@ -28,8 +28,6 @@ export const AF_UNIX = 1;
 export const AF_INET = 2;
 export const AF_INET6 = 10;
 export const AF_NETLINK = 16;
-
-export const ARCH_SET_CPUID = 0x1012;
 
 export const ARPHRD_ETHER = 1;
 export const ARPHRD_LOOPBACK = 772;
@@ -68,6 +66,7 @@ export const BPF_JMP = 5;
 export const BPF_RET = 6;
 export const BPF_JEQ = 0x10;
 export const BPF_ABS = 0x20;
+export const BPF_JSET = 0x40;
 export const BPF_AND = 0x50;
 
 export const CLD_STOPPED = 5;
@@ -97,8 +96,6 @@ export const DT_DEBUG = 21;
 
 export const ELFDATA2LSB = 1;
 export const ELFCLASS64 = 2;
-
-export const EM_X86_64 = 62;
 
 export const EPOLLIN = 1;
 export const EPOLL_CTL_ADD = 1;
@@ -207,6 +204,8 @@ export const MAP_ANONYMOUS = 0x20;
 export const MCAST_JOIN_GROUP = 42;
 export const MCAST_JOIN_SOURCE_GROUP = 46;
 
+export const MEMBARRIER_CMD_QUERY = 0;
+
 export const MNT_DETACH = 2;
 
 export const MS_RDONLY = 1;
@@ -242,7 +241,6 @@ export const NT_PRSTATUS = 1;
 export const NT_PRFPREG = 2;
 export const NT_PRPSINFO = 3;
 export const NT_AUXV = 6;
-export const NT_X86_XSTATE = 0x202;
 
 export const O_ACCMODE = 3;
 export const O_APPEND = 0x400;
@@ -269,6 +267,7 @@ export const POSIX_SPAWN_SETSIGDEF = 4;
 export const POSIX_SPAWN_SETSIGMASK = 8;
 
 export const PR_TSC_SIGSEGV = 2;
+export const PR_GET_TSC = 25;
 export const PR_SET_TSC = 26;
 export const PR_SET_NO_NEW_PRIVS = 38;
 export const PR_SET_THP_DISABLE = 41;
@@ -290,9 +289,6 @@ export const PTRACE_O_TRACEVFORK = 4;
 export const PTRACE_CONT = 7;
 export const PTRACE_O_TRACECLONE = 8;
 export const PTRACE_SINGLESTEP = 9;
-export const PTRACE_GETREGS = 12;
-export const PTRACE_SETREGS = 13;
-export const PTRACE_GETFPREGS = 14;
 export const PTRACE_ATTACH = 16;
 export const PTRACE_O_TRACEEXEC = 0x10;
 export const PTRACE_DETACH = 17;
@@ -300,6 +296,7 @@ export const PTRACE_SYSCALL = 24;
 export const PTRACE_O_TRACESECCOMP = 0x80;
 export const PTRACE_GETEVENTMSG = 0x4201;
 export const PTRACE_GETREGSET = 0x4204;
+export const PTRACE_SETREGSET = 0x4205;
 export const PTRACE_SEIZE = 0x4206;
 export const PTRACE_INTERRUPT = 0x4207;
 export const PTRACE_LISTEN = 0x4208;
@@ -352,6 +349,7 @@ export const SCM_TIMESTAMPNS = 35;
 
 export const SECCOMP_FILTER_FLAG_TSYNC = 1;
 export const SECCOMP_SET_MODE_FILTER = 1;
+export const SECCOMP_RET_ERRNO = 0x50000;
 export const SECCOMP_RET_TRACE = 0x7ff00000;
 export const SECCOMP_RET_ALLOW = 0x7fff0000;
 
@@ -360,8 +358,6 @@ export const SEEK_CUR = 1;
 export const SEEK_END = 2;
 export const SEEK_DATA = 3;
 export const SEEK_HOLE = 4;
-
-export const R_X86_64_RELATIVE = 8;
 
 export const SHF_COMPRESSED = 0x800;
 export const SHF_EXECINSTR = 4;
@@ -424,7 +420,3 @@ export const WCONTINUED = 8;
 export const WNOWAIT = 0x1000000;
 export const __WNOTHREAD = 0x20000000;
 export const __WALL = 0x40000000;
-
-export const X86_EFLAGS_PF = 4;
-export const X86_EFLAGS_AF = 0x10;
-export const X86_EFLAGS_RF = 0x10000;

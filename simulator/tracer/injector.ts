@@ -1,15 +1,15 @@
+import { architecture, REGISTER } from './architecture/index.ts';
 import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE, SIGNAL, SYS } from './constants.ts';
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
 import { EVENT, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
-import { REGISTER } from './structures.ts';
-import { INSTRUCTION, readVdso } from './vdso.ts';
+import { readVdso } from './vdso.ts';
 
-const SYSCALL_INSTRUCTION = Buffer.from(INSTRUCTION.syscall, 'hex');
+const SYSCALL_INSTRUCTION = Buffer.from(architecture.instructions.systemCall, 'hex');
 
 /**
  * Makes a stopped tracee issue system calls. This stands in for the code that a C program would run between `fork`
- * and `exec`. It changes no code: it points the thread at a `syscall` instruction of its vDSO and takes one step.
+ * and `exec`. It changes no code: it points the thread at an instruction in its vDSO that makes a system call, and takes one step.
  */
 export class Injector {
   readonly #tid: number;
@@ -24,26 +24,22 @@ export class Injector {
     this.#original = new Registers(tid).load();
     const vdso = readVdso(tid);
     const offset = vdso.image.indexOf(SYSCALL_INSTRUCTION);
-    if (offset < 0) throw new Error('the vDSO has no syscall instruction');
+    if (offset < 0) throw new Error('the vDSO makes no system call');
     this.#instruction = vdso.address + offset;
   }
 
   /** Returns the result or the negated error number. A successful `execve` leaves the thread at its exec event. */
   call(call: number, ...values: readonly number[]): number {
     const registers = new Registers(this.#tid).load();
-    registers.setWord(REGISTER.rip, this.#instruction);
-    registers.setWord(REGISTER.rax, call);
-    // Otherwise the kernel would move `rip` back, to restart a call that the stop has interrupted.
-    registers.setWord(REGISTER.orig_rax, -1);
     registers.setArguments(values);
-    registers.store();
+    registers.issue(call, this.#instruction);
     for (;;) {
       stepOneInstruction(this.#tid);
       const report = waitFor(this.#tid);
       if (report?.kind !== 'stopped') throw new Error(`process ${this.#tid} ended while it was being prepared`);
       if (report.event === EVENT.EXEC) return 0;
       if (report.event !== EVENT.NONE) continue;
-      if (report.signal === SIGNAL.TRAP) return registers.load().word(REGISTER.rax);
+      if (report.signal === SIGNAL.TRAP) return registers.load().word(REGISTER.result);
       this.#heldSignals.push(report.signal);
     }
   }

@@ -20,7 +20,7 @@ const rawSyscall = libc.func('long syscall(long, long, long, long, long, long, l
 
 /**
  * Makes a system call on the calling thread, and answers as the kernel does: a failure is the negated error number.
- * Pointers are plain numbers, because user addresses have 47 bits.
+ * Pointers are plain numbers, because user addresses have at most 48 bits.
  */
 export function syscall(call: number, a = 0, b = 0, c = 0, d = 0, e = 0, f = 0): number {
   const result = rawSyscall(call, a, b, c, d, e, f);

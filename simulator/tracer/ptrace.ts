@@ -2,15 +2,15 @@
  * Thin wrappers of `ptrace` and `wait4`. The tracer is a thread, not a process: all calls for one tracee must come
  * from the thread that seized it. That may be a worker, but never the thread pool of an asynchronous FFI call.
  */
-import { type AnyArguments, argumentOffsets, argumentsIn } from './call-arguments.ts';
+import { architecture, REGISTER } from './architecture/index.ts';
+import { processor } from './architecture/processor.ts';
+import { type AnyArguments, argumentsIn } from './call-arguments.ts';
 import {
   __WALL,
   __WNOTHREAD,
   ERRNO,
-  NT_X86_XSTATE,
   PTRACE_CONT,
   PTRACE_GETEVENTMSG,
-  PTRACE_GETREGS,
   PTRACE_GETREGSET,
   PTRACE_GETSIGMASK,
   PTRACE_INTERRUPT,
@@ -23,7 +23,6 @@ import {
   PTRACE_O_TRACESYSGOOD,
   PTRACE_O_TRACEVFORK,
   PTRACE_SEIZE,
-  PTRACE_SETREGS,
   PTRACE_SETSIGMASK,
   PTRACE_SINGLESTEP,
   PTRACE_SYSCALL,
@@ -32,7 +31,7 @@ import {
   WUNTRACED,
 } from './constants.ts';
 import { check, NativeBuffer, syscall } from './native.ts';
-import { iovec, REGISTER, user_regs_struct } from './structures.ts';
+import { iovec, user_regs_struct } from './structures.ts';
 
 const options =
   PTRACE_O_TRACESYSGOOD |
@@ -56,27 +55,61 @@ export class Registers extends NativeBuffer {
   readonly #tid: number;
 
   constructor(tid: number) {
-    super(user_regs_struct.sizeof);
+    super(REGISTER.sizeof);
     this.#tid = tid;
   }
 
   load(): this {
-    syscall(SYS.ptrace, PTRACE_GETREGS, this.#tid, 0, this.address);
+    processor.load(this.#tid, this);
     return this;
   }
 
   store(): void {
-    syscall(SYS.ptrace, PTRACE_SETREGS, this.#tid, 0, this.address);
+    processor.store(this.#tid, this);
   }
 
   /** Those that are left out become 0. */
   setArguments(values: readonly number[]): void {
-    for (const [index, offset] of argumentOffsets.entries()) this.setWord(offset, values[index] ?? 0);
+    for (const [index, offset] of REGISTER.arguments.entries()) this.setWord(offset, values[index] ?? 0);
   }
 
   /** The number of the system call at which the thread stands. */
   get call(): number {
-    return this.view.getInt32(REGISTER.orig_rax, true);
+    return this.view.getInt32(REGISTER.call, true);
+  }
+
+  /** Where the instruction is that has made that call. */
+  get callAt(): number {
+    return this.word(REGISTER.programCounter) - architecture.instructions.systemCall.length / 2;
+  }
+
+  /** As the kernel's `struct user_regs_struct`. */
+  get general(): Buffer {
+    return this.bytes.subarray(0, user_regs_struct.sizeof);
+  }
+
+  /** Stores them so that the kernel skips the call, and the program gets this result. `call` and `args` stay. */
+  answer(result: number): void {
+    this.setWord(REGISTER.result, result);
+    this.#storeWithoutCall();
+  }
+
+  /** Stores them so that the thread goes on at the instruction `callAt`, and makes this call with the present arguments. */
+  issue(call: number, callAt: number): void {
+    const [first = 0] = REGISTER.arguments;
+    // One register may serve for both the first argument and the result.
+    this.bytes.copy(this.bytes, REGISTER.result, first, first + 8);
+    this.setWord(REGISTER.nextCall, call);
+    this.setWord(REGISTER.programCounter, callAt);
+    // Otherwise the kernel would move the program counter back, to restart a call that the stop has interrupted.
+    this.#storeWithoutCall();
+  }
+
+  #storeWithoutCall(): void {
+    const { call } = this;
+    this.setWord(REGISTER.call, -1);
+    this.store();
+    this.setWord(REGISTER.call, call);
   }
 }
 
@@ -144,11 +177,11 @@ export function blockedSignals(tid: number, next?: bigint): bigint {
 /** An `iovec`, and the room that it describes. */
 const extended = new NativeBuffer(iovec.sizeof + 16_384);
 
-/** The floating-point and vector registers of a stopped thread. */
-export function vectorRegisters(tid: number): Buffer {
+/** The floating-point and vector registers of a stopped thread, or those of them that are in another `NT_…`. */
+export function vectorRegisters(tid: number, set: number = architecture.ptrace.vectorSet): Buffer {
   iovec.iov_base.set(extended.bytes, extended.address + iovec.sizeof);
   iovec.iov_len.set(extended.bytes, extended.bytes.length - iovec.sizeof);
-  check(syscall(SYS.ptrace, PTRACE_GETREGSET, tid, NT_X86_XSTATE, extended.address), 'PTRACE_GETREGSET');
+  check(syscall(SYS.ptrace, PTRACE_GETREGSET, tid, set, extended.address), 'PTRACE_GETREGSET');
   return Buffer.from(extended.bytes.subarray(iovec.sizeof, iovec.sizeof + iovec.iov_len.get(extended.bytes)));
 }
 

@@ -5,6 +5,7 @@ import {
   BPF_AND,
   BPF_JEQ,
   BPF_JMP,
+  BPF_JSET,
   BPF_K,
   BPF_LD,
   BPF_RET,
@@ -12,6 +13,7 @@ import {
   PR_SET_NO_NEW_PRIVS,
   SECCOMP_FILTER_FLAG_TSYNC,
   SECCOMP_RET_ALLOW,
+  SECCOMP_RET_ERRNO,
   SECCOMP_RET_TRACE,
   SECCOMP_SET_MODE_FILTER,
   SYS,
@@ -23,6 +25,7 @@ import { seccomp_data, sock_filter, sock_fprog } from './structures.ts';
 /**
  * The system calls that stop a thread for the tracer: those in `traced`, or all but `untraced`. Without the tracer they fail with ENOSYS.
  * `untracedWithZero`: calls that also pass if an `int` argument is 0, or has none of the `bits`. `tracedWithZero`: calls that stop only then.
+ * `refused`: calls that fail without a stop.
  */
 export type Filter =
   | Readonly<{ traced: readonly number[] }>
@@ -30,9 +33,13 @@ export type Filter =
       untraced: readonly number[];
       untracedWithZero?: readonly CallArgument[];
       tracedWithZero?: readonly CallArgument[];
+      refused?: readonly RefusedCall[];
     }>;
 
 export type CallArgument = Readonly<{ call: number; argument: ArgumentName; bits?: number }>;
+
+/** With `only`, the call fails only if that argument has one of the bits. */
+export type RefusedCall = Readonly<{ call: number; error: number; only?: Required<Omit<CallArgument, 'call'>> }>;
 
 const loadWord = BPF_LD | BPF_W | BPF_ABS;
 const jumpIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
@@ -44,6 +51,7 @@ export function installFilter(injector: Injector, filter: Filter): void {
     ...('traced' in filter
       ? [...filter.traced.flatMap((call) => rule(call, SECCOMP_RET_TRACE)), instruction(BPF_RET, SECCOMP_RET_ALLOW)]
       : [
+          ...(filter.refused ?? []).flatMap(refusal),
           ...(filter.untracedWithZero ?? []).flatMap((one) => ruleWithZero(one, SECCOMP_RET_ALLOW, SECCOMP_RET_TRACE)),
           ...(filter.tracedWithZero ?? [])
             .filter(({ call }) => filter.untraced.includes(call))
@@ -65,6 +73,17 @@ export function installFilter(injector: Injector, filter: Filter): void {
 
 function rule(call: number, verdict: number): Buffer[] {
   return [instruction(jumpIfEqual, call, 1), instruction(BPF_RET, verdict)];
+}
+
+function refusal({ call, error, only }: RefusedCall): Buffer[] {
+  if (only === undefined) return rule(call, SECCOMP_RET_ERRNO | error);
+  return [
+    instruction(jumpIfEqual, call, 4),
+    instruction(loadWord, seccomp_data.args.offset + 8 * placeOf(call, only.argument).index),
+    instruction(BPF_JMP | BPF_JSET | BPF_K, only.bits, 1),
+    instruction(BPF_RET, SECCOMP_RET_ERRNO | error),
+    instruction(loadWord, seccomp_data.nr.offset),
+  ];
 }
 
 function ruleWithZero(

@@ -1,30 +1,13 @@
 /**
- * The structures of Linux on x86-64, with the names of the C headers. `kernel-headers.test.ts` checks each size and offset. Fields that nothing
+ * The structures of Linux, with the names of the C headers. `kernel-headers.test.ts` checks each size and offset. Fields that nothing
  * uses are left out. This file needs no FFI.
  */
+import { type Architecture, architecture } from './architecture/index.ts';
+import type { FieldType } from './architecture/types.ts';
 
-/** Integers are little-endian, but for `be16`. Pointers and sizes are `i64`, as in a system call. A number stands for so many bytes. */
-type FieldType = 'u8' | 'i16' | 'u16' | 'be16' | 'i32' | 'u32' | 'i64' | 'u64' | number;
-
-/** Each field has its offset and its type. */
-const layouts = {
+/** Each field has its offset and its type. These are the same on every architecture. */
+const common = {
   // Files
-  stat: {
-    sizeof: 144,
-    st_dev: [0, 'i64'],
-    st_ino: [8, 'i64'],
-    st_nlink: [16, 'i64'],
-    st_mode: [24, 'u32'],
-    st_uid: [28, 'u32'],
-    st_gid: [32, 'u32'],
-    st_rdev: [40, 'i64'],
-    st_size: [48, 'i64'],
-    st_blksize: [56, 'i64'],
-    st_blocks: [64, 'i64'],
-    st_atim: [72, 16],
-    st_mtim: [88, 16],
-    st_ctim: [104, 16],
-  },
   statx: {
     sizeof: 256,
     stx_mask: [0, 'u32'],
@@ -83,7 +66,6 @@ const layouts = {
   },
   io_event: { sizeof: 32, data: [0, 'i64'], obj: [8, 'i64'], res: [16, 'i64'] },
   pollfd: { sizeof: 8, fd: [0, 'i32'], events: [4, 'u16'], revents: [6, 'u16'] },
-  epoll_event: { sizeof: 12, events: [0, 'u32'], data: [4, 'i64'] },
 
   // Time
   timespec: { sizeof: 16, tv_sec: [0, 'i64'], tv_nsec: [8, 'i64'] },
@@ -105,8 +87,6 @@ const layouts = {
   tms: { sizeof: 32 },
 
   // Processes and signals
-  user_regs_struct: { sizeof: 216 },
-  user_fpregs_struct: { sizeof: 512 },
   rlimit: { sizeof: 16, rlim_cur: [0, 'i64'], rlim_max: [8, 'i64'] },
   rusage: { sizeof: 144, ru_utime: [0, 16], ru_stime: [16, 16] },
   sysinfo: {
@@ -156,7 +136,6 @@ const layouts = {
     ssi_ptr: [48, 'i64'],
   },
   sembuf: { sizeof: 6, sem_op: [2, 'i16'], sem_flg: [4, 'i16'] },
-  semid_ds: { sizeof: 104, sem_otime: [48, 'i64'], sem_ctime: [64, 'i64'] },
   msqid_ds: { sizeof: 120, msg_stime: [48, 'i64'], msg_rtime: [56, 'i64'], msg_ctime: [64, 'i64'] },
   seccomp_data: { sizeof: 64, nr: [0, 'i32'], args: [16, 48] },
   sock_filter: { sizeof: 8, code: [0, 'u16'], jf: [3, 'u8'], k: [4, 'u32'] },
@@ -277,35 +256,10 @@ const layouts = {
   r_debug: { sizeof: 40, r_map: [8, 'i64'] },
   link_map: { sizeof: 40, l_name: [8, 'i64'], l_next: [24, 'i64'] },
   elf_siginfo: { sizeof: 12, si_signo: [0, 'i32'] },
-  elf_prstatus: { sizeof: 336, pr_info: [0, 12], pr_cursig: [12, 'i16'], pr_pid: [32, 'i32'], pr_reg: [112, 216] },
   elf_prpsinfo: { sizeof: 136, pr_pid: [24, 'i32'], pr_fname: [40, 16], pr_psargs: [56, 80] },
 } as const;
 
-/** The offsets in `struct user_regs_struct`, whose fields have 64 bits. `orig_rax` has the number of the call; -1 makes the kernel skip it. */
-export const REGISTER = {
-  r15: 0,
-  r14: 8,
-  r13: 16,
-  r12: 24,
-  rbp: 32,
-  rbx: 40,
-  r11: 48,
-  r10: 56,
-  r9: 64,
-  r8: 72,
-  rax: 80,
-  rcx: 88,
-  rdx: 96,
-  rsi: 104,
-  rdi: 112,
-  orig_rax: 120,
-  rip: 128,
-  cs: 136,
-  eflags: 144,
-  rsp: 152,
-  fs_base: 168,
-  gs_base: 176,
-} as const;
+const layouts: Layouts = { ...common, ...architecture.layouts };
 
 const sizes = { u8: 1, i16: 2, u16: 2, be16: 2, i32: 4, u32: 4, i64: 8, u64: 8 } as const;
 
@@ -351,7 +305,7 @@ export class Field {
   }
 }
 
-type Layouts = typeof layouts;
+type Layouts = typeof common & Architecture['layouts'];
 type FieldName<Name extends keyof Layouts> = Exclude<keyof Layouts[Name], 'sizeof'>;
 type Values<Key extends PropertyKey> = Readonly<Partial<Record<Key, number | Uint8Array>>>;
 
@@ -394,7 +348,6 @@ export const itimerval: Structure<'itimerval'> = structure('itimerval');
 export const timex: Structure<'timex'> = structure('timex');
 export const tms: Structure<'tms'> = structure('tms');
 export const user_regs_struct: Structure<'user_regs_struct'> = structure('user_regs_struct');
-export const user_fpregs_struct: Structure<'user_fpregs_struct'> = structure('user_fpregs_struct');
 export const rlimit: Structure<'rlimit'> = structure('rlimit');
 export const rusage: Structure<'rusage'> = structure('rusage');
 export const sysinfo: Structure<'sysinfo'> = structure('sysinfo');

@@ -14,12 +14,9 @@ export type Vdso = Readonly<{
   freeFrom: number;
 }>;
 
-/** The single instructions that the tracer and the supervisor write or look for, in hexadecimal. */
-export const INSTRUCTION = { syscall: '0f05', int3: 'cc', cpuid: '0fa2', rdtsc: '0f31', rdtscp: '0f01f9' } as const;
-
 /**
  * The bytes of a listing, whose lines have an offset, bytes, and after a semicolon the instruction. The bytes are written out, so that only the
- * tests need an assembler. The targets of jumps and `[rel …]` are offsets in the listing.
+ * tests need an assembler. The targets of jumps, and what follows `rel`, are offsets in the listing.
  */
 export function machineCode(listing: string): Buffer {
   return Buffer.from(Array.from(listing.matchAll(/^ +\w+ {2}(\w+)/gm), ([, bytes]) => bytes).join(''), 'hex');
@@ -44,13 +41,6 @@ export function readVdso(pid: number): Vdso {
 export function patchCode(pid: number, address: number, code: Uint8Array): void {
   const written = withMemory(pid, 'r+', (file) => writeSync(file, code, 0, code.length, address));
   if (written !== code.length) throw new Error(`the patch of process ${pid} was cut short`);
-}
-
-/** The instruction at `from` that jumps to `to`. */
-export function jumpInstruction(from: number, to: number): Buffer {
-  const code = Buffer.from([0xe9, 0, 0, 0, 0]);
-  code.writeInt32LE(to - from - code.length, 1);
-  return code;
 }
 
 function withMemory<T>(pid: number, flags: 'r' | 'r+', act: (file: number) => T): T {

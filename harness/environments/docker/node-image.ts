@@ -171,7 +171,10 @@ async function packageOfNode(): Promise<object> {
   return {
     type,
     imports: Object.fromEntries(
-      ['#foundation', '#quorums', '#simulator/tracer/vdso'].map((name) => [name, imports[name]]),
+      ['#foundation', '#quorums', '#simulator/tracer/architecture', '#simulator/tracer/vdso'].map((name) => [
+        name,
+        imports[name],
+      ]),
     ),
   };
 }

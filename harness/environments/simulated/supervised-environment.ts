@@ -1,7 +1,7 @@
 import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunContext, System } from '#interfaces';
 import { ask, nodePlaces, type UnknownFunction } from '#simulator';
-import { missingForTracer } from '#simulator/tracer/availability';
+import { missingForTracer, missingPageSize } from '#simulator/tracer/availability';
 import { linkDelays } from '../../injectors/links/link-delays.ts';
 import { noFaults, supportedFaults } from '../../injectors/supported-faults.ts';
 import { withAssertionVariables } from '../assertion-files.ts';
@@ -26,7 +26,7 @@ const portsPerNode = 100;
 
 /** Why programs cannot be simulated on this machine, with the remedy; null: they can. */
 export function missingSupervision(): string | null {
-  const found = missingForTracer() ?? namespaces();
+  const found = missingForTracer() ?? missingPageSize() ?? namespaces();
   return typeof found === 'string' ? found : 'missing' in found ? found.missing : null;
 }
 

@@ -6,7 +6,6 @@ import {
   EVENT,
   isStopped,
   passOn,
-  REGISTER,
   RETURN_TRAP,
   Registers,
   type Report,
@@ -111,14 +110,10 @@ export class CallTracer {
         this.#returning.set(tid, hit);
         return resumeUntilReturn(tid);
       case 'EIO':
-      case 'ENOSPC': {
-        const registers = this.#registersOf(tid);
-        registers.setWord(REGISTER.orig_rax, -1);
-        registers.setWord(REGISTER.rax, -ERRNO[outcome]);
-        registers.store();
+      case 'ENOSPC':
+        this.#registersOf(tid).answer(-ERRNO[outcome]);
         this.#matcher.hit(hit.rule, hit.call);
         return resume(tid);
-      }
       default:
         return assertNever(outcome);
     }

@@ -3,6 +3,7 @@
 The cases also pass on the real kernel, unless they are marked `@simulated`: `python3 signal_cases.py`. Arguments name the functions to run.
 """
 import ctypes, errno, json, os, signal, socket, sys, threading, time
+from architecture import CALLS, IS_ARM, choose, machine_code
 
 IS_SIMULATED = os.uname().nodename == 'n1' and os.getcwd().startswith('/run/ballotproof/')
 CONTROLLER = ('127.0.0.1', 19000)
@@ -99,9 +100,9 @@ def later(seconds, act, *arguments):
 threading.excepthook = lambda failure: (sys.excepthook(*failure[:3]), os._exit(1))
 
 
-def call(number, *arguments):
+def call(name, *arguments):
     """A system call without Python's retries. A failure is the name of its error."""
-    return result_of(libc.syscall(number, *(ctypes.c_long(one) if isinstance(one, int) else one for one in arguments)))
+    return result_of(libc.syscall(CALLS[name], *(ctypes.c_long(one) if isinstance(one, int) else one for one in arguments)))
 
 
 def result_of(value):

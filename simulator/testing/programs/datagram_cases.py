@@ -70,9 +70,9 @@ def test_several_datagrams_take_one_call():
     client, server = pair()
     out, back = [ctypes.create_string_buffer(data, len(data)) for data in [b'a', b'bc']], [ctypes.create_string_buffer(9) for _ in range(3)]
     sent, received = messages(out), messages(back)
-    equal(call(307, client.fileno(), sent[1], 2, 0), 2)
+    equal(call('sendmmsg', client.fileno(), sent[1], 2, 0), 2)
     time.sleep(0.05)
-    equal(call(299, server.fileno(), received[1], 3, MSG_DONTWAIT, 0), 2)
+    equal(call('recvmmsg', server.fileno(), received[1], 3, MSG_DONTWAIT, 0), 2)
     equal([[one.value for one in back], received[1][7::8]], [[b'a', b'bc', b''], [1, 2, 0]])
 
 

@@ -82,7 +82,7 @@ def test_power_can_lose_appends_overwrites_truncations_and_names():
         put('data/c', b'x', os.O_TRUNC)
         os.mkdir('data/folder')
         os.rename('data/d', 'data/folder/d')
-        equal(call(316, -100, b'data/a', -100, b'data/folder', 2), 0)  # RENAME_EXCHANGE
+        equal(call('renameat2', -100, b'data/a', -100, b'data/folder', 2), 0)  # RENAME_EXCHANGE
         os.unlink('data/e')
         put('data/e', b'new')
 
@@ -103,11 +103,11 @@ def test_power_can_leave_any_version_of_a_sector():
 @simulated
 def test_power_can_keep_a_later_page_without_an_earlier_one():
     def mapped(file, protection=mmap.PROT_WRITE):
-        address = call(9, 0, 8192, protection, mmap.MAP_SHARED, file, 0)
+        address = call('mmap', 0, 8192, protection, mmap.MAP_SHARED, file, 0)
         if protection != mmap.PROT_WRITE:
-            equal(call(10, address, 8192, mmap.PROT_WRITE), 0)
+            equal(call('mprotect', address, 8192, mmap.PROT_WRITE), 0)
         ctypes.memset(address, ord('n'), 8192)
-        call(11, address, 8192)
+        call('munmap', address, 8192)
 
     for write in [lambda file: os.write(file, b'n' * 8192), mapped, lambda file: mapped(file, mmap.PROT_READ)]:
         occur({'o', 'on'}, map(runs, texts(write, 'o' * 8192)))
@@ -124,7 +124,7 @@ def test_a_failed_call_changes_nothing():
             error_of(os.truncate, 'data/a/', 0),
             error_of(os.posix_fallocate, reader, 0, 100),
             error_of(os.rmdir, 'data/a'),
-            call(18, file, 0, 100, 3),
+            call('pwrite64', file, 0, 100, 3),
         ]
         equal(errors, ['EEXIST', 'ENOTDIR', 'EINVAL', 'ENOTDIR', 'EBADF', 'ENOTDIR', 'EFAULT'])
         os.fsync(os.open('data', os.O_RDONLY))
@@ -173,9 +173,9 @@ def test_some_syncs_make_nothing_durable():
 
     def without_waiting(file):
         with mmap.mmap(file, 0) as memory:
-            equal(call(26, ctypes.addressof(ctypes.c_char.from_buffer(memory)), 3, 1), 0)  # MS_ASYNC
+            equal(call('msync', ctypes.addressof(ctypes.c_char.from_buffer(memory)), 3, 1), 0)  # MS_ASYNC
 
-    for sync in [lambda file: call(277, file, 0, 0, 7), lambda _: call(306, os.open('/dev/shm', os.O_RDONLY)), without_waiting, failing]:
+    for sync in [lambda file: call('sync_file_range', file, 0, 0, 7), lambda _: call('syncfs', os.open('/dev/shm', os.O_RDONLY)), without_waiting, failing]:
         assert 'old' in texts(lambda file: (os.write(file, b'new'), sync(file)), 'old')
 
 
@@ -219,7 +219,7 @@ def test_every_way_to_sync_keeps_the_data():
         lambda: put('data/a', b'new', os.O_SYNC),
         lambda: (put('data/a', b'new'), os.fdatasync(os.open('data/a', os.O_RDONLY))),
         lambda: (put('data/a', b'new'), os.sync()),
-        lambda: (put('data/a', b'new'), call(306, os.open('data', os.O_RDONLY))),
+        lambda: (put('data/a', b'new'), call('syncfs', os.open('data', os.O_RDONLY))),
         lambda: mapped(lambda memory, _: memory.flush()),
         lambda: mapped(lambda _, file: os.fsync(file)),
     ]:
@@ -325,7 +325,7 @@ def change_at_random(rng):
                 lambda: (file.seek(at), os.writev(file.fileno(), [data[:9], data[9:]])),
                 lambda: put(path, data, os.O_APPEND),
                 lambda: os.truncate(path, at) if at > 0 else put(path, b'', os.O_TRUNC),
-                lambda: call(285, file.fileno(), rng.choice([0, 3]), at, len(data)),
+                lambda: call('fallocate', file.fileno(), rng.choice([0, 3]), at, len(data)),
                 lambda: os.rename(path, other),
                 lambda: error_of(os.link, path, other),
                 lambda: os.unlink(path),
@@ -358,10 +358,10 @@ def test_a_full_disk_has_room_only_in_written_and_reserved_blocks():
     reset()
     file = os.open('data/a', os.O_WRONLY | os.O_CREAT)
     os.ftruncate(file, 4096)
-    equal([call(285, file, mode, at, 4096) for mode, at in [(0, 4096), (1, 8192), (1, 16384)]], [0] * 3)
+    equal([call('fallocate', file, mode, at, 4096) for mode, at in [(0, 4096), (1, 8192), (1, 16384)]], [0] * 3)
     ask('setDiskTrouble', 'n1', 'full')
-    results = [call(18, file, b'x' * 100, 100, at) for at in [0, 4096, 8192, 12278, 12288]]
-    results += [call(285, file, 1, at, 100) for at in [16384, 20480]]
+    results = [call('pwrite64', file, b'x' * 100, 100, at) for at in [0, 4096, 8192, 12278, 12288]]
+    results += [call('fallocate', file, 1, at, 100) for at in [16384, 20480]]
     os.ftruncate(file, 0)
     results.append(error_of(os.pwrite, file, b'x', 4096))
     ask('setDiskTrouble', 'n1', None)
@@ -429,16 +429,16 @@ class Aio:
 
     def __init__(self):
         self.context, self.done = words(0), os.eventfd(0)
-        equal(call(206, 8, self.context), 0)
+        equal(call('io_setup', 8, self.context), 0)
 
     def submit(self, opcode, file, buffer=None, size=0, offset=0, flags=0):
         address = 0 if buffer is None else ctypes.addressof(buffer)
         self.kept = buffer, ctypes.create_string_buffer(struct.pack('QIIHhIQQqQII', 77, 0, flags, opcode, 0, file, address, size, offset, 0, 1, self.done))
-        return call(209, self.context[0], 1, words(ctypes.addressof(self.kept[1])))
+        return call('io_submit', self.context[0], 1, words(ctypes.addressof(self.kept[1])))
 
     def result(self, seconds=10):
         event = words(0, 0, 0, 0)
-        if call(208, self.context[0], 1, 1, event, timespec(seconds)) == 1:
+        if call('io_getevents', self.context[0], 1, 1, event, timespec(seconds)) == 1:
             equal([event[0], event[1], os.eventfd_read(self.done)], [77, ctypes.addressof(self.kept[1]), 1])
             return errno.errorcode[-event[2]] if event[2] < 0 else event[2]
 
@@ -454,7 +454,7 @@ def test_asynchronous_requests_read_write_and_signal_their_eventfd():
     equal(aio.submit(Aio.WRITE_SPANS, file, words(ctypes.addressof(text) + 4, 2, ctypes.addressof(text), 1), 2, 1), 1)
     equal([select.select([aio.done], [], [], 5)[0], aio.result()], [[aio.done], 3])
     equal([aio.submit(Aio.READ, file, text, 6), aio.result(), text.raw], [1, 4, b'\0efaef\0'])
-    equal([aio.submit(Aio.SYNC, 999), call(207, aio.context[0]), aio.submit(Aio.SYNC, file)], ['EBADF', 0, 'EINVAL'])
+    equal([aio.submit(Aio.SYNC, 999), call('io_destroy', aio.context[0]), aio.submit(Aio.SYNC, file)], ['EBADF', 0, 'EINVAL'])
 
 
 @simulated

@@ -71,11 +71,11 @@ def contents(folder):
 
 
 def fallocate(descriptor, mode, at, length):
-    return call(285, descriptor, mode, at, length)
+    return call('fallocate', descriptor, mode, at, length)
 
 
 def sync_file_range(descriptor, at, how):
-    return call(277, descriptor, at, 0, how)
+    return call('sync_file_range', descriptor, at, 0, how)
 
 
 def sync_other(path, how):
@@ -87,7 +87,7 @@ def sync_other(path, how):
 
 
 def rename_with(old, new, how):
-    return call(316, -100, old.encode(), -100, new.encode(), how)
+    return call('renameat2', -100, old.encode(), -100, new.encode(), how)
 
 
 def link(old, new):

@@ -2,21 +2,20 @@
 import contextlib, mmap, struct
 from bed import *
 
-SHMGET, SHMCTL, SEMGET, SEMCTL, MSGGET, MSGSND, MSGRCV, MSGCTL, FUTEX, SEMTIMEDOP = 29, 31, 64, 66, 68, 69, 70, 71, 202, 220
 REMOVE, NOWAIT, UNDO = 0, 0o4000, 0x1000
 
 
 @contextlib.contextmanager
 def semaphore():
-    made = call(SEMGET, 0, 1, 0o600)
+    made = call('semget', 0, 1, 0o600)
     try:
         yield made
     finally:
-        call(SEMCTL, made, 0, REMOVE)
+        call('semctl', made, 0, REMOVE)
 
 
 def change(made, by, flags=0, timeout=0):
-    return call(SEMTIMEDOP, made, struct.pack('Hhh', 0, by, flags), 1, timeout)
+    return call('semtimedop', made, struct.pack('Hhh', 0, by, flags), 1, timeout)
 
 
 def soon(act, *arguments):
@@ -28,9 +27,9 @@ def test_semop_waits_for_a_change_a_timeout_a_signal_or_the_removal():
     with semaphore() as made:
         equal(change(made, -1, NOWAIT), 'EAGAIN')
         with takes(0.2):
-            soon(call, SEMCTL, made, 0, 16, 1)  # SETVAL, which is not enough
+            soon(call, 'semctl', made, 0, 16, 1)  # SETVAL, which is not enough
             equal(change(made, -2, 0, timespec(0.2)), 'EAGAIN')
-        ends = [(change, made, 1), (os.kill, os.getpid(), signal.SIGUSR1), (call, SEMCTL, made, 0, REMOVE)]
+        ends = [(change, made, 1), (os.kill, os.getpid(), signal.SIGUSR1), (call, 'semctl', made, 0, REMOVE)]
         for end, result in zip(ends, [0, 'EINTR', 'EIDRM']):
             with takes(0.1, 0.005):
                 soon(*end)
@@ -45,33 +44,33 @@ def test_the_end_of_a_process_undoes_its_semop():
             os.read(source, 1)
             equal(change(made, 0), 0)
         status = words(*[0] * 13)
-        call(SEMCTL, made, 0, 2, status)
+        call('semctl', made, 0, 2, status)
         near(status[6], time.time(), 20)
 
 
 def test_a_message_queue_waits_for_its_type_and_for_room():
-    queue, message = call(MSGGET, 0, 0o600), words(*[0] * 1025)
+    queue, message = call('msgget', 0, 0o600), words(*[0] * 1025)
     try:
         with takes(0.2):
-            soon(lambda: (call(MSGSND, queue, words(1, 11), 8, 0), time.sleep(0.1), call(MSGSND, queue, words(2, 22), 8, 0)))
-            equal([call(MSGRCV, queue, message, 8, 2, 0), message[1]], [8, 22])
-        while call(MSGSND, queue, message, 8192, NOWAIT) == 0:
+            soon(lambda: (call('msgsnd', queue, words(1, 11), 8, 0), time.sleep(0.1), call('msgsnd', queue, words(2, 22), 8, 0)))
+            equal([call('msgrcv', queue, message, 8, 2, 0), message[1]], [8, 22])
+        while call('msgsnd', queue, message, 8192, NOWAIT) == 0:
             pass
         with takes(0.1):
-            soon(call, MSGRCV, queue, message, 8192, 2, 0)
-            equal(call(MSGSND, queue, message, 8192, 0), 0)
+            soon(call, 'msgrcv', queue, message, 8192, 2, 0)
+            equal(call('msgsnd', queue, message, 8192, 0), 0)
     finally:
-        call(MSGCTL, queue, REMOVE, 0)
+        call('msgctl', queue, REMOVE, 0)
 
 
 def test_a_posix_queue_waits_for_a_message_or_a_time():
     name, message = f'case-{os.getpid()}'.encode(), words(0)
-    queue = call(240, name, os.O_CREAT | os.O_RDWR, 0o600, words(0, 1, 8, *[0] * 5))
-    call(241, name)
+    queue = call('mq_open', name, os.O_CREAT | os.O_RDWR, 0o600, words(0, 1, 8, *[0] * 5))
+    call('mq_unlink', name)
     with takes(0.2):
-        equal(call(243, queue, message, 8, 0, timespec(time.time() + 0.1)), 'ETIMEDOUT')
-        soon(call, 242, queue, words(5), 8, 0, 0)
-        equal([call(243, queue, message, 8, 0, 0), message[0]], [8, 5])
+        equal(call('mq_timedreceive', queue, message, 8, 0, timespec(time.time() + 0.1)), 'ETIMEDOUT')
+        soon(call, 'mq_timedsend', queue, words(5), 8, 0, 0)
+        equal([call('mq_timedreceive', queue, message, 8, 0, 0), message[0]], [8, 5])
 
 
 def shared():
@@ -80,9 +79,9 @@ def shared():
 
 def test_posix_semaphores_work_in_each_kind_of_shared_memory():
     libc.shmat.restype = libc.sem_open.restype = ctypes.c_void_p
-    segment, name = call(SHMGET, 0, 4096, 0o600), f'/case-{os.getpid()}'.encode()
+    segment, name = call('shmget', 0, 4096, 0o600), f'/case-{os.getpid()}'.encode()
     places = [shared(), ctypes.c_void_p(libc.shmat(segment, None, 0)), ctypes.c_void_p(libc.sem_open(name, os.O_CREAT, 0o600, 0))]
-    call(SHMCTL, segment, REMOVE, 0), libc.sem_unlink(name)
+    call('shmctl', segment, REMOVE, 0), libc.sem_unlink(name)
     for place in places:
         libc.sem_init(place, 1, 0)
         with takes(0.1, 0.005):
@@ -112,9 +111,9 @@ def test_a_lock_with_priority_inheritance_passes_from_thread_to_thread():
 
 def test_a_futex_can_change_a_second_word_and_wake_its_waiter():
     first, second = words(0), words(0)
-    later(0.1, call, FUTEX, first, 128 + 5, 1, 1, second, 1 << 28 | 3 << 12)  # add 3, and wake if it was 0
+    later(0.1, call, 'futex', first, 128 + 5, 1, 1, second, 1 << 28 | 3 << 12)  # add 3, and wake if it was 0
     with takes(0.1):
-        call(FUTEX, second, 128, 0, timespec(5))
+        call('futex', second, 128, 0, timespec(5))
     equal(second[0], 3)
 
 

@@ -23,7 +23,11 @@ def vector():
 
 
 @simulated
-def test_the_processor_has_avx2_and_no_random_numbers_if_it_can_trap_cpuid():
+def test_the_processor_has_fixed_features_and_no_random_numbers():
+    if IS_ARM:
+        equal(vector()[16] & ~0x1fb, 0)
+        # Return addresses are not signed, because the keys are random: mov x1,x30; paciasp; eor x0,x1,x30; mov x30,x1; ret
+        return equal(machine_code('', 'e1031eaa' '3f2303d5' '20001eca' 'fe0301aa' 'c0035fd6')(None), 0)
     can_trap = libc.syscall(158, 0x1012, 0) == 0  # arch_prctl(ARCH_SET_CPUID)
     name = b''.join(word.to_bytes(4, 'little') for part in range(3) for word in cpuid(0x80000002 + part))
     equal(name.startswith(b'Simulated'), can_trap)
@@ -32,8 +36,25 @@ def test_the_processor_has_avx2_and_no_random_numbers_if_it_can_trap_cpuid():
 
 @simulated
 def test_the_auxiliary_vector_and_the_stack_are_fixed():
-    equal([vector().get(kind) for kind in [11, 14, 16, 26, 27, 51]], [1000, 1000, 0x078bfbff, 0, None, 3632])
+    equal([vector().get(kind) for kind in [11, 14, 16, 26, 27, 51]], [1000, 1000, choose(0x078bfbff, 0x1fb), 0, None, choose(3632, 8192)])
     equal(ctypes.c_void_p.in_dll(libc, '__libc_stack_end').value % 32768, 0)
+
+
+@simulated
+def test_what_a_newer_kernel_or_another_processor_would_add_is_missing():
+    page = mmap.mmap(-1, 4096)
+    address = ctypes.addressof(ctypes.c_char.from_buffer(page))
+    equal([call('fchmodat2', -100, b'data', 0o755, 0), call('pkey_alloc', 0, 0)], ['ENOSYS', 'ENOSPC'])
+    equal([call('madvise', address, 4096, 102), call('madvise', address, 4096, mmap.MADV_NORMAL)], ['EINVAL', 0])
+    equal([call('memfd_create', b'new', 8), call('memfd_create', b'old', 1) > 0], ['EINVAL', True])
+    equal(call('membarrier', 0, 0, 0) & ~0x1ff, 0)
+
+
+@simulated
+def test_the_cache_of_the_loader_has_a_round_size():
+    if os.path.exists('/etc/ld.so.cache'):
+        with open('/etc/ld.so.cache', 'rb') as cache:
+            equal(len(cache.read()) % 2**19, 0)
 
 
 def test_a_positioned_or_scattered_read_gives_random_bytes():

@@ -51,17 +51,17 @@ def test_nothing_tells_about_the_real_machine():
 
 @simulated
 def test_the_time_stamp_counter_is_virtual():
-    code = mmap.mmap(-1, 4096, prot=7)
-    code.write(bytes.fromhex('0f31' '48c1e220' '4809d0' 'c3'))  # rdtsc; shl rdx,32; or rax,rdx; ret
-    ticks = ctypes.CFUNCTYPE(ctypes.c_long)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
-    before = ticks()
+    # rdtsc; shl rdx,32; or rax,rdx; ret
+    # mrs x0,cntvct_el0; ret
+    ticks = machine_code('0f31' '48c1e220' '4809d0' 'c3', '40e03bd5' 'c0035fd6')
+    before = ticks(None)
     time.sleep(5)
-    near((ticks() - before) / 1e9, 5)
+    near((ticks(None) - before) / 1e9, 5)
 
 
 @simulated
 def test_calls_with_a_fallback_get_an_error():
-    equal([call(number, 0, 0, 0, 0) for number in [334, 425, 435]], ['ENOSYS'] * 3)  # rseq, io_uring_setup, clone3
+    equal([call(name, 0, 0, 0, 0) for name in ['rseq', 'io_uring_setup', 'clone3']], ['ENOSYS'] * 3)
     equal(error_of(socket.socket, socket.AF_PACKET), 'EAFNOSUPPORT')
 
 
@@ -135,7 +135,7 @@ def test_statx_and_the_newer_reads_agree_with_the_older_calls():
     with tempfile.NamedTemporaryFile(buffering=0) as file:
         file.write(b'abcdef')
         status, result, part = os.stat(file.name), ctypes.create_string_buffer(256), bytearray(3)
-        equal(call(332, -100, file.name.encode(), 0, 0x7ff, result), 0)
+        equal(call('statx', -100, file.name.encode(), 0, 0x7ff, result), 0)
         _, owner, mode, inode, size, seconds, nanoseconds, major, minor = struct.unpack_from('16xII4xH2xQQ64xqI12xII', result)
         equal([owner, mode, inode, size], [status.st_uid, status.st_mode, status.st_ino, 6])
         equal([seconds * 10**9 + nanoseconds, os.makedev(major, minor)], [status.st_mtime_ns, status.st_dev])

@@ -4,8 +4,8 @@ import select
 import sys
 import threading
 import time
+from architecture import CALLS
 
-NANOSLEEP = 35
 waits = {
     'epoll': lambda: select.epoll().poll(),
     'futex': lambda: threading.Event().wait(),
@@ -15,5 +15,5 @@ for name in sys.argv[1:]:
     threading.Thread(target=waits[name], daemon=True).start()
 time.sleep(0.1)
 start = time.monotonic()
-ctypes.CDLL(None).syscall(NANOSLEEP, (ctypes.c_long * 2)(0, 20_000), None)
+ctypes.CDLL(None).syscall(CALLS['nanosleep'], (ctypes.c_long * 2)(0, 20_000), None)
 print(round((time.monotonic() - start) * 1000))

@@ -1,8 +1,6 @@
 """Starting, ending and waiting for processes."""
 from bed import *
 
-WAIT4, WAITID = 61, 247
-
 
 def shell(script):
     source, sink = os.pipe()
@@ -22,7 +20,7 @@ def test_a_parent_gets_the_status_of_each_child():
 
 def test_a_wait_for_one_child_outlasts_the_end_of_another():
     slow, fast = fork(lambda: time.sleep(0.3)), fork(lambda: time.sleep(0.1))
-    equal(call(WAIT4, slow, 0, 0, 0), slow)
+    equal(call('wait4', slow, 0, 0, 0), slow)
     equal(status_of(fast), 0)
 
 
@@ -37,7 +35,7 @@ def test_waitid_can_look_without_taking():
 
 def test_waitid_needs_no_room_for_its_result():
     child = fork(lambda: time.sleep(0.1))
-    equal(call(WAITID, os.P_PID, child, 0, os.WEXITED, 0), 0)
+    equal(call('waitid', os.P_PID, child, 0, os.WEXITED, 0), 0)
 
 
 def test_another_thread_can_wait_for_a_child():

@@ -2,7 +2,8 @@
 
 MOMENT is `start`, `exit` (it exits right after the deed), `middle` (at the 20th request), `thread` (then, in a second thread) or `sigterm`.
 """
-import ctypes, itertools, mmap, os, signal, socket, sys, threading
+import ctypes, itertools, os, signal, socket, sys, threading
+from architecture import choose, machine_code
 
 port, deed, moment, outside, _folder = sys.argv[1:]
 
@@ -23,9 +24,7 @@ def repeat(act, *arguments):
 
 
 def count_ticks():
-    code = mmap.mmap(-1, 4096, prot=7)
-    code.write(bytes.fromhex('0f31' 'ebfc'))  # rdtsc, for ever
-    ctypes.CFUNCTYPE(None)(ctypes.addressof(ctypes.c_char.from_buffer(code)))()
+    machine_code('0f31' 'ebfc', '40e03bd5' 'ffffff17')(None)  # rdtsc or mrs x0,cntvct_el0, for ever
 
 
 def look():
@@ -39,7 +38,7 @@ def bounce():
 
 
 def call():
-    ctypes.CDLL(None).syscall(154, 0, 0, 0)  # modify_ldt
+    ctypes.CDLL(None).syscall(choose(153, 58))  # vhangup
 
 
 def make_ring():

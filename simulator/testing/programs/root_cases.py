@@ -57,8 +57,8 @@ def test_a_process_keeps_the_user_that_it_takes():
 
 def test_openat2_keeps_its_restrictions():
     folder, beneath = os.open('data', os.O_RDONLY), 8
-    assert isinstance(call(437, folder, b'made', words(os.O_CREAT | os.O_WRONLY, 0o600, beneath), 24), int)
-    equal(call(437, folder, b'../data/made', words(os.O_RDONLY, 0, beneath), 24), 'EXDEV')
+    assert isinstance(call('openat2', folder, b'made', words(os.O_CREAT | os.O_WRONLY, 0o600, beneath), 24), int)
+    equal(call('openat2', folder, b'../data/made', words(os.O_RDONLY, 0, beneath), 24), 'EXDEV')
     os.remove('data/made')
 
 

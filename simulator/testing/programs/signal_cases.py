@@ -2,7 +2,6 @@
 import fcntl, select, struct
 from bed import *
 
-READ, POLL, NANOSLEEP, WAIT4, FLOCK, SIGSUSPEND, FUTEX, PSELECT, PPOLL, EPOLL_PWAIT = 0, 7, 35, 61, 73, 130, 202, 270, 271, 281
 USR1, USR2 = signal.SIGUSR1, signal.SIGUSR2
 
 
@@ -24,21 +23,21 @@ def slow_calls():
     def read():
         source, sink = os.pipe()
         fork(lambda: (time.sleep(0.4), os.write(sink, b'x')))
-        return call(READ, source, words(0), 1)
+        return call('read', source, words(0), 1)
 
     def futex():
         word = words(0)
-        later(0.4, call, FUTEX, word, 129, 1)
-        return call(FUTEX, word, 128, 0, 0)
+        later(0.4, call, 'futex', word, 129, 1)
+        return call('futex', word, 128, 0, 0)
 
     def flock():
         held = os.memfd_create('lock')
         fcntl.flock(held, fcntl.LOCK_EX)
         later(0.4, os.close, held)
-        return call(FLOCK, os.open(f'/proc/self/fd/{held}', os.O_RDONLY), fcntl.LOCK_EX)
+        return call('flock', os.open(f'/proc/self/fd/{held}', os.O_RDONLY), fcntl.LOCK_EX)
 
     def wait4():
-        return call(WAIT4, fork(lambda: time.sleep(0.4)), 0, 0, 0)
+        return call('wait4', fork(lambda: time.sleep(0.4)), 0, 0, 0)
 
     return [read, wait4, futex, flock]
 
@@ -64,7 +63,7 @@ def test_sa_restart_restarts_slow_calls():
 def test_sleeps_and_polls_are_never_restarted():
     catch(restarts=True)
     left = timespec(0)
-    for wait in [lambda: call(NANOSLEEP, timespec(5.5), left), lambda: call(POLL, 0, 0, 5000)]:
+    for wait in [lambda: call('nanosleep', timespec(5.5), left), lambda: result_of(libc.poll(None, 0, 5000))]:
         send_later()
         with takes(0.1):
             equal(wait(), 'EINTR')
@@ -78,7 +77,7 @@ def test_ignored_and_blocked_signals_interrupt_nothing():
     for number in [USR1, USR2, signal.SIGWINCH]:
         send_later(0.1, number)
     with takes(0.3):
-        equal((call(NANOSLEEP, timespec(0.3), 0), caught), (0, []))
+        equal((call('nanosleep', timespec(0.3), 0), caught), (0, []))
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [USR1])
     equal(caught, [USR1])
 
@@ -86,16 +85,16 @@ def test_ignored_and_blocked_signals_interrupt_nothing():
 def masked_waits(mask, seconds):
     poller = select.epoll()
     return [
-        lambda: call(PPOLL, 0, 0, timespec(seconds), mask, 8),
-        lambda: call(PSELECT, 0, 0, 0, 0, timespec(seconds), words(ctypes.addressof(mask), 8)),
-        lambda: call(EPOLL_PWAIT, poller.fileno(), words(0, 0), 1, int(seconds * 1000), mask, 8),
+        lambda: call('ppoll', 0, 0, timespec(seconds), mask, 8),
+        lambda: call('pselect6', 0, 0, 0, 0, timespec(seconds), words(ctypes.addressof(mask), 8)),
+        lambda: call('epoll_pwait', poller.fileno(), words(0, 0), 1, int(seconds * 1000), mask, 8),
     ]
 
 
 def test_the_mask_of_a_wait_lets_a_blocked_signal_in():
     caught, none = catch(), words(0)
     signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
-    for wait in [*masked_waits(none, 5), lambda: call(SIGSUSPEND, none, 8)]:
+    for wait in [*masked_waits(none, 5), lambda: call('rt_sigsuspend', none, 8)]:
         os.kill(os.getpid(), USR1)
         with takes(0):
             equal(wait(), 'EINTR')
@@ -127,7 +126,7 @@ def test_sigtimedwait_takes_a_signal_or_times_out():
 def test_the_thread_that_does_not_block_a_signal_gets_it():
     catch()
     results = []
-    sleeper = thread(lambda: results.append(call(NANOSLEEP, timespec(5), 0)))
+    sleeper = thread(lambda: results.append(call('nanosleep', timespec(5), 0)))
     signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
     send_later()
     sleeper.join()
@@ -137,7 +136,7 @@ def test_the_thread_that_does_not_block_a_signal_gets_it():
 def test_one_signal_interrupts_one_thread():
     catch()
     results = []
-    sleep = lambda: results.append(call(NANOSLEEP, timespec(0.4), 0))
+    sleep = lambda: results.append(call('nanosleep', timespec(0.4), 0))
     threads = [thread(sleep) for _ in range(3)]
     later(0.1, signal.pthread_kill, threads[1].ident, USR1)
     send_later(0.2)
@@ -204,7 +203,7 @@ def test_writing_to_a_closed_pipe_raises_sigpipe():
 
 def signal_file(number, flags=0):
     signal.pthread_sigmask(signal.SIG_BLOCK, [number])
-    return call(289, -1, words(1 << number - 1), 8, flags)
+    return call('signalfd4', -1, words(1 << number - 1), 8, flags)
 
 
 def signal_in(file):
@@ -229,7 +228,7 @@ def test_a_signalfd_shows_earlier_signals_and_takes_a_new_mask():
     file = signal_file(USR1, os.O_NONBLOCK)
     for number in [USR1, USR2]:
         equal([select.select([file], [], [], 0)[0], signal_in(file)[0], error_of(signal_in, file)], [[file], number, 'EAGAIN'])
-        equal(call(289, file, words(1 << USR2 - 1 | 1 << signal.SIGCHLD - 1), 8, 0), file)
+        equal(call('signalfd4', file, words(1 << USR2 - 1 | 1 << signal.SIGCHLD - 1), 8, 0), file)
     moved = os.dup(file)
     os.close(file)
     child = fork(lambda: os._exit(3))
@@ -240,14 +239,14 @@ def test_a_timer_sends_its_signal_and_counts_overruns():
     signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
     timer, left = words(0), timespec(0, 0)
     for how, target in [(0, 0), (4, threading.get_native_id())]:
-        equal(call(222, time.CLOCK_MONOTONIC, words(7, USR1 | how << 32, target, *[0] * 5), timer), 0)
+        equal(call('timer_create', time.CLOCK_MONOTONIC, words(7, USR1 | how << 32, target, *[0] * 5), timer), 0)
         with takes(0.1):
-            call(223, timer[0], 0, timespec(0.1, 0.1), 0)
+            call('timer_settime', timer[0], 0, timespec(0.1, 0.1), 0)
             equal(signal.sigtimedwait([USR1], 5).si_code, -2)
         time.sleep(0.35)
         signal.sigwait([USR1])
-        assert call(225, timer[0]) >= 2
-        equal([call(224, timer[0], left), left[1], call(226, timer[0]), call(226, timer[0])], [0, 10**8, 0, 'EINVAL'])
+        assert call('timer_getoverrun', timer[0]) >= 2
+        equal([call('timer_gettime', timer[0], left), left[1], call('timer_delete', timer[0]), call('timer_delete', timer[0])], [0, 10**8, 0, 'EINVAL'])
         equal(signal.sigtimedwait([USR1], 0.2), None)
 
 
@@ -263,9 +262,9 @@ def test_a_pidfd_takes_a_signal_and_shows_the_end():
 def test_a_pause_is_reported_ends_an_epoll_wait_and_runs_the_handler():
     def wait():
         poller = select.epoll()
-        equal(call(EPOLL_PWAIT, poller.fileno(), words(0, 0), 1, 5000, 0, 8), 'EINTR')
+        equal(call('epoll_pwait', poller.fileno(), words(0, 0), 1, 5000, 0, 8), 'EINTR')
         caught = catch(signal.SIGCONT)
-        equal([call(NANOSLEEP, timespec(5), 0), caught], ['EINTR', [signal.SIGCONT]])
+        equal([call('nanosleep', timespec(5), 0), caught], ['EINTR', [signal.SIGCONT]])
         time.sleep(0.2)
 
     child = fork(wait)

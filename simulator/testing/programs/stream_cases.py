@@ -1,10 +1,9 @@
 """Polls, reads and writes of pipes and socket pairs."""
-import fcntl
+import functools, fcntl
 import select
 import termios
 from bed import *
 
-WRITE, SELECT = 1, 23
 LARGE = bytes(range(251)) * 4000
 
 
@@ -64,7 +63,7 @@ def test_select_writes_the_time_that_is_left():
     source, sink = os.pipe()
     left = words(5, 500000)
     later(0.1, os.write, sink, b'x')
-    equal(call(SELECT, source + 1, words(1 << source), 0, 0, left), 1)
+    equal((libc.select if IS_ARM else functools.partial(libc.syscall, 23))(source + 1, words(1 << source), None, None, left), 1)
     assert left[0] == 5 and left[1] < 450000, list(left)
 
 
@@ -118,10 +117,10 @@ def test_a_signal_or_a_close_cuts_a_large_write_short():
     signal.signal(signal.SIGALRM, lambda *_: None)
     source, sink = os.pipe()
     signal.setitimer(signal.ITIMER_REAL, 0.1)
-    written = call(WRITE, sink, LARGE, len(LARGE))
+    written = call('write', sink, LARGE, len(LARGE))
     assert os.read(source, len(LARGE)) == LARGE[:written]
     later(0.1, os.close, source)
-    assert 0 < call(WRITE, sink, LARGE, len(LARGE)) < len(LARGE)
+    assert 0 < call('write', sink, LARGE, len(LARGE)) < len(LARGE)
 
 
 def test_a_call_that_must_not_block_does_not():

@@ -2,14 +2,12 @@
 import select
 from bed import *
 
-NANOSLEEP, GETTIMEOFDAY, TIME, FUTEX, CLOCK_GETTIME, CLOCK_NANOSLEEP = 35, 96, 201, 202, 228, 230
-TIMERFD_CREATE, TIMERFD_SETTIME, TIMERFD_GETTIME = 283, 286, 287
 WALL, MONOTONIC, ABSOLUTE = 0, 1, 1
 
 
 def timerfd(first, every=0, clock=MONOTONIC, flags=0):
-    timer = call(TIMERFD_CREATE, clock, 0)
-    equal(call(TIMERFD_SETTIME, timer, flags, timespec(every, first), 0), 0)
+    timer = call('timerfd_create', clock, 0)
+    equal(call('timerfd_settime', timer, flags, timespec(every, first), 0), 0)
     return timer
 
 
@@ -33,13 +31,13 @@ def test_ten_minutes_pass_at_once():
 def test_the_vdso_and_the_system_calls_tell_the_same_time():
     value = words(0, 0)
     for clock in [0, 1, 4, 5, 6, 7]:
-        call(CLOCK_GETTIME, clock, value)
+        call('clock_gettime', clock, value)
         near(value[0] + value[1] / 1e9, time.clock_gettime(clock))
-    for read in [lambda: call(GETTIMEOFDAY, value, 0), lambda: libc.gettimeofday(value, None)]:
+    for read in [lambda: call('gettimeofday', value, 0), lambda: libc.gettimeofday(value, None)]:
         value[0] = 0
         read()
         near(value[0] + value[1] / 1e6, time.time())
-    near(call(TIME, 0), time.time(), 1.1)
+    near(libc.time(None) if IS_ARM else libc.syscall(201, None), time.time(), 1.1)  # only x86-64 has the call `time`
     near(libc.time(None), time.time(), 1.1)
 
 
@@ -60,12 +58,12 @@ def test_a_loop_that_yields_lets_a_sleeper_wake():
 
 def test_sleeps_end_at_their_relative_or_absolute_time():
     with takes(0.2):
-        equal(call(NANOSLEEP, timespec(0.2), 0), 0)
+        equal(call('nanosleep', timespec(0.2), 0), 0)
     for clock in [WALL, MONOTONIC]:
         with takes(0.2):
-            equal(call(CLOCK_NANOSLEEP, clock, ABSOLUTE, timespec(time.clock_gettime(clock) + 0.2), 0), 0)
+            equal(call('clock_nanosleep', clock, ABSOLUTE, timespec(time.clock_gettime(clock) + 0.2), 0), 0)
         with takes(0):
-            equal(call(CLOCK_NANOSLEEP, clock, ABSOLUTE, timespec(1), 0), 0)
+            equal(call('clock_nanosleep', clock, ABSOLUTE, timespec(1), 0), 0)
 
 
 def test_sleeping_takes_no_processor_time():
@@ -77,13 +75,13 @@ def test_sleeping_takes_no_processor_time():
 @simulated
 def test_a_jump_moves_absolute_wall_deadlines_and_no_others():
     waits = {
-        'wall sleep': lambda: call(CLOCK_NANOSLEEP, WALL, ABSOLUTE, timespec(time.time() + 10), 0),
-        'wall futex': lambda: call(FUTEX, words(0), 9 | 128 | 256, 0, timespec(time.time() + 10), 0, -1),
+        'wall sleep': lambda: call('clock_nanosleep', WALL, ABSOLUTE, timespec(time.time() + 10), 0),
+        'wall futex': lambda: call('futex', words(0), 9 | 128 | 256, 0, timespec(time.time() + 10), 0, -1),
         'wall timerfd': lambda: expiries(timerfd(time.time() + 10, clock=WALL, flags=ABSOLUTE)),
-        'relative sleep': lambda: call(CLOCK_NANOSLEEP, WALL, 0, timespec(10), 0),
+        'relative sleep': lambda: call('clock_nanosleep', WALL, 0, timespec(10), 0),
         'relative timerfd': lambda: expiries(timerfd(10, clock=WALL)),
         'monotonic sleep': lambda: time.sleep(10),
-        'monotonic futex': lambda: call(FUTEX, words(0), 9 | 128, 0, timespec(time.monotonic() + 10), 0, -1),
+        'monotonic futex': lambda: call('futex', words(0), 9 | 128, 0, timespec(time.monotonic() + 10), 0, -1),
         'poll': lambda: select.select([], [], [], 10),
     }
     for jump, moved in [(4, 6), (-4, 14), (60, 1)]:
@@ -153,14 +151,14 @@ def test_a_timerfd_counts_its_expiries():
     time.sleep(0.5)
     equal(expiries(timer), 3)
     value = timespec(0, 0)
-    call(TIMERFD_GETTIME, timer, value)
+    call('timerfd_gettime', timer, value)
     assert value[1] == 2e8 and 0 < value[3] <= 1e8, list(value)
 
 
 def test_setting_a_timerfd_clears_its_count():
     timer = timerfd(0.01)
     time.sleep(0.1)
-    call(TIMERFD_SETTIME, timer, 0, timespec(0, 0), 0)
+    call('timerfd_settime', timer, 0, timespec(0, 0), 0)
     equal(select.select([timer], [], [], 0.1)[0], [])
 
 

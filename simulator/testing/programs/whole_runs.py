@@ -9,7 +9,7 @@ def race(word):
     def step(name):
         for _ in range(10):
             order.append(name)
-            call(202, words(0), 129, 1)  # a futex call that wakes nobody
+            call('futex', words(0), 129, 1)  # a futex call that wakes nobody
 
     for one in [thread(step, name) for name in 'abcd']:
         one.join()

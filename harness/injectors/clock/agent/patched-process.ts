@@ -1,5 +1,6 @@
 import { errorMessage, orElse } from '#foundation';
-import { jumpInstruction, readVdso } from '#simulator/tracer/vdso';
+import { architectures } from '#simulator/tracer/architecture';
+import { readVdso } from '#simulator/tracer/vdso';
 import { clockCode, deadlineMark, layout, waitEntryBytes } from './clock-code.ts';
 import { descriptors, Memory, mappings, procEntries, procText } from './procfs.ts';
 import { timedWaits, wrapTimedWaits } from './timed-waits.ts';
@@ -127,7 +128,8 @@ function patchVdso(pid: number, memory: Memory): Patch {
   memory.setWord(patch.at + layout.note, patch.noteAt);
   for (const [name, replacement] of Object.entries(layout.functions)) {
     const original = functions.get(name);
-    if (original !== undefined) memory.write(address + original, jumpInstruction(original, freeFrom + replacement));
+    if (original !== undefined)
+      memory.write(address + original, architectures.x64.jump(original, freeFrom + replacement));
   }
   return patch;
 }

@@ -6,6 +6,7 @@ goes past the slots of the dynamic linker.
 
 import ctypes
 import multiprocessing
+import os
 import socket
 import subprocess
 import sys
@@ -19,7 +20,7 @@ never = multiprocessing.Semaphore(0)  # waits with sem_timedwait, on the wall cl
 
 def direct_time():
     now = (ctypes.c_long * 2)()
-    libc.syscall(228, 0, now)
+    libc.syscall(113 if os.uname().machine == "aarch64" else 228, 0, now)
     return now[0] + now[1] / 1e9
 
 

@@ -1,5 +1,5 @@
-import type { Registers } from './ptrace.ts';
-import { REGISTER } from './structures.ts';
+import type { MemoryUse, RegisterWords } from '../types.ts';
+import { REGISTER } from './constants.ts';
 
 /** The offsets of the registers in `struct user_regs_struct`, by their numbers in an instruction. */
 const numbered: readonly number[] = (
@@ -49,14 +49,7 @@ const SYSCALL = 0x05;
 /** A vector, and an immediate value between a relative address and the end of its instruction. */
 const operandBytesMax = 64 + 4;
 
-/**
- * `places`: addresses in all pages to which an instruction may write. `operands`: where its operand may begin. `counts`: it only adds to the
- * 64 bits there, or subtracts from them.
- */
-export type MemoryUse = Readonly<{ places: readonly number[]; operands: readonly number[]; counts: boolean }>;
-
-/** Decodes the x86-64 instruction in `code`. Null: it enters the kernel, or must not be stepped over. */
-export function memoryUse(code: Buffer, registers: Registers): MemoryUse | null {
+export function memoryUse(code: Buffer, registers: RegisterWords): MemoryUse | null {
   const value = (number: number): number => registers.word(numbered[number] ?? 0);
   let at = 0;
   while (at < 14 && prefixes.includes(code.readUInt8(at))) at += 1;
