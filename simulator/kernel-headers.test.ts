@@ -1,15 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { EVENT } from '#simulator/tracer';
-import { architectures } from '#simulator/tracer/architecture';
+import { architectures, arm64Constants, type FieldType, x64Constants } from '#simulator/tracer/architecture';
 import { callNamesOf } from '#simulator/tracer/call-numbers';
 import * as constants from '#simulator/tracer/constants';
 import * as structures from '#simulator/tracer/structures';
 import { OPTION } from './network/socket-options.ts';
 import { type ArchitectureName, lacksTool, toolFor } from './testing/assembler.ts';
-import * as ofArm64 from './tracer/architecture/arm64/constants.ts';
-import type { FieldType } from './tracer/architecture/types.ts';
-import * as ofX64 from './tracer/architecture/x64/constants.ts';
 
 const headers = `
   elf.h dirent.h fcntl.h link.h net/if.h net/if_arp.h netinet/in.h netinet/tcp.h netinet/udp.h poll.h sched.h signal.h spawn.h
@@ -25,8 +22,8 @@ const ofRawSignals = /\b(?:sigaction|SA_RESTORER)\b/;
 const newer = /^(?:__NR_\w+|RWF_NOAPPEND|FUTEX_LOCK_PI2)\b/;
 
 describe.each([
-  ['x64', ofX64, 'asm/prctl.h asm/processor-flags.h'],
-  ['arm64', ofArm64, 'sys/auxv.h'],
+  ['x64', x64Constants, 'asm/prctl.h asm/processor-flags.h'],
+  ['arm64', arm64Constants, 'sys/auxv.h'],
 ] as const)('%s', (name, { REGISTER, ...own }, ownHeaders) => {
   const lacksCompiler = lacksTool(name, 'gcc');
 

@@ -1,9 +1,15 @@
-/** The architectures that can be traced, under Node's names. This file needs no FFI. */
-import { arm64 } from './arm64/index.ts';
+/**
+ * The architectures that can be traced, under Node's names. Each has a folder that implements the two types of `types.ts`.
+ * The entry point is `architecture`, which has the facts about this machine and needs no FFI.
+ * What talks to the kernel is in `processor.ts`, which `#simulator/tracer` exports.
+ */
+import { arm64 } from './arm64/facts.ts';
 import type { Architecture } from './types.ts';
-import { x64 } from './x64/index.ts';
+import { x64 } from './x64/facts.ts';
 
-export type { Architecture } from './types.ts';
+export * as arm64Constants from './arm64/constants.ts';
+export type { Architecture, FieldType } from './types.ts';
+export * as x64Constants from './x64/constants.ts';
 
 export const architectures: Readonly<Record<'x64' | 'arm64', Architecture>> = { x64, arm64 };
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { architectures } from '#simulator/tracer/architecture';
-import { machineCode } from '#simulator/tracer/vdso';
-import { assembled, assembledListing, lacksTool } from './testing/assembler.ts';
-import { trapped as trappedOnArm64 } from './tracer/architecture/arm64/processor.ts';
-import type { RegisterWords } from './tracer/architecture/types.ts';
-import { listings as ownCpuid } from './tracer/architecture/x64/own-cpuid.ts';
-import { trapped as trappedOnX64 } from './tracer/architecture/x64/processor.ts';
-import { NativeBuffer } from './tracer/native.ts';
+import { assembled, assembledListing, lacksTool } from '#simulator/testing';
+import { NativeBuffer } from '../native.ts';
+import { machineCode } from '../vdso.ts';
+import { trapped as trappedOnArm64 } from './arm64/processor.ts';
+import { architectures } from './index.ts';
+import type { RegisterWords } from './types.ts';
+import { listings as ownCpuid } from './x64/own-cpuid.ts';
+import { trapped as trappedOnX64 } from './x64/processor.ts';
 
 const { x64, arm64 } = architectures;
 
