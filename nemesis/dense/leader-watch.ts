@@ -16,7 +16,7 @@ const restIntervals = 1 / 4;
 const trusted = { ms: 10, withLeaderLogIntervals: 8 } as const;
 /** The answer of a rival may come this much later than that of the leader. */
 const rivalMs = 5;
-/** Once a line is known to announce a leader, most changes are seen by it. So a refresh spares the rivals that have answered within this time. */
+/** A line that is known to announce a leader shows most changes. So a refresh then spares the rivals that were asked within this time. */
 const rivalIntervals = 1;
 const refreshIntervals = 1 / 10;
 /** A node may write its line before its status shows the new role. */

@@ -53,6 +53,7 @@ export function prepareProgram(thread: Thread): void {
   process.name = basename(program).replaceAll(/\p{Cc}/gu, '?');
   process.commandLine = readFileSync(`/proc/${tid}/cmdline`, 'latin1');
   process.beganNs = host.world.agenda.nowNs;
+  // The stack of a 64-bit program lies near the end of its address space.
   if (thread.registers.load().word(REGISTER.stack) < 2 ** 32) throw thread.refusal('is a 32-bit program');
   if (!process.isController) host.noteInput(program);
 

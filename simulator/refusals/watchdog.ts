@@ -23,7 +23,7 @@ const tickMs = 100;
  * The limits of processor time are for a usual machine, on which the supervisor has needed less than 0.4 s to get here. They grow on one that
  * is slower, such as an emulated one, where even the start of our own controller would exceed them.
  */
-const slowness = Math.max(1, Math.round(process.cpuUsage().user / 400_000));
+const slowness = Math.max(1, Math.floor(process.cpuUsage().user / 400_000));
 /** After so much processor time in one step, the watchdog looks for a closed loop. It looks again, and further, each time that has doubled. */
 const search = { firstMs: 40 * slowness, instructionsPerMs: 8 / slowness } as const;
 /** The processor time of one step. The limit is not in real time, so that a busy machine does not end a run. */

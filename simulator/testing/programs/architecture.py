@@ -25,7 +25,7 @@ CALLS = {name: choose(*numbers) for name, numbers in dict(
     membarrier=(324, 283), memfd_create=(319, 279), mmap=(9, 222), mprotect=(10, 226), mq_open=(240, 180),
     mq_timedreceive=(243, 183), mq_timedsend=(242, 182), mq_unlink=(241, 181), msgctl=(71, 187), msgget=(68, 186), msgrcv=(70, 188), msgsnd=(69, 189),
     msync=(26, 227), munmap=(11, 215), nanosleep=(35, 101), openat2=(437, 437), pkey_alloc=(330, 289), ppoll=(271, 73),
-    prctl=(157, 167), pselect6=(270, 72), pwrite64=(18, 68), read=(0, 63), recvmmsg=(299, 243), renameat2=(316, 276),
+    pselect6=(270, 72), pwrite64=(18, 68), read=(0, 63), recvmmsg=(299, 243), renameat2=(316, 276),
     rseq=(334, 293), rt_sigsuspend=(130, 133), semctl=(66, 191), semget=(64, 190), semtimedop=(220, 192), sendmmsg=(307, 269),
     shmctl=(31, 195), shmget=(29, 194), signalfd4=(289, 74), statx=(332, 291), sync_file_range=(277, 84), syncfs=(306, 267),
     timer_create=(222, 107), timer_delete=(226, 111), timer_getoverrun=(225, 109), timer_gettime=(224, 108),

@@ -163,15 +163,15 @@ def test_a_thread_that_spins_on_a_word_lets_the_others_run():
 
 @simulated
 def test_a_loop_that_reads_its_counter_is_not_preempted():
-    # The registers are the same in each round.
+    # On x86-64 the registers are the same in each round. On arm64 a loop can read its counter only through a register.
     rounds = choose(600_000_000, 100_000_000)
     for x86_64, arm64, start in [
         # sub qword [rdi],1; jz a; xor eax,eax; jmp 0; ret
         # ldr x1,[x0]; sub x1,x1,1; str x1,[x0]; cbz x1,18; mov x1,0; b 0; ret
         ('48832f01' '7404' '31c0' 'ebf6' 'c3', '010040f9' '210400d1' '010000f9' '610000b4' '010080d2' 'fbffff17' 'c0035fd6', rounds),
-        # inc qword [rdi]; mov rax,[rdi]; cmp rax,[rdi+8]; je 10; xor eax,eax; jmp 0; ret
+        # inc qword [rdi]; cmp qword [rdi],600000000; je 10; xor eax,eax; jmp 0; ret
         # mov x1,1; stadd x1,[x0]; ldp x1,x2,[x0]; cmp x1,x2; b.ne 0; ret
-        ('48ff07' '488b07' '483b4708' '7404' '31c0' 'ebf0' 'c3', '210080d2' '1f0021f8' '010840a9' '3f0002eb' '81ffff54' 'c0035fd6', 0),
+        ('48ff07' '48813f0046c323' '7404' '31c0' 'ebf0' 'c3', '210080d2' '1f0021f8' '010840a9' '3f0002eb' '81ffff54' 'c0035fd6', 0),
     ]:
         count, counter = machine_code(x86_64, arm64), words(start, rounds)
         with takes(0, 0.0005):

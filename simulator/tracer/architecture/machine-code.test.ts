@@ -110,7 +110,6 @@ describe.skipIf(lacksTool('arm64', 'as'))('arm64', () => {
     expect(arm64.hook.offsetIn(start)).toBe(offset);
     arm64.hook.pass(start.subarray(offset), registers, {
       write: (at) => void writes.push(at),
-      writeWords: () => undefined,
       readWord: () => 0,
     });
     expect([registers.word(arm64.registers.stack), writes]).toEqual([

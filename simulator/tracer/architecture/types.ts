@@ -20,7 +20,6 @@ export type RegisterWords = Readonly<{
 export type ProgramMemory = Readonly<{
   readWord(address: number): number;
   write(address: number, bytes: Uint8Array): void;
-  writeWords(address: number, ...words: readonly number[]): void;
 }>;
 
 /** Offsets in our copy of the registers, which begins with the kernel's `struct user_regs_struct`. */
