@@ -19,9 +19,10 @@ function folder(...names: readonly string[]): string {
   return join(top, ...names);
 }
 
-/** Runs a command as a user with a home, a folder of programs, and an unused one. */
+/** Runs a command as `npx` does, for a user with a home, a folder of programs, and an unused one. */
 function as(user: string, cwd: string, ...words: readonly string[]): SpawnSyncReturns<string> {
-  const PATH = [folder(user, 'home', 'toolbox'), folder(user, 'programs'), '/usr/bin', '/bin'].join(':');
+  const ofNpx = [join(import.meta.dirname, '../node_modules/.bin'), '/node_modules/.bin'];
+  const PATH = [...ofNpx, folder(user, 'home', 'toolbox'), folder(user, 'programs'), '/usr/bin', '/bin'].join(':');
   const env = { PATH, HOME: folder(user, 'home'), USER: user, TOKEN: secret };
   const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');
   return spawnSync(process.execPath, [bin, ...words], { cwd, env, encoding: 'utf8', timeout: 100_000 });

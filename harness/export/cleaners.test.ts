@@ -6,7 +6,7 @@ const clean = cleanersFor(
     runs: ['/srv/runs/store/register/1'],
     projects: ['/home/ann/work/my kv'],
     homes: ['/home/ann', '/root'],
-    programs: ['/opt/acme/bin', '/usr/bin'],
+    programs: ['/opt/acme/bin', '/usr/bin', '/node_modules/.bin'],
     others: [],
     users: ['ann', 'root', 'etcd'],
     hosts: ['zeus.acme.example', 'zeus'],
@@ -27,9 +27,12 @@ test.each([
   ['a=register-4711%2Fx pin=8642', 'a=[TOKEN] pin=[PIN]'],
 ])('%s becomes %s', (text, cleaned) => expect(clean.output(text)).toBe(cleaned));
 
-test.each(['cannot reach the root of etcd', '/proc/1/root /rooted', 'register 186420'])('"%s" stays', (text) =>
-  expect(clean.output(text)).toBe(text),
-);
+test.each([
+  'cannot reach the root of etcd',
+  '/proc/1/root /rooted',
+  'register 186420',
+  '/run/ballotproof/node_modules/.bin',
+])('"%s" stays', (text) => expect(clean.output(text)).toBe(text));
 
 test('a log loses the parts of a secret too', () => {
   expect(clean.log('token er-4711/x')).toBe('token [TOKEN]');

@@ -94,9 +94,9 @@ export function nearFolders(project: string, homes: readonly string[]): readonly
     .filter((folder) => !isPublic(folder) && !homes.some((home) => isInAny(home, [folder])));
 }
 
-/** Whether a folder is the same on all machines, or says nothing about this one. */
+/** Whether a folder is the same on all machines, or says nothing about this one. `npx` always puts `/node_modules/.bin` on the PATH. */
 export function isPublic(folder: string): boolean {
-  return /^(?!\/)|^\/[^/]*\/?$|^\/(?:usr(?:\/local)?(?:\/(?:s?bin|games|src|share|lib(?:\/.*)?))?|snap\/bin|var\/(?:tmp|lib))\/?$/.test(
+  return /^(?!\/)|^\/[^/]*\/?$|^\/(?:usr(?:\/local)?(?:\/(?:s?bin|games|src|share|lib(?:\/.*)?))?|snap\/bin|node_modules\/\.bin|var\/(?:tmp|lib))\/?$/.test(
     folder,
   );
 }

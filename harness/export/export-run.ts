@@ -75,12 +75,15 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
     repeatable &&
     (await tryCopy(stage, { stored: run, copy: repeatable }, { runner, hasSecrets, clean: clean.output }));
   if (runner.stop.aborted) return null;
-  const trial = tried && { reason: tried.reason && clean.output(tried.reason) };
 
   // The reports are made anew, because they have private text in shortened and encoded forms.
   const { results, cause } = await writeReport(copy, judged, judged.commit);
   addReports(stage, files, clean.paths);
   leaveOutPrivate(stage, clean.paths);
+  const hasRecord = stage.members.has(`${archived.run}/simulation.json`);
+  const trial = tried && {
+    reason: hasRecord ? tried.reason && clean.output(tried.reason) : 'the record of the simulation had to be left out.',
+  };
   const shrunk = readJson(files.shrink) as ShrunkPlan | undefined;
   const words = [system, anomalyName(results) ?? results.verdict, plan.seed].join('-');
   const archive = resolve(request.out ?? `${words.toLowerCase().replaceAll(/[^a-z\d]+/g, '-')}.tar.gz`);
