@@ -5,7 +5,7 @@
  * so the same policy fits a store that elects in 100 ms and one that takes 10 s. A pair of numbers is a range, in which short times are as
  * likely as long ones. A *share* is a probability. One entry of a list is picked, so an entry that stands twice is twice as likely.
  *
- * To judge a change, run `npm run bench -- bugs` before and after it. docs/contributing/search.md says how to read its table.
+ * To judge a change, follow "Changing the policy" in docs/contributing/search.md.
  */
 export const policy = {
   /** What each run of a simulated hunt is, by its number. The first row that fits decides, and all other runs are dense. So is a run for untried kinds if there are none. */
@@ -70,8 +70,9 @@ export const policy = {
     firstRuns: 2,
   },
 
-  /** Each run leaves out some kinds of fault, because one kind can hide the bugs of another (swarm testing). */
+  /** A dense run leaves out some kinds of fault, because one kind can hide the bugs of another (swarm testing). A kind that is still untried always stays. */
   kinds: {
+    /** The chance of each kind to stay. With 0.7, two kinds that a bug needs are both there in every second run, and a kind that hides it lacks in every third. */
     keptShare: 0.7,
     /** Partitions take part in most episodes and cost least, and faults at places need `crash` and `error`. */
     essential: ['partition', 'crash', 'error'],
