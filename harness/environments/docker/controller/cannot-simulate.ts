@@ -1,5 +1,6 @@
+import { release } from 'node:os';
 import { NoRoute } from '#foundation';
-import { missingForTracer } from '#simulator/tracer/availability';
+import { missingForTracer, missingPageSize } from '#simulator/tracer/availability';
 import { controllerVariable } from '../../../injectors/controller-variable.ts';
 import { missingSupervision } from '../../simulated/index.ts';
 import { findEngine, isEngine } from '../engine.ts';
@@ -34,5 +35,7 @@ export async function whyNoSimulatingContainer(): Promise<string | null> {
   const engine = await findEngine();
   if (!isEngine(engine)) return engine.reason;
   const ofEngine = { platform: 'linux', arch: engine.architecture, ffiFolder: 'downloaded' };
-  return missingForTracer(ofEngine) ?? whyNoController(engine.docker);
+  // A container on this kernel has the same size of pages.
+  const ofKernel = engine.kernel === release() ? missingPageSize() : null;
+  return missingForTracer(ofEngine) ?? ofKernel ?? whyNoController(engine.docker);
 }
