@@ -22,8 +22,18 @@ test.each([
   ['Python', 'Traceback (most recent call last):\n  File "a.py", line 1\n    read()\nKeyError: 5\n', 'KeyError: 5'],
   ['a plain log', 'one\nclose(3)\n', 'close(3)'],
 ])('the tail of a log ends with the error: %s', async (_runtime, log, expected) => {
+  expect(await tailOf(log, 1)).toBe(expected);
+});
+
+test('a few lines after the trace of a Java exception do not hide its cause', async () => {
+  const trace = `java.lang.RuntimeException: no start\n${'\tat a.B.c(B.java:1)\n'.repeat(5)}Caused by: java.io.IOException: torn\n${'\tat a.B.d(B.java:2)\n'.repeat(5)}\t... 4 more\n`;
+  expect(await tailOf(`${trace}ERROR Exiting\n`, 5)).toBe('Caused by: java.io.IOException: torn\nERROR Exiting');
+  expect(await tailOf(`${trace}${'serving\n'.repeat(3)}ERROR Exiting\n`, 5)).not.toContain('torn');
+});
+
+function tailOf(log: string, linesMax: number): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'node.log'), log);
-  expect(await logTail(join(folder, 'node.log'), 1)).toBe(expected);
-});
+  return logTail(join(folder, 'node.log'), linesMax);
+}

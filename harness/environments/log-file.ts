@@ -26,11 +26,23 @@ export async function readLogFrom(path: string, startBytes: number): Promise<str
 const afterError =
   /^(\s|$|goroutine \d|created by |runtime stack:|\[signal |exit status \d|\.\.\.|[\w./*()[\]{}·-]+\(.*\)$|Node\.js v|\}$|stack backtrace:|note: )/;
 
+/** A program in Java often catches the exception that ends it, and then logs a few lines, such as "Exiting with code 1". */
+const javaFrame = /^\t(at |\.\.\. \d+ )/;
+const farewellLinesMax = 3;
+
 /** The last lines of a log, at most `linesMax`, and none before `fromBytes`. If it ends with a stack trace, they are the lines up to the error. */
 export async function logTail(path: string, linesMax: number, fromBytes = 0): Promise<string> {
   const text = await readLogFrom(path, Math.max(fromBytes, (await logSizeBytes(path)) - tailBytesMax));
   const lines = text.trimEnd().split('\n');
+  return withoutTrace(lines).slice(-linesMax).join('\n').slice(-tailLengthMax);
+}
+
+function withoutTrace(lines: readonly string[]): readonly string[] {
   const error = lines.findLastIndex((line) => !afterError.test(line));
-  const isTrace = error !== -1 && lines.length - error > 2;
-  return (isTrace ? lines.slice(0, error + 1) : lines).slice(-linesMax).join('\n').slice(-tailLengthMax);
+  if (error !== -1 && lines.length - error > 2) return lines.slice(0, error + 1);
+  const traceEnd = lines.findLastIndex((line) => javaFrame.test(line)) + 1;
+  const farewell = lines.slice(traceEnd);
+  if (traceEnd === 0 || farewell.length === 0 || farewell.length > farewellLinesMax) return lines;
+  const cause = lines.slice(0, traceEnd).findLast((line) => !afterError.test(line));
+  return cause === undefined ? lines : [cause, ...farewell];
 }
