@@ -31,12 +31,12 @@ const libraries =
 /** A method of a trait is named by its type, which is empty for a slice, a tuple or a pointer. */
 const primitives = String.raw`[A-Z!]?|[iuf]\d+|[iu]size|str|char|bool|dyn|fn`;
 const libraryName = new RegExp(
-  `^(?:${libraries}|${primitives})::|^(?:__|[{]|_start$|_Unwind_|_GLOBAL__|rust_(?:panic|eh_|begin_))`,
+  `^(?:${libraries}|${primitives})::|^(?:__|[{]|_start$|call_weak_fn$|_Unwind_|_GLOBAL__|rust_(?:panic|eh_|begin_))`,
 );
 /** Parts that the compiler has split off. */
 const splitName = /\.(?:cold|part)\b/;
 /** A program in C++ may have namespaces with the names of Rust's libraries. */
-const libraryNameInC = /^(?:std::|__|_start$|_dl_|_Unwind_|_GLOBAL__)/;
+const libraryNameInC = /^(?:std::|__|_start$|call_weak_fn$|_dl_|_Unwind_|_GLOBAL__)/;
 const standardLibraries = /^lib(?:c|m|dl|rt|util|pthread|resolv|atomic|gcc_s|stdc\+\+|c\+\+\w*|unwind|\w+san)\./;
 
 /** The blocks of the program at `path`, outside its runtime and its standard library. @throws NotCoverable; the reason of `signal` */

@@ -8,7 +8,7 @@ set -euo pipefail
 folder=$(realpath "$1")
 command=$2
 packages='linux-image-arm64 busybox-static base-files bash dash coreutils findutils grep sed libc-bin mount procps util-linux iproute2
-  libstdc++6 python3 etcd-server gcc libc6-dev binutils gdb-minimal default-jre-headless'
+  libstdc++6 python3 etcd-server gcc g++ libc6-dev binutils gdb-minimal default-jdk-headless'
 guest=${XDG_CACHE_HOME:-$HOME/.cache}/ballotproof/arm64-guest-$(cksum <<<"$packages" | cut -d ' ' -f 1)
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$guest.$$" "$folder/.status.$$"' EXIT
@@ -20,7 +20,8 @@ if [[ ! -d $guest ]]; then
   # No program of the guest can run here, so its packages are only unpacked.
   mmdebstrap --quiet --variant=extract --architectures=arm64 --include="$(xargs <<<"$packages")" trixie "$root" >&2
   ln -sf gcc "$root/usr/bin/cc"
-  ln -sf ../lib/jvm/default-java/bin/java "$root/usr/bin/java"
+  ln -sf g++ "$root/usr/bin/c++"
+  for tool in java javac jar; do ln -sf "../lib/jvm/default-java/bin/$tool" "$root/usr/bin/$tool"; done
   echo '127.0.0.1 localhost' >"$root/etc/hosts"
   echo 'root:x:0:0::/tmp:/bin/sh' >"$root/etc/passwd"
   depmod --basedir "$root" "$(ls "$root/lib/modules")"
