@@ -2,7 +2,7 @@
 # Usage: arm64-guest.sh FOLDER COMMAND
 #
 # Runs a command of bash in FOLDER on an emulated arm64 machine, and ends with its status. The guest is Debian 13 with Linux 6.12. It has no
-# network, and FOLDER is all that it can change. The first call needs root, and unpacks the guest into the user's cache.
+# network, and FOLDER is all that it can change. It sees that as /tmp/shared. The first call needs root, and unpacks the guest into the user's cache.
 set -euo pipefail
 
 folder=$(realpath "$1")
@@ -43,14 +43,13 @@ cp "$guest/usr/bin/busybox" "$work/initrd"
   cat <<'END'
 mount() { /busybox mkdir -p "/root$3" && /busybox mount -t "$1" "$2" "/root$3" -o "${4:-rw}"; }
 options=trans=virtio,msize=524288,cache=loose
-folder=$(/busybox cat /folder)
 mount 9p guest / ro,$options
 mount proc proc /proc
 mount sysfs sys /sys
 mount devtmpfs dev /dev
 mount devpts pts /dev/pts
 for path in /tmp /run /var/tmp /dev/shm; do mount tmpfs memory $path; done
-mount 9p shared "$folder" $options
+mount 9p shared /tmp/shared $options
 /busybox ln -s /proc/self/fd /root/dev/fd
 /busybox ip link set lo up
 /busybox cp /busybox /command /root/run
@@ -59,9 +58,8 @@ exec /busybox switch_root /root /bin/bash /run/command
 END
 } >"$work/initrd/init"
 chmod +x "$work/initrd/init"
-printf %s "$folder" >"$work/initrd/folder"
-printf 'cd %q && env -i HOME=/tmp PATH=/usr/bin:/usr/sbin bash -c %q </dev/null 2>&1 | cat; echo "${PIPESTATUS[0]}" >%q; sync; /run/busybox poweroff -f\n' \
-  "$folder" "$command" ".status.$$" >"$work/initrd/command"
+printf 'cd /tmp/shared && env -i HOME=/tmp PATH=/usr/bin:/usr/sbin bash -c %q </dev/null 2>&1 | cat; echo "${PIPESTATUS[0]}" >%q; sync; /run/busybox poweroff -f\n' \
+  "$command" ".status.$$" >"$work/initrd/command"
 (cd "$work/initrd" && find . | cpio --create --format newc --quiet) >"$work/initrd.cpio"
 
 # With -icount the guest's clock follows its instructions, so the time limits of tests hold on a slow machine.
