@@ -20,7 +20,7 @@ const journalOf = (node: string, writer: string): JournalClaims => ({
 
 test('a node with a journal written by another node is reported', () => {
   const check = (journals: readonly JournalClaims[]): readonly string[] =>
-    checkNodes({ plan, nodes: [], files: [], journals, faults: [] });
+    checkNodes({ plan, nodes: [], files: [], journals, faults: [], hasAlarm: false });
   expect(check([journalOf('n1', 'n1'), journalOf('n2', 'n2')])).toEqual([]);
   expect(check([journalOf('n1', 'n2'), journalOf('n2', 'n1')])).toEqual([
     'the journal of n1 was written by n2',

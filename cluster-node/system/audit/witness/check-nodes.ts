@@ -13,13 +13,17 @@ type CheckedNodes = Readonly<{
   files: readonly CollectedNode[];
   journals: readonly JournalClaims[];
   faults: readonly InjectedFault[];
+  hasAlarm: boolean;
 }>;
 
 /**
  * Whether each node ran with the planned quorums and settings, and on its own data after each kill. If not, the harness
  * broke it, so its later behaviour does not count as a violation.
  */
-export function checkNodes({ plan, nodes, files, journals, faults }: CheckedNodes): readonly string[] {
+export function checkNodes({ plan, nodes, files, journals, faults, hasAlarm }: CheckedNodes): readonly string[] {
+  // At a violation the simulator stops all nodes and drops their unfinished writes, which may be the records of their starts.
+  const wasStopped = hasAlarm && nodes.some(({ clock }) => clock === 'run');
+  const mayBeDamaged = faults.some(({ fault }) => !harmless.includes(fault.kind));
   return [
     ...journals.flatMap(({ node, records }) => {
       const writers = records.flatMap((record) => (record.kind === 'start' ? (record.node ?? []) : []));
@@ -32,8 +36,7 @@ export function checkNodes({ plan, nodes, files, journals, faults }: CheckedNode
       const differences = started.flatMap((given) => differencesFrom(plan, given));
       return differences.slice(0, 1).map((difference) => `${node} was started with ${difference}`);
     }),
-    // These faults may damage the data on purpose.
-    ...(faults.some(({ fault }) => !harmless.includes(fault.kind)) ? [] : lostJournals(journals, faults)),
+    ...(wasStopped || mayBeDamaged ? [] : lostJournals(journals, faults)),
   ];
 }
 
@@ -61,6 +64,7 @@ function differencesFrom(plan: PaxosSettings, { quorums = plan.quorums, settings
   ];
 }
 
+/** Other faults may damage the data on purpose. */
 const harmless: readonly string[] = ['partition', 'link', 'kill', 'pause', 'clock'];
 
 function lostJournals(journals: readonly JournalClaims[], faults: readonly InjectedFault[]): readonly string[] {

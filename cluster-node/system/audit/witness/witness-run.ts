@@ -80,10 +80,9 @@ export async function witnessRun(
   const nodes = isExplained === false ? (withAnswers(seen, files, plan) ?? seen) : seen;
   const faults = injectedFaults(ops);
   const endMs = (ops.at(-1)?.timeNs ?? 0) / 1e6;
-  contradictions.push(
-    ...(await contradictionsWith({ plan, calls, faults, nodes, logged, files, endMs, hasAlarm: alarms.length > 0 })),
-  );
-  const mistreatedNodes = checkNodes({ plan, nodes, files, journals, faults });
+  const hasAlarm = alarms.length > 0;
+  contradictions.push(...(await contradictionsWith({ plan, calls, faults, nodes, logged, files, endMs, hasAlarm })));
+  const mistreatedNodes = checkNodes({ plan, nodes, files, journals, faults, hasAlarm });
   const isCertain = isExplained === true || (log !== null && placesAllReads(log, calls));
   return { contradictions, explainsHistory: isCertain ? isExplained : null, doubts, mistreatedNodes };
 }
