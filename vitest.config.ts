@@ -22,7 +22,6 @@ const config: ViteUserConfig = {
           name: 'unit',
           include: ['**/*.test.{ts,mjs}'],
           exclude: ['**/*.{lint,sim,process,docker,long,acceptance}.test.ts'],
-          testTimeout: 30_000,
         },
       },
       { extends: true, test: { name: 'sim', include: ['**/*.sim.test.ts'] } },

@@ -25,7 +25,7 @@ const withoutSuccess: ReadonlySet<string> = new Set(
 
 const cases = isThere ? casesOf(readFileSync(index, 'utf8')) : [];
 
-describe.skipIf(!isThere)('recorded histories', () => {
+describe('recorded histories', { tags: ['corpora'] }, () => {
   test('are listed', () => {
     expect(cases).not.toEqual([]);
   });

@@ -2,11 +2,8 @@ import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { findCompose, findEngine, isEngine } from '#harness/environments';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
-const isPossible = !isSupervisorAbsent && isEngine(await findEngine()) && (await findCompose()) !== null;
 const fixture = join(import.meta.dirname, '../definitions/antithesis/testing/set-up');
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-antithesis-'));
 const store = join(folder, 'store');
@@ -48,7 +45,7 @@ function starts(): readonly (readonly string[])[] {
   });
 }
 
-describe.skipIf(!isPossible)('an Antithesis set-up', () => {
+describe('an Antithesis set-up', { tags: ['simulator', 'docker', 'compose'] }, () => {
   const quick = '--services head,tail';
 
   test('runs its commands as their prefixes say, spares their service, and lists its properties', async () => {
@@ -141,7 +138,7 @@ describe.skipIf(!isPossible)('an Antithesis set-up', () => {
   });
 });
 
-describe.skipIf(!isPossible)('a set-up without test commands', () => {
+describe('a set-up without test commands', { tags: ['simulator', 'docker', 'compose'] }, () => {
   /** Its workload signals in the file of older set-ups. */
   function runWorkload(script: string): Promise<Ended> {
     const lines = [

@@ -3,10 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { fileTextOrNull } from '#foundation';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { identifyProcess } from '../harness/environments/left-overs/index.ts';
-import { missingTracing } from '../harness/injectors/calls/index.ts';
-import { missingDisks } from '../harness/injectors/disk/index.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
@@ -43,9 +40,9 @@ async function summaryOf(...run: Parameters<typeof startRun>): Promise<string> {
   return readFileSync(join(store, 'latest/summary.txt'), 'utf8');
 }
 
-describe.skipIf(missingTracing('processes') !== null)('on processes', () => {
+describe('on processes', { tags: ['tracing', 'python3'] }, () => {
   // The manual has the broken store, and its tests run that in the simulator.
-  test.skipIf(missingDisks() !== null)('a store that syncs first survives a power failure after a rename', async () => {
+  test('a store that syncs first survives a power failure after a rename', { tags: ['disks'] }, async () => {
     const summary = await summaryOf('crash:after-rename+power', 4, ...renaming, '--set', 'order=sync-first');
     expect(summary).toMatch(/^VALID:/);
     expect(summary).toMatch(/window 1: n1 crashed after rename(at2?)? of data\/values\.new to data\/values/);
@@ -71,13 +68,10 @@ describe.skipIf(missingTracing('processes') !== null)('on processes', () => {
   });
 });
 
-test.skipIf(isDockerAbsent || missingTracing('containers') !== null)(
-  'a container gets errors, and crashes after its restart',
-  async () => {
-    const system = ['--system', join(examples, 'my-kv.yaml'), '--environment', 'docker', '--nodes', '1'];
-    const summary = await summaryOf('error:sync-eio,crash:after-write', 10, ...system);
-    expect(summary).toMatch(/n1 got EIO at .*fsync of \/data\.log/);
-    expect(summary).toContain('n1 crashed after write of /data.log');
-    expect(summary).toMatch(/^VALID:/);
-  },
-);
+test('a container gets errors, and crashes after its restart', { tags: ['docker', 'container-tracing'] }, async () => {
+  const system = ['--system', join(examples, 'my-kv.yaml'), '--environment', 'docker', '--nodes', '1'];
+  const summary = await summaryOf('error:sync-eio,crash:after-write', 10, ...system);
+  expect(summary).toMatch(/n1 got EIO at .*fsync of \/data\.log/);
+  expect(summary).toContain('n1 crashed after write of /data.log');
+  expect(summary).toMatch(/^VALID:/);
+});

@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { type CiRunner, ciRunner } from './testing/ci-runner.ts';
 
 const checkout = join(import.meta.dirname, '..');
@@ -19,7 +18,7 @@ function runnerWithStore(...flags: readonly string[]): CiRunner {
   return runner;
 }
 
-describe.skipIf(isSupervisorAbsent)('the job of the action', { timeout: 300_000 }, () => {
+describe('the job of the action', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
   test('fails with the explanation of a finding, and its archive has the files that the summary names', async () => {
     const { job, folder } = runnerWithStore();
     const { status, summary, outputs, log } = await job(checkout, `${hunt} --seed 1`);

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
 import { objectsOfDirectory } from '../harness/environments/docker/testing/engine-objects.ts';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
 let store: string;
@@ -38,7 +37,7 @@ async function untilOpsAre(count: number): Promise<void> {
   expect(await waitUntil(hasOps, { timeoutMs: 60_000, everyMs: 100 })).toBe(true);
 }
 
-describe.skipIf(isDockerAbsent)('a run in docker', () => {
+describe('a run in docker', { tags: ['docker'] }, () => {
   test('of a correct cluster is valid, has evidence, and leaves nothing in the engine', async () => {
     const { status, stdout } = await start(...run, '--time-limit', '18', '--nemesis-interval', '6', '--json').ended;
     const results = JSON.parse(stdout) as { verdict: string; evidence: string[]; findings: unknown };

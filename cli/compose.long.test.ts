@@ -1,12 +1,11 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { bystander, definition, owned, startRun, stateOf, store, useComposeRuns } from './testing/compose-runs.ts';
 
 // The acceptance cases `compose-features` and `compose-endings` have a larger project, a failed start and killed runs.
 
-describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
+describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
   useComposeRuns();
 
   test('are tested without changing the file, other containers or folders, and leave nothing behind', async () => {

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { kept, run, storeWithAgent, useStores } from './testing/container-runs.ts';
 
 // The acceptance case `named-processes` has their exits, and `upgraded-images` has the fault `upgrade`.
 
 useStores();
 
-describe.skipIf(isDockerAbsent)('a named process', () => {
+describe('a named process', { tags: ['docker'] }, () => {
   test('is killed, restarted and paused while its node keeps running', async () => {
     const system = storeWithAgent('echo agent begins; exec sleep 1000');
     const { status, stdout, stderr } = await run(system, '--nemesis kill@agent:n1,pause@agent:all --time-limit 16');

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent, python } from '../harness/environments/simulated/testing/simulate.ts';
+import { python } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const store = join(import.meta.dirname, '../harness/injectors/testing/log_store.py');
@@ -31,7 +31,7 @@ async function summaryOf(nemesis: string, flaw: string): Promise<string> {
   return (await ended).stdout;
 }
 
-describe.skipIf(isSupervisorAbsent)('a store with a preallocated log', () => {
+describe('a store with a preallocated log', { tags: ['simulator', 'python3'] }, () => {
   test.each([
     ['disk:torn', 'strict', /^INVALID: n1 cannot start after a torn write .*incomplete record\n/],
     [

@@ -5,7 +5,6 @@ import { extname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { loadDefinition } from '#systems';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { planRuns } from './run.ts';
 import {
   definitionKind,
@@ -14,6 +13,7 @@ import {
   makeExampleProject,
   manual,
 } from './testing/documented-definitions.ts';
+import { lacks } from './testing/lacks.ts';
 
 // documented-definitions.long.test.ts starts the complete definitions.
 
@@ -57,7 +57,7 @@ async function refusal(name: string, text: string, scenario = 'register', nemesi
   const system = join(folder, name);
   writeFileSync(system, text);
   const options = { system, nemesis, testCount: '1', store: join(folder, 'store') };
-  const canPlan = !(isDockerAbsent && /^compose:/m.test(text)); // Compose tells the names of the nodes
+  const canPlan = !(['docker', 'compose'].some(lacks) && /^compose:/m.test(text)); // Compose tells the names of the nodes
   return (canPlan ? planRuns(scenario, options) : loadDefinition(system)).then(() => null, String);
 }
 

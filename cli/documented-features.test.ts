@@ -8,7 +8,6 @@ import type { TestedSystem } from '#harness/plan';
 import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
 import { loadSystem } from '#systems';
 import { testedDefinition } from '../definitions/tested-definition.ts';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 // Derives each cell of the tables in docs/features.md and docs/paxos/features.md. Nothing is started.
@@ -85,10 +84,10 @@ describe.each(Object.entries(tables))('%s', (page, columns) => {
   });
 
   for (const [place, [column, setups]] of Object.entries(columns).entries()) {
-    const isAbsent =
-      isSupervisorAbsent && setups.some(({ environment, nodes }) => environment === 'sim' && nodes !== null);
-    test.skipIf(isAbsent).each(features)(
+    const isSupervised = setups.some(({ environment, nodes }) => environment === 'sim' && nodes !== null);
+    test.each(features)(
       `$example works as the column "${column}" says`,
+      { tags: isSupervised ? ['simulator'] : [] },
       async ({ example, cells }) => {
         const answers = new Set<string>();
         for (const setup of setups) answers.add(await cellOf(example, setup));

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ExportedRun } from '#harness/export';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const top = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-report-')));
@@ -59,7 +58,7 @@ function exported(
   return { ...result, root, text: readFileSync(join(root, 'README.md'), 'utf8') };
 }
 
-describe.skipIf(isSupervisorAbsent || spawnSync('cc', ['--version']).error !== undefined)('an exported run', () => {
+describe('an exported run', { tags: ['simulator', 'python3', 'cc'] }, () => {
   const program = join(folder('annika', 'programs'), 'forgetful');
   beforeAll(() => {
     // Like a stack trace, its log names the place where it was built.

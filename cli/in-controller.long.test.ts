@@ -4,42 +4,39 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { engineOrThrow, runInController } from '#harness/environments';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { sendsResultsVariable } from '../harness/subcommand/command-result.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 /** Two subnets that no other run uses. */
 const subnets = `198.19.${64 + 2 * (process.pid % 32)}.0/23`;
 
-test.skipIf(isDockerAbsent || process.getuid?.() !== 0)(
-  'without a route to containers, a run moves into one and leaves nothing (needs root)',
-  async () => {
-    const store = mkdtempSync(join(tmpdir(), 'ballotproof-controller-'));
-    onTestFinished(() => rmSync(store, { recursive: true, force: true }));
-    vi.stubEnv('BALLOTPROOF_SUBNETS', subnets);
-    onTestFinished(() => void vi.unstubAllEnvs());
-    const rule = ['OUTPUT', '--wait', '--destination', subnets, '--jump', 'REJECT'];
-    execFileSync('iptables', ['--insert', ...rule]);
-    onTestFinished(() => void execFileSync('iptables', ['--delete', ...rule]));
+test('without a route to containers, a run moves into one and leaves nothing (needs root)', {
+  tags: ['docker', 'root'],
+}, async () => {
+  const store = mkdtempSync(join(tmpdir(), 'ballotproof-controller-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  vi.stubEnv('BALLOTPROOF_SUBNETS', subnets);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const rule = ['OUTPUT', '--wait', '--destination', subnets, '--jump', 'REJECT'];
+  execFileSync('iptables', ['--insert', ...rule]);
+  onTestFinished(() => void execFileSync('iptables', ['--delete', ...rule]));
 
-    const system = join(import.meta.dirname, '../examples/systems/my-kv.yaml');
-    const options = ['--system', system, '--nemesis', 'none', '--time-limit', '3', '--seed', '1', '--store', store];
-    const { status, stdout, stderr } = await startBallotproof('run', 'register', ...options).ended;
-    expect(stderr).toContain('so the command starts again in a container');
-    expect([status, stdout], stderr).toEqual([0, expect.stringMatching(/^VALID/m)]);
+  const system = join(import.meta.dirname, '../examples/systems/my-kv.yaml');
+  const options = ['--system', system, '--nemesis', 'none', '--time-limit', '3', '--seed', '1', '--store', store];
+  const { status, stdout, stderr } = await startBallotproof('run', 'register', ...options).ended;
+  expect(stderr).toContain('so the command starts again in a container');
+  expect([status, stdout], stderr).toEqual([0, expect.stringMatching(/^VALID/m)]);
 
-    const runs = readdirSync(join(store, 'register'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    expect(runs).toHaveLength(1);
-    const { docker } = await engineOrThrow();
-    const networks = await docker.listNetworks();
-    expect(networks.filter(({ Labels }) => Labels?.['ballotproof.directory']?.startsWith(store))).toEqual([]);
-    const filters = { name: ['ballotproof-controller-'], label: [`ballotproof.directory=${process.cwd()}`] };
-    expect(await docker.listContainers({ all: true, filters })).toEqual([]);
-  },
-  180_000,
-);
+  const runs = readdirSync(join(store, 'register'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(runs).toHaveLength(1);
+  const { docker } = await engineOrThrow();
+  const networks = await docker.listNetworks();
+  expect(networks.filter(({ Labels }) => Labels?.['ballotproof.directory']?.startsWith(store))).toEqual([]);
+  const filters = { name: ['ballotproof-controller-'], label: [`ballotproof.directory=${process.cwd()}`] };
+  expect(await docker.listContainers({ all: true, filters })).toEqual([]);
+});
 
-test.skipIf(isDockerAbsent)('the error and the exit status of a command leave its container', async () => {
+test('the error and the exit status of a command leave its container', { tags: ['docker'] }, async () => {
   vi.stubEnv(sendsResultsVariable, '1');
   onTestFinished(() => void vi.unstubAllEnvs());
   await startBallotproof('--version').ended; // makes the bundles

@@ -2,14 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const system = join(import.meta.dirname, 'testing/log-store.yaml');
 const store = mkdtempSync(join(tmpdir(), 'ballotproof-logs-'));
 afterAll(() => rmSync(store, { recursive: true }));
 
-describe.skipIf(isSupervisorAbsent)('the simulated log store', () => {
+describe('the simulated log store', { tags: ['simulator', 'python3'] }, () => {
   test.each([
     ['none', 'VALID: all guarantees held'],
     ['lost', 'INVALID: Lost message'],

@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
 const node = join(import.meta.dirname, '../definitions/maelstrom/testing/node.py');
@@ -16,7 +15,7 @@ function maelstrom(line: string): Promise<Ended> {
   return startBallotproof(...words, '--bin', node, '--store', store).ended;
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated node for Maelstrom', () => {
+describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, () => {
   test.each([
     ['unique-ids --availability total', 'alone', 'Duplicate'],
     ['pn-counter --nemesis partition', 'alone', 'counter: Final reads returned'],

@@ -2,7 +2,6 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { summarizeNight } from '../harness/nightly/classify.ts';
 import { NightFiles } from '../harness/nightly/night-files.ts';
 import { readSuite } from '../harness/nightly/suite.ts';
@@ -54,7 +53,7 @@ test('the example suite is accepted, whatever this machine can run', async () =>
   await expect(refuseWrongCommands(suite, suite.tests)).resolves.toBeUndefined();
 });
 
-test.skipIf(isSupervisorAbsent)('the example suite for CI is accepted with the example systems', async () => {
+test('the example suite for CI is accepted with the example systems', { tags: ['simulator'] }, async () => {
   const examples = join(import.meta.dirname, '../examples');
   const text = readFileSync(join(examples, 'ci/nightly.yaml'), 'utf8');
   writeFileSync(join(folder, 'ci.yaml'), text.replaceAll('--system ', `--system ${examples}/systems/`));

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isSupervisorAbsent, programs, python } from '../harness/environments/simulated/testing/simulate.ts';
+import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
 
 const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');
 const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
@@ -27,7 +27,7 @@ function tested(
   return { status, output: `${stdout}${stderr}`.replaceAll(/\s+/g, ' ').replaceAll(store, 'STORE') };
 }
 
-describe.skipIf(isSupervisorAbsent)('a server behind a wrapper', { timeout: 120_000 }, () => {
+describe('a server behind a wrapper', { tags: ['simulator', 'python3'], timeout: 120_000 }, () => {
   test('is seen to crash in the simulator', () => {
     expect(tested(`${run} --environment sim`, { deed: 'abort' })).toEqual({
       status: 1,

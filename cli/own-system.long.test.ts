@@ -2,7 +2,6 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
@@ -22,7 +21,7 @@ function run(system: string): ReturnType<typeof callBallotproof> {
   return callBallotproof('run', 'register', '--system', system, ...faults, ...place, '--json');
 }
 
-test.skipIf(isDockerAbsent)('a command that exits immediately is reported with its redacted log', async () => {
+test('a command that exits immediately is reported with its redacted log', { tags: ['docker'] }, async () => {
   const text = readFileSync(join(examples, 'my-kv.yaml'), 'utf8')
     .replace('./my-kv', join(examples, 'my-kv'))
     .replace('exec python3 /server.py', `echo "{${secret}}"; exec python3 /sever.py`);

@@ -2,7 +2,6 @@ import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
@@ -22,32 +21,31 @@ const nodes = {
 };
 
 for (const [environment, keys] of Object.entries(nodes)) {
-  test.skipIf(environment === 'docker' && isDockerAbsent)(
-    `a crashing node leaves no part of a secret: ${environment}`,
-    async () => {
-      const folder = mkdtempSync(join(tmpdir(), 'ballotproof-secrets-'));
-      vi.stubEnv('SHOP_TOKEN', token);
-      onTestFinished(() => {
-        vi.unstubAllEnvs();
-        rmSync(folder, { recursive: true, force: true });
-      });
-      const register = {
-        read: 'GET /kv/{key}?token={SHOP_TOKEN}',
-        write: 'PUT /kv/{key}?token={SHOP_TOKEN|base64} {value}',
-      };
-      const path = join(folder, 'shop.json');
-      writeFileSync(path, JSON.stringify({ ...keys, nodes: 1, startSeconds: 20, secrets: ['SHOP_TOKEN'], register }));
-      const options = ['--environment', environment, '--nemesis', 'none', '--time-limit', '6', '--store', folder];
-      const { status, stdout, stderr } = await callBallotproof('run', 'register', '--system', path, ...options);
-      expect([status, stdout], stderr).toEqual([
-        1,
-        expect.stringContaining('first error line: fatal: [SHOP_TOKEN] [SHOP_TOKEN]'),
-      ]);
-      const files = globSync(`${folder}/**/*`).filter((file) => statSync(file).isFile());
-      expect(files.filter((file) => file.endsWith('node.log')).length).toBeGreaterThan(0);
-      const written = [stdout, stderr, ...files.map((file) => readFileSync(file, 'utf8'))].join('\n');
-      const parts = forms.flatMap((form) => Array.from({ length: form.length - 7 }, (_, at) => form.slice(at, at + 8)));
-      expect(parts.filter((part) => written.includes(part))).toEqual([]);
-    },
-  );
+  test(`a crashing node leaves no part of a secret: ${environment}`, {
+    tags: environment === 'docker' ? ['docker'] : ['python3'],
+  }, async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-secrets-'));
+    vi.stubEnv('SHOP_TOKEN', token);
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      rmSync(folder, { recursive: true, force: true });
+    });
+    const register = {
+      read: 'GET /kv/{key}?token={SHOP_TOKEN}',
+      write: 'PUT /kv/{key}?token={SHOP_TOKEN|base64} {value}',
+    };
+    const path = join(folder, 'shop.json');
+    writeFileSync(path, JSON.stringify({ ...keys, nodes: 1, startSeconds: 20, secrets: ['SHOP_TOKEN'], register }));
+    const options = ['--environment', environment, '--nemesis', 'none', '--time-limit', '6', '--store', folder];
+    const { status, stdout, stderr } = await callBallotproof('run', 'register', '--system', path, ...options);
+    expect([status, stdout], stderr).toEqual([
+      1,
+      expect.stringContaining('first error line: fatal: [SHOP_TOKEN] [SHOP_TOKEN]'),
+    ]);
+    const files = globSync(`${folder}/**/*`).filter((file) => statSync(file).isFile());
+    expect(files.filter((file) => file.endsWith('node.log')).length).toBeGreaterThan(0);
+    const written = [stdout, stderr, ...files.map((file) => readFileSync(file, 'utf8'))].join('\n');
+    const parts = forms.flatMap((form) => Array.from({ length: form.length - 7 }, (_, at) => form.slice(at, at + 8)));
+    expect(parts.filter((part) => written.includes(part))).toEqual([]);
+  });
 }

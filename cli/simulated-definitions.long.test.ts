@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { callNumber } from '#simulator/tracer/call-numbers';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 let folder = '';
@@ -50,7 +49,7 @@ async function check(start?: string, keys?: string): Promise<readonly [number | 
   return [status, stdout.split('\n').map((line) => line.trim().replace(/ {2,}/, ' '))];
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated definition', () => {
+describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
   test('has a report with its hash, its limits and the measured clock rate, and "check" writes the same', async () => {
     const options = '--environment sim --nemesis clock:rate --nemesis-interval 4 --time-limit 4 --rate 40 --seed 1';
     const system = definition('print(time.strftime("%F %H"), flush=True)');

@@ -2,12 +2,9 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { findCompose, findEngine, isEngine } from '#harness/environments';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 import type { RunResults } from '../harness/report/write-report.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
-const isPossible = !isSupervisorAbsent && isEngine(await findEngine()) && (await findCompose()) !== null;
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-simulated-images-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
@@ -63,7 +60,7 @@ function simulate(changed: object, ...options: readonly string[]): Promise<Ended
 const logOf = (service: string): string =>
   readFileSync(join(folder, 'store/latest/nodes', service, 'node.log'), 'utf8');
 
-describe.skipIf(!isPossible)('a simulated Compose file', () => {
+describe('a simulated Compose file', { tags: ['simulator', 'docker', 'compose'] }, () => {
   test('starts its services in order, keeps volumes over power failures, and repeats without an engine', async () => {
     const first = await simulate({}, '--nemesis', 'power@all');
     expect(first.status, first.stderr).toBe(0);

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fileTextOrNull } from '#foundation';
-import { isSupervisorAbsent, programs, python } from '../harness/environments/simulated/testing/simulate.ts';
+import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
@@ -76,7 +76,7 @@ function expectCause({ status, stdout, stderr }: Ended, sentence: string): void 
   expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
 }
 
-describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
+describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   const outside = 'got ECONNREFUSED for 127.0.0.1:PORT, which is outside the simulated cluster';
   const unsupported = 'uses the system call vhangup, which is not simulated';
 

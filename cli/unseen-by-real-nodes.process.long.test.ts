@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { missingDisks } from '../harness/injectors/disk/index.ts';
 import { storeCommand } from './testing/declared-checks.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -18,7 +17,7 @@ function run(command: (folder: string) => string, options: string): Promise<Ende
   return startBallotproof('run', 'register', ...places, '--rate', '30', '--seed', '1', ...options.split(' ')).ended;
 }
 
-test.skipIf(missingDisks() !== null)('a power failure does not count if the state is outside {data}', async () => {
+test('a power failure does not count if the state is outside {data}', { tags: ['disks'] }, async () => {
   const { status, stdout } = await run(
     (folder) => `echo $$ >{data}/pid; ${storeCommand} {node} {port} {nodes} ${folder} none none`,
     '--nemesis power --nemesis-interval 4 --time-limit 4',

@@ -5,7 +5,6 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { buildImage } from '../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../harness/environments/docker/engine.ts';
 import { systemImage } from '../harness/environments/docker/system-image.ts';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 function temporaryStore(): string {
@@ -19,7 +18,7 @@ function run(store: string, ...options: readonly string[]): ReturnType<typeof ca
   return callBallotproof('run', 'register', ...options, ...short, '--store', store);
 }
 
-describe.skipIf(isDockerAbsent)('etcd', () => {
+describe('etcd', { tags: ['docker'] }, () => {
   test("runs in an image that has no shell, like the vendor's", async () => {
     const store = temporaryStore();
     const engine = await engineOrThrow();

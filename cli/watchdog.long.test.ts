@@ -6,7 +6,6 @@ import { engineOrThrow } from '../harness/environments/docker/engine.ts';
 import { isFilterAgent } from '../harness/environments/docker/filter-agent.ts';
 import { clustersOfThisHost } from '../harness/environments/docker/index.ts';
 import { runInContainer } from '../harness/environments/docker/run-in-container.ts';
-import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
 import { readProcessStat } from '../harness/environments/left-overs/index.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -48,7 +47,7 @@ test('a paused process resumes after the controller is killed', async () => {
   await expect.poll(() => readProcessStat(run.pid)?.state, patience).toMatch(/[RS]/);
 });
 
-test.skipIf(isDockerAbsent)('container pauses and partitions are healed after the controller is killed', async () => {
+test('container pauses and partitions are healed after the controller is killed', { tags: ['docker'] }, async () => {
   const run = await faultyRun('docker');
   expect([readProcessStat(run.pid)?.state, await rulesOf(run.directory)]).toEqual([
     'T',

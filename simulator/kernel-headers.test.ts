@@ -6,7 +6,7 @@ import { callNamesOf } from '#simulator/tracer/call-numbers';
 import * as constants from '#simulator/tracer/constants';
 import * as structures from '#simulator/tracer/structures';
 import { OPTION } from './network/socket-options.ts';
-import { type ArchitectureName, lacksTool, toolFor } from './testing/assembler.ts';
+import { type ArchitectureName, toolFor } from './testing/assembler.ts';
 
 const headers = `
   elf.h dirent.h fcntl.h link.h net/if.h net/if_arp.h netinet/in.h netinet/tcp.h netinet/udp.h poll.h sched.h signal.h spawn.h
@@ -25,20 +25,17 @@ describe.each([
   ['x64', x64Constants, 'asm/prctl.h asm/processor-flags.h'],
   ['arm64', arm64Constants, 'sys/auxv.h'],
 ] as const)('%s', (name, { REGISTER, ...own }, ownHeaders) => {
-  const lacksCompiler = lacksTool(name, 'gcc');
+  test('the constants, the structures and the numbers of the calls are those of the C headers', {
+    tags: [`gcc-${name}`],
+  }, () => {
+    const facts = [...constantFacts(own), ...structureFacts(name, REGISTER), ...callFacts(name)];
+    const { true: raw = [], false: usual = [] } = Object.groupBy(facts, (fact) => `${ofRawSignals.test(fact)}`);
+    expect(facts.length).toBeGreaterThan(1000);
+    expect(complaints(name, `${headers} ${ownHeaders}`, usual)).toBe('');
+    expect(complaints(name, 'stddef.h asm/signal.h', raw)).toBe('');
+  });
 
-  test.skipIf(lacksCompiler)(
-    'the constants, the structures and the numbers of the calls are those of the C headers',
-    () => {
-      const facts = [...constantFacts(own), ...structureFacts(name, REGISTER), ...callFacts(name)];
-      const { true: raw = [], false: usual = [] } = Object.groupBy(facts, (fact) => `${ofRawSignals.test(fact)}`);
-      expect(facts.length).toBeGreaterThan(1000);
-      expect(complaints(name, `${headers} ${ownHeaders}`, usual)).toBe('');
-      expect(complaints(name, 'stddef.h asm/signal.h', raw)).toBe('');
-    },
-  );
-
-  test.skipIf(lacksCompiler)('a wrong number is noticed', () => {
+  test('a wrong number is noticed', { tags: [`gcc-${name}`] }, () => {
     expect(complaints(name, 'poll.h', ['POLLIN == 2'])).toContain('POLLIN == 2');
   });
 });

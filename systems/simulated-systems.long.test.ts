@@ -1,26 +1,24 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { RunResults } from '#cli';
 import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
-import { isSupervisorAbsent } from '../harness/environments/simulated/testing/simulate.ts';
 
 const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 
-/** `file` is where Debian installs the system. Each keeps its guarantees with these settings and faults. */
+/** Each system keeps its guarantees with these settings and faults. */
 const systems = [
-  { system: 'etcd', file: '/usr/bin/etcd', options: 'register', faults: 'partition,kill' },
-  { system: 'etcd', file: '/usr/bin/etcd', options: 'ranges,leases', faults: 'partition,kill' },
+  { system: 'etcd', options: 'register', faults: 'partition,kill' },
+  { system: 'etcd', options: 'ranges,leases', faults: 'partition,kill' },
   // A primary that is cut off serves reads of writes that it then loses.
-  { system: 'redis', file: '/usr/bin/redis-server', options: 'set --set appendonly=yes --set wait=2', faults: 'kill' },
+  { system: 'redis', options: 'set --set appendonly=yes --set wait=2', faults: 'kill' },
   {
     system: 'zookeeper',
-    file: '/usr/share/java/zookeeper.jar',
     options: 'register --set sync=write --set deletes=yes',
     faults: 'partition,kill',
   },
-  { system: 'nats', file: '/usr/sbin/nats-server', options: 'set --set deletes=yes', faults: 'partition,kill,purge' },
+  { system: 'nats', options: 'set --set deletes=yes', faults: 'partition,kill,purge' },
 ];
 
 async function validRun({ system, options, faults }: (typeof systems)[number]): Promise<RunResults> {
@@ -35,12 +33,13 @@ async function validRun({ system, options, faults }: (typeof systems)[number]): 
   return JSON.parse(stdout) as RunResults;
 }
 
-test.for(systems)('simulated $system is valid under faults, and repeats with the same hash', async (each, { skip }) => {
-  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
-  skip(!existsSync(each.file), `${each.file} is missing; .ci/install installs it`);
-  const { facts } = await validRun(each);
-  const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
-  expect(new Set(effective.map(({ kind }) => kind)).size).toBe(each.faults.split(',').length);
-  expect(facts.simulation?.hash).toMatch(/^[\da-f]{64}$/);
-  expect((await validRun(each)).facts.simulation).toEqual(facts.simulation);
-});
+for (const each of systems)
+  test(`simulated ${each.system} is valid under faults, and repeats with the same hash`, {
+    tags: ['simulator', each.system],
+  }, async () => {
+    const { facts } = await validRun(each);
+    const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
+    expect(new Set(effective.map(({ kind }) => kind)).size).toBe(each.faults.split(',').length);
+    expect(facts.simulation?.hash).toMatch(/^[\da-f]{64}$/);
+    expect((await validRun(each)).facts.simulation).toEqual(facts.simulation);
+  });

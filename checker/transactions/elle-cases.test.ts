@@ -35,7 +35,7 @@ const cases: readonly Case[] =
 const checks = cases.filter(({ fn }) => fn === 'c' || fn === 'check');
 const partial = cases.filter(({ fn }) => ['g1a-cases', 'g1b-cases', 'internal-cases'].includes(fn));
 
-describe.skipIf(checks.length === 0)('the Elle test cases', () => {
+describe('the Elle test cases', { tags: ['corpora'] }, () => {
   test.each(checks.map((each, place) => [`${each.suite}, ${each.test} (${place})`, each] as const))('%s', (_, each) => {
     const expected = fieldsOf(each.expected);
     const { rows, indices } = rowsOf(each.args[1] ?? []);

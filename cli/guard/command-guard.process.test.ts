@@ -2,7 +2,6 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { orElse } from '#foundation';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { watchedCommand } from '../testing/watched-command.ts';
 
 const patience = { timeout: 90_000 };
@@ -20,7 +19,7 @@ describe('a command ends', { timeout: 180_000 }, () => {
     await expect.poll(command.left, patience).toEqual([]);
   });
 
-  test.skipIf(isSupervisorAbsent)('when the working folder of its hunt is deleted', async () => {
+  test('when the working folder of its hunt is deleted', { tags: ['simulator', 'python3'] }, async () => {
     const command = watchedCommand(`hunt --environment sim --workers 1 --nemesis-interval 1 ${calm}`);
     await expect.poll(command.stderr, patience).toContain('run 1: ');
     // The hunt adds and removes files meanwhile. Then `rmSync` throws, or returns although the folder is still there.

@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { type Patch, type PaxosExample, patchedExample, wrongRules } from './testing/broken-examples.ts';
 
@@ -22,7 +21,7 @@ function staged(fault: string, windows: number): string {
 }
 
 // The acceptance case `rollout` has all wrong rules, with `quorum certify`.
-describe.skipIf(isSupervisorAbsent)('the fast example in the simulator', () => {
+describe('the fast example in the simulator', { tags: ['simulator', 'python3'] }, () => {
   test.each([
     ['contested-classic', 'pick the commonest value', 'olderInMajority'],
     ['contested-fast', 'want one vote too many', 'splitVotes'],
@@ -48,12 +47,11 @@ describe.skipIf(isSupervisorAbsent)('the fast example in the simulator', () => {
 });
 
 // harness/run/leaderless-faults.test.ts has many more mistakes, in a model.
-test.skipIf(isSupervisorAbsent)(
-  'without a leader, a client and the claims convict nodes that pick the lowest round',
-  async () => {
-    const command =
-      'run register --quorums 3/2/2 --nemesis quorum:tight-classic --nemesis-interval 4 --time-limit 4 --rate 5';
-    const { status, stdout } = await simulate(command, wrongRules['cas-paxos']['pick the lowest round'], 'cas-paxos');
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/linearizability: .*succession: /s)]);
-  },
-);
+test('without a leader, a client and the claims convict nodes that pick the lowest round', {
+  tags: ['simulator', 'python3'],
+}, async () => {
+  const command =
+    'run register --quorums 3/2/2 --nemesis quorum:tight-classic --nemesis-interval 4 --time-limit 4 --rate 5';
+  const { status, stdout } = await simulate(command, wrongRules['cas-paxos']['pick the lowest round'], 'cas-paxos');
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/linearizability: .*succession: /s)]);
+});

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { HuntedSystem } from '#harness/search';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-coverage-'));
@@ -34,7 +33,7 @@ async function hunted(name: string, check: string): Promise<HuntedSystem> {
   return JSON.parse(stdout);
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated hunt', { timeout: 120_000 }, () => {
+describe('a simulated hunt', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
   test('reports the functions that never ran, and writes the lines to the store', async () => {
     const { coverage } = await hunted('plain', '');
     expect(coverage?.programs).toMatchObject([{ name: 'plain', unit: 'line', neverRan: [{ name: 'crash' }] }]);

@@ -1,15 +1,13 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
-import { findBrowser, isBrowserAbsent } from '../../harness/report/page/testing/find-browser.ts';
+import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 import type { StoppedReplay } from '../../harness/search/replay-until.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
-const isAbsent = (program: string): boolean => spawnSync(program, ['--version']).error !== undefined;
 const call = (...words: readonly string[]): Promise<Ended> => startBallotproof(...words).ended;
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-debugging-'));
 const store = join(folder, 'store');
@@ -39,113 +37,110 @@ async function debugged(run: string, ...options: readonly string[]): Promise<str
   });
 }
 
-describe.skipIf(isSupervisorAbsent || isBrowserAbsent || ['cc', 'gdb', 'tshark'].some(isAbsent))(
-  'a failing simulated run',
-  () => {
-    let run = '';
-    beforeAll(async () => {
-      execFileSync('cc', [
-        '-g',
-        '-o',
-        join(folder, 'forgetful'),
-        join(import.meta.dirname, '../testing/forgetful-store.c'),
-      ]);
-      run = await failingRun('plain');
-      const { stdout } = await call('replay', run, '--messages', '--store', store);
-      if (!stdout.startsWith('INVALID: the same run')) throw new Error(stdout);
-    }, 120_000);
+describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium', 'cc', 'gdb', 'tshark'] }, () => {
+  let run = '';
+  beforeAll(async () => {
+    execFileSync('cc', [
+      '-g',
+      '-o',
+      join(folder, 'forgetful'),
+      join(import.meta.dirname, '../testing/forgetful-store.c'),
+    ]);
+    run = await failingRun('plain');
+    const { stdout } = await call('replay', run, '--messages', '--store', store);
+    if (!stdout.startsWith('INVALID: the same run')) throw new Error(stdout);
+  }, 120_000);
 
-    test('gets its messages as text, and as packets that Wireshark decodes', () => {
-      expect(readFileSync(join(run, 'messages.txt'), 'utf8')).toMatch(
-        /^! +[\d.]+ +n1 → client \d+ +404 Not Found ⏎ <\/script>/m,
+  test('gets its messages as text, and as packets that Wireshark decodes', () => {
+    expect(readFileSync(join(run, 'messages.txt'), 'utf8')).toMatch(
+      /^! +[\d.]+ +n1 → client \d+ +404 Not Found ⏎ <\/script>/m,
+    );
+    const shown = (filter: string): string =>
+      execFileSync(
+        'tshark',
+        ['-r', join(run, 'packets.pcapng'), '-N', 'n', '-o', 'tcp.check_checksum:TRUE', '-Y', filter],
+        { encoding: 'utf8', stdio: 'pipe' },
       );
-      const shown = (filter: string): string =>
-        execFileSync(
-          'tshark',
-          ['-r', join(run, 'packets.pcapng'), '-N', 'n', '-o', 'tcp.check_checksum:TRUE', '-Y', filter],
-          { encoding: 'utf8', stdio: 'pipe' },
-        );
-      expect(shown('http.request')).toMatch(/clients → n1 +HTTP \d+ GET \/r\d+ HTTP/);
-      expect(shown('_ws.malformed || tcp.analysis.flags || tcp.checksum.status == 0')).toBe('');
-    });
+    expect(shown('http.request')).toMatch(/clients → n1 +HTTP \d+ GET \/r\d+ HTTP/);
+    expect(shown('_ws.malformed || tcp.analysis.flags || tcp.checksum.status == 0')).toBe('');
+  });
 
-    test('has a diagram that shows markup as text, and finds it', async () => {
-      const browser = await chromium.launch({
-        executablePath: findBrowser() ?? '',
-        args: ['--disable-background-networking', '--disable-component-update'],
-      });
-      onTestFinished(() => browser.close());
-      const page = await browser.newPage();
-      await page.goto(`file://${run}/report.html`);
-      await page.locator('.msg-row.msg-message.msg-blamed').last().click();
-      expect(await page.locator('#msg-detail').textContent()).toMatch(
-        /404 Not Found[^]*<\/script><img src=x onerror=alert\(1\)>$/,
-      );
-      expect(await page.locator('img').count()).toBe(0);
-      await page.locator('#msg-text').fill('forgets write 2');
-      expect(await page.locator('.msg-row:not(.msg-fault)').first().textContent()).toContain('log:2 forgets write 2');
-
-      // With 25 clients, it fits a laptop's screen, and the last row shows its whole text.
-      const rows = Array.from({ length: 25 }, (_, at) => ({
-        atMs: at,
-        endMs: at + 1,
-        kind: 'message',
-        lane: `client ${at}`,
-        to: 'n5',
-        isBlamed: at < 9,
-        text: 'field:1234 '.repeat(18),
-      }));
-      const data = JSON.stringify({ lanes: ['n1', 'n2', 'n3', 'n4', 'n5'], rows, openAtMs: 0 });
-      await page.setViewportSize({ width: 1366, height: 768 });
-      await page.setContent(
-        readFileSync(join(run, 'report.html'), 'utf8').replace(/(?<=id="message-data"[^>]*>)[^<]*/, data),
-      );
-      expect(await page.locator('.msg-row').count()).toBe(25);
-      for (const part of [page.locator('.msg-row').last(), page.locator('.msg-row span').last()]) {
-        const { x = 0, width = Number.NaN } = (await part.boundingBox()) ?? {};
-        expect(x + width).toBeLessThan(1366);
-        expect(await part.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(5);
-      }
+  test('has a diagram that shows markup as text, and finds it', async () => {
+    const browser = await chromium.launch({
+      executablePath: findBrowser() ?? '',
+      args: ['--disable-background-networking', '--disable-component-update'],
     });
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    await page.goto(`file://${run}/report.html`);
+    await page.locator('.msg-row.msg-message.msg-blamed').last().click();
+    expect(await page.locator('#msg-detail').textContent()).toMatch(
+      /404 Not Found[^]*<\/script><img src=x onerror=alert\(1\)>$/,
+    );
+    expect(await page.locator('img').count()).toBe(0);
+    await page.locator('#msg-text').fill('forgets write 2');
+    expect(await page.locator('.msg-row:not(.msg-fault)').first().textContent()).toContain('log:2 forgets write 2');
 
-    test('stops in the call that sends the wrong answer, and in the one that writes a log line', async () => {
-      expect(await debugged(run, '--core', 'answer')).toMatch(
-        /in answer \(.*"404 Not Found"[^]* in deny [^]*\$1 = [1-9]/,
-      );
-      expect(await debugged(run, '--core', 'n1', '--until', 'log=write 3')).toMatch(/ in forget [^]*\$1 = 3\n/);
-    });
+    // With 25 clients, it fits a laptop's screen, and the last row shows its whole text.
+    const rows = Array.from({ length: 25 }, (_, at) => ({
+      atMs: at,
+      endMs: at + 1,
+      kind: 'message',
+      lane: `client ${at}`,
+      to: 'n5',
+      isBlamed: at < 9,
+      text: 'field:1234 '.repeat(18),
+    }));
+    const data = JSON.stringify({ lanes: ['n1', 'n2', 'n3', 'n4', 'n5'], rows, openAtMs: 0 });
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.setContent(
+      readFileSync(join(run, 'report.html'), 'utf8').replace(/(?<=id="message-data"[^>]*>)[^<]*/, data),
+    );
+    expect(await page.locator('.msg-row').count()).toBe(25);
+    for (const part of [page.locator('.msg-row').last(), page.locator('.msg-row span').last()]) {
+      const { x = 0, width = Number.NaN } = (await part.boundingBox()) ?? {};
+      expect(x + width).toBeLessThan(1366);
+      expect(await part.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThan(5);
+    }
+  });
 
-    test('leaves a core at a crash', async () => {
-      expect(await debugged(await failingRun('crashing', { words: '2' }), '--core', 'n1')).toMatch(
-        /SIGSEGV[^]*#0 .* crash \(\)/,
-      );
-    });
+  test('stops in the call that sends the wrong answer, and in the one that writes a log line', async () => {
+    expect(await debugged(run, '--core', 'answer')).toMatch(
+      /in answer \(.*"404 Not Found"[^]* in deny [^]*\$1 = [1-9]/,
+    );
+    expect(await debugged(run, '--core', 'n1', '--until', 'log=write 3')).toMatch(/ in forget [^]*\$1 = 3\n/);
+  });
 
-    test.each([
-      [['--core', 'n2'], 'there is no node "n2"'],
-      [['--core', 'n1'], 'no program crashes there'],
-      [['--until', 'log=never'], 'no log has this text'],
-      [['--until', 'op=99999'], 'the history has no such line'],
-      [['--until', 'n1:0'], 'there is no such log line'],
-      [['--core', 'answer', '--until', '1s'], 'takes only --until op=NUMBER'],
-      [['--messages', '--until', '1s'], 'cannot be combined'],
-    ])('refuses %j', async (options, sentence) => {
-      const { status, stderr } = await call('replay', run, ...options, '--store', store);
-      expect([status, stderr.trimEnd().split('\n').at(-1)]).toEqual([254, expect.stringContaining(sentence)]);
-    });
+  test('leaves a core at a crash', async () => {
+    expect(await debugged(await failingRun('crashing', { words: '2' }), '--core', 'n1')).toMatch(
+      /SIGSEGV[^]*#0 .* crash \(\)/,
+    );
+  });
 
-    test('gets no messages from shrink if it has secrets', async () => {
-      vi.stubEnv('STORE_PASSWORD', 'open-sesame-1');
-      onTestFinished(() => void vi.unstubAllEnvs());
-      const { status, stdout, stderr } = await call(
-        'shrink',
-        await failingRun('secret', { more: 'secrets: [STORE_PASSWORD]' }),
-        '--json',
-        '--store',
-        store,
-      );
-      expect([status, stderr]).toEqual([1, expect.stringContaining('only "replay --messages" writes them')]);
-      expect(existsSync(join(JSON.parse(stdout).shrunk.directory, 'capture.gz'))).toBe(false);
-    });
-  },
-);
+  test.each([
+    [['--core', 'n2'], 'there is no node "n2"'],
+    [['--core', 'n1'], 'no program crashes there'],
+    [['--until', 'log=never'], 'no log has this text'],
+    [['--until', 'op=99999'], 'the history has no such line'],
+    [['--until', 'n1:0'], 'there is no such log line'],
+    [['--core', 'answer', '--until', '1s'], 'takes only --until op=NUMBER'],
+    [['--messages', '--until', '1s'], 'cannot be combined'],
+  ])('refuses %j', async (options, sentence) => {
+    const { status, stderr } = await call('replay', run, ...options, '--store', store);
+    expect([status, stderr.trimEnd().split('\n').at(-1)]).toEqual([254, expect.stringContaining(sentence)]);
+  });
+
+  test('gets no messages from shrink if it has secrets', async () => {
+    vi.stubEnv('STORE_PASSWORD', 'open-sesame-1');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { status, stdout, stderr } = await call(
+      'shrink',
+      await failingRun('secret', { more: 'secrets: [STORE_PASSWORD]' }),
+      '--json',
+      '--store',
+      store,
+    );
+    expect([status, stderr]).toEqual([1, expect.stringContaining('only "replay --messages" writes them')]);
+    expect(existsSync(join(JSON.parse(stdout).shrunk.directory, 'capture.gz'))).toBe(false);
+  });
+});

@@ -5,7 +5,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
 import { shellQuoted } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import type { HuntedSystem } from '../../harness/search/hunt-report.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
@@ -23,8 +22,8 @@ test.for([
   ['sync-first', 0, /^VALID: [^]*Faults that took effect: .* power/],
 ] as const)(
   'power failures at each rename of a store that is %s end with %i',
-  async ([order, status, text], { skip }) => {
-    skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+  { tags: ['simulator', 'python3'] },
+  async ([order, status, text]) => {
     const system = ['--system', join(examples, 'renaming-kv.yaml'), '--set', `order=${order}`];
     const options =
       '--environment sim --nemesis power,crash:after-rename+power --when rename --nemesis-interval 0.1 --time-limit 2 --rate 40 --seed 1';
@@ -34,8 +33,7 @@ test.for([
   },
 );
 
-test('a dense run ends soon after its replicas have diverged', async ({ skip }) => {
-  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+test('a dense run ends soon after its replicas have diverged', { tags: ['simulator', 'python3'] }, async () => {
   const { store, call } = inNewStore();
   const file = join(store, 'diverging.json');
   const server = shellQuoted(join(import.meta.dirname, '../testing/hiding-store.py'));
@@ -54,8 +52,9 @@ test('a dense run ends soon after its replicas have diverged', async ({ skip }) 
   expect(ops.at(-1)?.timeNs).toBeLessThan(30e9);
 });
 
-test('a hunt without options finds a stale read in a dense run, which repeats', async ({ skip }) => {
-  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+test('a hunt without options finds a stale read in a dense run, which repeats', {
+  tags: ['simulator', 'python3'],
+}, async () => {
   const { store, call } = inNewStore();
   const options = '--environment sim --seed 3 --seeds 5 --workers 1 --no-explain'.split(' ');
   const hunt = await call('hunt', '--system', join(examples, 'cached-kv.yaml'), ...options);
@@ -65,8 +64,7 @@ test('a hunt without options finds a stale read in a dense run, which repeats', 
   expect(readPlan(runFiles(join(store, 'latest'))).when).toBe('any');
 });
 
-test('a hunt keeps three nodes if five do not start', async ({ skip }) => {
-  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+test('a hunt keeps three nodes if five do not start', { tags: ['simulator', 'python3'] }, async () => {
   const { store, call } = inNewStore();
   const file = join(store, 'three.yaml');
   const command = `test {number} -le 3 && exec python3 ${shellQuoted(join(examples, 'my-kv/server.py'))} {node} {port} {nodes} {data}`;

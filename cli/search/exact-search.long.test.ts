@@ -4,14 +4,12 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
 import { runFiles } from '#harness/run';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 // documented-steps.long.test.ts shrinks the same store, as the tutorial does.
-test('a simulated store is hunted, replayed and stopped exactly, and a changed program is noticed', async ({
-  skip,
-}) => {
-  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+test('a simulated store is hunted, replayed and stopped exactly, and a changed program is noticed', {
+  tags: ['simulator', 'python3'],
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'exact-search-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const name of ['cached-kv', 'cached-kv.yaml']) {

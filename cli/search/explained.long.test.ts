@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { HuntedSystem } from '#harness/search';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
@@ -22,7 +21,7 @@ function inNewFolder() {
   return { folder, call, hunt };
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated finding', { timeout: 300_000 }, () => {
+describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
   test('is explained by runs that are stored, repeat, and are the same up to the trigger', async () => {
     const { folder, call, hunt } = inNewFolder();
     const { failures }: HuntedSystem = JSON.parse((await call(`${hunt} --seed 1 --workers 2 --json`)).stdout);

@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** n1 has the values and the list of members, and the others pass requests on to it. Each start logs its settings and its data. */
@@ -60,7 +59,7 @@ function logged(node: string, topic: 'starts' | 'members'): readonly string[] {
   return log.match(new RegExp(`(?<=${topic}: ).*`, 'g')) ?? [];
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated cluster', () => {
+describe('a simulated cluster', { tags: ['simulator', 'python3'] }, () => {
   test('gets empty new members, and is upgraded with its data', async () => {
     const { status, stdout, stderr } = await run(
       '--nemesis remove-member@n2,replace-member@n3,upgrade@n1 --time-limit 9',

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import type { RunResults } from '../index.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -64,7 +63,7 @@ function run(options: string): Promise<Ended> {
   return startBallotproof(...words.split(' '), '--system', join(folder, 'store.yaml'), '--store', folder).ended;
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated store', () => {
+describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {
   test('that is correct and runs an unpacked version is unknown only for the action that it refuses', async () => {
     const faults = '--nemesis compact,note,refuse,stop --when write --time-limit 12';
     const { status, stdout, stderr } = await run(`--set version=1 --set through=store ${faults} --json`);

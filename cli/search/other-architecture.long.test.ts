@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { architectureText } from '#foundation';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
@@ -12,7 +11,7 @@ const other = process.arch === 'x64' ? 'arm64' : 'x64';
 const madeOn = `made on ${architectureText(other)}`;
 
 // The test changes the architecture in the record, and makes the local build with other functions inlined.
-describe.skipIf(isSupervisorAbsent)('a failure from another architecture', { timeout: 120_000 }, () => {
+describe('a failure from another architecture', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-travel-'));
   const [there, here] = [join(folder, 'there'), join(folder, 'here')];
   const copy = join(here, 'failure');

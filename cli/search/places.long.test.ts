@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 
 // The acceptance case `struck-places` also shrinks the finding, and retests its fix.
-describe.skipIf(isSupervisorAbsent)('a store with a bug at one place', { timeout: 120_000 }, () => {
+describe('a store with a bug at one place', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
   test('has a finding that repeats, and that no build without the place can clear', async () => {
     using store = compactingStore();
     const found = await store.run('--nemesis crash --when function=save_values');

@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** The clients keep the data, so only the end of the node can fail a run. */
@@ -16,35 +15,34 @@ const definition = (script: string): string => `const values = new Map();
     workloads: { register: () => ({ perform }) },
   };`;
 
-test.skipIf(isSupervisorAbsent)(
-  'retest runs the old program, although its files have been changed or removed',
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'retest-'));
-    vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
-    onTestFinished(() => {
-      vi.unstubAllEnvs();
-      rmSync(folder, { recursive: true, force: true });
-    });
-    const [system, script, parts, store] = ['store.mjs', 'node.sh', 'parts', 'store'].map((name) =>
-      join(folder, name),
-    ) as [string, string, string, string];
-    mkdirSync(parts);
-    writeFileSync(system, definition(script));
-    writeFileSync(script, `sleep 0.5; [ -f ${parts}/bug.sh ] && . ${parts}/bug.sh; exec sleep 999`);
-    writeFileSync(join(parts, 'bug.sh'), 'kill -SEGV $$');
-    const options = '--environment sim --nemesis none --time-limit 1 --rate 20 --seed 1'.split(' ');
-    expect((await startBallotproof('run', '--system', system, ...options, '--store', store).ended).status).toBe(1);
-    const retest = () => startBallotproof('retest', join(store, 'latest'), '--seeds', '1', '--store', store).ended;
+test('retest runs the old program, although its files have been changed or removed', {
+  tags: ['simulator', 'python3'],
+}, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'retest-'));
+  vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const [system, script, parts, store] = ['store.mjs', 'node.sh', 'parts', 'store'].map((name) =>
+    join(folder, name),
+  ) as [string, string, string, string];
+  mkdirSync(parts);
+  writeFileSync(system, definition(script));
+  writeFileSync(script, `sleep 0.5; [ -f ${parts}/bug.sh ] && . ${parts}/bug.sh; exec sleep 999`);
+  writeFileSync(join(parts, 'bug.sh'), 'kill -SEGV $$');
+  const options = '--environment sim --nemesis none --time-limit 1 --rate 20 --seed 1'.split(' ');
+  expect((await startBallotproof('run', '--system', system, ...options, '--store', store).ended).status).toBe(1);
+  const retest = () => startBallotproof('retest', join(store, 'latest'), '--seeds', '1', '--store', store).ended;
 
-    writeFileSync(script, 'exec sleep 999');
-    rmSync(parts, { recursive: true });
-    expect(await retest()).toMatchObject({
-      status: 2,
-      stdout: expect.stringContaining('failed 1 of 1 before, 0 of 1 now'),
-    });
-    expect(existsSync(parts)).toBe(false);
+  writeFileSync(script, 'exec sleep 999');
+  rmSync(parts, { recursive: true });
+  expect(await retest()).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('failed 1 of 1 before, 0 of 1 now'),
+  });
+  expect(existsSync(parts)).toBe(false);
 
-    rmSync(join(folder, 'cache'), { recursive: true });
-    expect(await retest()).toMatchObject({ status: 254, stderr: expect.stringContaining('the old program is gone') });
-  },
-);
+  rmSync(join(folder, 'cache'), { recursive: true });
+  expect(await retest()).toMatchObject({ status: 254, stderr: expect.stringContaining('the old program is gone') });
+});

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import type { HuntedSystem } from '#harness/search';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const server = shellQuoted(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'));
@@ -24,7 +23,7 @@ function withDefinition(keys: object) {
   return { store, call };
 }
 
-describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
+describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   const stop = 'n2, n3 took no write for \\d+ s, although they were up and connected, and should suffice';
 
   test.each([

@@ -5,8 +5,7 @@ import { execa } from 'execa';
 import { chromium } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shellQuoted, waitUntil } from '#foundation';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
-import { findBrowser, isBrowserAbsent } from '../../harness/report/page/testing/find-browser.ts';
+import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const example = (name: string): string =>
@@ -39,7 +38,7 @@ test('a log gets a line while a node is slow to start', async () => {
   );
 });
 
-describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
+describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   const hunt =
     'hunt --environment sim --workers 1 --no-explain --nemesis partition --nemesis-interval 2 --rate 20'.split(' ');
 
@@ -68,29 +67,28 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     );
   });
 
-  test.skipIf(isBrowserAbsent)(
-    'the page of a hunt follows it to its end, and the index leads to its finding',
-    async () => {
-      const { store, options } = optionsFor('cached-kv');
-      const browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
-      onTestFinished(() => browser.close());
-      const page = await browser.newPage();
-      const { child, ended } = startBallotproof(...hunt, ...options, '--continue', '--json');
-      onTestFinished(() => void child.kill());
-      expect(await waitUntil(() => readdirSync(store).includes('index.html'), { timeoutMs: 60_000 })).toBe(true);
-      await page.goto(`file://${store}/index.html`);
-      await page.getByRole('link', { name: /^hunt of/ }).click();
-      await page.locator('#running', { hasText: 'The hunt is running' }).waitFor();
-      await page.locator('.finding', { hasText: 'ballotproof shrink' }).first().waitFor({ timeout: 120_000 });
-      child.kill('SIGINT');
-      const report = JSON.parse((await ended).stdout);
-      await page.locator('#running').waitFor({ state: 'detached' });
-      expect(await page.locator('h1').innerText()).toBe(`INVALID ${report.sentence}`);
-      expect(await page.locator('#outlook').innerText()).toBe(report.outlook.sentence);
-      expect(JSON.parse(readFileSync(join(report.page, '../hunt.json'), 'utf8'))).toEqual(report);
-      await page.getByRole('link', { name: 'All hunts and runs' }).click();
-      await page.getByRole('link', { name: report.sentence }).click();
-      expect(await page.locator('h1').innerText()).toBe(`INVALID ${report.sentence}`);
-    },
-  );
+  test('the page of a hunt follows it to its end, and the index leads to its finding', {
+    tags: ['chromium'],
+  }, async () => {
+    const { store, options } = optionsFor('cached-kv');
+    const browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    const { child, ended } = startBallotproof(...hunt, ...options, '--continue', '--json');
+    onTestFinished(() => void child.kill());
+    expect(await waitUntil(() => readdirSync(store).includes('index.html'), { timeoutMs: 60_000 })).toBe(true);
+    await page.goto(`file://${store}/index.html`);
+    await page.getByRole('link', { name: /^hunt of/ }).click();
+    await page.locator('#running', { hasText: 'The hunt is running' }).waitFor();
+    await page.locator('.finding', { hasText: 'ballotproof shrink' }).first().waitFor({ timeout: 120_000 });
+    child.kill('SIGINT');
+    const report = JSON.parse((await ended).stdout);
+    await page.locator('#running').waitFor({ state: 'detached' });
+    expect(await page.locator('h1').innerText()).toBe(`INVALID ${report.sentence}`);
+    expect(await page.locator('#outlook').innerText()).toBe(report.outlook.sentence);
+    expect(JSON.parse(readFileSync(join(report.page, '../hunt.json'), 'utf8'))).toEqual(report);
+    await page.getByRole('link', { name: 'All hunts and runs' }).click();
+    await page.getByRole('link', { name: report.sentence }).click();
+    expect(await page.locator('h1').innerText()).toBe(`INVALID ${report.sentence}`);
+  });
 });

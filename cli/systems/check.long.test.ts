@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
@@ -13,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-describe.skipIf(isDockerAbsent)('checking a definition', () => {
+describe('checking a definition', { tags: ['docker'] }, () => {
   test(
     'finds no problems in the example',
     async () => {

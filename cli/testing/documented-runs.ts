@@ -7,14 +7,11 @@ import { findCompose } from '../../harness/environments/compose/index.ts';
 import { imageId } from '../../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImages } from '../../harness/environments/docker/node-image.ts';
-import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
-import { missingTracing } from '../../harness/injectors/calls/index.ts';
-import { missingDisks } from '../../harness/injectors/disk/index.ts';
 import { makeExampleProject } from './documented-definitions.ts';
 import { missingLine } from './documented-output.ts';
 import { needsDocker, stepsToRun } from './documented-shares.ts';
 import type { Script, ShownCommand, Step } from './documented-steps.ts';
+import { lacks } from './lacks.ts';
 
 const root = join(import.meta.dirname, '../..');
 const shorter = '--time-limit 9 --nemesis-interval 3 --rate 100 --seed 1';
@@ -23,9 +20,6 @@ const commandMs = 540_000;
 
 /** They run before and around this test, and would replace its packages. The acceptance case `fresh-machine` runs both in a clone. */
 const runByCi = ['npm ci', 'npm test'];
-
-/** Where Debian installs the bundled systems that the manual runs. */
-const installedSystems: Readonly<Record<string, string>> = { etcd: '/usr/bin/etcd', redis: '/usr/bin/redis-server' };
 
 /**
  * One test for each page, which follows it in a shell; `atOnce` of them run side by side. On `repeatedPages`, the `Reproduce:` line of each run
@@ -48,7 +42,7 @@ export function documentedRuns(
   });
 
   test.concurrent.for(environments)('the built-in node repeats a run on %s', async (environment, context) => {
-    context.skip(isDockerAbsent && environment === 'docker', 'Docker is unavailable');
+    context.skip(lacks('docker') && environment === 'docker', 'docker');
     const options = '--nodes 3 --nemesis kill --time-limit 8 --nemesis-interval 4 --seed 7';
     const command = `npx ballotproof run register --environment ${environment} ${options}`;
     await expectRun({ command, status: 0 }, newTerminal(context), true);
@@ -96,15 +90,18 @@ function newTerminal(context: TestContext): Terminal {
   return { cwd, exports: '', home, context };
 }
 
-/** Why this machine cannot run a script; null: it can. */
+/** A need of the script that this machine lacks; null: it can run the script. */
 function missingFor(script: Script): string | null {
   const text = script.commands.map(({ command }) => command).join('\n');
-  if (isDockerAbsent && needsDocker(script)) return 'Docker is unavailable';
-  const installed = installedSystems[/--system (\w+)\b/.exec(text)?.[1] ?? ''];
-  if (installed !== undefined && !existsSync(installed)) return `${installed} is missing; .ci/install installs it`;
   const isSimulated = text.includes('--environment sim');
-  if (isSupervisorAbsent && isSimulated && text.includes('--system')) return 'the simulator is unavailable';
-  return text.includes('+power') && !isSimulated ? (missingDisks() ?? missingTracing('processes')) : null;
+  const needs = [
+    ...(needsDocker(script) ? ['docker'] : []),
+    ...(text.match(/(?<=--system )(?:etcd|redis|zookeeper|nats)\b|^cc\b/gm) ?? []),
+    ...(/python3|--system \S*\//.test(text) ? ['python3'] : []),
+    ...(isSimulated && text.includes('--system') ? ['simulator'] : []),
+    ...(!isSimulated && text.includes('+power') ? ['disks', 'tracing'] : []),
+  ];
+  return needs.find(lacks) ?? null;
 }
 
 async function expectScript(script: Script, terminal: Terminal, isRepeated: boolean): Promise<string> {
@@ -188,7 +185,7 @@ async function expectStatus({ command, status }: ShownCommand, terminal: Termina
 
 /** The example's Compose file builds on this image, so that no registry is needed. */
 async function localBase(): Promise<Readonly<Record<string, string>>> {
-  const hasBase = !isDockerAbsent && (await imageId((await engineOrThrow()).docker, baseImages.own)) !== null;
+  const hasBase = !lacks('docker') && (await imageId((await engineOrThrow()).docker, baseImages.own)) !== null;
   return hasBase ? { BASE: baseImages.own } : {};
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { isSupervisorAbsent } from '../../harness/environments/simulated/testing/simulate.ts';
+import { lacks } from './lacks.ts';
 import { wholeSummary } from './whole-summary.ts';
 
 // Installs the package into user projects with each package manager, and runs it on the system's Node. Needs the npm registry. All
@@ -54,7 +54,7 @@ async function expectSimulation(project: string): Promise<void> {
   const system = join(projectRoot, 'examples/systems/my-kv-process.yaml');
   const args = ['ballotproof', 'run', 'register', '--system', system, '--nemesis', 'none', '--time-limit', '2'];
   const simulated = [...args, '--environment', 'sim'];
-  if (!isSupervisorAbsent) {
+  if (!lacks('simulator')) {
     expect(wholeSummary(await run('npx', simulated, project))).toMatch(/^VALID[^]*Hash of \d+ system calls/);
     expect(await run('npx', ['ballotproof', 'replay', 'store/latest'], project)).toContain('the same run');
   }

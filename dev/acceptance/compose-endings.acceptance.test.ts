@@ -11,9 +11,8 @@ import {
   untilOpsAre,
   useComposeRuns,
 } from '../../cli/testing/compose-runs.ts';
-import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
 
-describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
+describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
   useComposeRuns();
 
   test('that never become ready are reported in one line, and leave nothing behind', async () => {

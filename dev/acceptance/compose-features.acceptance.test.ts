@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folder, owned, startRun, store, useComposeRuns } from '../../cli/testing/compose-runs.ts';
 import { engineOrThrow, unlessRefused } from '../../harness/environments/docker/engine.ts';
-import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
 
-describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
+describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
   useComposeRuns();
 
   test('may have a profile, an override file, a build, quoted values, two networks, a gateway and replicas beside them', async () => {

@@ -1,11 +1,9 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { kept, run, storeWithAgent, useStores } from '../../cli/testing/container-runs.ts';
-import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
-import { missingTracing } from '../../harness/injectors/calls/index.ts';
 
 useStores();
 
-describe.skipIf(isDockerAbsent)('a named process', () => {
+describe('a named process', { tags: ['docker'] }, () => {
   test('that is restarted still reaches the log, with its alarm and without secrets', async () => {
     vi.stubEnv('AGENT_KEY', 'k7-Qw9zLm2Xv4Rt8');
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -16,20 +14,17 @@ describe.skipIf(isDockerAbsent)('a named process', () => {
     expect(kept('nodes/n1/node.log').match(/agent has \[AGENT_KEY\]/g)).toHaveLength(2);
   });
 
-  test.skipIf(missingTracing('containers') !== null)(
-    'may exit after an injected error, but not after the heal',
-    async () => {
-      const writer = 'while echo line >>/agent.log; do sleep 0.02; done; exit 5';
-      const system = storeWithAgent(
-        `mkdir /began && { ${writer}; }; while [ -e /node/may-end ]; do sleep 0.1; done; exit 6`,
-      );
-      const { stdout, stderr } = await run(system, '--nemesis error:write-eio=agent.log@n1 --time-limit 8');
-      expect(kept('nodes/n1/node.log'), `${stdout}${stderr}`).toContain('agent ended during a fault, with status 5');
-      expect(stdout.match(/(?<=^ {2}- )n\d raised an alarm.*/gm)).toEqual([
-        expect.stringMatching(/^n1.*agent, with status 6$/),
-      ]);
-    },
-  );
+  test('may exit after an injected error, but not after the heal', { tags: ['container-tracing'] }, async () => {
+    const writer = 'while echo line >>/agent.log; do sleep 0.02; done; exit 5';
+    const system = storeWithAgent(
+      `mkdir /began && { ${writer}; }; while [ -e /node/may-end ]; do sleep 0.1; done; exit 6`,
+    );
+    const { stdout, stderr } = await run(system, '--nemesis error:write-eio=agent.log@n1 --time-limit 8');
+    expect(kept('nodes/n1/node.log'), `${stdout}${stderr}`).toContain('agent ended during a fault, with status 5');
+    expect(stdout.match(/(?<=^ {2}- )n\d raised an alarm.*/gm)).toEqual([
+      expect.stringMatching(/^n1.*agent, with status 6$/),
+    ]);
+  });
 
   test('that exits unexpectedly makes the run invalid', async () => {
     const { status, stdout } = await run(storeWithAgent('exit 3'), '--nemesis none --time-limit 2');

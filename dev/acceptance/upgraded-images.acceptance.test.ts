@@ -3,11 +3,10 @@ import { kept, run, store, useStores } from '../../cli/testing/container-runs.ts
 import { buildImage } from '../../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { systemImage } from '../../harness/environments/docker/system-image.ts';
-import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
 
 useStores();
 
-describe.skipIf(isDockerAbsent)('an upgrade of etcd', () => {
+describe('an upgrade of etcd', { tags: ['docker'] }, () => {
   const upgrade = (image: string): ReturnType<typeof run> =>
     run('etcd', `--set upgrade=${image} --nemesis upgrade@n2 --time-limit 12`);
   const firstImage = async (): Promise<string> => {

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -36,7 +35,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-describe.skipIf(spawnSync('actionlint', ['-version']).error !== undefined)('actionlint', () => {
+describe('actionlint', { tags: ['actionlint'] }, () => {
   /** Its complaints about a workflow. It checks the metadata and the inputs of an action only if that is local. */
   async function complaints(workflow: string): Promise<string> {
     const file = join(repository, '.github/workflows/checked.yml');

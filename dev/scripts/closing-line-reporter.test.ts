@@ -53,6 +53,17 @@ test('in CI a skip fails the run unless it is listed, and the slowest files are 
   expect(lines).toContainEqual(expect.stringMatching(/^ +\d+\.\d s {2}other\.test\.js$/));
 });
 
+test('a missing need skips its tests and their hooks, and the run ends with the remedy', async () => {
+  const tags = [{ name: 'saw', skip: true, description: 'buy a saw' }, { name: 'glue' }, { name: 'axe', skip: true }];
+  writeFileSync(join(root, 'vitest.config.mjs'), `export default ${JSON.stringify({ test: { tags } })};`);
+  const source = `${badHook.replace("'suite',", "'suite', { tags: ['saw', 'glue'] },")}
+    test('late', ({ skip }) => skip('saw'));
+    test('good', { tags: ['glue'] }, () => {});`;
+  writeFileSync(join(root, 'needs.test.js'), source);
+  const { lines, status } = await vitestRun();
+  expect([...lines.slice(-2), status]).toEqual(['  saw (2 tests): buy a saw', '1 passed, 0 failed, 2 skipped', 0]);
+});
+
 function vitestRun(skips = ''): Promise<{ lines: string[]; status: number | null }> {
   const reporter = join(import.meta.dirname, 'closing-line-reporter.ts');
   const env = { ...process.env, BALLOTPROOF_SKIPS: skips, BALLOTPROOF_TEST_COUNTS: undefined };

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import type { TestTagDefinition } from 'vitest/config';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
 
 /** The result of a test run. `failed` includes files that could not be loaded and errors outside of tests. */
@@ -10,19 +11,18 @@ const allowedSkips: readonly RegExp[] = [
   /^checker\/(corpora|transactions\/elle-cases)\.test\.ts/,
   // No package brings io_uring to a kernel that forbids it.
   /traced-calls\.process\.test\.ts > .*io_uring/,
-  // `--short` leaves out the tests that have no short form.
-  /^dev\/acceptance\/[\w-]+\.acceptance\.test\.ts/,
 ];
 
 const slowFilesMax = 10;
 
 /**
- * Lists the slowest files, and closes a run with the line `N passed, N failed` (`, N skipped` if any), after everything else that is
- * printed. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a caller that prints more.
+ * Lists the slowest files and what skipped tests need. Closes a run with the line `N passed, N failed` (`, N skipped` if any), after
+ * everything else. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a caller that prints more.
  */
 export default class ClosingLineReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
     if (modules.length > 1) printSlowest(modules);
+    printRemedies(modules);
     const counts = testCounts(modules, unhandledErrors.length);
     if (counts.failed > 0) process.exitCode = 1;
     const countsFile = process.env['BALLOTPROOF_TEST_COUNTS'];
@@ -44,6 +44,21 @@ function printSlowest(modules: readonly TestModule[]): void {
   }
 }
 
+function printRemedies(modules: readonly TestModule[]): void {
+  const missing = modules.flatMap((module) => [...module.children.allTests()]).flatMap(missingNeeds);
+  if (missing.length > 0) console.log('Tests were skipped, because this machine lacks what they need:');
+  for (const [name, tags] of Map.groupBy(missing, (tag) => tag.name)) {
+    console.log(`  ${name} (${tags.length} ${tags.length === 1 ? 'test' : 'tests'}): ${tags[0]?.description}`);
+  }
+}
+
+/** A test that learns of a need while it runs names the need in the note of its skip. */
+function missingNeeds(test: TestCase): readonly TestTagDefinition[] {
+  const result = test.result();
+  if (result.state !== 'skipped') return [];
+  return test.project.config.tags.filter(({ name, skip }) => skip && [...test.tags, result.note].includes(name));
+}
+
 function testCounts(modules: readonly TestModule[], unhandledErrors: number): TestCounts {
   const counts = { passed: 0, failed: unhandledErrors, skipped: 0 };
   for (const module of modules) {
@@ -59,8 +74,10 @@ function outcomeOf(test: TestCase): keyof TestCounts {
   const { state } = test.result();
   if (state === 'passed' || state === 'failed') return state;
   const name = `${test.module.relativeModuleId} > ${test.fullName}`;
+  // `--short` leaves out the acceptance tests that have no short form.
+  if (process.env['ACCEPTANCE_SHORT'] === 'true' && missingNeeds(test).length === 0) return 'skipped';
   if (process.env['BALLOTPROOF_SKIPS'] !== 'fail' || allowedSkips.some((allowed) => allowed.test(name)))
     return 'skipped';
-  console.log(` FAIL  ${name}: skipped. "npx ballotproof doctor" shows what this machine lacks.`);
+  console.log(` FAIL  ${name}: skipped. With BALLOTPROOF_SKIPS=fail, every test has to run.`);
   return 'failed';
 }

@@ -1,6 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname, join } from 'node:path';
-import type { TestUserConfig } from 'vitest/config';
+import type { TestTagDefinition, TestUserConfig } from 'vitest/config';
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** For each need of tests, whether this machine lacks it. */
+    isMissing: Readonly<Record<string, boolean>>;
+  }
+}
 
 const root = join(import.meta.dirname, '../..');
 
@@ -13,6 +20,9 @@ const folders = (process.env['PATH'] ?? '').split(delimiter);
 if (python.status === 0 && !folders.includes(dirname(python.stdout))) {
   process.env['PATH'] = [dirname(python.stdout), ...folders].join(delimiter);
 }
+
+// With a literal path, Vite would bundle half of the harness into the configuration, and probe the machine again for each project.
+const { needs } = (await import(join(root, 'cli/testing/needs.ts'))) as { needs: TestTagDefinition[] };
 
 /** The settings that all kinds of tests share. */
 export const commonSettings: TestUserConfig = {
@@ -27,6 +37,10 @@ export const commonSettings: TestUserConfig = {
   // https://github.com/nodejs/node/issues/64500
   execArgv: ['--no-wasm-code-gc'],
   allowOnly: false,
+  tags: needs,
+  provide: { isMissing: Object.fromEntries(needs.map(({ name, skip }) => [name, skip === true])) },
+  // These limits only end a test that hangs. They are so long that a slow or busy machine does not reach them.
   testTimeout: 600_000,
-  hookTimeout: 120_000,
+  hookTimeout: 600_000,
+  expect: { poll: { timeout: 120_000 } },
 };

@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { isSupervisorAbsent, programs, type Simulated, simulate } from '../environments/simulated/testing/simulate.ts';
+import { programs, type Simulated, simulate } from '../environments/simulated/testing/simulate.ts';
 import { runFiles } from '../run/run-store.ts';
 import { Coverage } from './coverage.ts';
 import { coverageLines } from './coverage-report.ts';
 import { mergedCoverage } from './saved-coverage.ts';
 
-describe.skipIf(isSupervisorAbsent)('coverage of a C program', { timeout: 120_000 }, () => {
+describe('coverage of a C program', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-covered-'));
   const lcov = join(folder, 'all.lcov');
   const build = (name: string, source: string, ...flags: readonly string[]): void =>

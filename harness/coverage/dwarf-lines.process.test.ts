@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { isSupervisorAbsent, programs } from '../environments/simulated/testing/simulate.ts';
+import { programs } from '../environments/simulated/testing/simulate.ts';
 import { programBlocks } from './program-blocks.ts';
 import { coveredRun } from './testing/covered-run.ts';
 
-describe.skipIf(isSupervisorAbsent)('the lines of C and C++', { timeout: 120_000 }, () => {
+describe('the lines of C and C++', { tags: ['simulator', 'python3', 'cc', 'c++'], timeout: 120_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-lines-'));
   /** The paths in `line` are relative, as in most builds. */
   const built = (line: string, input = ''): string => {

@@ -1,15 +1,13 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { programFunctions } from '#simulator';
-import { isSupervisorAbsent, programs } from '../environments/simulated/testing/simulate.ts';
+import { programs } from '../environments/simulated/testing/simulate.ts';
 import { coveredRun } from './testing/covered-run.ts';
 
-const isGoAbsent = spawnSync('go', ['version']).status !== 0;
-
-describe.skipIf(isSupervisorAbsent || isGoAbsent)('a Go program', { timeout: 300_000 }, () => {
+describe('a Go program', { tags: ['simulator', 'python3', 'go'], timeout: 300_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-go-'));
 
   beforeAll(() => void vi.stubEnv('XDG_CACHE_HOME', folder));

@@ -3,21 +3,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { compiledLedger } from '../environments/simulated/testing/ledger.ts';
-import { isSupervisorAbsent, programs, simulate } from '../environments/simulated/testing/simulate.ts';
+import { programs, simulate } from '../environments/simulated/testing/simulate.ts';
 import { runFiles } from '../run/run-store.ts';
 import { Coverage } from './coverage.ts';
 import { coverageLines } from './coverage-report.ts';
 
 const jacoco = ['org.jacoco.core', 'asm-all'].map((name) => `/usr/share/java/${name}.jar`).join(':');
 
-describe.skipIf(isSupervisorAbsent)('coverage of a program in Java', { timeout: 120_000 }, () => {
+describe('coverage of a program in Java', { tags: ['simulator', 'python3', 'jdk'], timeout: 120_000 }, () => {
   const { folder, classes, command } = compiledLedger();
   const lcov = join(folder, 'all.lcov');
   const linesOf = (text: string): readonly string[] => text.match(/^DA:.*/gm) ?? [];
   beforeAll(() => void vi.stubEnv('XDG_CACHE_HOME', folder));
   afterAll(() => void vi.unstubAllEnvs());
 
-  test('finds the lines that JaCoCo finds, also in a node that is killed', async () => {
+  test('finds the lines that JaCoCo finds, also in a node that is killed', { tags: ['jacoco'] }, async () => {
     const coverage = new Coverage();
     const jar = join(folder, 'ledger.jar');
     execFileSync('jar', ['--create', '--file', jar, '--main-class', 'demo.store.Ledger', '-C', classes, '.']);

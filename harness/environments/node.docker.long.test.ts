@@ -1,16 +1,14 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe } from 'vitest';
-import { findCompose } from './compose/index.ts';
 import { DockerEnvironment } from './docker/docker-environment.ts';
 import { engineOrThrow } from './docker/engine.ts';
 import { ensureNodeImage } from './docker/node-image.ts';
-import { isDockerAbsent } from './docker/testing/is-docker-absent.ts';
 import { contractServer, nodeContract, secretName } from './testing/node-contract.ts';
 
 const command = ['node', '/server.mjs', '8080', '/tmp/starts'];
 
-describe.skipIf(isDockerAbsent)('in Docker', async () => {
+describe('in Docker', { tags: ['docker'] }, async () => {
   nodeContract('containers', new DockerEnvironment(), async () => {
     const image = await ensureNodeImage(await engineOrThrow());
     const files = JSON.stringify({ '/server.mjs': readFileSync(contractServer, 'utf8') });
@@ -20,7 +18,7 @@ describe.skipIf(isDockerAbsent)('in Docker', async () => {
     };
   });
 
-  describe.skipIf(isDockerAbsent || (await findCompose()) === null)('with Compose', () => {
+  describe('with Compose', { tags: ['docker', 'compose'] }, () => {
     nodeContract('services', new DockerEnvironment(), async (folder) => {
       const image = await ensureNodeImage(await engineOrThrow());
       const service = {

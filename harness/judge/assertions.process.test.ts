@@ -6,13 +6,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { sdkLibrary } from '#simulator';
 import { planRuns } from '../../cli/run.ts';
-import { isSupervisorAbsent, programs } from '../environments/simulated/testing/simulate.ts';
+import { programs } from '../environments/simulated/testing/simulate.ts';
 import { executeRun } from '../runner/execute-run.ts';
 
 const never = new AbortController().signal;
 const server = [process.execPath, join(import.meta.dirname, 'testing/telling-store.mjs')].map(shellQuoted).join(' ');
 
-describe.skipIf(isSupervisorAbsent)('the library for the Antithesis SDKs', () => {
+describe('the library for the Antithesis SDKs', { tags: ['simulator', 'python3', 'cc'] }, () => {
   let folder = '';
   const inFolder = (name: string): string => join(folder, name);
   beforeAll(() => {
@@ -27,7 +27,7 @@ describe.skipIf(isSupervisorAbsent)('the library for the Antithesis SDKs', () =>
     compile('linked', '-DLINKED', source, '-L.', '-lvoidstar', `-Wl,-rpath,${folder}`);
     compile('asserts', source, '-ldl');
     compile('outside', `-DLIBRARY="${inFolder('ours.so')}"`, source, '-ldl');
-  }, 60_000);
+  });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   test('appends each record as a line, and leaves a zero byte for one that it cannot write', () => {
@@ -61,5 +61,5 @@ describe.skipIf(isSupervisorAbsent)('the library for the Antithesis SDKs', () =>
       ['by-library', 'by-variable', 'linked', 'truncated'].map((message) => `assertion [${message}]`),
     );
     expect(readdirSync(join(store, 'latest/nodes/n1'))).not.toContain('assertions');
-  }, 60_000);
+  });
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { missingDisks, NodeDisk, removeDisks } from '../injectors/disk/index.ts';
+import { NodeDisk, removeDisks } from '../injectors/disk/index.ts';
 import { findLeftOvers } from './find-left-overs.ts';
 
 let store = '';
@@ -40,7 +40,7 @@ test('an orphaned process of a killed run is found, and clean reports it', async
   }
 });
 
-describe.skipIf(missingDisks() !== null)('the disk of a dead run', () => {
+describe('the disk of a dead run', { tags: ['disks'] }, () => {
   test('is found as a mount and as a loop device', async () => {
     const mountPoint = join(store, 'register', 'run-1', 'nodes', 'n1', 'data');
     await NodeDisk.create(mountPoint);

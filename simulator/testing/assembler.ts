@@ -1,5 +1,5 @@
 /** Runs the compiler and the assembler of each architecture, to check the numbers and the machine code that are written out. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,10 +15,6 @@ const preambles: Readonly<Record<ArchitectureName, string>> = {
 /** The command for a tool of GNU, such as `gcc`. Those for another architecture are Debian's cross tools. */
 export function toolFor(name: ArchitectureName, tool: string): string {
   return name === process.arch ? tool : `${architectures[name].machine}-linux-gnu-${tool}`;
-}
-
-export function lacksTool(name: ArchitectureName, tool: string): boolean {
-  return spawnSync(toolFor(name, tool), ['--version']).status !== 0;
 }
 
 /** The bytes of a text, in hexadecimal. That for x86-64 is in Intel syntax. */

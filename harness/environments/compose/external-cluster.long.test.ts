@@ -10,7 +10,6 @@ import { type Engine, engineOrThrow } from '../docker/engine.ts';
 import { ensureNodeImage } from '../docker/node-image.ts';
 import { removeLabelled } from '../docker/remove-cluster.ts';
 import { objectsOf } from '../docker/testing/engine-objects.ts';
-import { isDockerAbsent } from '../docker/testing/is-docker-absent.ts';
 
 const never = new AbortController().signal;
 const runId = `external-cluster-${process.pid}`;
@@ -22,7 +21,7 @@ const ports = [8001, 8002, 8003];
 let directory = '';
 let engine: Engine;
 
-describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
+describe('pre-existing containers', { tags: ['docker', 'compose'] }, () => {
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), 'external-cluster-'));
     engine = await engineOrThrow();

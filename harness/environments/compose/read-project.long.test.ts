@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { isDockerAbsent } from '../docker/testing/is-docker-absent.ts';
 import { composeText } from './compose-text.ts';
 import { type ProjectSource, readProject, type UserProject } from './read-project.ts';
 
@@ -27,7 +26,7 @@ function service(name: string): string {
   return `services: { ${name}: { image: kv } }`;
 }
 
-describe.skipIf(isDockerAbsent)('Compose reads', () => {
+describe('Compose reads', { tags: ['docker', 'compose'] }, () => {
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'read-project-'));
     for (const variable of ['COMPOSE_FILE', 'COMPOSE_PROFILES']) vi.stubEnv(variable, undefined);

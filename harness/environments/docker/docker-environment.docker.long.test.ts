@@ -16,7 +16,6 @@ import { ensureNodeImage } from './node-image.ts';
 import { removeLabelled } from './remove-cluster.ts';
 import { removeDockerLeftOvers } from './remove-docker-left-overs.ts';
 import { meddle, objectsOf } from './testing/engine-objects.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 
 const never = new AbortController().signal;
 const runId = `docker-environment-${process.pid}`;
@@ -33,7 +32,7 @@ afterEach(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
+describe('a cluster of containers', { tags: ['docker'] }, () => {
   test('can be started, queried, stopped and collected, and leaves nothing in the engine', async () => {
     const cluster = await start({ n1: 'stubborn' });
     expect(await objectsOf(runId)).toHaveLength(5);
@@ -113,7 +112,7 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
   });
 });
 
-describe.skipIf(isDockerAbsent)('leftovers in the engine', () => {
+describe('leftovers in the engine', { tags: ['docker'] }, () => {
   test('of a killed controller are removed, those of a live one are not', async () => {
     await start();
     const script = new URL('./testing/controller.ts', import.meta.url).pathname;

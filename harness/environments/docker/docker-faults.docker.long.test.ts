@@ -7,14 +7,13 @@ import type { ActiveFault, Cluster, Grudge } from '#interfaces';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { DockerEnvironment } from './docker-environment.ts';
 import { meddle, meddleWithFilter } from './testing/engine-objects.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 
 const never = new AbortController().signal;
 const runId = `docker-faults-${process.pid}`;
 let directory = '';
 let cluster: Cluster;
 
-describe.skipIf(isDockerAbsent)('faults on containers', () => {
+describe('faults on containers', { tags: ['docker'] }, () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'docker-faults-'));
     cluster = await new DockerEnvironment().start(

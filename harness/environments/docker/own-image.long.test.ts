@@ -10,7 +10,6 @@ import { DockerEnvironment } from './docker-environment.ts';
 import { engineOrThrow } from './engine.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { objectsOf } from './testing/engine-objects.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 import { removeBuilds } from './testing/remove-builds.ts';
 
 const never = new AbortController().signal;
@@ -58,7 +57,7 @@ function stored(): string {
   return files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8')).join('\n');
 }
 
-describe.skipIf(isDockerAbsent)('a node with an image of its own', () => {
+describe('a node with an image of its own', { tags: ['docker'] }, () => {
   beforeAll(async () => {
     const engine = await engineOrThrow();
     withShell = await ensureNodeImage(engine);

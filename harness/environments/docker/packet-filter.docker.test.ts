@@ -11,11 +11,10 @@ import { removeLabelled } from './remove-cluster.ts';
 import { ruleSet } from './rule-set.ts';
 import { createRunNetwork } from './run-network.ts';
 import { nodeAddress } from './subnet.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 
 const name = `ballotproof-packet-filter-test-${randomBytes(4).toString('hex')}`;
 
-describe.skipIf(isDockerAbsent)('a packet filter in containers', () => {
+describe('a packet filter in containers', { tags: ['docker'] }, () => {
   test('falls back to the legacy filter if nftables does not work', async () => {
     const engine = await engineOrThrow();
     const { docker } = engine;

@@ -8,7 +8,6 @@ import { ensureNodeImage } from './node-image.ts';
 import { reachLabelled } from './reach-containers.ts';
 import { removeLabelled } from './remove-cluster.ts';
 import { createRunNetwork } from './run-network.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 
 /** At the end of the pool, where no other run has its network. */
 const subnet = `198.19.${128 + (process.pid % 128)}.0/24`;
@@ -25,7 +24,7 @@ function closeRoute(): void {
   onTestFinished(() => void execFileSync('iptables', ['--delete', ...rule]));
 }
 
-describe.skipIf(isDockerAbsent || process.getuid?.() !== 0)('without a route to containers (needs root)', () => {
+describe('without a route to containers (needs root)', { tags: ['docker', 'root'] }, () => {
   test('doctor says so', async () => {
     await ensureNodeImage(await engineOrThrow());
     useOwnSubnet();

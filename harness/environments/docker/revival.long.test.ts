@@ -7,7 +7,6 @@ import type { System } from '#interfaces';
 import { DockerEnvironment } from './docker-environment.ts';
 import { engineOrThrow } from './engine.ts';
 import { ensureNodeImage, installedInImage } from './node-image.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 
 const never = new AbortController().signal;
 const nodes = ['n1', 'n2', 'n3'];
@@ -35,7 +34,7 @@ function writingServers(image: string): System {
   return definedSystem({ name: 'writing-servers', definition, settings: {}, nodes, workload: 'register', image: null });
 }
 
-test.skipIf(isDockerAbsent)('after all nodes have died, the most up-to-date node starts first', async () => {
+test('after all nodes have died, the most up-to-date node starts first', { tags: ['docker'] }, async () => {
   const system = writingServers(await ensureNodeImage(await engineOrThrow()));
   const place = { runId: `docker-revival-${process.pid}`, directory, seed: 1 };
   await using cluster = await new DockerEnvironment().start(system, place, never);

@@ -10,7 +10,6 @@ import { engineOrThrow } from './engine.ts';
 import type { HeldImage } from './held-image.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { systemImage } from './system-image.ts';
-import { isDockerAbsent } from './testing/is-docker-absent.ts';
 import { removeBuilds } from './testing/remove-builds.ts';
 
 const label = `ballotproof.test=system-image-${process.pid}`;
@@ -39,7 +38,7 @@ async function buildApp(release: string): Promise<void> {
   expect(await buildImage(engine.docker, [{ name: 'Dockerfile', content }], { t: app })).toBeNull();
 }
 
-describe.skipIf(isDockerAbsent)('the image of a Dockerfile', () => {
+describe('the image of a Dockerfile', { tags: ['docker'] }, () => {
   beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), 'system-image-'));
     announced = [];

@@ -9,7 +9,7 @@ import { waitUntil } from '#foundation';
 import { identifyProcess, isAlive, type ProcessIdentity } from '../../injectors/process-identity.ts';
 import { ownedFileName, privateFolderOf } from './owned-processes.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
-import { asAnotherUser, foreignUser, isRoot } from './testing/as-another-user.ts';
+import { asAnotherUser, foreignUser } from './testing/as-another-user.ts';
 
 type Pids = Readonly<{ noted: number; stopped: number; marked: number }>;
 
@@ -105,7 +105,7 @@ describe('removing leftovers', () => {
     expect(existsSync(join(runDirectory, ownedFileName))).toBe(true);
   });
 
-  test.runIf(isRoot)('reports a run of another user and continues', async () => {
+  test('reports a run of another user and continues', { tags: ['root'] }, async () => {
     const bystander = startBystander(foreignUser);
     await writeRecord({ controller: deadController(), processes: [bystander] });
     await chmod(store, 0o755);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isCutLog } from '#foundation';
-import { isSupervisorAbsent, type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
+import { type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
 
 const limitBytes = 100 * 2 ** 20;
 const limited = { memoryBytes: { n1: limitBytes } };
@@ -14,7 +14,7 @@ function call(words: readonly string[], options: Options = {}): Promise<Simulate
   return simulate('ending_runs.py', { ...options, args: ['--call', ...words] });
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulated node', { timeout: 120_000 }, () => {
+describe('a simulated node', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
   test('has its crashed servers reported, but no probe, no killed child and no command beside it', async () => {
     using run = await call(['children']);
     expect(run.events).toMatchObject([

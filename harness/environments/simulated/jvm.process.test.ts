@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { printPlace } from '#nemesis';
 import { compiledLedger } from './testing/ledger.ts';
-import { isSupervisorAbsent, type Simulated, simulate } from './testing/simulate.ts';
+import { type Simulated, simulate } from './testing/simulate.ts';
 
 const listsPlaces = { paceMs: 400, hasFunctions: true };
 const placesOf = ({ end }: Simulated): readonly string[] =>
@@ -13,7 +13,7 @@ const calls = [
   'write|data/ledger|Ledger.write|Ledger.append|Ledger.main',
 ];
 
-describe.skipIf(isSupervisorAbsent)('a program in Java', { timeout: 120_000 }, () => {
+describe('a program in Java', { tags: ['simulator', 'python3', 'jdk'], timeout: 120_000 }, () => {
   const { command } = compiledLedger();
 
   test('has its rare methods and its stacks listed, and the list does not change the run', async () => {

@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent, type Simulated, simulate } from './testing/simulate.ts';
+import { type Simulated, simulate } from './testing/simulate.ts';
 
 function call(words: readonly string[], sources: Readonly<Record<string, string>> = {}): Promise<Simulated> {
   return simulate('mounts.py', { args: ['--call', ...words], sources: { image: '/', ...sources } });
 }
 
-describe.skipIf(isSupervisorAbsent)('in a simulation', () => {
+describe('in a simulation', { tags: ['simulator', 'python3'] }, () => {
   test('no write reaches the real machine through a link', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'ballotproof-links-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));

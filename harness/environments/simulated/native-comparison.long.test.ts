@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { isSupervisorAbsent, programs, python, simulate } from './testing/simulate.ts';
+import { programs, python, simulate } from './testing/simulate.ts';
 
 /**
  * Each makes random calls from the seed in its argument, and prints a line with the result of each. It may use the folder `data`. It
@@ -12,7 +12,7 @@ import { isSupervisorAbsent, programs, python, simulate } from './testing/simula
 const sequences = readdirSync(programs).filter((file) => file.endsWith('_sequences.py'));
 const seed = 1;
 
-describe.skipIf(isSupervisorAbsent)('a program sees the same in the simulator and on Linux', () => {
+describe('a program sees the same in the simulator and on Linux', { tags: ['simulator', 'python3'] }, () => {
   test.each(sequences)('%s', async (program) => {
     const native = (await runNatively(program)).split('\n');
     using run = await simulate(program, { seed, args: [String(seed)] });

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { printPlace } from '#nemesis';
-import { isSupervisorAbsent, programs, simulate } from './testing/simulate.ts';
+import { programs, simulate } from './testing/simulate.ts';
 
-describe.skipIf(isSupervisorAbsent)('places in a program without frame pointers', () => {
+describe('places in a program without frame pointers', { tags: ['simulator', 'python3', 'c++'] }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-saver-'));
   const program = join(folder, 'saver');
   beforeAll(() => {
     execFileSync('c++', ['-O2', '-fomit-frame-pointer', '-o', program, join(programs, 'saver.cpp')]);
-  }, 60_000);
+  });
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test('are listed without the steady ones, and the list does not change the run', async () => {
@@ -40,7 +40,7 @@ describe.skipIf(isSupervisorAbsent)('places in a program without frame pointers'
 
     using plain = await simulate('place_runs.py', { args });
     expect([plain.end.hash, plain.end.places]).toEqual([run.end.hash, undefined]);
-  }, 60_000);
+  });
 
   test('are struck only on the first node that reaches them', async () => {
     using run = await simulate('place_runs.py', { args: ['--call', 'strike', program] });
@@ -57,5 +57,5 @@ describe.skipIf(isSupervisorAbsent)('places in a program without frame pointers'
       'n3 1 write of data/part-0.log old.log,part-3.log part-0.log',
     ]);
     expect(run.logs.slice(1)).toEqual(['', 'no rename\n'.repeat(4)]);
-  }, 60_000);
+  });
 });

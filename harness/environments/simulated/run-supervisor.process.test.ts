@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { firstDifference } from '#simulator';
-import { isSupervisorAbsent, nodes, type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
+import { nodes, type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
 
 function call(words: readonly string[], options: Options = {}): Promise<Simulated> {
   return simulate('whole_runs.py', { ...options, args: ['--call', ...words] });
 }
 
-describe.skipIf(isSupervisorAbsent)('a simulation', () => {
+describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
   test('has another hash if one byte of a packet differs, and another order and random bytes with another seed', async () => {
     using first = await call(['race', 'word']);
     using changed = await call(['race', 'work']);

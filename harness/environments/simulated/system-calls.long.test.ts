@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { firstDifference } from '#simulator';
-import { isSupervisorAbsent, nodes, programs, type Simulated, simulate } from './testing/simulate.ts';
+import { nodes, programs, type Simulated, simulate } from './testing/simulate.ts';
 
 /** Each has the cases for one family of system calls, and prints `ok NAME` for each that passes. */
 const families = readdirSync(programs).filter((file) => /_cases\.(?:py|sh)$/.test(file));
 
-describe.skipIf(isSupervisorAbsent).each(families)('%s', (family) => {
+describe.each(families)('%s', { tags: ['simulator', 'python3'] }, (family) => {
   const source = readFileSync(join(programs, family), 'utf8');
   const cases = Array.from(source.matchAll(/^(?:def )?test_(\w+)\(\)/gm), ([, name]) => name);
   let run: Simulated;

@@ -7,7 +7,6 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { CallRule } from '#interfaces';
 import { signalProcess } from '../../environments/process/spawn-node.ts';
 import { TracedCalls } from './traced-calls.ts';
-import { missingTracing } from './tracing-remedy.ts';
 import { tryTracing } from './try-tracing.ts';
 
 const patience = { timeout: 20_000, interval: 10 };
@@ -51,7 +50,7 @@ async function startWriter() {
   };
 }
 
-describe.skipIf(missingTracing('processes') !== null)('a traced program', () => {
+describe('a traced program', { tags: ['tracing', 'python3'] }, () => {
   test('is what doctor tries', async () => {
     expect(await tryTracing()).toBeNull();
   });

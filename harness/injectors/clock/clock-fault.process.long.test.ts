@@ -5,11 +5,10 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#interfaces';
 import { ProcessEnvironment } from '../../environments/process/index.ts';
 import { standInSystem } from '../../environments/testing/stand-in-system.ts';
-import { faketimeRemedy, findFaketimeLibrary } from './faketime.ts';
+import { faketimeRemedy } from './faketime.ts';
 import { overwriteClockFile } from './testing/overwrite-clock-file.ts';
 
 const never = new AbortController().signal;
-const library = findFaketimeLibrary();
 
 let directory = '';
 let clusters: Cluster[] = [];
@@ -41,7 +40,7 @@ test('clocks cannot be changed on nodes started without a clock mode', async () 
   });
 });
 
-describe.skipIf(library === null)('with libfaketime', () => {
+describe('with libfaketime', { tags: ['faketime'] }, () => {
   test.each<Readonly<Record<string, ClockSkew>>>([
     { n1: { kind: 'jump', offsetMs: 60_000 }, n2: { kind: 'jump', offsetMs: 200 } },
     { n1: { kind: 'jump', offsetMs: -45_000 } },

@@ -4,13 +4,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#interfaces';
 import { DockerEnvironment } from '../../environments/docker/docker-environment.ts';
-import { isDockerAbsent } from '../../environments/docker/testing/is-docker-absent.ts';
 import { standInSystem } from '../../environments/testing/stand-in-system.ts';
 import { overwriteClockFile } from './testing/overwrite-clock-file.ts';
 
 const never = new AbortController().signal;
 
-describe.skipIf(isDockerAbsent)('clocks in containers', () => {
+describe('clocks in containers', { tags: ['docker'] }, () => {
   let directory = '';
   let clusters: Cluster[] = [];
 

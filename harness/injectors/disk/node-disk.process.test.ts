@@ -2,10 +2,10 @@ import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from 'node:fs/
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { missingDisks, NodeDisk, removeDisks } from './index.ts';
+import { NodeDisk, removeDisks } from './index.ts';
 import { runProgram } from './run-program.ts';
 
-describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
+describe('the disk of a node', { tags: ['disks'] }, () => {
   let run = '';
   let disk: NodeDisk;
   beforeAll(async () => {

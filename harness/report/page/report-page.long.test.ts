@@ -6,9 +6,9 @@ import type { Op } from '#checker';
 import { readRun } from '#systems';
 import { simulatedRun } from '../../../cli/testing/simulated-run.ts';
 import { writeReport } from '../write-report.ts';
-import { findBrowser, isBrowserAbsent } from './testing/find-browser.ts';
+import { findBrowser } from './testing/find-browser.ts';
 
-describe.skipIf(isBrowserAbsent)('the page of a run', () => {
+describe('the page of a run', { tags: ['chromium'] }, () => {
   let browser: Browser;
   let page: Page;
   let complaints: string[];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { assembled, assembledListing, lacksTool } from '#simulator/testing';
+import { assembled, assembledListing } from '#simulator/testing';
 import { NativeBuffer } from '../native.ts';
 import { machineCode } from '../vdso.ts';
 import { trapped as trappedOnArm64 } from './arm64/processor.ts';
@@ -10,7 +10,7 @@ import { trapped as trappedOnX64 } from './x64/processor.ts';
 
 const { x64, arm64 } = architectures;
 
-describe.skipIf(lacksTool('x64', 'as'))('x86-64', () => {
+describe('x86-64', { tags: ['gcc-x64'] }, () => {
   test.each(Object.entries({ ...x64.listings, ...ownCpuid }))(
     'the listing %s has the bytes of its instructions',
     (_, listing) => {
@@ -33,7 +33,7 @@ describe.skipIf(lacksTool('x64', 'as'))('x86-64', () => {
   });
 });
 
-describe.skipIf(lacksTool('arm64', 'as'))('arm64', () => {
+describe('arm64', { tags: ['gcc-arm64'] }, () => {
   const code = (source: string): Buffer => Buffer.from(assembled('arm64', source), 'hex');
 
   /** x1 is 0x10000, x2 is 3, x3 is -2, and the stack is at 0x80000. */

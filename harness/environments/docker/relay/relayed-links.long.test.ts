@@ -8,7 +8,6 @@ import { loadDefinition } from '#systems';
 import { DockerEnvironment } from '../docker-environment.ts';
 import { engineOrThrow } from '../engine.ts';
 import { runInContainer } from '../run-in-container.ts';
-import { isDockerAbsent } from '../testing/is-docker-absent.ts';
 
 const never = new AbortController().signal;
 const runId = `relay-${process.pid}`;
@@ -30,7 +29,7 @@ async function canWrite(cluster: Cluster): Promise<boolean> {
   return (await endpoint.attempt(write, 2000)).kind === 'ok';
 }
 
-test.skipIf(isDockerAbsent)('packet loss stops etcd, and the probe detects packets that bypass the relay', async () => {
+test('packet loss stops etcd, and the probe detects packets that bypass the relay', { tags: ['docker'] }, async () => {
   await using cluster = await startEtcd();
   await expect.poll(() => canWrite(cluster), { timeout: 30_000 }).toBe(true);
   const active = await cluster.faults.inject(loss, never);

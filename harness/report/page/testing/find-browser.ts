@@ -10,10 +10,6 @@ export function findBrowser(): string | null {
   return paths.find(isExecutable) ?? null;
 }
 
-/** Whether tests in a browser are skipped, because there is none. */
-export const isBrowserAbsent: boolean = findBrowser() === null;
-if (isBrowserAbsent) console.warn('Tests in a browser are skipped: Chromium is missing ("npm run browser:setup").');
-
 function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
