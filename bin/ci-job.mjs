@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // One job of a user's CI: installs this checkout, prepares the runner, runs BALLOTPROOF_COMMAND in the working directory, writes the job
-// summary, and ends with the status of the command. action.yml and examples/ci/gitlab-ci.yml call it; docs/reference/ci.md has its rules.
+// summary, and ends with the status of the command. action.yml and examples/ci/gitlab-ci.yml call it; docs/ci.md has its rules.
 // It runs before anything is installed, so it imports only modules of Node.
 
 const checkout = fileURLToPath(new URL('..', import.meta.url));

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { allHelps, type Helps } from './testing/all-helps.ts';
+import { allHelps } from './testing/all-helps.ts';
+import { commandsPage } from './testing/commands-page.ts';
 
 const all = await allHelps(100);
 
@@ -11,25 +12,12 @@ test('docs/reference/commands.md is what the help says; "npm run docs:commands" 
   );
 });
 
-function commandsPage(helps: readonly Helps[]): string {
-  const shown = helps.filter(({ name }) => name !== 'help');
-  const rows = shown
-    .filter(({ name }) => name !== '')
-    .map(
-      ({ name, command }) =>
-        `| [\`${name}\`](#${name.replaceAll(' ', '-')}) | ${command.summary() || command.description()} |`,
-    );
-  const sections = shown.map(({ name, full }) => `## ${name || 'ballotproof'}\n\n\`\`\`text\n${full}\`\`\`\n`);
-  return `# Commands and options
-
-<!-- "npm run docs:commands" writes this page from the help texts. Do not edit it. -->
-
-This page has the full help of every command. \`npx ballotproof run --help-all\` prints the same text for \`run\`, and \`--help\` prints only the
-usual options. The options that all commands share are under [\`ballotproof\`](#ballotproof).
-
-| command | what it does |
-| --- | --- |
-${rows.join('\n')}
-
-${sections.join('\n')}`;
-}
+test('an option is described again only if its description differs', () => {
+  const page = commandsPage([
+    { name: 'a', full: 'Options:\n  --seed <n>  the first\n              seed\n  --json      one line\n\n' },
+    { name: 'b', full: 'Seeds:\n  --seed <n>  the first seed\n\nOutput:\n  --json  many lines\n' },
+  ]);
+  const second = page.slice(page.indexOf('## b'));
+  expect(second).toContain('--json  many lines\n```\n\nIt also takes `--seed` as [`a`](#a) does.');
+  expect(second).not.toMatch(/Seeds:|the first/);
+});

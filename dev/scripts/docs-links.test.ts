@@ -10,6 +10,9 @@ const ignored = (path: string): boolean => /^(?:node_modules|store|dist)\b/.test
 const documents = globSync('**/*.md', { cwd: root, exclude: ignored });
 const sources = globSync('**/*.{ts,mjs}', { cwd: root, exclude: ignored });
 
+/** Such a page only keeps old links working. */
+const hasMoved = (page: string): boolean => /^This page has moved to /m.test(read(page));
+
 /** Returns null if the target exists. `path` is relative to the project's directory; empty: the file itself. */
 function complaint(file: string, { line, path, heading }: DocumentLink): string | null {
   if (!existsSync(join(root, path))) return `${file}:${line}: there is no ${path}`;
@@ -26,6 +29,8 @@ test('links between documents point to an existing file and heading', () => {
   );
   expect(links.length).toBeGreaterThan(50);
   expect(links.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
+  const moved = documents.filter(hasMoved);
+  expect(links.filter(({ link }) => moved.includes(link.path))).toEqual([]);
 });
 
 // npm alone takes 20 CPU seconds to list the files.
@@ -75,7 +80,7 @@ test.each([
   ['docs/contributing', 'docs/contributing/README.md'],
 ])('every page in %s is linked from %s', (folder, index) => {
   const linked = [index, ...linksOf(read(index)).map(({ path }) => posix.join(posix.dirname(index), path))];
-  const pages = documents.filter((file) => posix.dirname(file) === folder);
+  const pages = documents.filter((file) => posix.dirname(file) === folder && !hasMoved(file));
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 

@@ -1,0 +1,65 @@
+import type { Helps } from './all-helps.ts';
+
+type Help = Pick<Helps, 'name' | 'full'>;
+
+/** An option with its description, which may go on in further lines. */
+const option = /^ {2}(--[\w-]+).*\n(?: {4,}\S.*\n)*/gm;
+const otherExamples = /^Other examples:\n(?: .*\n)*/m;
+const emptyGroup = /^\S.*:\n(?=\n)/gm;
+
+/** Notes that many helps have. The page has them once, at its top. */
+const commonNotes = [
+  'Exit status: 0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 internal error.',
+  'Times take units (500ms, 90s, 2m, 1h30m), and so do counts (10k, 2M).',
+  'Kubernetes needs --namespace; "ballotproof --help-all" has its other options.',
+];
+
+/** The text of docs/reference/commands.md. An option that several commands describe alike is described under the first. */
+export function commandsPage(helps: readonly Help[]): string {
+  const shown = helps.filter(({ name }) => name !== 'help');
+  const owners = new Map<string, string>();
+  return `# Commands and options
+
+<!-- "npm run docs:commands" writes this page from the help texts. Do not edit it. -->
+
+This page has what \`--help-all\` prints for each command, with one example each. A shared option is described only once, but a hunt may draw
+its value in place of the default of \`run\`. The options of all commands are under ${link('')}. These notes apply unless a command says otherwise:
+
+${commonNotes.map((note) => `- ${note}`).join('\n')}
+
+The commands are ${shown.flatMap(({ name }) => (name === '' ? [] : link(name))).join(', ')}.
+
+${shown.map((help) => section(help, owners)).join('\n')}`;
+}
+
+/** `owners` has the command under which each option was described. It gains the options that are new in this help. */
+function section({ name, full }: Help, owners: Map<string, string>): string {
+  const shared = new Map<string, readonly string[]>();
+  const own = full.replaceAll(option, (entry, flag: string) => {
+    const words = entry.replaceAll(/\s+/g, ' ');
+    const owner = owners.get(words);
+    if (owner !== undefined) {
+      shared.set(owner, [...(shared.get(owner) ?? []), `\`${flag}\``]);
+      return '';
+    }
+    owners.set(words, name);
+    // "hunt" repeats the options of "run" without their defaults, because it draws their values.
+    if (name === 'run') owners.set(words.replace(/\(default: .*/, ''), name);
+    return entry;
+  });
+  const text = own
+    .replace(otherExamples, '')
+    .replaceAll(emptyGroup, '')
+    .split('\n')
+    .filter((line) => !commonNotes.includes(line))
+    .join('\n')
+    .replaceAll(/\n{3,}/g, '\n\n');
+  const lists = Array.from(shared, ([owner, flags]) => `${flags.join(', ')} as ${link(owner)} does`);
+  const others = lists.length === 0 ? '' : `\nIt also takes ${lists.join(', and ')}.\n`;
+  return `## ${name || 'ballotproof'}\n\n\`\`\`text\n${text}\`\`\`\n${others}`;
+}
+
+function link(name: string): string {
+  const title = name || 'ballotproof';
+  return `[\`${title}\`](#${title.replaceAll(' ', '-')})`;
+}
