@@ -7,6 +7,7 @@ const config: ViteUserConfig = {
     ...commonSettings,
     name: 'acceptance',
     include: ['dev/acceptance/*.acceptance.test.ts'],
+    setupFiles: ['dev/acceptance/testing/skip-other-parts.ts'],
     reporters: ['verbose', './dev/scripts/closing-line-reporter.ts'],
     fileParallelism: false,
     disableConsoleIntercept: true,

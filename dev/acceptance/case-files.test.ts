@@ -9,11 +9,13 @@ test('every case has a file named after it', () => {
 });
 
 test('every legacy number still selects a distinct case', () => {
-  const numbers = Array.from({ length: 32 }, (_, index) => index + 1).filter((number) => ![10, 13].includes(number));
+  const numbers = Array.from({ length: 32 }, (_, index) => index + 1).filter(
+    (number) => ![10, 13, 15, 23, 24].includes(number),
+  );
   const names = numbers.map((number) => caseNamed(String(number)));
   expect(names).not.toContain(null);
   expect(new Set(names).size).toBe(numbers.length);
-  expect(caseNamed('24')).toBe('installed-package');
+  expect(caseNamed('25')).toBe('mutants');
 });
 
 test.each(['10', '33', 'counter', '1.0', ''])('"%s" selects no case', (unknown) => {

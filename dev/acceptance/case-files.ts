@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 
 const suffix = '.acceptance.test.ts';
 
-/** The former numbers of the cases, which scripts still use. 10 and 13 were never assigned. */
+/** The former numbers of the cases, which scripts still use. The missing numbers have no case. */
 const formerNumbers: ReadonlyMap<string, string> = new Map([
   ['1', 'fresh-machine'],
   ['2', 'in-memory-cluster'],
@@ -16,7 +16,6 @@ const formerNumbers: ReadonlyMap<string, string> = new Map([
   ['11', 'safe-settings-docker'],
   ['12', 'negative-controls-docker'],
   ['14', 'leases'],
-  ['15', 'quorum-tables'],
   ['16', 'unsafe-settings-sweep'],
   ['17', 'counterexamples'],
   ['18', 'counterexamples-docker'],
@@ -24,8 +23,6 @@ const formerNumbers: ReadonlyMap<string, string> = new Map([
   ['20', 'availability'],
   ['21', 'availability-docker'],
   ['22', 'even-nodes'],
-  ['23', 'quorum-benchmark'],
-  ['24', 'installed-package'],
   ['25', 'mutants'],
   ['26', 'mutants-process'],
   ['27', 'mutants-docker'],

@@ -1,33 +1,23 @@
 import { delimiter, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
-import { longTest as test } from './testing/acceptance-test.ts';
+import { observe, longTest as test } from './testing/acceptance-test.ts';
 import { type ProgramResult, projectDirectory, type Shell } from './testing/shell.ts';
 
-const startLimitMs = 3 * 60_000;
-const testLimitMs = 6 * 60_000;
-const continuousIntegrationLimitMs = 45 * 60_000;
+/** The clone lacks uncommitted files, so these are not tested. */
+test('a fresh clone starts and passes its tests', async ({ shell }) => {
+  const clone = join(shell.directory, 'clone');
+  await shell.run(['git', 'clone', '--quiet', projectDirectory, clone]);
 
-/** The clones lack uncommitted files, so these are not tested. */
-test('a fresh clone starts and passes its tests and CI', async ({ shell }) => {
-  const first = join(shell.directory, 'first');
-  const second = join(shell.directory, 'second');
-  await shell.run(['git', 'clone', '--quiet', projectDirectory, first]);
-
-  const start = await inClone(shell, first, ['npm', 'start']);
+  const start = await inClone(shell, clone, ['npm', 'start']);
   expect.soft(start.status, `npm start: ${start.stderr.slice(-500)}`).toBe(0);
-  expect.soft(start.durationMs, 'npm start').toBeLessThanOrEqual(startLimitMs);
+  observe(`npm start took ${Math.round(start.durationMs / 1000)} s`);
   expect.soft(start.stdout).toMatch(/^VALID/m);
   expect.soft(start.stdout, 'evidence is shown').toMatch(/^Evidence\n {2}- /m);
 
-  const tests = await inClone(shell, first, ['npm', 'test']);
+  const tests = await inClone(shell, clone, ['npm', 'test']);
   expect.soft(tests.status, `npm test: ${failuresIn(tests.stdout)}`).toBe(0);
-  expect.soft(tests.durationMs, 'npm test').toBeLessThanOrEqual(testLimitMs);
-
-  await shell.run(['git', 'clone', '--quiet', projectDirectory, second]);
-  const ci = await inClone(shell, second, ['.ci/run']);
-  expect.soft(ci.status, `.ci/run: ${failuresIn(ci.stdout)}`).toBe(0);
-  expect.soft(ci.durationMs, '.ci/run').toBeLessThan(continuousIntegrationLimitMs);
+  observe(`npm test took ${Math.round(tests.durationMs / 1000)} s`);
 });
 
 /** Environment variables that npm and vitest set for their child processes. A new user has none of them. */

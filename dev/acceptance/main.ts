@@ -5,15 +5,18 @@ import { execa } from 'execa';
 import { errorMessage } from '#foundation';
 import { caseFile, caseNamed, caseNames } from './case-files.ts';
 import { turnOf } from './rota.ts';
+import { isPart, scheduledTurns } from './schedule.ts';
 import { endProcessGroup } from './testing/end-process-group.ts';
 import { projectDirectory } from './testing/shell.ts';
 
 // `npm run acceptance`: runs acceptance cases by name with vitest. Exit status: 0 all passed, 1 some failed or none ran,
 // 254 wrong usage.
 
-const usage = `Usage: npm run acceptance -- [NAME…] [--short] | --rota
+const usage = `Usage: npm run acceptance -- [NAME…] [--short] [--part K/N] | --rota
   NAME      case to run (default: all of them)
   --short   short runs; tests without a short form are skipped
+  --part    only every Nth test of a case, beginning with the Kth
+  --turns   print the turns of the weekly rota as JSON
   --rota    short runs of the few cases that CI runs for this commit
   --list    list the tests of every case
 Example: npm run acceptance -- counterexamples`;
@@ -24,7 +27,14 @@ process.exitCode = await main(process.argv.slice(2));
 
 async function main(argv: string[]): Promise<number> {
   const flag = { type: 'boolean' } as const;
-  const options = { short: flag, rota: flag, list: flag, help: flag };
+  const options = {
+    short: flag,
+    part: { type: 'string', default: '1/1' } as const,
+    turns: flag,
+    rota: flag,
+    list: flag,
+    help: flag,
+  };
   let asked: ReturnType<typeof parseArgs<{ options: typeof options; allowPositionals: true }>>;
   try {
     asked = parseArgs({ args: argv, options, allowPositionals: true });
@@ -36,6 +46,11 @@ async function main(argv: string[]): Promise<number> {
     process.stdout.write(`${usage}\n\nCases: ${caseNames().join(', ')}\n`);
     return 0;
   }
+  if (values.turns) {
+    process.stdout.write(`${JSON.stringify(scheduledTurns())}\n`);
+    return 0;
+  }
+  if (!isPart(values.part)) return refuse(`--part "${values.part}" names no part; write 2/8 for the second of eight.`);
   if (values.list) return list();
   if (values.rota)
     return positionals.length === 0 ? runTurn() : refuse('--rota selects the cases itself; give no names.');
@@ -45,7 +60,7 @@ async function main(argv: string[]): Promise<number> {
   for (const number of positionals.filter((name) => !names.includes(name))) {
     process.stderr.write(`${number} is the case ${caseNamed(number)}\n`);
   }
-  return run(names, values.short === true);
+  return run(names, values.short === true, values.part);
 }
 
 function refuse(reason: string): number {
@@ -74,7 +89,7 @@ async function runTurn(): Promise<number> {
   return run(names, true);
 }
 
-async function run(names: readonly string[], isShort: boolean): Promise<number> {
+async function run(names: readonly string[], isShort: boolean, part = '1/1'): Promise<number> {
   mkdirSync(join(projectDirectory, 'store'), { recursive: true });
   const directory = mkdtempSync(join(projectDirectory, 'store', 'acceptance-'));
   const countsFile = join(directory, 'counts.json');
@@ -86,6 +101,7 @@ async function run(names: readonly string[], isShort: boolean): Promise<number> 
     env: {
       ACCEPTANCE_DIRECTORY: directory,
       ACCEPTANCE_SHORT: String(isShort),
+      ACCEPTANCE_PART: part,
       BALLOTPROOF_TEST_COUNTS: countsFile,
     },
   });

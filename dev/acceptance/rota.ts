@@ -1,13 +1,14 @@
 /**
- * The cases that CI runs by turns, with the approximate seconds of their short form on two idle cores.
+ * The cases that CI runs by turns for each commit, with the approximate seconds of their short form on two idle cores.
  *
  * A failure here stops all work, so a case must give the same result on a slow machine and on a fast one. That rules out the cases
  * that compare speeds or limit a duration, and those whose real nodes have to hit a bug by chance. The others are left out because they
- * have no short form, download from elsewhere than the package mirrors, or only repeat what `npm test` has just shown.
+ * have no short form, download from elsewhere than the package mirrors, or only repeat what `npm test` has just shown. Every case also has
+ * a turn in `schedule.ts`.
  */
 export const rota: Readonly<Record<string, number>> = {
   'in-memory-cluster': 40,
-  'quorum-tables': 5,
+  'unsafe-quorums': 5,
   'replayed-runs': 40,
   'small-scopes': 15,
   'shrunk-workloads': 80,

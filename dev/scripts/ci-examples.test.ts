@@ -21,7 +21,7 @@ const stepsOf = (path: string): readonly Step[] =>
   Object.values((parse(textOf(path)) as { jobs: Record<string, { steps: Step[] }> }).jobs).flatMap((job) => job.steps);
 const action = parse(textOf('action.yml')) as Action;
 const examples = ['pull-request', 'github-actions', 'quorum-change'].map((name) => `examples/ci/${name}.yml`);
-const workflows = [...examples, '.github/workflows/ci.yml'];
+const workflows = [...examples, '.github/workflows/ci.yml', '.github/workflows/acceptance.yml'];
 const placeholder = 'OWNER/ballotproof@main';
 
 let directory = '';
