@@ -34,7 +34,7 @@ async function untilOpsAre(count: number): Promise<void> {
       return false; // the run has not opened its directory yet
     }
   };
-  expect(await waitUntil(hasOps, { timeoutMs: 60_000, everyMs: 100 })).toBe(true);
+  expect(await waitUntil(hasOps, { timeoutMs: 120_000, everyMs: 100 })).toBe(true);
 }
 
 describe('a run in docker', { tags: ['docker'] }, () => {

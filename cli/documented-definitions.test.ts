@@ -31,6 +31,7 @@ let folder = '';
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'ballotproof-fragments-'));
   makeExampleProject(folder);
+  if (lacks('openssl')) return;
   mkdirSync(join(folder, 'certs'));
   for (const name of ['ca', 'client', 'n1', 'n2', 'n3']) {
     const request = `req -x509 -newkey ed25519 -nodes -subj /CN=${name} -keyout ${name}.key -out ${name}.pem`;
@@ -63,6 +64,7 @@ async function refusal(name: string, text: string, scenario = 'register', nemesi
 
 test.each(fragments.filter(({ format }) => format === 'data'))(
   '$place: a YAML fragment can be added to one of the examples, and a run is planned',
+  { tags: ['openssl'] },
   async ({ text }) => {
     const fragment = parse(text, { merge: true }) as Readonly<{ secrets?: readonly string[] }>;
     for (const name of fragment.secrets ?? []) vi.stubEnv(name, 'a secret of the test');

@@ -7,9 +7,7 @@ import { transactionRun as run } from './testing/transaction-run.ts';
 
 const never = new AbortController().signal;
 
-test('a transaction run gets the same verdict when rechecked, and its history file can be checked alone', {
-  timeout: 120_000,
-}, async () => {
+test('a transaction run gets the same verdict when rechecked, and its history file can be checked alone', async () => {
   const { judgement, files } = await run({ nemesis: 'kill', timeLimit: '5', nemesisInterval: '4' });
   const again = await judgeRun(readRun(files), { timeLimitMs: 60_000, signal: never });
   expect([again.verdict, again.evidence]).toEqual([judgement.verdict, judgement.evidence]);
@@ -17,9 +15,7 @@ test('a transaction run gets the same verdict when rechecked, and its history fi
   expect([alone.verdict.kind, alone.verdict.model]).toEqual(['valid', 'list-append']);
 });
 
-test('nodes that serve read-only transactions from local state are caught by the transaction checker alone', {
-  timeout: 120_000,
-}, async () => {
+test('nodes that serve read-only transactions from local state are caught by the transaction checker alone', async () => {
   const { judgement, files } = await run({ reads: 'local', nemesis: 'partition' });
   expect(judgement.verdict).toBe('invalid');
   expect(verdictSentence(judgement)).toMatch(/^Stale read on n\d: a transaction missed the append of \d+ to a\d+/);

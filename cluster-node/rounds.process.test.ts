@@ -7,7 +7,7 @@ import { nodeStarter, type SpawnedNode } from './testing/spawned-node.ts';
 import { TestClient } from './testing/test-client.ts';
 
 const sizes = ['--phase1', '1', '--classic', '1', '--fast', '1'];
-const patienceMs = 20_000;
+const patienceMs = 120_000;
 
 let directory: string;
 

@@ -8,7 +8,7 @@ import { nodeStarter, type SpawnedNode } from './testing/spawned-node.ts';
 import { TestClient } from './testing/test-client.ts';
 
 const writes = 200;
-const patienceMs = 20_000;
+const patienceMs = 120_000;
 
 test('a peer receives everything that a node sends, and every message in a batch is counted', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'traffic-'));

@@ -45,7 +45,7 @@ async function start(system: string, set: Settings = {}, first = 7000): Promise<
     advertised: byName((place) => Object.fromEntries(all.map((node) => [node, `127.0.0.1:${node[1]}0${place}`]))),
   };
   const script = command?.(at, { ...settings, ...set }, 'first') ?? '';
-  const options = { env: { PATH: programs }, reject: false, timeout: 20_000 } as const;
+  const options = { env: { PATH: programs }, reject: false, timeout: 120_000 } as const;
   const { exitCode, stdout } = execaSync('/bin/sh', ['-c', script], options);
   return [exitCode, stdout];
 }

@@ -56,9 +56,7 @@ async function verdictOf(path: string, text: string, mapping: Mapping): Promise<
 const isChanged = ({ original, found }: Trial): boolean => found !== original;
 const isRefused = ({ found }: Trial): boolean => found.startsWith('refused');
 
-test('histories with random field names and outcome words get their verdict or a refusal', {
-  timeout: 120_000,
-}, async () => {
+test('histories with random field names and outcome words get their verdict or a refusal', async () => {
   const all = await trials(600, {});
   expect(all.filter((trial) => isChanged(trial) && !isRefused(trial)).slice(0, 1)).toEqual([]);
   // Refusing everything would pass, too.

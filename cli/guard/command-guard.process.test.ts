@@ -4,39 +4,38 @@ import { describe, expect, test } from 'vitest';
 import { orElse } from '#foundation';
 import { watchedCommand } from '../testing/watched-command.ts';
 
-const patience = { timeout: 90_000 };
 const calm = '--nemesis none --rate 10 --seed 1 --time-limit 3600';
 
-describe('a command ends', { timeout: 180_000 }, () => {
+describe('a command ends', { tags: ['python3'] }, () => {
   test('at a second signal, with its nodes, although its main thread is stuck', async () => {
     const command = watchedCommand(`run register --environment process ${calm}`, { isStuck: true });
-    await expect.poll(command.stderr, patience).toContain('stuck\n');
+    await expect.poll(command.stderr).toContain('stuck\n');
     expect(command.left().length).toBeGreaterThan(2);
     command.kill('SIGINT');
     command.kill('SIGTERM');
     expect(await command.ended).toBe('SIGKILL');
     expect(command.stderr()).toContain('the command was killed, because it was aborted, and its main thread has been');
-    await expect.poll(command.left, patience).toEqual([]);
+    await expect.poll(command.left).toEqual([]);
   });
 
-  test('when the working folder of its hunt is deleted', { tags: ['simulator', 'python3'] }, async () => {
+  test('when the working folder of its hunt is deleted', { tags: ['simulator'] }, async () => {
     const command = watchedCommand(`hunt --environment sim --workers 1 --nemesis-interval 1 ${calm}`);
-    await expect.poll(command.stderr, patience).toContain('run 1: ');
+    await expect.poll(command.stderr).toContain('run 1: ');
     // The hunt adds and removes files meanwhile. Then `rmSync` throws, or returns although the folder is still there.
     while (existsSync(command.folder)) orElse(() => rmSync(command.folder, { recursive: true }), undefined);
     expect(await command.ended).toBe(254);
     expect(command.stderr()).toMatch(
       /^the (working folder|store) \S+ was deleted or moved, so the command has stopped\.\n$/m,
     );
-    await expect.poll(command.left, patience).toEqual([]);
+    await expect.poll(command.left).toEqual([]);
   });
 
   test('when the store of its run is moved', async () => {
     const command = watchedCommand(`run register --environment process ${calm}`);
-    await expect.poll(command.stderr, patience).toContain('\nworkload\n');
+    await expect.poll(command.stderr).toContain('\nworkload\n');
     renameSync(join(command.folder, 'store'), join(command.folder, 'other'));
     expect(await command.ended).toBe(254);
     expect(command.stderr()).toMatch(/^the store \S+ was deleted or moved/m);
-    await expect.poll(command.left, patience).toEqual([]);
+    await expect.poll(command.left).toEqual([]);
   });
 });

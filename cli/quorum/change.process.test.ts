@@ -26,12 +26,12 @@ async function isSettledEverywhere(): Promise<boolean> {
   return answers.filter((known) => known?.number === 1 && known.isSettled).length === 3;
 }
 
-test('quorums change during a run, and the run is checked against both settings', { timeout: 90_000 }, async () => {
+test('quorums change during a run, and the run is checked against both settings', async () => {
   const faults = ['--nemesis', 'none', '--time-limit', '60', '--rate', '50'];
   const run = ['run', 'register', '--environment', 'process', '--nodes', '3', ...faults, '--store', store];
   const { child, ended } = startBallotproof(...run, '--json');
   const latest = join(store, 'latest');
-  expect(await waitUntil(() => adminPortsOf(latest).size === 3, { timeoutMs: 40_000 })).toBe(true);
+  expect(await waitUntil(() => adminPortsOf(latest).size === 3, { timeoutMs: 120_000 })).toBe(true);
 
   const changed = await change('3/3/1/2');
   expect(changed).toMatchObject({
@@ -41,7 +41,7 @@ test('quorums change during a run, and the run is checked against both settings'
     ),
   });
   // The command returns when one node knows that the change is complete. The next command may ask another node.
-  expect(await waitUntil(isSettledEverywhere, { timeoutMs: 20_000 })).toBe(true);
+  expect(await waitUntil(isSettledEverywhere, { timeoutMs: 120_000 })).toBe(true);
   expect(await change('3/3/1/2')).toMatchObject({ status: 0, stdout: 'The quorums are already N=3 L=3 R=1 F=2.\n' });
   expect(await change('5/3/3')).toMatchObject({ status: 254, stdout: '' });
   const [port] = adminPortsOf(latest).values();

@@ -17,7 +17,7 @@ afterEach(() => {
 
 const onProcesses = ['--environment', 'process', '--seed', '7'];
 
-test('an interrupted measurement leaves no node behind, and reports what is missing', { timeout: 60_000 }, async () => {
+test('an interrupted measurement leaves no node behind, and reports what is missing', async () => {
   const { child, ended } = startBallotproof('quorum', 'measure', '3/2/2', ...onProcesses, '--store', store);
   const owned = join(store, 'latest', 'owned.jsonl');
   const processes = (): readonly { pid: number; startTicks: number; bootId: string; pidNamespace: string }[] =>
@@ -26,7 +26,7 @@ test('an interrupted measurement leaves no node behind, and reports what is miss
       .split('\n')
       .slice(1)
       .map((line) => (JSON.parse(line) as { process: never }).process);
-  expect(await waitUntil(() => existsSync(owned) && processes().length === 3, { timeoutMs: 30_000 })).toBe(true);
+  expect(await waitUntil(() => existsSync(owned) && processes().length === 3, { timeoutMs: 120_000 })).toBe(true);
   const nodes = processes();
   expect(nodes.map((one) => isAlive(one))).toEqual([true, true, true]);
   child.kill('SIGINT');

@@ -21,7 +21,7 @@ test.each([
   expect([status, stdout, stderr.trimEnd().split('\n')]).toEqual([254, '', [expect.stringMatching(line)]]);
 });
 
-test('an alarm that a node raises only after a restart is shown', async () => {
+test('an alarm that a node raises only after a restart is shown', { tags: ['python3'] }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'check-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const server = join(examples, 'my-kv/server.py');
@@ -37,4 +37,4 @@ test('an alarm that a node raises only after a restart is shown', async () => {
   const options = ['--environment', 'process', '--store', folder];
   const { status, stdout } = await startBallotproof('systems', 'check', join(folder, 'kv.yaml'), ...options).ended;
   expect([status, stdout]).toEqual([1, expect.stringContaining('INVALID  n1 raised an alarm: torn page')]);
-}, 120_000);
+});

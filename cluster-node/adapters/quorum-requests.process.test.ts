@@ -38,7 +38,7 @@ test('POST /quorums changes the quorums of all nodes, or says why it cannot', as
   expect(await status(n1)).toMatchObject({ quorumsNumber: 0, areQuorumsSettled: true, quorums: { phase1: 2 } });
 
   expect(await change(n1, singleton)).toEqual([200, { number: 1 }]);
-  const deadlineMs = performance.now() + 20_000;
+  const deadlineMs = performance.now() + 120_000;
   for (const node of [n1, n2, n3]) {
     for (
       let seen = await status(node);

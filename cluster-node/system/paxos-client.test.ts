@@ -151,7 +151,7 @@ describe('an attempt', () => {
     node.greeting = null;
     expect(await endpoint.attempt(attempt({ sequence: 1 }), 50)).toEqual(indefinite('timeout', false));
     const second = endpoint.attempt(attempt({ sequence: 2 }), 5_000);
-    expect(await waitUntil(() => node.hellos.length === 1, { timeoutMs: 5_000 })).toBe(true);
+    expect(await waitUntil(() => node.hellos.length === 1, { timeoutMs: 120_000 })).toBe(true);
     node.sockets[0]?.write(
       encodeFrame({ kind: 'welcome', version: clientProtocolVersion, node: 'n1', incarnation: 1 }),
     );
@@ -172,7 +172,7 @@ describe('an attempt', () => {
 
   test('ends when the client is closed, and no new one starts afterwards', async () => {
     const outstanding = endpoint.attempt(attempt({}), 5_000);
-    expect(await waitUntil(() => node.requests.length === 1, { timeoutMs: 5_000 })).toBe(true);
+    expect(await waitUntil(() => node.requests.length === 1, { timeoutMs: 120_000 })).toBe(true);
     await endpoint[Symbol.asyncDispose]();
     expect(await outstanding).toEqual(indefinite('client-closed', true));
     expect(await endpoint.attempt(attempt({}), 5_000)).toEqual(indefinite('client-closed', false));

@@ -118,7 +118,7 @@ test('a warning is given once, also if a child process loads the definition agai
     spawnSync(
       process.execPath,
       ['--input-type=module', '-e', inChild, join(import.meta.dirname, 'warn-once.ts'), message],
-      { encoding: 'utf8', timeout: 20_000 },
+      { encoding: 'utf8', timeout: 120_000 },
     ).stderr;
   expect(saidInChild('start: "x" is unknown; did you mean "together"? Known: together, first-alone.')).toBe('');
   expect(saidInChild('other')).toBe('warning: twice.mjs: other\n');

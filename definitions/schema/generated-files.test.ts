@@ -46,7 +46,7 @@ const files: Readonly<Record<string, () => string>> = {
 };
 
 test.each(Object.entries(files))('%s is what the schemas give; "npm run schemas" writes it', async (path, textOf) => {
-  const options = { cwd: root, input: textOf(), encoding: 'utf8', timeout: 20_000 } as const;
+  const options = { cwd: root, input: textOf(), encoding: 'utf8', timeout: 120_000 } as const;
   const biome = join(root, 'node_modules/.bin/biome');
   const text = path.endsWith('.md')
     ? options.input

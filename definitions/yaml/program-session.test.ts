@@ -89,5 +89,5 @@ test('closing terminates an unresponsive program', async () => {
     isOver = true;
   });
   session.close();
-  expect(await waitUntil(() => isOver, { timeoutMs: 10_000 })).toBe(true);
+  expect(await waitUntil(() => isOver, { timeoutMs: 120_000 })).toBe(true);
 });

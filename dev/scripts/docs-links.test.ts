@@ -34,7 +34,7 @@ test('links between documents point to an existing file and heading', () => {
 });
 
 // npm alone takes 20 CPU seconds to list the files.
-test('the pages of the package link only to files of the package', { timeout: 180_000 }, () => {
+test('the pages of the package link only to files of the package', () => {
   const listing = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
     cwd: root,
     encoding: 'utf8',

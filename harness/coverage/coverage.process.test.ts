@@ -10,7 +10,7 @@ import { Coverage } from './coverage.ts';
 import { coverageLines } from './coverage-report.ts';
 import { mergedCoverage } from './saved-coverage.ts';
 
-describe('coverage of a C program', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
+describe('coverage of a C program', { tags: ['simulator', 'python3', 'cc'] }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-covered-'));
   const lcov = join(folder, 'all.lcov');
   const build = (name: string, source: string, ...flags: readonly string[]): void =>

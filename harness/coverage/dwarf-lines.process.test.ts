@@ -7,7 +7,7 @@ import { programs } from '../environments/simulated/testing/simulate.ts';
 import { programBlocks } from './program-blocks.ts';
 import { coveredRun } from './testing/covered-run.ts';
 
-describe('the lines of C and C++', { tags: ['simulator', 'python3', 'cc', 'c++'], timeout: 120_000 }, () => {
+describe('the lines of C and C++', { tags: ['simulator', 'python3', 'cc', 'c++'] }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-lines-'));
   /** The paths in `line` are relative, as in most builds. */
   const built = (line: string, input = ''): string => {

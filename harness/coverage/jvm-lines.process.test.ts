@@ -10,7 +10,7 @@ import { coverageLines } from './coverage-report.ts';
 
 const jacoco = ['org.jacoco.core', 'asm-all'].map((name) => `/usr/share/java/${name}.jar`).join(':');
 
-describe('coverage of a program in Java', { tags: ['simulator', 'python3', 'jdk'], timeout: 120_000 }, () => {
+describe('coverage of a program in Java', { tags: ['simulator', 'python3', 'jdk'] }, () => {
   const { folder, classes, command } = compiledLedger();
   const lcov = join(folder, 'all.lcov');
   const linesOf = (text: string): readonly string[] => text.match(/^DA:.*/gm) ?? [];

@@ -20,7 +20,7 @@ test('a zombie process is not alive', async () => {
   const parent = spawn('sh', ['-c', 'sleep 0.1 & echo $!; exec sleep 1000'], { stdio: ['ignore', 'pipe', 'ignore'] });
   for await (const line of createInterface({ input: parent.stdout })) {
     const pid = Number(line);
-    expect(await waitUntil(() => readProcessStat(pid)?.state === 'Z', { timeoutMs: 10_000 })).toBe(true);
+    expect(await waitUntil(() => readProcessStat(pid)?.state === 'Z', { timeoutMs: 120_000 })).toBe(true);
     expect(identifyProcess(pid)).toBeNull();
     break;
   }

@@ -33,7 +33,7 @@ test('a client renews its lease until it releases the lock', async () => {
   const { at, paths } = await answerAsEtcd(0);
   const session = lockSession(at, settings);
   await session.perform('acquire', null);
-  expect(await waitUntil(() => renewals(paths) >= 2, { timeoutMs: 5000 })).toBe(true);
+  expect(await waitUntil(() => renewals(paths) >= 2, { timeoutMs: 120_000 })).toBe(true);
   await session.perform('release', null);
   const before = renewals(paths);
   await sleep(100);

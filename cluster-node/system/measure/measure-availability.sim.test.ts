@@ -60,12 +60,12 @@ test.each([
     classic: { zones: 2, members: 1 },
     fast: { zones: 3, members: 'majority' },
   }),
-])('every path survives the predicted number of kills, and no more: %j', { timeout: 120_000 }, async (system) => {
+])('every path survives the predicted number of kills, and no more: %j', async (system) => {
   const rows = await rowsOf(system);
   expect(rows.map(({ agrees }) => agrees)).toEqual(paths.flatMap(() => [true, true]));
 });
 
-test.each(paths)('a prediction of one kill too many is contradicted: %s', { timeout: 120_000 }, async (path) => {
+test.each(paths)('a prediction of one kill too many is contradicted: %s', async (path) => {
   const tolerance = crashTolerance(five)[path];
   expect(tolerance).not.toBeNull();
   if (tolerance === null) return;
@@ -75,7 +75,7 @@ test.each(paths)('a prediction of one kill too many is contradicted: %s', { time
   expect(rows.map(({ agrees }) => agrees)).toEqual([false, true]);
 });
 
-test.each(paths)('a prediction of one kill too few is contradicted: %s', { timeout: 120_000 }, async (path) => {
+test.each(paths)('a prediction of one kill too few is contradicted: %s', async (path) => {
   const rows = await rowsOf(five, only(path, { survived: 0, blockedBy: path === 'leaderChange' ? 3 : 1 }));
   expect(rows.map(({ agrees }) => agrees)).toEqual([true, false]);
 });

@@ -45,14 +45,14 @@ test('a failure is reported with the error message from Compose', async () => {
   install('docker-compose', 'echo "Creating x" >&2; echo "ERROR: no such image: raft" >&2; exit 1');
   const failure = await runCompose(
     { file: 'docker-compose', args: [], version: '' },
-    { args: ['up'], timeoutMs: 5_000 },
+    { args: ['up'], timeoutMs: 120_000 },
   ).catch((error: unknown) => error);
   expect(failure).toEqual(new ComposeFailure('ERROR: no such image: raft'));
 });
 
 test('a secret is hidden before the lines of an error are chosen and joined', async () => {
   install('docker-compose', 'echo "invalid value: two   words" >&2; exit 1');
-  const call = { args: [], secrets: { PHRASE: 'two   words' }, timeoutMs: 5_000 };
+  const call = { args: [], secrets: { PHRASE: 'two   words' }, timeoutMs: 120_000 };
   await expect(runCompose({ file: 'docker-compose', args: [], version: '' }, call)).rejects.toThrow(
     'invalid value: [PHRASE]',
   );
@@ -63,9 +63,9 @@ test('an aborted call terminates its process before it rejects', async () => {
   const ended = join(directory, 'ended');
   const began = join(directory, 'began');
   const stop = new AbortController();
-  const call = { args: [ended, began], timeoutMs: 20_000, signal: stop.signal };
+  const call = { args: [ended, began], timeoutMs: 120_000, signal: stop.signal };
   const outcome = runCompose({ file: 'docker-compose', args: [], version: '' }, call).catch((error: unknown) => error);
-  expect(await waitUntil(() => existsSync(began), { timeoutMs: 10_000 })).toBe(true);
+  expect(await waitUntil(() => existsSync(began), { timeoutMs: 120_000 })).toBe(true);
   stop.abort(new Error('stop'));
   expect(await outcome).toEqual(new Error('stop'));
   expect(existsSync(ended)).toBe(true);

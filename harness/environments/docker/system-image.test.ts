@@ -92,7 +92,7 @@ test('an interrupt ends the build', async () => {
   await using _engine = await StandInEngine.start();
   const controller = new AbortController();
   const building = image(folder, controller.signal);
-  await waitUntil(() => existsSync(join(here, 'pid')), { timeoutMs: 20_000 });
+  await waitUntil(() => existsSync(join(here, 'pid')), { timeoutMs: 120_000 });
   controller.abort(new Error('enough'));
   await expect(building).rejects.toThrow('enough');
   expect(identifyProcess(Number(readFileSync(join(here, 'pid'), 'utf8')))).toBeNull();

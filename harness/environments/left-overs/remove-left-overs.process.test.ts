@@ -115,7 +115,7 @@ describe('removing leftovers', () => {
       failures: [`${runDirectory}: a process belongs to another user`],
     });
     process.kill(bystander.pid, 'SIGKILL');
-    await waitUntil(() => !isAlive(bystander), { timeoutMs: 10_000 });
+    await waitUntil(() => !isAlive(bystander), { timeoutMs: 120_000 });
     const { failures } = await asAnotherUser(() => removeLeftOvers(store));
     expect(failures).toEqual([expect.stringMatching(/^.*run-1: EACCES/)]);
     expect(isAlive(bystander)).toBe(false);
@@ -140,7 +140,7 @@ async function startController(): Promise<{ controller: ChildProcess; pids: Pids
 
 async function killController(controller: ChildProcess): Promise<void> {
   controller.kill('SIGKILL');
-  expect(await waitUntil(() => controller.signalCode !== null, { timeoutMs: 10_000 })).toBe(true);
+  expect(await waitUntil(() => controller.signalCode !== null, { timeoutMs: 120_000 })).toBe(true);
 }
 
 function startBystander(user: Readonly<{ uid?: number }> = {}): ProcessIdentity {

@@ -45,10 +45,10 @@ test('a named port has one address for all peers, and is cut by sender, also aft
 
   const cut = await cluster.faults.inject({ kind: 'partition', variant: 'trial', grudge: { n3: ['n1'] } }, never);
   await (await cluster.faults.inject({ kind: 'kill', nodes: ['n1', 'n2', 'n3'] }, never)).heal(never);
-  await expect.poll(() => answersOfN3(1), { timeout: 30_000 }).toBeGreaterThan(3);
+  await expect.poll(() => answersOfN3(1)).toBeGreaterThan(3);
   expect(await answersOfN3(0)).toBe(0);
   expect(await cut.probe(never)).toEqual({ effective: true, healed: false, evidence: '1 of 1 links let nothing pass' });
   await cut.heal(never);
-  await expect.poll(() => answersOfN3(0), { timeout: 30_000 }).toBeGreaterThan(0);
+  await expect.poll(() => answersOfN3(0)).toBeGreaterThan(0);
   expect(addresses.size).toBe(1);
 });

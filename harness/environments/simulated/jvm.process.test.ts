@@ -13,7 +13,7 @@ const calls = [
   'write|data/ledger|Ledger.write|Ledger.append|Ledger.main',
 ];
 
-describe('a program in Java', { tags: ['simulator', 'python3', 'jdk'], timeout: 120_000 }, () => {
+describe('a program in Java', { tags: ['simulator', 'python3', 'jdk'] }, () => {
   const { command } = compiledLedger();
 
   test('has its rare methods and its stacks listed, and the list does not change the run', async () => {

@@ -77,7 +77,7 @@ describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
     ]);
   });
 
-  test('refuses threads that pass messages on for ever', { timeout: 120_000 }, async () => {
+  test('refuses threads that pass messages on for ever', async () => {
     using run = await call(['multiply_datagrams'], { untilNs: 10e9 });
     expect(run.end.reason).toEqual({ kind: 'refused', sentence: expect.stringMatching(/on n1 spins: .* in a loop\./) });
   });

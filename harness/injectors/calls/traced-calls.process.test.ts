@@ -9,7 +9,7 @@ import { signalProcess } from '../../environments/process/spawn-node.ts';
 import { TracedCalls } from './traced-calls.ts';
 import { tryTracing } from './try-tracing.ts';
 
-const patience = { timeout: 20_000, interval: 10 };
+const patience = { interval: 10 };
 const rule: CallRule = { call: 'write', files: null, nth: 1, delayMs: 0, outcome: 'EIO' };
 const write = 'os.write(file, b"x")';
 

@@ -30,7 +30,7 @@ describe('a delay line', () => {
       done.push('first');
       line.push(1, () => done.push('second'));
     });
-    expect(await waitUntil(() => done.length === 2, { timeoutMs: 10_000 })).toBe(true);
+    expect(await waitUntil(() => done.length === 2, { timeoutMs: 120_000 })).toBe(true);
     expect(line.isEmpty).toBe(true);
   });
 
@@ -42,9 +42,9 @@ describe('a delay line', () => {
       line.clear();
     });
     line.push(1, () => done.push('cleared'));
-    expect(await waitUntil(() => done.length > 0, { timeoutMs: 10_000 })).toBe(true);
+    expect(await waitUntil(() => done.length > 0, { timeoutMs: 120_000 })).toBe(true);
     line.push(1, () => done.push('after'));
-    expect(await waitUntil(() => done.includes('after'), { timeoutMs: 10_000 })).toBe(true);
+    expect(await waitUntil(() => done.includes('after'), { timeoutMs: 120_000 })).toBe(true);
     expect(done).toEqual(['clears', 'after']);
   });
 

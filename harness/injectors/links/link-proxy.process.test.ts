@@ -189,7 +189,7 @@ async function dial(): Promise<Socket> {
 }
 
 async function eventually(condition: () => boolean): Promise<void> {
-  expect(await waitUntil(condition, { timeoutMs: 10_000 })).toBe(true);
+  expect(await waitUntil(condition, { timeoutMs: 120_000 })).toBe(true);
 }
 
 /** Waits until `value` has not changed for a while. */

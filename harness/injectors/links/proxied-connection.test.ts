@@ -37,5 +37,5 @@ test('a connection still closes if it is reset while forwarding the end of its s
     peer.write('still there?');
     return peer.destroyed;
   };
-  await expect.poll(isRefused, { timeout: 10_000 }).toBe(true);
+  await expect.poll(isRefused).toBe(true);
 });

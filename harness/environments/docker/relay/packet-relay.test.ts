@@ -43,7 +43,7 @@ async function arrivals(
   const ports: number[] = [];
   tunnels[1]?.on('message', (packet) => ports.push(packet.readUInt16BE(22)));
   for (const [from, packet] of sent) tunnels[from - 1]?.send(packet, port, host);
-  await expect.poll(() => ports.length, { timeout: 10_000 }).toBeGreaterThanOrEqual(count);
+  await expect.poll(() => ports.length).toBeGreaterThanOrEqual(count);
   return ports;
 }
 
