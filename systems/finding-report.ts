@@ -1,10 +1,10 @@
 import type { RunOutcome } from '#harness/judge';
 import type { PublishedBug } from './published-bug.ts';
-import type { FindingReport, Try } from './reproduce-finding.ts';
+import { type FindingReport, isDetection, type Try } from './reproduce-finding.ts';
 
 /** The tries of a finding as text. */
 export function findingText(finding: PublishedBug, { name, shown, controls }: FindingReport): string {
-  const convicted = shown.filter(({ verdict }) => verdict === 'invalid');
+  const convicted = shown.filter(isDetection);
   const valid = controls.filter(({ verdict }) => verdict === 'valid');
   const [first] = convicted;
   const lines = [
@@ -16,17 +16,20 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
       : [`  ${first.sentence}`, `  Detected after ${convicted.map(effortText).join(', ')}.`]),
     ...(first?.reproduce === undefined ? [] : [`  Reproduce: ${first.reproduce}`]),
     `  Control: ${finding.controlSentence}`,
-    ...[
-      ...shown.filter(({ verdict }) => verdict !== 'invalid'),
-      ...controls.filter(({ verdict }) => verdict !== 'valid'),
-    ].map(
-      ({ verdict, sentence, directory }) => `  ${verdict}: ${sentence}${directory === null ? '' : ` (${directory})`}`,
+    ...[...shown.filter((tried) => !isDetection(tried)), ...controls.filter(({ verdict }) => verdict !== 'valid')].map(
+      (tried) => `  ${outcomeText(finding, tried)}${tried.directory === null ? '' : ` (${tried.directory})`}`,
     ),
     ...[...shown, ...controls].flatMap(({ repeated }) =>
       repeated === undefined ? [] : [`  repeated once: ${repeated}`],
     ),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+/** The verdict of a run, with its reason. */
+export function outcomeText({ symptoms }: PublishedBug, { verdict, sentence, isOtherFailure = false }: Try): string {
+  const expected = symptoms.map((text) => `"${text}"`).join(' or ');
+  return `${verdict}${isOtherFailure ? `, but without the symptom ${expected}` : ''}: ${sentence}`;
 }
 
 function effortText({ seconds, runs = 1 }: Try): string {
@@ -39,7 +42,6 @@ export function findingsVerdict(reports: readonly FindingReport[]): RunOutcome {
   const shown = reports.flatMap((report) => report.shown);
   if (controls.some(({ verdict }) => verdict === 'invalid')) return 'invalid';
   const isWhole = controls.length > 0 && controls.length === shown.length;
-  const isAllAsFound =
-    shown.every(({ verdict }) => verdict === 'invalid') && controls.every(({ verdict }) => verdict === 'valid');
+  const isAllAsFound = shown.every(isDetection) && controls.every(({ verdict }) => verdict === 'valid');
   return isWhole && isAllAsFound ? 'valid' : 'unknown';
 }

@@ -78,10 +78,12 @@ const withoutModel = new Set(['ranges', 'leases']);
 
 test.each(
   findings.filter(({ name, kind, workload }) => kind !== 'new bug' && !exits.has(name) && !withoutModel.has(workload)),
-)('the first sentence of $name names its anomaly', ({ name, workload }) => {
+)('the first sentence of $name names its anomaly', ({ name, workload, symptoms }) => {
   const check = bundledWorkload(workload)?.check;
   const shape = shapes[name];
   if (typeof check !== 'object' || shape === undefined) throw new Error(`${name} needs a model and a history`);
   const { anomaly, history, consistency = check.consistency } = shape;
-  expect(sentenceOf(history, { ...check, consistency })).toMatch(new RegExp(`^${anomaly}( on n\\d)?: `));
+  const sentence = sentenceOf(history, { ...check, consistency });
+  expect(sentence, 'it has a symptom of the finding').toMatch(new RegExp(symptoms.join('|')));
+  expect(sentence).toMatch(new RegExp(`^${anomaly}( on n\\d)?: `));
 });

@@ -13,6 +13,6 @@ export { controller, loadDefinition } from './load-definition.ts';
 export { loadSystem, systemNamed, systemOptions } from './load-system.ts';
 export type { PublishedBug } from './published-bug.ts';
 export { readRun, repeatableRun } from './read-run.ts';
-export type { FindingReport } from './reproduce-finding.ts';
+export { type FindingReport, isDetection } from './reproduce-finding.ts';
 export { retestedSystems, type SystemChange } from './retested-systems.ts';
 export { FindingUnavailable, findingImages, tryFinding } from './try-finding.ts';

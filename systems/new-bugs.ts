@@ -18,6 +18,7 @@ export const newBugs: readonly PublishedBug[] = [
     sentence: 'A node that is killed while it truncates its log never starts again.',
     kind: 'new bug',
     version: 'dqlite 1.18.7',
+    symptoms: ['unexpected closed segment', 'is past last snapshot'],
     workload: 'register',
     options: {
       system: 'dqlite',
@@ -41,6 +42,7 @@ export const newBugs: readonly PublishedBug[] = [
     sentence: 'After interrupted elections, two of three nodes elect no leader for as long as the third is away.',
     kind: 'new bug',
     version: 'dqlite 1.18.7',
+    symptoms: ['although they were up and connected'],
     workload: 'register',
     options: {
       system: 'dqlite',
@@ -64,6 +66,7 @@ export const newBugs: readonly PublishedBug[] = [
     sentence: 'A new member ignores a failed sync while it creates its log, and then dereferences nil.',
     kind: 'new bug',
     version: 'etcd 3.5.30',
+    symptoms: ['nil pointer dereference'],
     workload: 'register',
     options: {
       system: 'etcd',
@@ -84,6 +87,7 @@ export const newBugs: readonly PublishedBug[] = [
     sentence: 'A server dies of a segmentation fault if it is told to compact while it joins the cluster.',
     kind: 'new bug',
     version: 'Open vSwitch 4.0.0',
+    symptoms: ['SIGSEGV'],
     workload: 'register',
     options: {
       system: 'ovsdb',

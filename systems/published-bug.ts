@@ -17,6 +17,8 @@ export type PublishedBug = Readonly<{
   version: string;
   /** For a real bug, the version of the control; absent: no release with the fix can be installed. */
   fixed?: string;
+  /** A run shows this problem only if the sentence of a violation contains one of these texts. */
+  symptoms: readonly string[];
   workload: string;
   options: FindingOptions;
   /** The options that differ in the control (the configuration that must stay valid), and why it is correct. */

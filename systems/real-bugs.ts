@@ -1,7 +1,7 @@
 import { jepsen, type PublishedBug } from './published-bug.ts';
 
 /** A bug that its makers have fixed. `published` is the upstream report. Both versions run with the same `options`. */
-type RealBug = Pick<PublishedBug, 'name' | 'sentence' | 'published' | 'workload' | 'options'> &
+type RealBug = Pick<PublishedBug, 'name' | 'sentence' | 'symptoms' | 'published' | 'workload' | 'options'> &
   Readonly<{
     program: string;
     broken: string;
@@ -17,6 +17,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.16',
     fixed: '3.4.23',
+    symptoms: ['Lost write', 'Lost update', 'Stale read', 'Revision went back'],
     workload: 'register',
     options: {
       system: 'etcd',
@@ -34,6 +35,7 @@ const pairs: readonly RealBug[] = [
     program: 'PostgreSQL',
     broken: '12.3',
     fixed: '13.2',
+    symptoms: ['G2-item'],
     workload: 'append',
     options: { system: 'postgres', nemesis: 'none', rate: '1500', 'time-limit': '30' },
   },
@@ -44,6 +46,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.23',
     fixed: '3.5.16',
+    symptoms: ['Watch went back in time'],
     workload: 'watch',
     options: {
       system: 'etcd',
@@ -63,6 +66,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.23',
     fixed: '3.5.16',
+    symptoms: ['Progress ahead of events'],
     workload: 'watch',
     options: {
       system: 'etcd',
@@ -80,6 +84,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.23',
     fixed: '3.5.16',
+    symptoms: ['Missed event'],
     workload: 'watch',
     options: {
       system: 'etcd',
@@ -100,6 +105,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.23',
     fixed: '3.5.30',
+    symptoms: ['nil pointer dereference'],
     workload: 'register',
     options: {
       system: 'etcd',
@@ -118,6 +124,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.23',
     fixed: '3.5.16',
+    symptoms: ['Revision given twice', 'Revision went back'],
     workload: 'ranges',
     options: {
       system: 'etcd',
@@ -140,6 +147,7 @@ const pairs: readonly RealBug[] = [
     program: 'etcd',
     broken: '3.4.23',
     fixed: '3.5.16',
+    symptoms: ['Lease ended early'],
     workload: 'leases',
     options: {
       system: 'etcd',
@@ -160,6 +168,7 @@ const pairs: readonly RealBug[] = [
       set: ['version=3.5.30', 'old-reads=no'],
       sentence: 'No package has the fix, so the control reads no old revision in a transaction that writes.',
     },
+    symptoms: ['Refused write took effect'],
     workload: 'ranges',
     options: {
       system: 'etcd',
@@ -177,6 +186,7 @@ const pairs: readonly RealBug[] = [
     program: 'MongoDB',
     broken: '4.2.6',
     fixed: '4.2.8',
+    symptoms: ['G1a'],
     workload: 'append',
     options: {
       system: 'mongodb-sharded',
@@ -193,6 +203,7 @@ const pairs: readonly RealBug[] = [
     program: 'NATS',
     broken: '2.9.10',
     fixed: '2.10.27',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: {
       system: 'nats',
@@ -211,6 +222,7 @@ const pairs: readonly RealBug[] = [
     program: 'ZooKeeper',
     broken: '3.8.0',
     fixed: '3.9.3',
+    symptoms: ['SyncThread'],
     workload: 'register',
     options: {
       system: 'zookeeper',

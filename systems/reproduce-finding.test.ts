@@ -50,6 +50,18 @@ test.each([
   expect(outcomes).toEqual([]);
 });
 
+test('a try goes on after a run that fails without the symptom', async () => {
+  const outcomes = [{ ...ended('invalid'), isOtherFailure: true }, ended('invalid', 'the symptom')];
+  const { shown } = await reproduceFinding('lost-writes', {
+    count: 1,
+    secondsMax: 300,
+    signal: new AbortController().signal,
+    say: () => undefined,
+    tryOnce: async () => outcomes.shift() ?? ended('valid'),
+  });
+  expect(shown).toEqual([{ ...ended('invalid', 'the symptom'), seconds: 2, runs: 2 }]);
+});
+
 test('reproducing a finding stops after the interrupted run', async () => {
   const stop = new AbortController();
   const report = await reproduceFinding('lost-writes', {

@@ -11,6 +11,8 @@ export type Try = Readonly<{
   directory: string | null;
   repeated?: string;
   runs?: number;
+  /** Whether the run is invalid without the symptom of the finding (default: false). */
+  isOtherFailure?: boolean;
   /** Only in the simulator: the command that repeats the run exactly. */
   reproduce?: string;
 }>;
@@ -30,7 +32,7 @@ export type Reproduction = Readonly<{
 }>;
 
 /**
- * Alternates between tries of a finding and of its control. A try repeats the run until it is invalid or the time ends. The control then
+ * Alternates between tries of a finding and of its control. A try repeats the run until it shows the symptom or the time ends. The control then
  * has to stay valid for as many runs.
  */
 export async function reproduceFinding(name: string, reproduction: Reproduction): Promise<FindingReport> {
@@ -40,7 +42,8 @@ export async function reproduceFinding(name: string, reproduction: Reproduction)
   for (let number = 1; number <= count && !signal.aborted; number++) {
     const tried = await series(
       { ...reproduction, title: `try ${number} of ${count}`, isControl: false },
-      ({ verdict, seconds, runs }) => ['valid', 'unknown'].includes(verdict) && seconds + seconds / runs <= secondsMax,
+      (last) =>
+        !isDetection(last) && last.verdict !== 'failed' && last.seconds + last.seconds / last.runs <= secondsMax,
     );
     shown.push(tried);
     if (signal.aborted) break;
@@ -51,6 +54,11 @@ export async function reproduceFinding(name: string, reproduction: Reproduction)
     controls.push(control);
   }
   return { version: 1, name, shown, controls };
+}
+
+/** Whether a try has shown the problem of its finding. */
+export function isDetection({ verdict, isOtherFailure = false }: Try): boolean {
+  return verdict === 'invalid' && !isOtherFailure;
 }
 
 type Series = Reproduction & Readonly<{ title: string; isControl: boolean }>;

@@ -2,10 +2,12 @@ import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionU
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
 import type { ImageSource } from '#interfaces';
+import { outcomeText } from './finding-report.ts';
 import { findingArguments, findingOptions } from './findings.ts';
 import { loadSystem } from './load-system.ts';
 import type { PublishedBug } from './published-bug.ts';
 import { type FindingReport, type Reproduction, reproduceFinding, type Try } from './reproduce-finding.ts';
+import { symptomSentence } from './symptom-sentence.ts';
 
 /** A finding that cannot be tried in the environment that was asked for. */
 export class FindingUnavailable extends UsageError {}
@@ -34,7 +36,7 @@ export async function tryFinding(
     say: (attempt, isControl) => runner.say(`${finding.name}, ${attempt}: ${commandText(finding, isControl)}`),
     tryOnce: async (isControl) => {
       const tried = await tryOnce(finding, isControl, runner);
-      runner.say(`${tried.verdict}: ${tried.sentence}`);
+      runner.say(outcomeText(finding, tried));
       return tried;
     },
   });
@@ -72,9 +74,12 @@ async function tryOnce(finding: PublishedBug, isControl: boolean, runner: TestRu
   try {
     const test = await testOf(finding, isControl);
     const { judgement, files, results } = await runner.run(test);
+    const isSuspect = !isControl && judgement.verdict === 'invalid';
+    const symptom = isSuspect ? symptomSentence(finding, results) : null;
     return {
       verdict: judgement.verdict,
-      sentence: results.sentence,
+      sentence: symptom ?? results.sentence,
+      ...(isSuspect && symptom === null && { isOtherFailure: true }),
       seconds: sinceStart(),
       directory: files.directory,
       ...(traitsOf(test.plan.environment).isVirtual && { reproduce: results.reproduce }),

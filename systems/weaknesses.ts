@@ -8,6 +8,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('etcd 3.4.3', 'etcd-3.4.3'),
     kind: 'documented',
     version: 'etcd 3.4.23',
+    symptoms: ['Stale read'],
     workload: 'register',
     options: { system: 'etcd', set: ['reads=serializable'], nemesis: 'partition:isolate@leader', 'time-limit': '12' },
     control: { set: ['reads=linearizable'] },
@@ -20,6 +21,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('etcd 3.4.3', 'etcd-3.4.3'),
     kind: 'same version',
     version: 'etcd 3.4.23',
+    symptoms: ['Two lock holders'],
     workload: 'lock',
     options: { system: 'etcd', set: ['renewal=no'], nemesis: 'none', concurrency: '3', 'time-limit': '20' },
     control: { set: ['renewal=yes'] },
@@ -32,6 +34,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('MySQL 8.0.34', 'mysql-8.0.34'),
     kind: 'same mechanism',
     version: 'MariaDB 10.11',
+    symptoms: ['Lost update'],
     workload: 'append',
     options: { system: 'mariadb', nemesis: 'none', 'time-limit': '5' },
     control: { set: ['isolation=serializable'] },
@@ -43,6 +46,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: { title: 'Jepsen: Redis', url: 'https://aphyr.com/posts/283-jepsen-redis' },
     kind: 'same mechanism',
     version: 'Redis 7.0',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: { system: 'redis', nemesis: 'partition:isolate@leader', 'nemesis-interval': '14', 'time-limit': '15' },
     control: { nemesis: 'none' },
@@ -55,6 +59,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: { title: 'Jepsen: Redis', url: 'https://aphyr.com/posts/283-jepsen-redis' },
     kind: 'same mechanism',
     version: 'Redis 7.0',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: {
       system: 'redis',
@@ -74,6 +79,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: { title: 'Jepsen: Redis', url: 'https://aphyr.com/posts/283-jepsen-redis' },
     kind: 'documented',
     version: 'Redis 7.0',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: {
       system: 'redis',
@@ -94,6 +100,7 @@ export const weaknesses: readonly PublishedBug[] = [
     },
     kind: 'documented',
     version: 'ZooKeeper 3.8',
+    symptoms: ['Stale read'],
     workload: 'register',
     options: {
       system: 'zookeeper',
@@ -115,6 +122,7 @@ export const weaknesses: readonly PublishedBug[] = [
     kind: 'same mechanism',
     // 3.8.0 has the same bug, but can also corrupt the log of a server that is only killed.
     version: 'ZooKeeper 3.9.3',
+    symptoms: ['No snapshot found'],
     workload: 'register',
     // The kernel writes the snapshot by itself after about 30 seconds, so the fault comes early. n1 does not win the first election.
     options: {
@@ -133,6 +141,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('PostgreSQL 12.3', 'postgresql-12.3'),
     kind: 'documented',
     version: 'PostgreSQL 15',
+    symptoms: ['Write skew'],
     workload: 'append',
     options: {
       system: 'postgres',
@@ -151,6 +160,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('Amazon RDS for PostgreSQL 17.4', 'amazon-rds-for-postgresql-17.4'),
     kind: 'same mechanism',
     version: 'PostgreSQL 15',
+    symptoms: ['Long fork', 'G-nonadjacent-item'],
     workload: 'append',
     options: { system: 'postgres-replicated', nemesis: 'none', 'time-limit': '40' },
     control: { set: ['reads=primary'] },
@@ -162,6 +172,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('MariaDB Galera Cluster 12.1.2', 'mariadb-galera-cluster-12.1.2'),
     kind: 'same mechanism',
     version: 'MariaDB 10.11 with Galera 26.4',
+    symptoms: ['Lost update', 'Stale read'],
     workload: 'append',
     options: { system: 'galera', nemesis: 'none', 'time-limit': '10' },
     control: { set: ['snapshot=on', 'sync-wait=7'] },
@@ -173,6 +184,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('MariaDB Galera Cluster 12.1.2', 'mariadb-galera-cluster-12.1.2'),
     kind: 'same mechanism',
     version: 'MariaDB 10.11 with Galera 26.4',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: {
       system: 'galera',
@@ -190,6 +202,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('MongoDB 4.2.6', 'mongodb-4.2.6'),
     kind: 'documented',
     version: 'MongoDB 4.2.6',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: {
       system: 'mongodb',
@@ -207,6 +220,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: jepsen('NATS 2.12.1', 'nats-2.12.1'),
     kind: 'same mechanism',
     version: 'NATS 2.9',
+    symptoms: ['Lost write'],
     workload: 'set',
     options: { system: 'nats', nemesis: 'power@all', 'nemesis-interval': '8', 'time-limit': '8' },
     control: { nemesis: 'kill@all' },
@@ -219,6 +233,7 @@ export const weaknesses: readonly PublishedBug[] = [
     published: { title: 'Jepsen: RabbitMQ', url: 'https://aphyr.com/posts/315-jepsen-rabbitmq' },
     kind: 'same mechanism',
     version: 'RabbitMQ 3.10',
+    symptoms: ['Lost write'],
     workload: 'queue',
     options: {
       system: 'rabbitmq',
