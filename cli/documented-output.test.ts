@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { missingLine } from './testing/documented-output.ts';
+import { renewedPage } from './testing/documented-renewal.ts';
 import { pagesOf, stepsToRun } from './testing/documented-shares.ts';
 import { documentedSteps } from './testing/documented-steps.ts';
 
@@ -14,7 +15,7 @@ describe('sample output', () => {
 
   test.each([
     ['the same text', printed],
-    ['other numbers', 'seed 12: 3.5 operations\nINVALID: Stale read on n1 (r19), 7 ms after the write.'],
+    ['other numbers', 'seed 12: 3.5 operations\nINVALID: Stale read on n2 (r19), 7 ms after the write.'],
     ['another unit of time', 'INVALID: Stale read on n2 (r1), 1.2 s after the write.'],
     ['a plural', 'Trigger: 2 kills of n3'],
     ['a singular', 'seed 7: 1 operation'],
@@ -23,6 +24,7 @@ describe('sample output', () => {
   ])('matches with %s', (_name, sample) => expect(missingLine(sample, printed)).toBeNull());
 
   test.each([
+    ['another node', 'Trigger: 1 kill of n1'],
     ['another word', 'INVALID: Lost read on n2 …'],
     ['another word after a number', 'seed 7: 1,200 faults'],
     ['another word after a gap', 'INVALID: … before the write.'],
@@ -39,6 +41,22 @@ describe('sample output', () => {
     expect(missingLine('Page: …\nPage: …', printed)).toBe('Page: …');
   });
 
+  test('tells none, some and all apart', () => {
+    const sorts = [
+      ['0 of 5', '0 of 0'],
+      ['1 of 10', '10 of 15', '5 of 5,000', '1,200 of 1,201'],
+      ['5 of 5', '10 of 10', '1,200 of 1,200'],
+    ];
+    for (const sort of sorts) {
+      for (const shown of sort) {
+        const matching = sorts.flat().filter((share) => missingLine(`… ${shown} …`, `fails ${share} runs`) === null);
+        expect(matching, shown).toEqual(sort);
+      }
+    }
+  });
+
+  test('hides no digit of a node in a gap', () => expect(missingLine('on n1 …', 'on n12 too')).not.toBeNull());
+
   test('can ask for exact numbers', () => {
     expect(missingLine('seed 7: 1,200 …', printed, 'exact')).toBeNull();
     expect(missingLine('seed 8: 1,200 …', printed, 'exact')).toBe('seed 8: 1,200 …');
@@ -46,6 +64,51 @@ describe('sample output', () => {
 });
 
 const block = (language: string, ...lines: readonly string[]): string => ['```' + language, ...lines, '```'].join('\n');
+
+describe('a renewed sample', () => {
+  const pageWith = (sample: string): string => `Text.\n\n${block('', 'npx a')}\n\n${block('text', sample)}\n\nMore.`;
+  const renewed = (page: string, printed: string, now = page): string =>
+    renewedPage(
+      now,
+      documentedSteps('a.md', page).flatMap((script) => (script.kind === 'script' ? { script, printed } : [])),
+    );
+
+  test.each([
+    [
+      'takes the nodes and numbers',
+      'n1 fails 5 of 5 runs in 1 s',
+      'wait\nn3 fails 0 of 1 run in 20 ms',
+      'n3 fails 0 of 1 run in 20 ms',
+    ],
+    [
+      'keeps its gaps',
+      'n1 … at 1 s\n…\n\nPage: a/…/b',
+      'n2 died at 12.5 s\nx\nPage: a/7/b',
+      'n2 … at 12.5 s\n…\n\nPage: a/…/b',
+    ],
+    ['keeps a line that is still printed', 'row 2', 'row 1\nrow 2\nrow 3', 'row 2'],
+    ['keeps neighbours together', 'sync 1\nkill 2', 'sync 1\nread\n sync  7\nkill 8', ' sync  7\nkill 8'],
+    [
+      'takes new words',
+      'The run has passed.',
+      'The end.\nThe whole run passed for $1.',
+      'The whole run passed for $1.',
+    ],
+  ])('%s', (_name, sample, printed, expected) => {
+    expect(renewed(pageWith(sample), printed)).toBe(pageWith(expected));
+    expect(missingLine(expected, printed, 'exact')).toBeNull();
+  });
+
+  test('stays inside its list item', () => {
+    const indented = (sample: string): string => pageWith(sample).replaceAll(/^(?=.)/gm, '   ');
+    expect(renewed(indented('seed 1'), 'seed 2')).toBe(indented('seed 2'));
+  });
+
+  test('is refused if a line was not printed, or the page has changed', () => {
+    expect(() => renewed(pageWith('seed 1\nTrigger: …'), 'seed 2')).toThrow('a.md:3: no line like "Trigger: …"');
+    expect(() => renewed(pageWith('seed 1'), 'seed 2', pageWith('other'))).toThrow('has changed');
+  });
+});
 
 test('a page is read as files and commands, with their exit status and output', () => {
   const page = [
@@ -72,7 +135,7 @@ test('a page is read as files and commands, with their exit status and output', 
     {
       commands: [{ command: "cat > a <<'END'\nb # c\nEND", status: 0 }, { command: 'npx f' }],
       output: null,
-      numbers: 'any',
+      numbers: 'alike',
       isNotRun: true,
     },
   ]);

@@ -7,8 +7,9 @@ import { findCompose } from '../../harness/environments/compose/index.ts';
 import { imageId } from '../../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImages } from '../../harness/environments/docker/node-image.ts';
-import { makeExampleProject } from './documented-definitions.ts';
-import { missingLine } from './documented-output.ts';
+import { makeExampleProject, manual } from './documented-definitions.ts';
+import type { Printout } from './documented-renewal.ts';
+import { expectSample, renewal, renewSamples } from './documented-samples.ts';
 import { needsDocker, stepsToRun } from './documented-shares.ts';
 import type { Script, ShownCommand, Step } from './documented-steps.ts';
 import { lacks } from './lacks.ts';
@@ -16,7 +17,8 @@ import { lacks } from './lacks.ts';
 const root = join(import.meta.dirname, '../..');
 const shorter = '--time-limit 9 --nemesis-interval 3 --rate 100 --seed 1';
 const verdicts = ['VALID', 'INVALID', 'UNKNOWN'];
-const commandMs = 540_000;
+const commandMs = renewal === null ? 540_000 : 3_600_000;
+const projectSuffix = `-test-${process.pid}`;
 
 /** They run before and around this test, and would replace its packages. The acceptance case `fresh-machine` runs both in a clone. */
 const runByCi = ['npm ci', 'npm test'];
@@ -36,9 +38,14 @@ export function documentedRuns(
   vi.setConfig({ maxConcurrency: atOnce });
 
   test.concurrent.for(pages)('the commands of %s work as shown', async (page, context) => {
-    const steps = stepsToRun(page);
+    const content = manual.get(page) ?? '';
+    const steps = stepsToRun(page, renewal === 'all' ? content.replaceAll('<!-- not run:', '<!--') : content);
     context.expect(steps, 'the page has commands to run').not.toEqual([]);
-    await expectSteps(steps, context, { isRepeated: repeatedPages.includes(page) });
+    const { printouts } = await expectSteps(steps, context, { isRepeated: repeatedPages.includes(page) });
+    renewSamples(
+      page,
+      printouts.filter(({ script }) => !script.isNotRun),
+    );
   });
 
   test.concurrent.for(environments)('the built-in node repeats a run on %s', async (environment, context) => {
@@ -60,9 +67,9 @@ export async function expectSteps(
   steps: readonly Step[],
   context: TestContext,
   { isRepeated = false }: Readonly<{ isRepeated?: boolean }> = {},
-): Promise<Readonly<{ cwd: string; printed: string }>> {
+): Promise<Readonly<{ cwd: string; printed: string; printouts: readonly Printout[] }>> {
   const terminal = newTerminal(context);
-  let printed = '';
+  const printouts: Printout[] = [];
   let skipped: string | null = null;
   let missing: string | null = null;
   for (const step of steps) {
@@ -74,11 +81,12 @@ export async function expectSteps(
     }
     const readsLastRun = step.commands.some(({ command }) => command.includes(' store/'));
     missing = missingFor(step) ?? (readsLastRun ? missing : null);
+    if (renewal !== null && missing !== null) throw new Error(`${step.place} cannot be renewed without ${missing}.`);
     skipped ??= missing;
-    if (missing === null) printed += await expectScript(step, terminal, isRepeated);
+    if (missing === null) printouts.push(await expectScript(step, terminal, isRepeated));
   }
   context.skip(skipped !== null && (context.task.result?.errors ?? []).length === 0, skipped ?? '');
-  return { cwd: terminal.cwd, printed };
+  return { cwd: terminal.cwd, printed: printouts.map(({ printed }) => printed).join(''), printouts };
 }
 
 function newTerminal(context: TestContext): Terminal {
@@ -104,13 +112,13 @@ function missingFor(script: Script): string | null {
   return needs.find(lacks) ?? null;
 }
 
-async function expectScript(script: Script, terminal: Terminal, isRepeated: boolean): Promise<string> {
+async function expectScript(script: Script, terminal: Terminal, isRepeated: boolean): Promise<Printout> {
   let printed = '';
   for (const { command: shown, status } of script.commands) {
     const command = withOwnProjectName(shown).replaceAll(' ~', ` ${terminal.home}`);
     if (script.definition !== null && command.startsWith('npx ballotproof run ')) {
       const repeatsExactly = command.includes('--environment sim') && command.includes('--seed ');
-      const run = repeatsExactly ? command : `${command} ${shorter}`;
+      const run = repeatsExactly || renewal !== null ? command : `${command} ${shorter}`;
       printed += await expectRun({ command: run, status }, terminal, isRepeated);
     } else if (command.startsWith('cd ')) changeDirectory(command.slice('cd '.length), terminal);
     else if (command.startsWith('export ')) terminal.exports += `${command}\n`;
@@ -118,11 +126,10 @@ async function expectScript(script: Script, terminal: Terminal, isRepeated: bool
       printed += await expectStatus({ command: await adapted(command, terminal), status }, terminal);
     }
   }
-  if (script.output !== null && !script.isNotRun && !script.isVarying) {
-    const line = missingLine(withOwnProjectName(script.output), printed, script.numbers);
-    terminal.context.expect.soft(line, `${script.place} shows a line that is not in:\n${printed}\n`).toBeNull();
-  }
-  return printed;
+  // The names that only this test uses belong in no sample.
+  const printout = { script, printed: printed.replaceAll(projectSuffix, '').replaceAll(terminal.home, '…') };
+  if (!script.isNotRun && !script.isVarying) expectSample(printout, terminal.context.expect);
+  return printout;
 }
 
 /** The project stands for `examples/systems` already, and no test may write into the checkout. */
@@ -133,7 +140,7 @@ function changeDirectory(path: string, terminal: Terminal): void {
 
 /** Somebody who has followed the manual on this machine keeps their containers. */
 function withOwnProjectName(text: string): string {
-  return text.replaceAll(/(--project-name |compose -p |compose\.project=)([\w-]+)/g, `$1$2-test-${process.pid}`);
+  return text.replaceAll(/(--project-name |compose -p |compose\.project=)([\w-]+)/g, `$1$2${projectSuffix}`);
 }
 
 /**

@@ -18,7 +18,7 @@ export type Script = Readonly<{
   /** Whether `<!-- output varies: REASON -->` stands before it. */
   isVarying: boolean;
   /** `exact` if `<!-- exact numbers -->` stands before it. */
-  numbers: 'any' | 'exact';
+  numbers: 'alike' | 'exact';
   /** The complete definition that these commands start; null: none. */
   definition: DocumentedDefinition | null;
 }>;
@@ -50,7 +50,7 @@ export function documentedSteps(page: string, content: string): readonly Step[] 
         output: next?.language === 'text' && next.before.trim() === '' ? next.code : null,
         isNotRun: /<!-- not run: \S/.test(comments),
         isVarying: /<!-- output varies: \S/.test(comments),
-        numbers: comments.includes('<!-- exact numbers -->') ? 'exact' : 'any',
+        numbers: comments.includes('<!-- exact numbers -->') ? 'exact' : 'alike',
         definition: definitionAt(blocks[at - 1]),
       },
     ];

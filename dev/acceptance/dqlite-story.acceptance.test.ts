@@ -1,7 +1,8 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { missingLine } from '../../cli/testing/documented-output.ts';
+import type { Printout } from '../../cli/testing/documented-renewal.ts';
+import { expectSample, renewSamples } from '../../cli/testing/documented-samples.ts';
 import { documentedSteps } from '../../cli/testing/documented-steps.ts';
 import { observe, longTest as test } from './testing/acceptance-test.ts';
 import { projectDirectory } from './testing/shell.ts';
@@ -20,19 +21,22 @@ test('the commands of the story find the bug of dqlite, explain it, and confirm 
 
   // Each command gets a new shell, which first repeats these.
   const settings: string[] = [];
-  for (const { place, commands, output } of scripts) {
+  const printouts: Printout[] = [];
+  for (const script of scripts) {
     let printed = '';
-    for (const { command, status } of commands) {
+    for (const { command, status } of script.commands) {
       if (/^(?:cd|export) /.test(command)) {
         settings.push(command);
         continue;
       }
-      const script = [...settings, command.replace(/^npx ballotproof/, ballotproof)].join('\n');
-      const ended = await shell.run(['sh', '-ec', `exec 2>&1\n${script}`], { cwd: shell.directory });
+      const lines = [...settings, command.replace(/^npx ballotproof/, ballotproof)].join('\n');
+      const ended = await shell.run(['sh', '-ec', `exec 2>&1\n${lines}`], { cwd: shell.directory });
       observe(ended.stdout);
       expect(ended.status, command).toBe(status);
       printed += `${ended.stdout}\n`;
     }
-    expect.soft(missingLine(output ?? '', printed), `${place} shows a line that was not printed`).toBeNull();
+    expectSample({ script, printed }, expect);
+    printouts.push({ script, printed });
   }
+  renewSamples(page, printouts);
 });
