@@ -222,7 +222,7 @@ const pairs: readonly RealBug[] = [
     program: 'ZooKeeper',
     broken: '3.8.0',
     fixed: '3.9.3',
-    symptoms: ['SyncThread'],
+    symptoms: ['NullPointerException'],
     workload: 'register',
     options: {
       system: 'zookeeper',
