@@ -67,8 +67,8 @@ function candidates(shown: string, printed: string): readonly Candidate[] {
   const lines = printed.split('\n');
   const patterns = (['exact', 'alike', 'any'] as const).map((numbers) => linePattern(shown, numbers));
   const matching = lines.flatMap((line, at) => {
-    const matches = patterns.flatMap((pattern) => pattern.exec(line)?.groups ?? []);
-    const [parts] = matches;
+    const matches = patterns.map((pattern) => pattern.exec(line)).filter((match) => match !== null);
+    const parts = matches[0]?.groups;
     if (parts === undefined) return [];
     const text = [...(shown.trim().match(gaps) ?? []), ''].map((gap, index) => `${parts[`part${index}`]}${gap}`);
     return { at, score: matches.length, text: indentOf(parts['part0'] === '' ? shown : line) + text.join('') };
