@@ -21,11 +21,23 @@ outputs:
 runs:
   using: composite
   steps:
+    # The cache refuses a path with ".." or an inner ".". Other paths stay as they are, because a cache is found only under the same path.
+    - name: Find the working directory
+      id: folder
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        FOLDER: ${{ inputs.working-directory }}
+      run: |
+        case "$FOLDER/" in ../* | */../* | */./*) FOLDER=$(pwd -P) ;; esac
+        case "$FOLDER" in *[[:cntrl:]]*) echo 'The input "working-directory" must be one line.'; exit 254 ;; esac
+        echo "path=${FOLDER:-.}" >> "$GITHUB_OUTPUT"
+
     # A job without a memory of its own, as in a new pull request, begins with that of another job. Each system has its own file there.
     - name: Restore the memory of hunts
       uses: actions/cache/restore@v5
       with:
-        path: ${{ inputs.working-directory }}/store/memory
+        path: ${{ steps.folder.outputs.path }}/store/memory
         key: ballotproof-memory:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: |
           ballotproof-memory:${{ inputs.name }}:
@@ -35,7 +47,7 @@ runs:
     - name: Restore earlier nights
       uses: actions/cache/restore@v5
       with:
-        path: ${{ inputs.working-directory }}/store/nights/*/summary.json
+        path: ${{ steps.folder.outputs.path }}/store/nights/*/summary.json
         key: ballotproof-nights:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: |
           ballotproof-nights:${{ inputs.name }}:
@@ -54,14 +66,14 @@ runs:
       if: always() && steps.job.outputs.has-memory == 'true'
       uses: actions/cache/save@v5
       with:
-        path: ${{ inputs.working-directory }}/store/memory
+        path: ${{ steps.folder.outputs.path }}/store/memory
         key: ballotproof-memory:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
 
     - name: Save the nights
       if: always() && steps.job.outputs.has-nights == 'true'
       uses: actions/cache/save@v5
       with:
-        path: ${{ inputs.working-directory }}/store/nights/*/summary.json
+        path: ${{ steps.folder.outputs.path }}/store/nights/*/summary.json
         key: ballotproof-nights:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
 
     - name: Upload the pages and the runs

@@ -1,8 +1,10 @@
 #!/usr/bin/env node
 import { spawn, spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
 // One job of a user's CI: installs this checkout, prepares the runner, runs BALLOTPROOF_COMMAND in the working directory, writes the job
@@ -23,13 +25,27 @@ const summaryFile = 'store/job-summary.md';
 /** GitHub drops a summary of more than 1 MiB, and a character takes up to three bytes. */
 const charactersMax = 300_000;
 const errorLinesMax = 20;
+const isGitHub = Boolean(env.GITHUB_OUTPUT || env.GITHUB_ACTIONS);
+/** GitHub reads the two streams in any order, so only standard output is sure to come while its commands are stopped. */
+const errorStream = isGitHub ? process.stdout : process.stderr;
+/** The first word of the lines that are the reason for a status. A command with several results prints a line for each. */
+const reasonWords = new Map([
+  [1, 'INVALID'],
+  [2, 'UNKNOWN'],
+  [wrongUsage, 'REFUSED'],
+  [harnessFailed, 'FAILED'],
+]);
 
-try {
-  process.exitCode = await runJob();
-} catch (error) {
-  console.error(error);
-  process.exitCode = harnessFailed; // Node's own 1 would mean a violation
-}
+// GitHub takes a line that begins with "::", or contains "##[", for a command. The output has values of the system under test.
+const resumeToken = randomUUID();
+if (isGitHub) console.log(`::stop-commands::${resumeToken}`);
+const job = await runJob().catch((error) => {
+  errorStream.write(`${error.stack}\n`);
+  return { status: harnessFailed, stdout: '', stderr: error.message }; // Node's own 1 would mean a violation
+});
+if (isGitHub) console.log(`\n::${resumeToken}::`);
+if (isGitHub && job.status !== 0) console.log(annotation(job));
+process.exitCode = job.status;
 
 async function runJob() {
   const words = commandWords(env.BALLOTPROOF_COMMAND ?? '');
@@ -49,8 +65,8 @@ async function runJob() {
     mkdirSync('store', { recursive: true });
     writeFileSync(summaryFile, text);
   }
-  if (env.GITHUB_OUTPUT) tellGitHub(ended, archive);
-  return ended.status;
+  if (env.GITHUB_OUTPUT) setOutputs(ended, archive);
+  return ended;
 }
 
 /** Splits a command as a suite does: quotes group words, and nothing is expanded. Null: a quote is not closed. */
@@ -98,13 +114,18 @@ function permitUserNamespaces() {
 function run(file, args) {
   // In a session of its own, the program gets a signal once, also if the runner sends it to the whole process group.
   const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
-  const output = { stdout: '', stderr: '' };
+  const output = { stdout: '', stderr: '', firstLines: new Map() };
   child.stdout.setEncoding('utf8').on('data', (text) => {
     process.stdout.write(text);
     if (output.stdout.length <= charactersMax) output.stdout += text;
   });
+  // The reason may come after the part of the output that is kept.
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    for (const [status, word] of reasonWords)
+      if (line.startsWith(word) && !output.firstLines.has(status)) output.firstLines.set(status, line);
+  });
   child.stderr.setEncoding('utf8').on('data', (text) => {
-    process.stderr.write(text);
+    errorStream.write(text);
     output.stderr = (output.stderr + text).slice(-charactersMax);
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
@@ -155,7 +176,10 @@ function lastLines(text, count) {
 function packStore(name) {
   if (!env.RUNNER_TEMP || !existsSync('store')) return null;
   const archive = join(env.RUNNER_TEMP, `ballotproof-${name}.tar.gz`);
-  const { status } = spawnSync('tar', ['--ignore-failed-read', '-czf', archive, 'store'], { stdio: 'inherit' });
+  const { status, stderr } = spawnSync('tar', ['--ignore-failed-read', '-czf', archive, 'store'], {
+    maxBuffer: Infinity,
+  });
+  errorStream.write(stderr ?? '');
   if (status === 0 || status === 1) return archive; // 1: a file changed while it was read
   console.error('Could not pack the folder "store", so the job has no archive.');
   return null;
@@ -169,8 +193,8 @@ function archiveAdvice(archive) {
   ];
 }
 
-/** Sets the outputs that action.yml reads. A failure also gets an annotation, which the checks of a pull request show. */
-function tellGitHub({ status, stdout, stderr }, archive) {
+/** Sets the outputs that action.yml reads. */
+function setOutputs({ status }, archive) {
   const outputs = {
     status,
     archive: archive ?? '',
@@ -178,7 +202,20 @@ function tellGitHub({ status, stdout, stderr }, archive) {
     'has-nights': nightFiles('summary.json').length > 0,
   };
   for (const [key, value] of Object.entries(outputs)) appendFileSync(env.GITHUB_OUTPUT, `${key}=${value}\n`);
-  if (status === 0) return;
-  const reason = (status <= 2 && stdout.trim().split('\n')[0]) || lastLines(stderr, 1);
-  console.log(`::error title=${headline(status)}::${reason.replaceAll('%', '%25').replaceAll('\r', '%0D')}`);
+}
+
+/** The command that makes the checks of a pull request show why the job failed. */
+function annotation(ended) {
+  const reason = reasonOf(ended)
+    .replaceAll(/[%\r\n]/g, encodeURIComponent)
+    .replaceAll('##[', '## [');
+  return `::error title=${headline(ended.status)}::${reason}`;
+}
+
+function reasonOf({ status, stdout, stderr, firstLines }) {
+  const [first = '', second = ''] = stdout.trim().split('\n');
+  if (first.startsWith('RED:')) return first; // a night, whatever its status
+  if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
+    return `${first}: ${second.replace(/^[\s-]+/, '')}`;
+  return firstLines?.get(status) ?? ((status <= 2 && first) || lastLines(stderr, 1));
 }

@@ -84,7 +84,9 @@ test('a cancelled job lets its command write a report', async () => {
     const timer = setInterval(() => {}, 1000);
     process.on('SIGINT', () => { console.log('the runs so far'); clearInterval(timer); process.exitCode = 2; });
     console.error('ready');`);
-  const ended = await job('hunt', {}, (child) => child.stderr?.once('data', () => child.kill('SIGINT')));
+  const ended = await job('hunt', {}, (child) =>
+    child.stdout?.on('data', (text) => String(text).includes('ready') && child.kill('SIGINT')),
+  );
   expect(ended).toMatchObject({ status: 2, summary: expect.stringContaining('the runs so far') });
 });
 
@@ -95,4 +97,27 @@ test('outside of GitHub, the summary goes into the store, and the machine stays 
   expect(ended).toEqual({ status: 1, log: 'the report', summary: '', outputs: {} });
   expect(readFileSync(join(project, 'store/job-summary.md'), 'utf8')).toContain('the report');
   expect([sudoCalls(), existsSync(join(folder, 'ballotproof-job.tar.gz'))]).toEqual(['', false]);
+});
+
+test.each([
+  [1, 'VALID   a\nUNKNOWN b\nINVALID c\nINVALID d', 'INVALID c'],
+  [2, 'VALID   a\nUNKNOWN b', 'UNKNOWN b'],
+  [254, 'VALID   a\nREFUSED b: 5%', 'REFUSED b: 5%25'],
+  [1, 'INVALID as register\n  Stale read', 'INVALID as register: Stale read'],
+])('the annotation quotes the line that caused the status %i', async (status, report, line) => {
+  const { log } = await runnerWith(`console.log(${JSON.stringify(report)}); process.exitCode = ${status};`).job(
+    'check',
+  );
+  expect(/^::error .*::(.*)/m.exec(log)?.[1]).toBe(line);
+});
+
+test('the runner takes no output for a command', async () => {
+  const { job } = runnerWith(
+    `console.error('::notice::a'); process.stdout.write('INVALID: ##[notice]b'); process.exitCode = 1;`,
+  );
+  const { log } = await job('hunt');
+  expect(log).toContain('::notice::a');
+  expect(log.replace(/^::stop-commands::(\S+)\n[^]*\n::\1::\n/, '')).toBe(
+    '::error title=Ballotproof found a problem (exit status 1)::INVALID: ## [notice]b',
+  );
 });

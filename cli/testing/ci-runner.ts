@@ -29,7 +29,7 @@ export type CiRunner = Readonly<{
 const { runs } = parse(readFileSync(join(import.meta.dirname, '../../action.yml'), 'utf8')) as Readonly<{
   runs: Readonly<{ steps: readonly Readonly<{ run?: string }>[] }>;
 }>;
-const script = runs.steps.find(({ run }) => run !== undefined)?.run ?? '';
+const script = runs.steps.find(({ run }) => run?.includes('ci-job.mjs'))?.run ?? '';
 
 /** Imitates a runner of GitHub with Ubuntu 24.04, until the test ends. Its `sudo` and `sysctl` are stubs, so this machine is never changed. */
 export function ciRunner(): CiRunner {
@@ -51,6 +51,7 @@ export function ciRunner(): CiRunner {
     const env = {
       PATH: [join(folder, 'stubs'), process.env['PATH']].join(delimiter),
       RUNNER_ENVIRONMENT: 'github-hosted',
+      GITHUB_ACTIONS: undefined,
       RUNNER_TEMP: folder,
       GITHUB_ACTION_PATH: checkout,
       GITHUB_STEP_SUMMARY: join(folder, 'summary'),

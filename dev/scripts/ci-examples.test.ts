@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -77,6 +77,18 @@ test('the action saves what it restores, and uploads the pages, also after a fai
   expect(caches('save')).toEqual(caches('restore'));
   const later = steps.slice(steps.findIndex(({ id }) => id === 'job') + 1);
   expect(later.map((step) => step.if?.startsWith('always() && '))).toEqual([true, true, true]);
+});
+
+test.each([
+  ['.', '.'],
+  ['./a..b', './a..b'],
+  ['../repository', null],
+  ['a/..', null],
+  ['a/./b', null],
+])('the cache gets a path that it accepts for the working directory %s', async (given, path) => {
+  const env = { FOLDER: given, GITHUB_OUTPUT: join(directory, 'outputs') };
+  await execa('bash', ['-e', '-c', action.runs.steps[0]?.run ?? ''], { cwd: repository, env });
+  expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toBe(`path=${path ?? realpathSync(repository)}\n`);
 });
 
 test('GitLab caches the same files, and calls the same script', () => {
