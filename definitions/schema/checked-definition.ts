@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { isObject, suggestion, UsageError } from '#foundation';
-import { checked, type Problem } from '#harness/yaml';
+import { checked, type Problem, warnOnce } from '#harness/yaml';
 import type { Proposers, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
 import { customWorkloadsOf } from '../workload-definition.ts';
@@ -8,7 +8,6 @@ import { dataKeys } from './data-keys.ts';
 import { moduleSchema } from './definition-schema.ts';
 import { type BrokenRule, brokenRules, isExternal } from './key-rules.ts';
 import { resolvedData } from './resolved-data.ts';
-import { warnOnce } from './warn-once.ts';
 import { workloadNames } from './yaml-keys.ts';
 
 type Given = Readonly<Record<string, unknown>>;

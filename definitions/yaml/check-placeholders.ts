@@ -1,6 +1,6 @@
 import type { YamlValue } from '#harness/yaml';
+import { warnOnce } from '#harness/yaml';
 import { quorumPlaceholders } from '../quorums/declared-quorums.ts';
-import { warnOnce } from '../schema/warn-once.ts';
 import { malformedIn, placeholderObjection, placeholdersIn } from './template.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { YamlValue } from '#harness/yaml';
-import { warnOnce } from '../schema/warn-once.ts';
+import { warnOnce } from '#harness/yaml';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { fileText } from './file-text.ts';
 import type { YamlSource } from './node-fields.ts';

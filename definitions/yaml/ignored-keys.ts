@@ -1,7 +1,7 @@
+import { warnOnce } from '#harness/yaml';
 import { hasDefaultVersion } from '../nodes/versions.ts';
 import { isExternal } from '../schema/key-rules.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
-import { warnOnce } from '../schema/warn-once.ts';
 import type { FilesField } from './files-field.ts';
 import type { YamlSource } from './node-fields.ts';
 import { textsIn } from './template.ts';

@@ -1,11 +1,10 @@
 import { basename, dirname, resolve } from 'node:path';
-import { YamlValue } from '#harness/yaml';
+import { warnOnce, YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
 import { yamlSchema } from '../schema/definition-schema.ts';
 import { brokenRules, isExternal, origins } from '../schema/key-rules.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { resolvedData } from '../schema/resolved-data.ts';
-import { warnOnce } from '../schema/warn-once.ts';
 import { keysOfProgram, keysOfRegister } from '../schema/yaml-keys.ts';
 import { orAcceptorListens } from './acceptor-listens.ts';
 import { actionFields } from './action-fields.ts';

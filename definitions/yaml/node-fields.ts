@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import type { YamlValue } from '#harness/yaml';
+import { warnOnce } from '#harness/yaml';
 import type { ClusterNode, StartOccasion } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
 import { literalText, replacedInShell } from '../nodes/shell-words.ts';
 import { quorumPlaceholders } from '../quorums/declared-quorums.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
-import { warnOnce } from '../schema/warn-once.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { claimsField } from './claims-field.ts';
 import { filesField } from './files-field.ts';

@@ -1,9 +1,9 @@
 import type { YamlValue } from '#harness/yaml';
+import { warnOnce } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
 import type { Settings, StateHash, SystemDefinition } from '../definition.ts';
 import { secretsAmong } from '../nodes/secrets.ts';
 import type { YamlRequest } from '../schema/key-types.ts';
-import { warnOnce } from '../schema/warn-once.ts';
 import { literalIn, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { checkPlaceholders } from './check-placeholders.ts';

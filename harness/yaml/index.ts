@@ -8,4 +8,5 @@
 
 export { checked, keyName, type Problem } from './schema-problems.ts';
 export * as is from './schema-values.ts';
+export { warnOnce } from './warn-once.ts';
 export { YamlValue } from './yaml-value.ts';

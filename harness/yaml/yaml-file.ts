@@ -14,6 +14,8 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { UsageError } from '#foundation';
+import { type InvisibleCharacter, invisibleCharacters } from './invisible-characters.ts';
+import { warnOnce } from './warn-once.ts';
 
 /** Far more than any definition or suite needs. The parser needs seconds for a much deeper file, and then overflows the stack. */
 const depthMax = 100;
@@ -27,6 +29,7 @@ export class YamlFile {
   readonly #targets = new Map<unknown, unknown>();
   readonly #pairs = new Map<YAMLMap, ReadonlyMap<string, Pair>>();
   readonly #plain = new Map<unknown, object>();
+  readonly #invisible: readonly InvisibleCharacter[];
 
   /** @throws UsageError if the text is not YAML */
   constructor(path: string, text: string) {
@@ -36,6 +39,10 @@ export class YamlFile {
     const { errors } = this.#document;
     // A tab causes other errors too.
     const error = errors.find(({ code }) => code === 'TAB_AS_INDENT') ?? errors[0];
+    this.#invisible = invisibleCharacters(text, this.#document);
+    // In a key, such a character can change the nesting without any error.
+    const inKey = this.#invisible.find(({ within }) => within === 'key');
+    if (inKey !== undefined) throw new UsageError(`${this.placeOf(inKey.offset)}: ${this.#columnHas(inKey)}`);
     if (error !== undefined) throw this.error(error.pos[0], sentenceOf(error));
     this.#findTargets();
   }
@@ -49,8 +56,26 @@ export class YamlFile {
     return `${this.#path}:${this.#lines.linePos(offset).line}`;
   }
 
+  /** It also names an invisible character that may be the cause, because the user cannot see it. */
   error(offset: number, message: string): UsageError {
-    return new UsageError(`${this.placeOf(offset)}: ${message}`);
+    const place = this.placeOf(offset);
+    const suspect =
+      this.#invisible.find((each) => this.placeOf(each.offset) === place) ??
+      this.#invisible.find(({ within }) => within === 'bare');
+    const hint =
+      suspect === undefined ? '' : ` In line ${this.#lines.linePos(suspect.offset).line}, ${this.#columnHas(suspect)}`;
+    return new UsageError(`${place}: ${message}${hint}`);
+  }
+
+  /** A value with an invisible character may be meant, but a command with one fails in a way that is hard to understand. */
+  warnOfInvisible(): void {
+    const first = this.#invisible.find(({ within }) => within === 'bare');
+    if (first !== undefined)
+      warnOnce(this.placeOf(first.offset), `${this.#columnHas(first)} If it is meant, quote the value.`);
+  }
+
+  #columnHas({ offset, words }: InvisibleCharacter): string {
+    return `column ${this.#lines.linePos(offset).col} has ${words}`;
   }
 
   /** The node itself, or the node that it is an alias of. */

@@ -114,3 +114,17 @@ describe('the file of a definition', () => {
     await expect(loadDefinition(saved('kv.toml', ''))).rejects.toThrow('the extension .toml is unknown');
   });
 });
+
+test.each([
+  ['it:\u00a0 1\nb: 2', 'f.yaml:1: column 4 has a no-break space (U+00A0); replace it with a plain space.'],
+  ['it:\n\u2003\u2003a: b', 'f.yaml:2: column 1 has an unusual space (U+2003)'],
+  ['it: { a\u200b: b }', 'f.yaml:1: column 8 has a zero-width space (U+200B); remove it.'],
+  ['it:\n  a:\u00a0b', 'In line 2, column 5 has a no-break space'],
+  ['{"it": {}\u00a0}', 'column 10 has a no-break space'],
+])('an invisible character is named: %j', (text, words) => {
+  expect(() => valueIn(text, texts)).toThrow(words);
+});
+
+test('quotes and comments may have invisible characters', () => {
+  expect(valueIn('# a\u00a0b\nit: { "a\u00a0b": "c\u200bd" }', texts)).toEqual({ 'a\u00a0b': 'c\u200bd' });
+});

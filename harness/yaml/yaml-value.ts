@@ -57,7 +57,10 @@ export class YamlValue {
     const data = this.#file.plain(this.#node);
     if (!isObject(data)) throw this.error('the file has to be lines of the form "key: value".');
     const { value, problems } = checked(schema, data);
-    if (value !== undefined) return value;
+    if (value !== undefined) {
+      this.#file.warnOfInvisible();
+      return value;
+    }
     const unknownKeys = problems.filter(({ code }) => code === 'unrecognized_keys');
     for (const { path, message } of unknownKeys.length > 0 ? unknownKeys : problems) {
       const place = this.at(...path);
