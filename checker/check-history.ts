@@ -17,21 +17,26 @@ import type { Mapping } from './history/fields/mapping.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { type GivenHistory, tableOfRecords } from './history/table-of-records.ts';
 import { opsOfTable, tableOfOps } from './history/table-rows.ts';
-import { initialStateHint } from './initial-state-hint.ts';
+import { initialStateHint, initialValueHint } from './initial-state-hint.ts';
+import { initialState, registerGroups } from './initial-values.ts';
 import { knownModel } from './known-models.ts';
 import { type CheckOptions, checkLinearizability } from './linearizability/check-linearizability.ts';
+import { registerRules, startingAt } from './linearizability/register/register-rules.ts';
 import { checkLog, type Delivery } from './log/check-log.ts';
 import { mixedTypeHint } from './mixed-type-hint.ts';
 import { modelFor, modelOrNull } from './model-for.ts';
-import { checkedModel } from './models/checked-model.ts';
+import { guardedModel } from './models/guarded-model.ts';
 import { type AnyModel, ModelError } from './models/model.ts';
 import { type MultiRegisterState, multiRegisterModel } from './models/multi-register.ts';
+import { modelNamed } from './models/named-models.ts';
 import { tableAnomaly } from './naming/table-anomaly.ts';
 import { type NilReads, nilReadHint, withoutNilAnswers } from './nil-reads.ts';
 import { observation } from './observation.ts';
 import { plainCheckerNamed } from './plain/named-plain-checkers.ts';
 import type { PlainChecker } from './plain/plain-checker.ts';
 import { plainVerdict } from './plain/plain-verdict.ts';
+import { relevantDoubts } from './relevant-doubts.ts';
+import { refuseRivalModel } from './rival-model.ts';
 import { settleDoubts } from './settle-doubts.ts';
 import { assumptionNames, judgeTransactions, type KeyAssumptions } from './transactions/judge-transactions.ts';
 import type { UnwrittenReads } from './transactions/register-anomalies.ts';
@@ -51,10 +56,10 @@ export type HistoryQuestion = Readonly<{
   /** How to treat rw-register reads of values that were never written. Default: `initial-state`. */
   unwrittenReads?: UnwrittenReads | undefined;
   /**
-   * The initial values of the registers of `multi-register` (default: null), or the initial balances of a `bank` (default:
-   * those of its first read).
+   * The initial value of all registers, or a map with that of each key (default: null). For a `bank`, a map with the initial balances
+   * (default: those of its first read).
    */
-  initial?: MultiRegisterState | undefined;
+  initial?: unknown;
   /** The meaning of a null read, for all models except transactions. Default: `value` (the object was empty). */
   nilReads?: NilReads | undefined;
   /** Whether a history may be valid although the model does not check some results, such as those of writes. Default: false; it is refused. */
@@ -113,27 +118,43 @@ export function checkHistory(
   history: GivenHistory,
   { fields, outcomes, ignoreFields, order, ...options }: HistoryCheckOptions = {},
 ): HistoryVerdict {
+  const isOwn = typeof options.model === 'object';
   const {
     doubts = [],
     contradictions = [],
     unreadResult = null,
     ...table
-  } = tableOfRecords(history, { fields, outcomes, ignoreFields, order });
+  } = tableOfRecords(history, { fields, outcomes, ignoreFields, order }, isOwn);
+  const leftMs = countdown(options);
   const verdict = checkDespiteDoubts(table, doubts, options);
+  if (options.model === undefined)
+    refuseRivalModel(
+      table,
+      verdict,
+      (model) => checkTable(table, { ...options, model, explain: false, timeLimitMs: leftMs() }).kind,
+    );
   const { model } = verdict;
   if (verdict.kind === 'invalid') return verdict;
   if (contradictions.length > 0) return { kind: 'invalid', model, evidence: contradictions };
-  if (typeof options.model === 'object') return verdict;
-  const unchecked = unreadResult ?? uncheckedResult(withUsualFunctions(table), model);
+  const unchecked = unreadResult ?? (isOwn ? null : uncheckedResult(withUsualFunctions(table), model));
   if (unchecked === null) return verdict;
   const sentence = `${model} model does not check the result of ${unchecked}`;
   if (options.ignoreResults === true) {
     const said = `The ${sentence}, or others like it.`;
     return verdict.kind === 'unknown' ? verdict : { ...verdict, evidence: [...verdict.evidence, said] };
   }
+  const advice = isOwn
+    ? 'Pass it to the model (--fields output=NAME, or keepsResults of readTable)'
+    : 'Write a model that does (defineModel, --model ./my-model.mjs)';
   throw new ModelError(
-    `the ${sentence}, and the verdict could depend on it. Write a model that does (defineModel, --model ./my-model.mjs), or add --ignore-results (ignoreResults).`,
+    `the ${sentence}, and the verdict could depend on it. ${advice}, or add --ignore-results (ignoreResults).`,
   );
+}
+
+/** Starts a time limit that several checks share. The result gives the limit of the next one. */
+function countdown({ now = monotonicMs, timeLimitMs = 60_000 }: CheckOptions): () => number {
+  const deadlineMs = now() + timeLimitMs;
+  return () => Math.max(1, Math.ceil(deadlineMs - now()));
 }
 
 function checkDespiteDoubts(
@@ -142,22 +163,19 @@ function checkDespiteDoubts(
   options: HistoryCheckOptions,
 ): HistoryVerdict {
   if (doubts.length === 0) return checkReading(table, options);
-  const { now = monotonicMs, timeLimitMs = 60_000, explain } = options;
-  const model = modelOf(table, options.model);
-  const deadlineMs = now() + timeLimitMs;
-  const needsValues = typeof model === 'string' && model !== 'mutex';
-  const needsKeys = typeof model === 'string' || model.partition === undefined;
+  const model = modelOf(table, options);
+  const leftMs = countdown(options);
   const verdict = settleDoubts(
     table,
-    doubts.filter(({ about }) => (needsValues || about !== 'values') && (needsKeys || about !== 'keys')),
+    relevantDoubts(table, doubts, model),
     (reading, isFinal) =>
       checkReading(reading, {
         ...options,
         ...(!isFinal && { model }),
-        explain: isFinal && explain,
-        timeLimitMs: Math.max(1, Math.ceil(deadlineMs - now())),
+        explain: isFinal && options.explain,
+        timeLimitMs: leftMs(),
       }),
-    () => now() >= deadlineMs,
+    () => leftMs() === 1,
   );
   return { model: typeof model === 'string' ? model : model.name, ...verdict };
 }
@@ -171,9 +189,9 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
   }
   if (table.type.includes(endings.indexOf('ok'))) {
     const { model } = verdict;
-    if (verdict.kind === 'unknown' || typeof options.model === 'object' || model === 'log' || plainCheckerNamed(model))
-      return verdict;
-    const found = observation(withUsualFunctions(table), model);
+    const own = typeof options.model === 'object' ? guardedModel(options.model) : null;
+    if (verdict.kind === 'unknown' || (own === null && (model === 'log' || plainCheckerNamed(model)))) return verdict;
+    const found = observation(own === null ? withUsualFunctions(table) : table, own ?? model);
     if (found === 'answered') return verdict;
     const weak = 'and writes alone are legal in any order.';
     return found === 'none'
@@ -188,7 +206,15 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
 }
 
 function checkTable(given: OperationTable, options: HistoryCheckOptions): HistoryVerdict {
-  const { consistency, unwrittenReads, initial, hasRealTime = true, explain = false, model: asked, ...rest } = options;
+  const {
+    consistency,
+    unwrittenReads,
+    initial = null,
+    hasRealTime = true,
+    explain = false,
+    model: asked,
+    ...rest
+  } = options;
   const {
     nilReads = 'value',
     ignoreResults: _,
@@ -200,15 +226,18 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
   } = rest;
   const limits = { memoryLimitBytes: defaultMemoryBytes(), ...asLimits };
   const assumptions = { linearizableKeys, sequentialKeys, writesFollowReads };
-  const model = modelOf(given, asked);
+  const model = modelOf(given, options);
   const isNamed = typeof model === 'string';
   const usual = isNamed ? withUsualFunctions(given, model) : given;
   const table = nilReads === 'unknown' ? withoutNilAnswers(usual) : usual;
   const isNilKnown = options.nilReads !== undefined;
-  const check: Check = { table, explain, limits, isNilKnown, startMs: (limits.now ?? monotonicMs)() };
+  const isInitialKnown = options.initial !== undefined;
+  const check: Check = { table, explain, limits, isNilKnown, isInitialKnown, startMs: (limits.now ?? monotonicMs)() };
   const name = isNamed ? model : model.name;
-  if (initial !== undefined && model !== 'multi-register' && model !== 'bank')
-    throw new ModelError(`initial values can be set for multi-register and bank only, and the model is ${name}`);
+  if (initial !== null && !isNamed)
+    throw new ModelError(`the ${name} model has its own \`initial\` state; set the values there`);
+  const isRegister = model === 'register' || model === 'etcd-cas';
+  const state = initial === null || isRegister ? undefined : initialState(table, name, initial);
   if (delivery !== undefined && model !== 'log')
     throw new ModelError(`delivery applies to logs only, and the model is ${name}`);
   const isTransactional = model === 'list-append' || model === 'rw-register';
@@ -230,16 +259,17 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
   if (model === 'log') return checkLog(table, { delivery, explain });
   const plainChecker = isNamed ? plainCheckerNamed(model) : undefined;
   if (isNamed && plainChecker)
-    return named(check, checkPlainly(check, { model, plainChecker, initial, isAsked: asked !== undefined }));
-  const isAdapted = model === 'multi-register' && (initial !== undefined || nilReads === 'unknown');
-  const verdict = checkAsObject(check, isAdapted ? multiRegisterModel(initial, nilReads) : model);
+    return named(check, checkPlainly(check, { model, plainChecker, initial: state, isAsked: asked !== undefined }));
+  if (isRegister && initial !== null) return checkAsRegisters(check, model, initial);
+  const isAdapted = model === 'multi-register' && (state !== undefined || nilReads === 'unknown');
+  const verdict = checkAsObject(check, isAdapted ? multiRegisterModel(state, nilReads) : model);
   // A custom model may have the name of a bundled one, and another meaning.
   return isNamed ? named(check, verdict) : verdict;
 }
 
-function named({ table, explain, limits }: Check, verdict: HistoryVerdict): HistoryVerdict {
+function named({ table, explain, limits }: Check, verdict: HistoryVerdict, initial?: unknown): HistoryVerdict {
   if (!explain || verdict.kind !== 'invalid') return verdict;
-  const anomaly = tableAnomaly(table, verdict, limits.memoryLimitBytes ?? defaultMemoryBytes());
+  const anomaly = tableAnomaly(table, { ...verdict, initial }, limits.memoryLimitBytes ?? defaultMemoryBytes());
   return anomaly === null ? verdict : { ...verdict, anomaly };
 }
 
@@ -250,11 +280,12 @@ type Check = Readonly<{
   startMs: number;
   /** False if the caller did not specify the meaning of a null read. It is then assumed to mean an empty object. */
   isNilKnown: boolean;
+  isInitialKnown: boolean;
 }>;
 
-function modelOf(table: OperationTable, asked: AnyModel | string | undefined): AnyModel | string {
-  if (asked === undefined) return modelFor(table);
-  return typeof asked === 'string' ? knownModel(asked) : checkedModel(asked);
+function modelOf(table: OperationTable, { model: asked, ...clues }: HistoryCheckOptions): AnyModel | string {
+  if (asked === undefined) return modelFor(table, clues);
+  return typeof asked === 'string' ? knownModel(asked) : guardedModel(asked);
 }
 
 function checkAsTransactions(
@@ -294,8 +325,22 @@ function checkPlainly(
   return { ...verdict, model, ...explained(explanation === null ? [] : [explanation]) };
 }
 
+/** Checks the registers of each initial value together, up to the first violation. */
+function checkAsRegisters(check: Check, model: string, initials: unknown): HistoryVerdict {
+  const leftMs = countdown(check.limits);
+  const verdicts: HistoryVerdict[] = [];
+  for (const { table, initial } of registerGroups(check.table, initials)) {
+    const group = { ...check, table, limits: { ...check.limits, timeLimitMs: leftMs() } };
+    const verdict = checkAsObject(group, startingAt(modelNamed(model), initial));
+    if (verdict.kind === 'invalid') return named(group, verdict, initial);
+    verdicts.push(verdict);
+  }
+  const evidence = [`${check.table.size} operations have a legal order (model ${model}).`];
+  return verdicts.find(({ kind }) => kind === 'unknown' || verdicts.length === 1) ?? { kind: 'valid', model, evidence };
+}
+
 function checkAsObject(
-  { table, explain, limits, startMs, isNilKnown }: Check,
+  { table, explain, limits, startMs, isNilKnown, isInitialKnown }: Check,
   model: AnyModel | string,
 ): HistoryVerdict {
   const checked = checkLinearizability(table, model, limits);
@@ -312,6 +357,9 @@ function checkAsObject(
   const hints = [
     hasElements(model) ? failedWriteHint(table, culprit) : null,
     model === 'multi-register' ? initialStateHint(table) : null,
+    !isInitialKnown && (model === 'register' || model === 'etcd-cas')
+      ? initialValueHint(table, verdict.violations)
+      : null,
     isNilKnown ? null : nilReadHint(culprit),
   ];
   return {
@@ -323,7 +371,8 @@ function checkAsObject(
 
 /** Whether reads return the values that were written, and not sums of them. */
 function hasElements(model: AnyModel | string): boolean {
-  return typeof model === 'string' && !/counter|bank|monotonic|sessions|watch/.test(model);
+  if (typeof model !== 'string') return registerRules(model) !== undefined;
+  return !/counter|bank|monotonic|sessions|watch|echo/.test(model);
 }
 
 function explained(explanations: readonly Explanation[]): Pick<HistoryVerdict, 'explanations'> {

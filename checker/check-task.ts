@@ -34,7 +34,7 @@ export async function readyCheck(
   if (isOwn) onImport?.();
   const own = isOwn ? await modelOfFile(model) : null;
   return {
-    model: own?.name ?? (model === undefined ? modelFor(table) : knownModel(model)),
+    model: own?.name ?? (model === undefined ? modelFor(table, question) : knownModel(model)),
     run: (onProgress) => ({
       verdict: checkHistory(table, {
         ...question,

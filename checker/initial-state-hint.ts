@@ -1,5 +1,9 @@
+import { itemsOf, shellQuoted } from '#foundation';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { attemptOf } from './linearizability/attempt-of.ts';
+import type { PartViolation } from './linearizability/linearizability-result.ts';
+import { partitions } from './linearizability/partitions.ts';
+import { canonicalJson } from './models/json.ts';
 import { multiRegisterModel, type RegisterAccess } from './models/multi-register.ts';
 
 const ok = endings.indexOf('ok');
@@ -26,4 +30,39 @@ export function initialStateHint(table: OperationTable): string | null {
   const [, { register, value }] = unwritten;
   const state = JSON.stringify({ [register]: value });
   return `${JSON.stringify(value)} was read from ${register}, but never written. If it is the initial value, add --initial '${state}'.`;
+}
+
+/** The same hint for independent registers: one with a violation held a value before its first write. Linear. */
+export function initialValueHint(table: OperationTable, violations: readonly PartViolation[]): string | null {
+  const keys = new Set(violations.map(({ key }) => key));
+  for (const { key, rows } of partitions(table)) {
+    const value = keys.has(key) ? valueBeforeWrites(table, rows) : null;
+    if (value !== null)
+      return `Registers start as null, but ${value} was seen before it was written. If it is the initial value, add --initial ${shellQuoted(value)}.`;
+  }
+  return null;
+}
+
+/** As JSON. Only operations that began before the end of the first write can have seen the initial value. */
+function valueBeforeWrites(table: OperationTable, rows: Int32Array): string | null {
+  const writtenAt = new Map<string, number>();
+  const seenAt = new Map<string, number>();
+  let overwrittenAt = Infinity;
+  for (const row of rows) {
+    const { f, type, input, output, invokeIndex } = attemptOf(table, row);
+    if (type === 'fail') continue;
+    const [seen = '', written = ''] = (f === 'cas' ? itemsOf(input) : [output, input]).map((value) =>
+      canonicalJson(value ?? null),
+    );
+    const end = type === 'ok' ? (table.ret[row] ?? 0) : Infinity;
+    if (f !== 'write' && type === 'ok' && invokeIndex < overwrittenAt)
+      seenAt.set(seen, Math.min(end, seenAt.get(seen) ?? end));
+    if (f === 'read' || (f === 'cas' && seen === written)) continue;
+    if (!writtenAt.has(written)) writtenAt.set(written, invokeIndex);
+    overwrittenAt = Math.min(overwrittenAt, end);
+  }
+  const [value = 'null', ...others] = [...seenAt].flatMap(([seen, end]) =>
+    end < (writtenAt.get(seen) ?? Infinity) ? seen : [],
+  );
+  return value === 'null' || others.length > 0 ? null : value;
 }

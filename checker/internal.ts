@@ -51,7 +51,7 @@ export {
   pollAnswer,
 } from './log/poll-answer.ts';
 export { canonicalJson } from './models/json.ts';
-export { ModelError } from './models/model.ts';
+export { type AnyModel, ModelError } from './models/model.ts';
 export { isModelFile, ModelFileError } from './models/model-file.ts';
 export { anomalySentence, otherAnomalies, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '#foundation';
+import { isObject, itemsOf } from '#foundation';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { ModelError, ownModelAdvice } from './models/model.ts';
 import { registerFunctions, storeFunctions, withUsualFunctions } from './usual-functions.ts';
@@ -16,6 +16,7 @@ const vocabularies: readonly (readonly [model: string, functions: readonly strin
   ['unique-ids', ['generate']],
   ['broadcast', ['broadcast', 'read']],
   ['watch', ['publish', 'watch']],
+  ['echo', ['echo']],
 ];
 
 /** The micro-operations of each model of transactions. */
@@ -28,6 +29,9 @@ const microVocabularies: readonly (readonly [model: string, functions: readonly 
 /** Functions and micro-operations that only logs have. */
 const logFunctions: ReadonlySet<string> = new Set(['send', 'poll', 'subscribe', 'assign']);
 
+/** The options of a check that only some models have. */
+type ModelClues = Readonly<{ initial?: unknown; consistency?: string | undefined }>;
+
 const ok = endings.indexOf('ok');
 
 /**
@@ -35,7 +39,7 @@ const ok = endings.indexOf('ok');
  * and `pop` mean a stack, transactions that append mean list-append, and reads that return a map mean a bank.
  * @throws ModelError if no model fits, or several do: `add` and `read` fit both a set and a counter
  */
-export function modelFor(given: OperationTable): string {
+export function modelFor(given: OperationTable, { initial = null, consistency }: ModelClues = {}): string {
   const table = withUsualFunctions(given);
   const { functions } = table;
   const words = [...functions, ...microFunctions(table)];
@@ -43,6 +47,12 @@ export function modelFor(given: OperationTable): string {
   if (words.some((word) => logFunctions.has(word) && !(word === 'poll' && isQueue))) return 'log';
   const isTransactional = functions.length === 1 && functions[0] === 'txn';
   if (isTransactional) return spokenFor(microVocabularies, microFunctions(table));
+  if (hasOnlyTransactions(table)) {
+    const model = spokenFor(microVocabularies, microFunctions(table));
+    return model === 'rw-register' && consistency === undefined && fitsLongFork(table) ? 'long-fork' : model;
+  }
+  const hasRegisters = functions.every((name) => registerFunctions.includes(name));
+  if (initial !== null && hasRegisters && modelOfReads(table) !== 'bank') return 'register';
   return modelOfReads(table) ?? modelOfStore(table) ?? spokenFor(vocabularies, functions);
 }
 
@@ -70,7 +80,7 @@ function modelOfStore({ functions, size, f, input, output, values }: OperationTa
     if (!isRead || Array.from({ length: size }, (_, row) => row).some(isWritten)) continue;
     if (values.some((value) => Array.isArray(value) && value[1] === zero)) continue;
     throw new ModelError(
-      `${zero} is read but never written, so it may stand for a missing key. Record null for that, or add --model register if ${zero} is a value.`,
+      `${zero} is read but never written, so it may stand for a missing key. Record null for that, or add --model register if ${zero} is a value. If registers start at ${zero}, add --initial ${zero}.`,
     );
   }
   return 'register';
@@ -98,7 +108,6 @@ function spokenFor(known: typeof vocabularies, words: readonly string[]): string
 
 /** The value shapes of models that read and write but are not registers. */
 const readShapes: readonly (readonly [model: string, isWritten: Looks, isRead: Looks])[] = [
-  ['long-fork', isGroup, isGroup],
   ['bank', () => false, isObject],
   ['comments', (value) => !Array.isArray(value), Array.isArray],
 ];
@@ -121,13 +130,35 @@ function modelOfReads({ functions, values, size, f, type, input, output }: Opera
   return readShapes.find(isOf)?.[0] ?? null;
 }
 
-/** `[["r", 0, null], ["r", 1, 7]]` */
-function isGroup(value: unknown): boolean {
-  return Array.isArray(value) && value.length > 0 && value.every(isMicroOperation);
+/** Whether all values are lists of micro-operations. Many tests name a transaction after its content, such as `read` or `init`. */
+function hasOnlyTransactions({ size, type, input, output, values }: OperationTable): boolean {
+  let hasOne = false;
+  for (let row = 0; row < size; row++) {
+    const value = values[output[row] ?? -1] ?? values[input[row] ?? -1] ?? null;
+    if (value === null && type[row] !== ok) continue;
+    if (!Array.isArray(value) || !value.every(isMicroOperation)) return false;
+    hasOne ||= value.length > 0;
+  }
+  return hasOne;
 }
 
+/** `["r", 1, 7]` */
 function isMicroOperation(value: unknown): boolean {
-  return Array.isArray(value) && (value[0] === 'r' || value[0] === 'w');
+  return Array.isArray(value) && value.length === 3 && microVocabularies.some(([, names]) => names.includes(value[0]));
+}
+
+/** Whether each `read` only reads, and each `write` writes one key that no other one writes. */
+function fitsLongFork({ size, f, functions, input, output, values }: OperationTable): boolean {
+  const written = new Set<unknown>();
+  for (let row = 0; row < size; row++) {
+    const name = functions[f[row] ?? 0];
+    const micros = itemsOf(values[output[row] ?? -1] ?? values[input[row] ?? -1]).map(itemsOf);
+    if (name === 'read' && micros.every(([verb]) => verb === 'r')) continue;
+    const [verb, key] = micros[0] ?? [];
+    if (name !== 'write' || micros.length !== 1 || verb !== 'w' || written.has(key)) return false;
+    written.add(key);
+  }
+  return functions.includes('read');
 }
 
 function microFunctions({ values }: OperationTable): readonly string[] {

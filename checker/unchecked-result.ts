@@ -8,7 +8,7 @@ import { operationText } from './linearizability/operation-text.ts';
 const ok = endings.indexOf('ok');
 
 /** Models that read every result, or refuse it themselves. */
-const readingAll = /^(?:list-append|rw-register|multi-register|long-fork|sessions|watch|log)$/;
+const readingAll = /^(?:list-append|rw-register|multi-register|long-fork|sessions|watch|echo|log)$/;
 const containers = /^(?:fifo-queue|stack|priority-queue)$/;
 
 /**

@@ -12,7 +12,7 @@ const registerNames: Readonly<Record<string, string>> = {
   remove: 'write',
 };
 const storeNames: Readonly<Record<string, string>> = { read: 'get', write: 'put', set: 'put', remove: 'delete' };
-/** The models for which a `broadcast` adds an element. */
+/** The models for which a `broadcast` adds an element, or a `write` if nothing else does. */
 const addingModels: ReadonlySet<string | undefined> = new Set(['set-full', 'set-linearizable', 'jepsen-set']);
 
 /** The functions of registers and of key-value stores, under all their names. */
@@ -30,7 +30,7 @@ export function withUsualFunctions(table: OperationTable, model?: string): Opera
     : model === 'key-value'
       ? storeNames
       : addingModels.has(model)
-        ? { broadcast: 'add' }
+        ? { [table.functions.includes('add') || table.functions.includes('broadcast') ? 'broadcast' : 'write']: 'add' }
         : {};
   const usual = table.functions.map(usualFunction);
   const names = usual.map((name) => (Object.hasOwn(aliases, name) ? (aliases[name] ?? name) : name));

@@ -8,7 +8,7 @@ import {
   type Mapping,
   type Progress,
 } from '#checker';
-import { durationMs, isObject, jsonOrNull, oneOf, sizeBytes, UsageError } from '#foundation';
+import { durationMs, jsonOrNull, oneOf, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { assertWritable, fileCheckText, writeExplanation } from '#harness/report';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
@@ -136,16 +136,10 @@ export function fileCheckOptions({
   };
 }
 
-function initialState(text: string): Readonly<Record<string, string | number | boolean | null>> {
-  const isScalar = (value: unknown): value is string | number | boolean | null =>
-    typeof value !== 'object' || value === null;
+function initialState(text: string): unknown {
   const parsed = jsonOrNull(text);
-  if (isObject(parsed)) {
-    const fields: [string, unknown][] = Object.entries(parsed);
-    if (fields.every((field): field is [string, string | number | boolean | null] => isScalar(field[1])))
-      return Object.fromEntries(fields);
-  }
-  throw new UsageError(`--initial takes a JSON object of initial values, for example '{"x": 0}', not '${text}'.`);
+  if (parsed !== null || text.trim() === 'null') return parsed;
+  throw new UsageError(`--initial takes JSON, such as 0, '"empty"' or '{"x": 0}', not '${text}'.`);
 }
 
 /** Updates one progress line on a terminal; prints nothing elsewhere. */

@@ -38,7 +38,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .option('--by-key', 'values are [key, value] pairs; check each key separately (default: if all values are pairs)')
     .option(
       '--initial <json>',
-      'initial registers or bank accounts, such as {"x": 0} (default: null; bank: first read)',
+      'initial value of all registers, such as 0, or of each register or bank account, such as {"x": 0} (default: null; bank: first read)',
     )
     .option('--delivery <promise>', 'what a log promises: exactly-once or at-least-once (default: exactly-once)')
     .option(
@@ -95,7 +95,7 @@ const checkHelp: HelpPage = {
     '--model': 'data model, or ./my-model.mjs (default: inferred)',
     '--format': 'file format (default: detected)',
     '--fields': 'unusual field names, as in outcome=reply.code',
-    '--initial': 'initial values, such as {"x": 0}',
+    '--initial': 'initial values, such as 0 or {"x": 0}',
     '--time-limit': `time limit, such as 2m (default: ${historyDefaults.timeLimit})`,
     '--html': 'write the violation as a page',
     '--minimal': 'write the fewest operations that show it',

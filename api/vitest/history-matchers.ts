@@ -1,21 +1,25 @@
-import { checkHistory, explanationForms, type HistoryEvent, type HistoryVerdict } from '#checker';
+import { type AnyModel, checkHistory, explanationForms, type HistoryEvent, type HistoryVerdict } from '#checker';
 import { shellQuoted } from '#foundation';
 
 /** Additional matchers for `expect(events)`. The events are those that `checkHistory` takes. */
 export type HistoryMatchers<Result> = Readonly<{
-  /** `model`: one of `historyModels`. Default: inferred from the operations. */
-  toBeLinearizable(model?: string): Result;
+  /** `model`: one of `historyModels`, or a result of `defineModel`. Default: inferred from the operations. */
+  toBeLinearizable(model?: AnyModel | string, options?: Start): Result;
   /** Checks transactions against a consistency model, one of `consistencyModels`. */
   toSatisfyConsistency(model: string): Result;
 }>;
 
+/** `initial`: the first value of all registers, or a map with that of each key. */
+type Start = Readonly<{ initial?: unknown }>;
+
 type Matched = Readonly<{ pass: boolean; message: () => string }>;
 
 export const historyMatchers = {
-  toBeLinearizable: (events: readonly HistoryEvent[], model?: string): Matched =>
+  toBeLinearizable: (events: readonly HistoryEvent[], model?: AnyModel | string, { initial }: Start = {}): Matched =>
     matched(
-      checkHistory(events, { model, explain: true }),
-      model === undefined ? '' : ` --model ${shellQuoted(model)}`,
+      checkHistory(events, { model, initial, explain: true }),
+      (model === undefined ? '' : ` --model ${typeof model === 'string' ? shellQuoted(model) : 'MODEL_FILE'}`) +
+        (initial === undefined ? '' : ` --initial ${shellQuoted(JSON.stringify(initial))}`),
     ),
   toSatisfyConsistency: (events: readonly HistoryEvent[], consistency: string): Matched =>
     matched(checkHistory(events, { consistency, explain: true }), ` --consistency ${shellQuoted(consistency)}`),

@@ -8,6 +8,7 @@ import { partitions, partsByModel } from '../linearizability/partitions.ts';
 import type { AnyModel } from '../models/model.ts';
 import { modelNamed } from '../models/named-models.ts';
 import { type MinimalPart, minimalPart } from './minimal-part.ts';
+import { misfitAmong } from './part-at-fault.ts';
 import { type PartialOrder, partialOrders } from './partial-orders.ts';
 import { valuesOfRow } from './values-seen.ts';
 
@@ -38,7 +39,7 @@ export type LinearizabilityExplanation = Readonly<{
   isMinimal: boolean;
   /** Operations that are illegal by themselves, in invocation order. */
   operations: readonly ExplainedOperation[];
-  /** Index in `operations` of the operation at fault: the last of the conflicting operations that read something. */
+  /** Index in `operations` of the operation at fault: the last of the conflicting operations that read something. -1: it is not known. */
   culprit: number;
   /**
    * The longest legal orders of the other operations, after which the culprit does not fit. Operations are given by
@@ -88,7 +89,10 @@ export function explainLinearizability(
     (one, other) => suspicion(table, rows[other], model) - suspicion(table, rows[one], model),
   );
   const orders = partialOrders(table, rows, model, isClosed);
-  const culprit = suspects.find((place) => orders.some(({ misfit }) => misfit === place)) ?? suspects[0] ?? 0;
+  // Only in a minimal set is every suspect a part of the conflict.
+  const stuck = suspects.find((place) => orders.some(({ misfit }) => misfit === place));
+  const needed = { core: stuck ?? suspects[0], values: stuck, observers: undefined }[proof];
+  const culprit = (isMinimal ? needed : undefined) ?? misfitAmong(rows, { table, model, conflict }, limits);
   return {
     kind: 'linearizability',
     model: model.name,

@@ -120,9 +120,9 @@ test.each(vocabularies)('every violation of %s is still a violation after shrink
       numbers(1 + random(9)).map(() => done(random)),
       random(2) === 0 ? 1 : 2,
     );
+    if (checkHistory(table, { model }).kind !== 'invalid') continue;
     for (const asked of modelOrNull(table) === model ? [model, undefined] : [model]) {
       const verdict = checkHistory(table, { model: asked, explain: true });
-      if (verdict.kind !== 'invalid') continue;
       violations += 1;
       const minimal = explanationForms(verdict.explanations ?? [])?.minimal ?? [];
       expect(checkHistory(readBack(minimal), { model: asked }), `seed ${seed}`).toMatchObject({

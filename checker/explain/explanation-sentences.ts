@@ -22,16 +22,21 @@ export type ExplanationInWords = Readonly<{ sentences: readonly string[]; operat
  * ```
  */
 export function explanationSentences(explanation: LinearizabilityExplanation): ExplanationInWords {
-  const { operations, orders } = explanation;
+  const { operations, orders, culprit } = explanation;
   const [order] = orders;
   const misfit = order && operations[order.misfit];
-  const more = operations.length - namedMax;
+  const first = Math.max(0, culprit + 1 - namedMax);
+  const more = operations.length - first - namedMax;
   return {
     sentences: [
       misfit ? misfitSentence(misfit, order, operations) : 'It has no legal order.',
       sizeSentence(explanation),
     ],
-    operations: [...operations.slice(0, namedMax).map(described), ...(more > 0 ? [`… and ${more} more`] : [])],
+    operations: [
+      ...(first > 0 ? [`… ${counted(first, 'earlier operation')}`] : []),
+      ...operations.slice(first, first + namedMax).map(described),
+      ...(more > 0 ? [`… and ${more} more`] : []),
+    ],
   };
 }
 

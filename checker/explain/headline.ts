@@ -7,11 +7,11 @@ export function headline(explanation: LinearizabilityExplanation): string {
   return `${partName(explanation.key)} is not linearizable: ${contradiction(explanation)}.`;
 }
 
-function contradiction({ operations, culprit, proof }: LinearizabilityExplanation): string {
+function contradiction({ operations, culprit, proof, isMinimal }: LinearizabilityExplanation): string {
   const wrong = operations[culprit];
   if (wrong === undefined) return 'its operations have no legal order';
   const others = operations.filter((each) => each.role === 'blamed' && each !== wrong);
-  if (proof !== 'core') {
+  if (proof !== 'core' || !isMinimal) {
     return `${text(wrong)} fits nowhere among the ${operations.length} operations that have no legal order`;
   }
   if (others.length === 0) return `${text(wrong)} is impossible, whatever the other operations did`;

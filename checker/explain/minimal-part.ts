@@ -142,7 +142,9 @@ function withoutObservers(fault: PartAtFault, limits: ExplainLimits): Readonly<{
   const looks = (row: number): boolean => model.observes?.(model.parse(attemptOf(table, row)).input) === true;
   const acting = rows.filter((row) => !looks(row));
   const fails = (observers: readonly number[]): boolean => isIllegal(merged(acting, observers), fault, limits);
-  const kept = ddmin(rows.filter(looks), fails, () => limits.now() > limits.deadlineMs);
+  // Most often the misfit is the only read that is needed, which one check shows.
+  const misfit = conflict.slice(0, 1).filter(looks);
+  const kept = ddmin(fails(misfit) ? misfit : rows.filter(looks), fails, () => limits.now() > limits.deadlineMs);
   return { rows: merged(acting, kept) };
 }
 

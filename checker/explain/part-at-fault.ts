@@ -24,3 +24,15 @@ export function isIllegal(
   const timeLimitMs = Math.max(100, deadlineMs - now());
   return checkLinearizability(onlyRows(table, rows), model, { now, timeLimitMs }).kind === 'invalid';
 }
+
+/** The place in `rows` of the operation that a decider has shown to fit nowhere; -1 if there is no time to find one. */
+export function misfitAmong(
+  rows: readonly number[],
+  { table, model, conflict }: Omit<PartAtFault, 'part'>,
+  { now, deadlineMs }: ExplainLimits,
+): number {
+  const known = rows.indexOf(conflict[0] ?? -1);
+  if (known !== -1) return known;
+  const timeLimitMs = Math.max(100, deadlineMs - now());
+  return checkLinearizability(onlyRows(table, rows), model, { now, timeLimitMs }).violations[0]?.conflict[0] ?? -1;
+}

@@ -2,21 +2,10 @@ import { firstWhere } from '#foundation';
 import { neverReturned, type OperationTable } from '../history/operation-table.ts';
 import type { Calls } from '../linearizability/decider.ts';
 import { noState } from '../linearizability/general/state-space.ts';
-import {
-  type RegisterRules,
-  registerCalls,
-  registerColumns,
-  registerKind,
-} from '../linearizability/register/register-calls.ts';
-import { etcdCasModel } from '../models/etcd-cas.ts';
+import { registerCalls, registerColumns, registerKind } from '../linearizability/register/register-calls.ts';
+import { registerRules } from '../linearizability/register/register-rules.ts';
 import type { AnyModel } from '../models/model.ts';
-import { registerModel } from '../models/register.ts';
 import type { ExplainedObject, Surroundings } from './explained-object.ts';
-
-const rulesOf: ReadonlyMap<AnyModel, RegisterRules> = new Map<AnyModel, RegisterRules>([
-  [registerModel, {}],
-  [etcdCasModel, { failedCas: 'saw another value' }],
-]);
 
 /**
  * A register, whose states are its values. An optional call is useful only if it produces a value needed by a required
@@ -25,7 +14,7 @@ const rulesOf: ReadonlyMap<AnyModel, RegisterRules> = new Map<AnyModel, Register
  * length of the history. Returns null if the model is not a register.
  */
 export function registerObject(table: OperationTable, rows: Int32Array, model: AnyModel): ExplainedObject | null {
-  const rules = rulesOf.get(model);
+  const rules = registerRules(model);
   if (rules === undefined) return null;
   const calls = registerCalls(registerColumns(table, rules), rows);
   const { kind, a, b } = calls;

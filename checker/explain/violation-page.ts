@@ -86,7 +86,8 @@ function orderTable(
   return markup`<div class="order order-${number}">${htmlTable(head, [...rows, ...tried], `Order ${number + 1} and its states`)}</div>`;
 }
 
-function operationsTable({ operations }: LinearizabilityExplanation): Markup {
+function operationsTable({ operations, proof, isMinimal }: LinearizabilityExplanation): Markup {
+  const blamed = isMinimal && proof !== 'observers' ? 'cannot be left out' : 'may be needed';
   const rows = operations.map((operation) => {
     const { label, invokeIndex, completeIndex, invokeNs, completeNs, type, error, role } = operation;
     const time = (position: number | null, ns: number | null): string =>
@@ -98,7 +99,7 @@ function operationsTable({ operations }: LinearizabilityExplanation): Markup {
       time(completeIndex, invokeNs === invokeIndex ? null : completeNs),
       type,
       error ?? '',
-      role === 'blamed' ? 'cannot be left out' : 'wrote a value that was read',
+      role === 'blamed' ? blamed : 'wrote a value that was read',
     ]);
   });
   const heads = ['Operation', 'Process', 'Invoked at position', 'Returned at position', 'Ended', 'Error', 'Role'];

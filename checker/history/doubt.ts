@@ -10,9 +10,10 @@ export type Doubt = Readonly<{
   ifInvalid: readonly Reading[];
   /**
    * `outcomes`: the table has `info` for operations that may be `fail`. `values`: values are missing, which matters to most models.
-   * `keys`: some operations have no key, which matters if each key is checked alone. `fields`: anything else.
+   * `keys`: some operations have no key, which matters if each key is checked alone. `unread`: a function never has a result, and an unknown
+   * field is ignored, which matters only to a user's model. `fields`: anything else.
    */
-  about: 'outcomes' | 'values' | 'keys' | 'fields';
+  about: 'outcomes' | 'values' | 'keys' | 'unread' | 'fields';
 }>;
 
 /** A change to a table. All columns have one entry per row. */

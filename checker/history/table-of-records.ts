@@ -8,9 +8,9 @@ import { TableBuilder } from './table-builder.ts';
 export type GivenHistory = OperationTable | readonly HistoryEvent[] | readonly object[];
 
 /** Reads records in memory as those of a file. A table is returned as it is. @throws HistoryError with the number of the record */
-export function tableOfRecords(history: GivenHistory, mapping: Mapping): OperationTable {
+export function tableOfRecords(history: GivenHistory, mapping: Mapping, keepsResults = false): OperationTable {
   if ('size' in history) return history;
-  const records = new RecordReader(new TableBuilder(), mapping);
+  const records = new RecordReader(new TableBuilder(), mapping, keepsResults);
   for (const [item, record] of history.entries()) records.add(record, { file: '', line: item + 1, column: 1, item });
   records.end();
   return records.withDoubts(records.builder.build(), 'the history');

@@ -1,11 +1,9 @@
 import { counterModel } from '../models/counter.ts';
-import { etcdCasModel } from '../models/etcd-cas.ts';
 import { fifoQueueModel } from '../models/fifo-queue.ts';
 import { isScalar } from '../models/json.ts';
 import type { AnyModel } from '../models/model.ts';
 import { mutexModel } from '../models/mutex.ts';
 import { comparePriorities, priorityQueueModel } from '../models/priority-queue.ts';
-import { registerModel } from '../models/register.ts';
 import { setModel } from '../models/set.ts';
 import { stackModel } from '../models/stack.ts';
 import { uniqueIdsModel } from '../models/unique-ids.ts';
@@ -19,14 +17,13 @@ import { distinctIds, idWord } from './counting/unique-ids.ts';
 import { type Family, wordFamily } from './family.ts';
 import { justInTime } from './register/jit.ts';
 import { type RegisterRules, registerBytesPerRow, registerCalls, registerColumns } from './register/register-calls.ts';
+import { registerRules } from './register/register-rules.ts';
 import { zones } from './register/zones.ts';
 import { setWord } from './sets/set-calls.ts';
 import { setElements } from './sets/set-elements.ts';
 
 /** The models that have specialized deciders. Keyed by the model object, because any custom model may reuse a name. */
 const families: ReadonlyMap<AnyModel, Family> = new Map<AnyModel, Family>([
-  [registerModel, registerFamily({})],
-  [etcdCasModel, registerFamily({ failedCas: 'saw another value' })],
   [fifoQueueModel, wordFamily([queueIntervals], containerWord)],
   [stackModel, wordFamily([stackNesting], containerWord)],
   [priorityQueueModel, wordFamily([priorityHoles], containerWord, byPriority)],
@@ -38,7 +35,8 @@ const families: ReadonlyMap<AnyModel, Family> = new Map<AnyModel, Family>([
 
 /** The family of deciders for `model`; null if only the general search applies. */
 export function familyOf(model: AnyModel): Family | null {
-  return families.get(model) ?? null;
+  const rules = registerRules(model);
+  return rules === undefined ? (families.get(model) ?? null) : registerFamily(rules);
 }
 
 function registerFamily(rules: RegisterRules): Family {

@@ -3,6 +3,7 @@ import { type Model, ModelError } from './model.ts';
 
 /** The functions that every model needs. */
 const needed = ['parse', 'step', 'key', 'describe'] as const;
+const optional = ['partition', 'observes', 'hearsFailure', 'outline'] as const;
 
 /**
  * Returns `model`, which may come from code without type checks.
@@ -20,6 +21,10 @@ export function checkedModel<State extends object, Input, Output>(
   }
   for (const part of needed) {
     if (typeof model[part] !== 'function') throw new ModelError(`the ${model.name} model needs a function \`${part}\``);
+  }
+  for (const part of optional) {
+    if (model[part] && typeof model[part] !== 'function')
+      throw new ModelError(`\`${part}\` of the ${model.name} model must be a function`);
   }
   return model;
 }

@@ -14,6 +14,8 @@ import { type Anomaly, type NamedHistory, named, objectName, type Suspect } from
 export type VerdictToName = Verdict &
   Readonly<{
     model: string;
+    /** The first value of the register with the first violation. Default: null. */
+    initial?: unknown;
     violations?: readonly Readonly<{ key: Operation['key']; operations: readonly Operation[] }>[];
     explanations?: readonly Readonly<{ kind: string; operations?: readonly Suspect[]; culprit?: number }>[];
   }>;
@@ -84,7 +86,7 @@ function anomalyOf(operations: readonly Operation[], verdict: VerdictToName): An
   const namer = namers.get(model);
   const known =
     namer !== undefined && ofKey.every(({ f }) => namer.functions.includes(f))
-      ? namer.name({ key, operations: ofKey, suspects: suspectsOf(verdict), details })
+      ? namer.name({ key, operations: ofKey, suspects: suspectsOf(verdict), details, initial: verdict.initial })
       : null;
   if (known !== null || violation === undefined) return known;
   return named(

@@ -16,7 +16,6 @@ import {
   valueText,
 } from './words.ts';
 
-const initial = identity(null);
 /** Limits a search among pairs. */
 const pairedSuspectsMax = 20;
 
@@ -24,6 +23,8 @@ const pairedSuspectsMax = 20;
 type Register = NamedHistory &
   Readonly<{
     name: string;
+    /** The `identity` of the first value. */
+    initial: string;
     observers: readonly Operation[];
     writersOf: (value: string) => readonly Operation[];
     observersOf: (value: string) => readonly Operation[];
@@ -41,6 +42,7 @@ export function registerAnomaly(history: NamedHistory): Anomaly | null {
   const register: Register = {
     ...history,
     name: objectName(key, 'register'),
+    initial: identity(history.initial),
     observers,
     writersOf: (value) => byWritten.get(value) ?? [],
     observersOf: (value) => bySeen.get(value) ?? [],
@@ -54,7 +56,7 @@ export function registerAnomaly(history: NamedHistory): Anomaly | null {
   );
 }
 
-function unwritten(observer: Operation, { name, writersOf }: Register): Anomaly | null {
+function unwritten(observer: Operation, { name, initial, writersOf }: Register): Anomaly | null {
   const value = identity(seenBy(observer));
   if (value === initial) return null;
   const writers = writersOf(value).filter((writer) => writer !== observer);
@@ -62,7 +64,7 @@ function unwritten(observer: Operation, { name, writersOf }: Register): Anomaly 
 }
 
 /** Two compare-and-sets replaced a value that the register held only once. */
-function lostUpdate(observer: Operation, { name, writersOf, observersOf }: Register): Anomaly | null {
+function lostUpdate(observer: Operation, { name, initial, writersOf, observersOf }: Register): Anomaly | null {
   const value = identity(seenBy(observer));
   const replaces = (each: Operation): boolean => each.f === 'cas' && identity(writtenBy(each)) !== value;
   const timesHeld = writersOf(value).filter(({ type }) => type !== 'fail').length + (value === initial ? 1 : 0);
@@ -97,7 +99,7 @@ function outdated(observer: Operation, register: Register): Anomaly | null {
 
 /** An operation that ended before `observer` began, and proves that every write of the observed value was overwritten by then. */
 function newerThan(observer: Operation, register: Register): Operation | undefined {
-  const { operations, suspects } = register;
+  const { operations, suspects, initial } = register;
   const value = identity(seenBy(observer));
   const { settled, isWrittenOnce } = originOf(observer, register);
   const isNewerWrite = (each: Operation): boolean =>
@@ -138,7 +140,7 @@ function oneOfTwoIsStale(register: Register): Anomaly | null {
 function originOf(observer: Operation, register: Register): Readonly<{ settled: number; isWrittenOnce: boolean }> {
   const value = identity(seenBy(observer));
   const sources = sourcesOf(observer, register);
-  const isWrittenOnce = sources.length + (value === initial ? 1 : 0) === 1;
+  const isWrittenOnce = sources.length + (value === register.initial ? 1 : 0) === 1;
   const written = sources.reduce((latest, source) => Math.max(latest, endOf(source)), -1);
   // The only write of a value has taken effect once somebody has seen the value.
   const settled = isWrittenOnce

@@ -8,6 +8,8 @@ export type NamedHistory = Readonly<{
   operations: readonly Operation[];
   /** The invocations of the operations in the evidence, the culprit first. A sentence prefers them. */
   suspects: readonly number[];
+  /** The first value of a register. Default: null. */
+  initial?: unknown;
   /** The result of a plain checker for this object, in Jepsen's form. */
   details: Readonly<Record<string, unknown>>;
 }>;
@@ -101,7 +103,11 @@ export function unwrittenValue(
   if (begun.some(({ type }) => type !== 'fail')) return null;
   if (begun.length > 0) {
     const attempts = begun.length === 1 ? 'the only attempt' : 'every attempt';
-    return named('Read of a failed write', `${onNode(reader)}: ${seen}, although ${attempts} to ${verb} it failed.`);
+    const failed =
+      begun.length === writers.length
+        ? `${attempts} to ${verb} it failed`
+        : `every attempt to ${verb} it until then failed`;
+    return named('Read of a failed write', `${onNode(reader)}: ${seen}, although ${failed}.`);
   }
   const when = writers.length === 0 ? 'ever tried' : 'had yet tried';
   return named('Value from nowhere', `${onNode(reader)}: ${seen}, although no client ${when} to ${verb} it.`);

@@ -1,6 +1,10 @@
+import { counted, isObject } from '#foundation';
 import type { Operation } from '../history/operation.ts';
+import type { OperationTable } from '../history/operation-table.ts';
+import { areEqual } from '../history/value-interner.ts';
 import type { Verdict } from '../verdict.ts';
-import { nameOf } from './plain-result.ts';
+import { anyValue, knownOperations } from './known-operations.ts';
+import { nameOf, type PlainResult } from './plain-result.ts';
 
 /** Checks that each operation returned what it was given. One without an answer is wrong too, unless it `isExcused`. */
 export function checkEcho(operations: readonly Operation[], isExcused: (operation: Operation) => boolean): Verdict {
@@ -20,5 +24,36 @@ export function checkEcho(operations: readonly Operation[], isExcused: (operatio
     evidence: [
       `The echo of ${nameOf(input)}${node === null ? '' : ` on ${node}`} (op ${invokeIndex}) ${outcome}. ${wrong.length} of ${operations.length} echoes are wrong.`,
     ],
+  };
+}
+
+/** The result of `checkEchoHistory`. */
+export type EchoResult = PlainResult<{
+  okCount: number;
+  errors: readonly Readonly<{ type: 'wrong-echo'; index: number; sentence: string }>[];
+}>;
+
+/**
+ * Checks the echoes of a history file. Maelstrom records the whole reply, with the answer in its field `echo`. A file does not show whether
+ * a fault excuses a missing answer, so those are only counted.
+ */
+export function checkEchoHistory(table: OperationTable): EchoResult {
+  const operations = knownOperations(table, { model: 'echo', expected: 'echo', functions: { echo: anyValue } });
+  const answered = operations.filter(({ type }) => type === 'ok');
+  const errors = answered.flatMap(({ input, output, invokeIndex: index }) => {
+    const answer = isObject(output) && 'echo' in output ? output['echo'] : output;
+    if (areEqual(output, input) || areEqual(answer, input)) return [];
+    return {
+      type: 'wrong-echo' as const,
+      index,
+      sentence: `The echo of ${nameOf(input)} (op ${index}) returned ${nameOf(answer)}.`,
+    };
+  });
+  const missing = operations.length - answered.length;
+  return {
+    kind: errors.length > 0 ? 'invalid' : answered.length === 0 ? 'unknown' : 'valid',
+    ...(missing > 0 && { note: `${counted(missing, 'request')} did not succeed. Only answers are checked.` }),
+    okCount: answered.length,
+    errors,
   };
 }

@@ -4,6 +4,7 @@ import { bankSentence, checkBank } from './check-bank.ts';
 import { checkBroadcast } from './check-broadcast.ts';
 import { type CommentsError, checkComments } from './check-comments.ts';
 import { type CounterResult, checkCounter } from './check-counter.ts';
+import { checkEchoHistory } from './check-echo.ts';
 import { checkLongFork } from './check-long-fork.ts';
 import { checkMonotonic } from './check-monotonic.ts';
 import { checkSequential } from './check-sequential.ts';
@@ -39,6 +40,14 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkComments(table),
       sameWrongs(({ errors }) => errors.map(callOfRead)),
+    ),
+  ],
+  [
+    'echo',
+    plainChecker(
+      checkEchoHistory,
+      sameWrongs(({ errors }) => errors.map(({ index }) => index)),
+      ({ errors }) => errors[0]?.sentence ?? null,
     ),
   ],
   ['jepsen-counter', plainChecker((table) => checkCounter(table), isAsFarOff)],

@@ -47,6 +47,14 @@ function* missingValues(seen: Seen): Generator<Raised> {
   const isPlain =
     unread.length === 0 && fields.some(({ readAs }) => readAs.includes('value')) && observed.mixed === null;
   if (reads > 0 && !observed.hasOutputs && !isPlain) yield ask('the model needs values, but no read has one', 'output');
+  if (likely?.role !== 'unknown') return;
+  // Only a user's model knows whether a function with another name has a result.
+  const silent = new Set(
+    seen.rows((row) => seen.isOk(row) && seen.kind(row) !== 'conditional').map((row) => table.f[row]),
+  );
+  for (let row = 0; row < table.size; row += 1) if ((seen.output(row) ?? null) !== null) silent.delete(table.f[row]);
+  if (silent.size > 0)
+    yield { question: aboutIgnored(likely, hasInputs ? 'output' : 'value'), about: 'unread', ...always };
 }
 
 /** If all reads seem to return the same, that may be a placeholder, and the result is in another field. */

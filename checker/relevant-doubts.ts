@@ -1,0 +1,42 @@
+import { orElse } from '#foundation';
+import type { Doubt } from './history/doubt.ts';
+import { functionKind } from './history/fields/function-kinds.ts';
+import type { OperationTable } from './history/operation-table.ts';
+import { attemptOf } from './linearizability/attempt-of.ts';
+import { canonicalJson } from './models/json.ts';
+import type { AnyModel, Attempt } from './models/model.ts';
+
+/** The doubts about a history that could change the verdict of `model`. */
+export function relevantDoubts(
+  table: OperationTable,
+  doubts: readonly Doubt[],
+  model: AnyModel | string,
+): readonly Doubt[] {
+  if (typeof model === 'string')
+    return doubts.filter(({ about }) => about !== 'unread' && (about !== 'values' || model !== 'mutex'));
+  return doubts.filter(({ about }) => {
+    if (about === 'keys') return model.partition === undefined;
+    if (about !== 'values' && about !== 'unread') return true;
+    const answered = Array.from({ length: table.size }, (_, row) => attemptOf(table, row)).filter(
+      ({ type }) => type === 'ok',
+    );
+    if (!answered.some((attempt) => usesValues(model, attempt))) return false;
+    // The `put` and `take` of a semaphore have no values, but a read needs some.
+    if (about === 'values') return table.functions.some((f) => functionKind(f) === 'read');
+    const reads = answered.filter((attempt) => isOwnRead(model, attempt));
+    return (reads.length > 0 ? reads : answered).every(({ output }) => (output ?? null) === null);
+  });
+}
+
+/** Whether `parse` gives something else if the operation has other values. */
+function usesValues(model: AnyModel, attempt: Attempt): boolean {
+  const parsed = (value: number): string => canonicalJson(model.parse({ ...attempt, input: value, output: value }));
+  return orElse(() => parsed(0) !== parsed(1), true);
+}
+
+/** A read that only the model knows. Reads with a usual name have more exact doubts. */
+function isOwnRead(model: AnyModel, attempt: Attempt): boolean {
+  return (
+    functionKind(attempt.f) === 'other' && orElse(() => model.observes?.(model.parse(attempt).input) === true, false)
+  );
+}
