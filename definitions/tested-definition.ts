@@ -17,6 +17,7 @@ import { clientsSender } from '#nemesis';
 import { nodeNames, type QuorumSystem, systemJson } from '#quorums';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
+import { checkCustomWorkloads } from './check-custom-workloads.ts';
 import { customFaultsOf } from './custom-faults.ts';
 import { actionTargets } from './defined-actions.ts';
 import { plannedClaims } from './defined-claims.ts';
@@ -231,6 +232,7 @@ function planned(
   const voters = external?.filter((node) => !proposers.includes(node)) ?? null;
   const nodes = withAcceptors(proposers, nodesOfRun(given, definition, quorums, voters));
   const changeTo = planRollingChange(given, quorums, { name, can }, definition);
+  checkCustomWorkloads(name, definition, given.workload);
   refuseOldData(given.workload, { name, definition });
   if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
     refuseWithLocks('--resend', given.workload ?? '', 'each attempt has its own session, and a lock belongs to one');

@@ -4,6 +4,7 @@ import type { HistoryJudge, Operation, WorkloadDefinition } from '#interfaces';
 import { bundledWorkloads } from './bundled-workloads.ts';
 import { numbered } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
+import { guardedWorkload } from './guarded-workload.ts';
 import { cas, read, txn, update, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -19,10 +20,8 @@ const operationsOfModels: Workload['operations'] = {
 };
 
 /** The workload that a definition adds under `name`. */
-export function customWorkload(
-  name: string,
-  { next, operations, final = [], check, plant }: WorkloadDefinition,
-): Workload {
+export function customWorkload(name: string, definition: WorkloadDefinition): Workload {
+  const { next, operations, final = [], check, plant } = guardedWorkload(name, definition);
   const intentOf = (operation: Operation): Intent => ({ value: null, ...operation });
   // Violations of a model can be planted if a bundled workload uses the same model.
   const ofModel = bundledWorkloads.find(

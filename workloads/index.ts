@@ -26,6 +26,7 @@ export { StagedClients } from './generator/staged-clients.ts';
 export { stagger } from './generator/stagger.ts';
 export { until } from './generator/until.ts';
 export { untilOk } from './generator/until-ok.ts';
+export { CheckMistake, guardedWorkload } from './guarded-workload.ts';
 export type { HeldKeys, LeaseAnswer, LeaseGrant, LeaseRequest } from './leases/lease-call.ts';
 export { accessOf } from './operation-rules.ts';
 export type { KeyRange, RangeAnswer, RangeEntry, RangeRequest } from './ranges/range-call.ts';

@@ -68,12 +68,12 @@ const workloads = byName(
     operations: optional(byName(z.unknown(), '{ read: rules }'), 'The rules of its operations.'),
     final: optional(is.items(z.unknown()), 'The operations to perform at the end, when all faults have ended.'),
     check: required(
-      either(code('(history) => verdict'), text),
-      'A function that checks the history, or the name of a model of `check --model`.',
+      either(code('(history) => messages'), text),
+      'A function that returns a list with one message for each problem in the history, or the name of a model of `check --model`.',
     ),
     plant: optional(
       code('(history, random) => history'),
-      'Returns a copy of the history with a violation in it. That tests `check`, which has to find it.',
+      'Returns a copy of the history with a violation in it. That tests `check`, which has to find it. If `check` is a function, no run is valid without `plant`.',
     ),
   }),
   '{ tickets: defineWorkload({ ... }) }',

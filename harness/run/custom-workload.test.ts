@@ -57,3 +57,20 @@ test('a custom check without a planted violation skips its self-test, and a buil
 test('the final operations go through every node', () => {
   expect(workload.finalReadCount([], ['n1', 'n2'])).toBe(2);
 });
+
+test.each<[object, string | RegExp]>([
+  [{ check: () => true }, '"check" of the workload tickets returned true, but must return a list'],
+  [{ check: () => undefined }, 'returned undefined'],
+  [{ check: () => [false] }, 'returned [false]'],
+  [{ check: () => Promise.reject(new Error('a\nb')) }, /threw "a b" at custom-workload.test.ts:\d+, but/],
+  [{ plant: () => undefined }, '"plant" of the workload tickets returned undefined'],
+  [{ plant: async () => null }, 'returned a promise'],
+  [{ final: ['last'] }, '"final" of the workload tickets is ["last"]'],
+])('a mistake in a workload is wrong usage: %#', async (changes, words) => {
+  const judged = async (): Promise<unknown> => {
+    const mistaken = workloadOf({ workload: 'tickets' }, { tickets: { ...tickets, ...changes } });
+    return runSelfTests(history(1, 2), { workload: mistaken, rng: seededRng(1), limits });
+  };
+  await expect(judged()).rejects.toThrow(words);
+  await expect(judged()).rejects.toMatchObject({ code: 'USAGE' });
+});

@@ -1,13 +1,14 @@
 import {
   checkInWorker,
   type HistoryVerdict,
+  isModelFile,
   ModelError,
   type Op,
   otherAnomalies,
   pairOps,
   withAnomaly,
 } from '#checker';
-import type { HistoryLimits, Workload } from '#workloads';
+import { CheckMistake, type HistoryLimits, type Workload } from '#workloads';
 
 /** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
 export async function judgeHistory(
@@ -19,11 +20,14 @@ export async function judgeHistory(
   // Clients answer null only if an object does not exist.
   const verdict = await checkInWorker(withOwnKeys(check.model === 'total-queue' ? withUndrainedInDoubt(ops) : ops), {
     nilReads: 'value',
+    initial: null,
     // A workload chooses its model, and may return more than that needs. The verdict says so.
     ignoreResults: true,
     ...check,
     ...limits,
   }).catch((error: unknown): HistoryVerdict => {
+    if (error instanceof ModelError && isModelFile(check.model))
+      throw new CheckMistake(error.message.replace(/\.?$/, '.'));
     // The run still gets its report, with the findings of the other checks.
     if (!(error instanceof ModelError)) throw error;
     const reasons = [`The answers of the clients cannot be checked: ${error.message}`];

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { NoRoute, OperatingError, storeFull, UsageError } from '#foundation';
 import type { Environment } from '#interfaces';
+import { CheckMistake } from '#workloads';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '../judge/judge-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { keepPrograms } from '../run/kept-programs.ts';
@@ -81,6 +82,8 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
   } catch (error) {
     lookForRoom(error);
     noRoom.signal.throwIfAborted();
+    if (error instanceof CheckMistake)
+      throw new UsageError(`${error.message} The run is kept; after the fix, use "ballotproof check ${directory}".`);
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
     if (stop.aborted && error === stop.reason)
       throw new OperatingError(
