@@ -80,10 +80,10 @@ function returned(result: unknown, { part, what, Mistake }: Rule): UsageError {
 
 function thrown(error: unknown, { part, what, Mistake }: Rule): UsageError {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
-  const place = /^ +at (?!.*node_modules).*\/([^/]+\.[cm]?[jt]s:\d+):\d+\)?$/m.exec(stack)?.[1];
+  const [, file, line] = /^ +at (?!.*node_modules).*\/([^/]+\.[cm]?[jt]s)(?:\?.*)?:(\d+):\d+\)?$/m.exec(stack) ?? [];
   const message = errorMessage(error).trim().replaceAll(/\s+/g, ' ').slice(0, shownLengthMax);
   return new Mistake(
-    `${part} threw "${message}"${place === undefined ? '' : ` at ${place}`}, but must return ${what}.`,
+    `${part} threw "${message}"${file === undefined ? '' : ` at ${file}:${line}`}, but must return ${what}.`,
   );
 }
 

@@ -117,7 +117,13 @@ test('a warning is given once, also if a child process loads the definition agai
   const saidInChild = (message: string): string =>
     spawnSync(
       process.execPath,
-      ['--input-type=module', '-e', inChild, join(import.meta.dirname, 'warn-once.ts'), message],
+      [
+        '--input-type=module',
+        '-e',
+        inChild,
+        join(import.meta.dirname, '../../harness/yaml/adapters/warn-once.ts'),
+        message,
+      ],
       { encoding: 'utf8', timeout: 120_000 },
     ).stderr;
   expect(saidInChild('start: "x" is unknown; did you mean "together"? Known: together, first-alone.')).toBe('');

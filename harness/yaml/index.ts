@@ -6,7 +6,7 @@
  * Invariant: every error names the file and the line.
  */
 
+export { warnOnce } from './adapters/warn-once.ts';
 export { checked, keyName, type Problem } from './schema-problems.ts';
 export * as is from './schema-values.ts';
-export { warnOnce } from './warn-once.ts';
 export { YamlValue } from './yaml-value.ts';

@@ -14,8 +14,8 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { UsageError } from '#foundation';
+import { warnOnce } from './adapters/warn-once.ts';
 import { type InvisibleCharacter, invisibleCharacters } from './invisible-characters.ts';
-import { warnOnce } from './warn-once.ts';
 
 /** Far more than any definition or suite needs. The parser needs seconds for a much deeper file, and then overflows the stack. */
 const depthMax = 100;
