@@ -48,6 +48,8 @@ export type UnexpectedExit = Readonly<{
   logTail: string;
   /** What the node was recovering from, such as `a torn write`; absent: it had become ready, or its start was a usual one. */
   startsAfter?: string;
+  /** Whether it has not exited, but never became ready after that (default: false). */
+  isStuck?: boolean;
 }>;
 
 /** Paths of a node's files after `collect`; null: there is no such file. */

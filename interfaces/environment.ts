@@ -13,6 +13,12 @@ export type Capabilities = Readonly<{
   missing: Readonly<Record<string, string>>;
 }>;
 
+/** Crashes nodes until `started` resolves, at most `count` times. `strike` returns the nodes that it has struck. */
+export type FirstStartFaults = Readonly<{
+  count: number;
+  strike(cluster: Cluster, started: Promise<unknown>): Promise<readonly string[]>;
+}>;
+
 export type RunContext = Readonly<{
   runId: string;
   directory: string;
@@ -29,6 +35,8 @@ export type RunContext = Readonly<{
   hasBadLinks?: boolean;
   /** The interval of a dense run, which is the pace of its system; absent: the run has windows. */
   intervalMs?: number | undefined;
+  /** Only a simulation of a definition has them (default: none). */
+  firstStartFaults?: FirstStartFaults | undefined;
   /** Extra delay of each message between nodes (default 0). */
   linkDelayMs?: number;
   /** Extra delay per link, indexed by sender (row) and receiver (column); replaces `linkDelayMs`. */

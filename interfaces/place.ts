@@ -1,7 +1,7 @@
 import type { CallKind, CallRule } from './call-faults.ts';
 
 /** The calls to a disk. `create` makes a file or a folder, or empties a file. `open` and `read` change nothing, so they can only fail or stall. */
-export type DiskCall = CallKind | 'create' | 'unlink' | 'truncate' | 'allocate' | 'open' | 'read';
+export type DiskCall = CallKind | 'create' | 'unlink' | 'truncate' | 'allocate' | 'open';
 
 /**
  * A place in the program of a node. It has no addresses, so it holds for the next build too.
@@ -18,12 +18,14 @@ export type Place =
 
 /**
  * The places that a user names: the entries of the functions whose name ends with `name`; the calls to the disk that have such a function
- * on their stack, and are of the kind `call` if that is given; or the lines that contain `text`.
+ * on their stack, and are of the kind `call` if that is given; or the lines that contain `text`. `new-change` stands for the calls
+ * that change the disk, at places that no such rule has seen on the node so far.
  */
 export type NamedPlaces =
   | Readonly<{ kind: 'entry'; name: string }>
   | Readonly<{ kind: 'within'; name: string; call?: CallKind }>
-  | Readonly<{ kind: 'text'; text: string }>;
+  | Readonly<{ kind: 'text'; text: string }>
+  | Readonly<{ kind: 'new-change' }>;
 
 export type PlaceRule = CallRule & Readonly<{ place: Place | NamedPlaces }>;
 

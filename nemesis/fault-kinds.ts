@@ -33,8 +33,8 @@ export const namedFaults: readonly Readonly<{ word: string; kind: SingleKind; va
   ...injectedKinds,
   'quorum' as const,
 ].flatMap((kind) => {
-  const { word = kind, variants, shorthands = {} } = faultSource(kind);
-  return word === null ? [] : [{ word, kind, variants: [...variants, ...Object.keys(shorthands)] }];
+  const { word = kind, variants, namedVariants = [], shorthands = {} } = faultSource(kind);
+  return word === null ? [] : [{ word, kind, variants: [...variants, ...namedVariants, ...Object.keys(shorthands)] }];
 });
 
 /** The kind that a word of `--nemesis` names; null: none. A renamed fault still answers to the name of its kind. */

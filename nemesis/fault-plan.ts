@@ -85,6 +85,16 @@ export function plannedNeeds(
   return new Set(kinds.flatMap((kind) => faultSource(kind).needs));
 }
 
+/** Whether a fault of the schedule waits for a read of a file. */
+export function hitsReads(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
+  const hits = (plan: FaultPlan): boolean => {
+    if (plan.on === 'overlap') return plan.parts.some(hits);
+    const fault = plan.on === 'nodes' ? plan.fault : plan;
+    return 'rules' in fault && fault.rules.some(({ call }) => call === 'read');
+  };
+  return schedule.some(({ plan, replaced = plan }) => hits(plan) || hits(replaced));
+}
+
 /** The kills and power failures with which the faults at system calls in `plan` end their nodes. */
 function endingsIn(plan: FaultPlan): readonly FaultEnding[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(endingsIn);

@@ -168,9 +168,9 @@ function parseArgument(
 }
 
 function parseVariant(word: string, { text, kind, name }: Omit<SingleSpec, 'variants' | 'target'>): readonly string[] {
-  const { variants, shorthands = {} } = faultSource(kind);
+  const { variants, namedVariants = [], shorthands = {} } = faultSource(kind);
   if (variants.length === 0) throw new FaultPlanError(`"${text}": ${name} has no variants.`);
-  const known = [...variants, ...Object.keys(shorthands)];
+  const known = [...variants, ...namedVariants, ...Object.keys(shorthands)];
   if (!known.includes(word)) throw unknownWord(`${name} fault`, word, known);
   return shorthands[word] ?? [word];
 }

@@ -45,12 +45,16 @@ export function placeFault(
   const { kind, does, ending = null, isOnce } = outcomes[outcome];
   const isAllowed = placeOutcomes(place).some((allowed) => allowed.outcome === outcome);
   invariant(isAllowed, 'a place allows the outcome of its fault', { place, outcome });
-  const call: CallKind = 'call' in place && (place.call === 'sync' || place.call === 'rename') ? place.call : 'write';
+  const call: CallKind =
+    'call' in place && (place.call === 'sync' || place.call === 'rename' || place.call === 'read')
+      ? place.call
+      : 'write';
   const delayMs = outcome === 'stall' ? stallMs : 0;
   const rule = { call, files, nth, delayMs, outcome: does, place, ...(isOnce && { isOnce }) };
   // Just after a change of a name, losing it is the same as a crash before it.
   const hasNewName =
-    does === 'halt-after' && place.kind === 'call' && ['rename', 'create', 'unlink'].includes(place.call);
+    does === 'halt-after' &&
+    (place.kind === 'new-change' || (place.kind === 'call' && ['rename', 'create', 'unlink'].includes(place.call)));
   const keepsNames = ending === 'power' && (hasNewName || rng.fraction() < 1 / 2);
   const variant: string = outcome;
   const trouble = { variant, rules: [rule], ending, keepsNames, nodes };

@@ -46,6 +46,8 @@ export function placeText(place: Place | NamedPlaces): string {
       return `the line "${place.words}"`;
     case 'text':
       return `a line with "${place.text}"`;
+    case 'new-change':
+      return 'a change to the disk in the first start';
     default:
       return assertNever(place);
   }

@@ -298,6 +298,17 @@ export const policy = {
     end: { untilServedShare: 0.75, soonShare: 0.25, writes: [1, 2] },
   },
 
+  /** Crashes in the very first start of a node, which creates its files. No later start runs that code. */
+  firstStart: {
+    /** The dense runs that have them. Each crash costs a part of a start, so they are few. */
+    runs: { first: 3, every: 12 },
+    crashes: 8,
+    /** The first such run begins at the first change. A start may take another path after a crash, so the others begin later. */
+    laterChange: [2, 16],
+    powerShare: 0.33,
+    down: 0.05,
+  },
+
   /** Faults that wait at a place in the program. */
   places: {
     /** The places of a run, as a share of its episodes. Each place is tried with `outcomes` kinds of fault, in one episode each. */

@@ -40,6 +40,8 @@ export type SimulationRequest = Readonly<{
   weavesClasses?: boolean;
   /** Whether programs get the cache of the loader with its real size, as in runs before the model 6 (default: false). */
   hasRealLoaderCache?: boolean;
+  /** Whether faults can hit reads at an offset, which otherwise run without a stop (default: false). */
+  failsReads?: boolean;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;

@@ -7,6 +7,7 @@ import type {
   CollectedNode,
   Endpoint,
   FaultInjector,
+  FirstStartFaults,
   FirstSteps,
   NodeEvents,
   StartOccasion,
@@ -25,6 +26,7 @@ import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { RefusedCluster } from './refused-cluster.ts';
 import { Revival } from './revival.ts';
+import { startUnderFaults } from './start-under-faults.ts';
 import { withNodeLog } from './with-node-log.ts';
 
 export type NodeClusterParts = Readonly<{
@@ -36,6 +38,7 @@ export type NodeClusterParts = Readonly<{
   isSimulated?: boolean;
   /** As in `NodeParts`. */
   intervalMs?: number | undefined;
+  firstStartFaults?: FirstStartFaults | undefined;
 }>;
 
 const stopTimeoutMs = 5_000;
@@ -114,9 +117,14 @@ class NodeCluster implements Cluster {
   }
 
   async start(signal: AbortSignal): Promise<void> {
-    const { system, readyTimeoutMs } = this.#parts;
-    for (const group of this.#order.firstGroups)
-      await Promise.all(group.map((node) => this.#firstReady(node, node.start(readyTimeoutMs, signal), signal)));
+    const { system, readyTimeoutMs, firstStartFaults: faults } = this.#parts;
+    const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
+      this.#wereReady.clear();
+      for (const group of this.#order.firstGroups)
+        await Promise.all(group.map((node) => this.#firstReady(node, node.start(timeoutMs, until), until)));
+    };
+    const parts = { cluster: this, nodes: this.#members, exits: this.#unexpectedExits, startAll, readyTimeoutMs };
+    await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
     if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, signal);
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
@@ -290,7 +298,8 @@ class StartOrder {
   async occasionOf(member: Node): Promise<StartOccasion> {
     const nodes = this.#nodes;
     const timeoutMs = this.#timeoutMs;
-    if (!member.hasStarted) return this.firstGroups[1]?.includes(member) === true ? 'join' : 'first';
+    if (!member.hasStarted || member.driver.repeatsFirstStart === true)
+      return this.firstGroups[1]?.includes(member) === true ? 'join' : 'first';
     if (this.#revival?.awaits(member.node) !== true) {
       if (nodes.some(({ isRunning }) => isRunning)) return 'restart';
       this.#revival = new Revival(nodes.filter(({ isStarting }) => isStarting).map(({ node }) => node));

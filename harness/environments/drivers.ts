@@ -39,6 +39,8 @@ export interface NodeDriver
     | 'reconfigure'
     | 'erase'
   > {
+  /** While the cluster sets it, each start has the command of the first one (default: false). */
+  repeatsFirstStart?: boolean;
   readonly kind: FailedStart['driver'];
   readonly files: NodeFiles;
   /** The path at which the node sees `files.directory` (default: the same). */

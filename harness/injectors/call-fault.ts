@@ -86,6 +86,9 @@ export class CallFault implements PreparedFault {
     await this.#isHit();
     // A node may have halted just now. After an error it may be about to exit, or refuse to work until it is restarted.
     const stuck = this.#ending === null && (this.#isError || this.fault.ending !== null) ? this.#hitVictims : [];
+    const graceMs = this.fault.rules[0]?.graceMs;
+    if (graceMs !== undefined && (await Promise.all(stuck.map(({ node }) => node.life()))).some(Boolean))
+      await this.#parts.clock.sleep(graceMs);
     await Promise.all(stuck.map(({ node }) => node.kill()));
   }
 

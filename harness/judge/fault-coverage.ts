@@ -28,9 +28,11 @@ export function faultCoverage(
   { schedule, nemesis, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'nodes'>,
   windows: readonly Pick<WindowFacts, 'number' | 'outcome'>[],
 ): readonly FaultCoverage[] {
-  const planned = schedule.flatMap(({ plan, isFallback }, index) => {
+  const planned = schedule.flatMap(({ plan, isFallback, isInFirstStart }, index) => {
     const outcome = windows.find(({ number }) => number === index + 1)?.outcome ?? 'skipped';
-    return isFallback === true && outcome === 'skipped' ? [] : placesOf(plan).map((place) => ({ ...place, outcome }));
+    return (isFallback ?? isInFirstStart) === true && outcome === 'skipped'
+      ? []
+      : placesOf(plan).map((place) => ({ ...place, outcome }));
   });
   // A custom fault hides a bundled one of its name.
   const asked = askedFaults(nemesis, nodes)

@@ -7,9 +7,10 @@ type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
 /** SIGKILL and SIGTERM come from outside, for example when memory runs out. */
 export function isCrash(
-  { exit, hasFailedRead = false }: UnexpectedExit,
-  { isExitViolation = false }: Pick<RunFacts, 'isExitViolation'>,
+  { exit, hasFailedRead = false, isStuck = false }: UnexpectedExit,
+  { isExitViolation = false, system }: Partial<Pick<RunFacts, 'isExitViolation' | 'system'>>,
 ): boolean {
+  if (isStuck) return isExitViolation && system?.promisesRecovery === true;
   return (
     isExitViolation &&
     !hasFailedRead &&
@@ -36,7 +37,9 @@ export function withFailedReads(exits: readonly UnexpectedExit[], ops: readonly 
 
 function isFailedRead(op: Op, node: string): boolean {
   const event = nemesisEvent(op);
-  if (event?.phase !== 'probe' || event.fault.kind !== 'error' || event.place?.kind !== 'call') return false;
+  if (event?.phase !== 'probe' || event.fault.kind !== 'error') return false;
+  if (event.place?.kind !== 'call')
+    return event.fault.rules[0]?.call === 'read' && event.isIdle !== true && event.fault.nodes.includes(node);
   return event.struck === node && ['open', 'read'].includes(event.place.call);
 }
 

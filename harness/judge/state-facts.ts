@@ -14,7 +14,11 @@ export function stateFacts(
   windows: readonly FaultWindow[],
   { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
 ): readonly StateFacts[] {
-  const effective = windows.filter(({ outcome }) => outcome === 'effective');
+  // A crash in the first start comes before all clients, so there is no state that it could lose.
+  const firstNs = operations[0]?.invokeNs ?? 0;
+  const effective = windows.filter(
+    ({ outcome, kind, endNs }) => outcome === 'effective' && !(kind === 'crash' && endNs < firstNs),
+  );
   return parts.flatMap((part) => {
     if (part.kept === undefined || effective.length === 0) return [];
     const own = operations.filter(({ process, type }) => type !== 'fail' && partOf(process) === part);

@@ -77,7 +77,8 @@ export function planFaults(
       clockMode: clock,
       rng: seededRng(seed).fork('schedule'),
     });
-    const kinds = events === null ? specs.map(({ kind }) => kind) : schedule.map(({ plan }) => plannedKind(plan));
+    const certain = schedule.filter(({ isInFirstStart }) => isInFirstStart !== true);
+    const kinds = events === null ? specs.map(({ kind }) => kind) : certain.map(({ plan }) => plannedKind(plan));
     const declared = specs.flatMap(partsOf).filter(({ kind }) => isDeclared(kind));
     return { clock, faultKinds: [...new Set(kinds)], declaredFaults: [...new Set(declared.map(faultName))], schedule };
   } catch (error) {

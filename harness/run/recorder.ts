@@ -30,8 +30,8 @@ export class FileRecorder implements Recorder, Disposable {
     this.#observer = observer;
   }
 
-  record(op: Omit<Op, 'index' | 'timeNs'>): Op {
-    const stamped: Op = { index: this.#nextIndex, ...op, timeNs: this.#clock.nowNs() };
+  record(op: Omit<Op, 'index' | 'timeNs'>, timeNs: number = this.#clock.nowNs()): Op {
+    const stamped: Op = { index: this.#nextIndex, ...op, timeNs };
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
     const line = Buffer.from(`${JSON.stringify(stamped)}\n`);

@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
 import type { System, VersionSource } from '#interfaces';
-import { type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
+import { hitsReads, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
 import {
   type Gap,
   homeFolder,
@@ -115,6 +115,7 @@ export async function superviseRun(
       restsIdleMonitors: plan.when !== undefined,
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
       hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,
+      failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],

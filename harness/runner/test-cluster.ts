@@ -10,6 +10,7 @@ import type { PlannedTest } from '../plan/tested-system.ts';
 import { DigestSamples } from '../run/digest-samples.ts';
 import { readAllKeys } from '../run/final-reads.ts';
 import { tryFinalWrites } from '../run/final-writes.ts';
+import { type FirstStart, firstStartOf } from '../run/first-start.ts';
 import { HostClockGuard } from '../run/host-clock-guard.ts';
 import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
@@ -60,10 +61,12 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   await using _watchdog = traitsOf(plan.environment).isVirtual ? null : startWatchdog(run.files.directory);
   try {
     const reporting = { ...execution, system: reports?.system ?? system };
-    await using cluster = await startCluster(run, reporting, AbortSignal.any([stop, abandon]));
+    const signal = AbortSignal.any([stop, abandon]);
+    const firstStart = firstStartOf(plan.schedule, signal);
+    await using cluster = await startCluster(run, reporting, signal, firstStart.faults);
     const { lost } = cluster;
     const watched = lost === undefined ? execution : { ...execution, abandon: AbortSignal.any([abandon, lost]) };
-    const observations = await observeCluster({ run, cluster, workload, reports }, watched).finally(() =>
+    const observations = await observeCluster({ run, cluster, workload, reports, firstStart }, watched).finally(() =>
       lost?.throwIfAborted(),
     );
     writeJson(run.files.observations, observations);
@@ -93,10 +96,16 @@ function observationsUntil({ seen }: RefusedCluster, run: StoredRun, reports: No
   };
 }
 
-type StartedRun = Readonly<{ run: StoredRun; cluster: Cluster; workload: RunWorkload; reports: NodeReports | null }>;
+type StartedRun = Readonly<{
+  run: StoredRun;
+  cluster: Cluster;
+  workload: RunWorkload;
+  reports: NodeReports | null;
+  firstStart: FirstStart;
+}>;
 
 async function observeCluster(
-  { run, cluster, workload, reports }: StartedRun,
+  { run, cluster, workload, reports, firstStart }: StartedRun,
   execution: RunExecution,
 ): Promise<RunObservations> {
   const { plan, system, profile, stop, abandon, observe } = execution;
@@ -111,6 +120,7 @@ async function observeCluster(
   };
   const { quorums } = system;
   await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums, observe: observeAll });
+  for (const op of firstStart.ops) stage.recorder.record(op, op.timeNs);
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad();
@@ -198,7 +208,12 @@ async function observeCluster(
   };
 }
 
-export function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSignal): Promise<Cluster> {
+export function startCluster(
+  run: StoredRun,
+  execution: RunExecution,
+  signal: AbortSignal,
+  firstStartFaults?: FirstStart['faults'],
+): Promise<Cluster> {
   const { plan, environment, system, profile } = execution;
   const { seed, clock: clockMode, linkDelayMs, linkDelaysMs } = plan;
   const needs = plannedNeeds(plan.schedule);
@@ -208,6 +223,7 @@ export function startCluster(run: StoredRun, execution: RunExecution, signal: Ab
     seed,
     faults: faultsOfPlan(plan),
     clockMode,
+    firstStartFaults,
     intervalMs: plan.when === undefined ? undefined : plan.nemesisIntervalMs,
     linkDelayMs,
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),

@@ -7,6 +7,7 @@ import type { Rng } from '#interfaces';
 import {
   type FaultChoice,
   faultName,
+  firstStartName,
   kindOfWord,
   namedFaults,
   parseFaultSpecs,
@@ -47,6 +48,9 @@ const excludedWith: ReadonlyMap<string, string> = new Map([
   ['link', 'connection'],
 ]);
 
+/** Plain `error` leaves it out, so a hunt adds it. */
+const failingReads = 'error:read-eio';
+
 const { windows } = policy;
 
 /** The combinations of workloads, settings, faults and timing that a system has to survive in an environment. Starts nothing. */
@@ -58,6 +62,8 @@ export class Combinations {
   readonly hasQuorums: boolean;
   /** As in `HuntOffer`. */
   readonly keepsLoad: boolean;
+  /** Whether the definition lets a hunt crash a node in its first start. */
+  readonly strikesFirstStart: boolean;
   /** The names of the system's operator actions. */
   readonly actions: readonly string[];
   /** The names of the faults in the `--nemesis` of the user; null: the hunt draws them. */
@@ -99,6 +105,7 @@ export class Combinations {
     const { workloads, customFaults = {}, actions = {}, defaults, can } = system.plan(fixed, 'register');
     this.actions = Object.keys(actions);
     this.keepsLoad = system.hunt?.keepsLoad === true;
+    this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName);
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
@@ -175,9 +182,11 @@ export class Combinations {
     const hasCrash = this.#check !== undefined && survived.some(({ name }) => name === 'kill');
     const crashes = hasCrash && ![...faults, ...without].some((name) => name.startsWith('crash')) ? ['crash'] : [];
     const actions = this.actions.filter((name) => ![...faults, ...without].includes(name));
+    const hasReads = faults.includes('error') && ![...faults, ...without].includes(failingReads);
     const offered = [...faults, ...crashes, ...actions].map(offeredFault).map((whole): SurvivedFault => {
       const { name } = whole;
-      return { name, kind: this.actions.includes(name) ? 'action' : (kindOfWord(name) ?? 'own'), whole, variants: [] };
+      const variants = hasReads && printFault(whole) === 'error' ? [offeredFault(failingReads)] : [];
+      return { name, kind: this.actions.includes(name) ? 'action' : (kindOfWord(name) ?? 'own'), whole, variants };
     });
     return [...survived, ...offered]
       .map(({ whole, variants, ...kind }) => ({
@@ -284,7 +293,7 @@ export function likelyCombinations(
 
 /** The choices that stand for all of a kind. */
 export function choicesOf({ whole, variants }: SurvivedFault): readonly FaultChoice[] {
-  return whole === null ? variants : [whole];
+  return whole === null ? variants : [whole, ...variants.filter((one) => printFault(one) === failingReads)];
 }
 
 /** Reads an entry of `hunt.faults`, which is a name, or a name and a variant. */
@@ -314,7 +323,7 @@ function refuseUnknownNames(
   const lists = [
     ['faults', faults, [...bundled, ...custom, ...actions]],
     ['onlyWith', Object.keys(onlyWith), [...namedFaults.map(({ word }) => word), ...custom, ...actions]],
-    ['without', without, [...workloads, ...bundled, ...actions]],
+    ['without', without, [...workloads, ...bundled, ...actions, firstStartName]],
   ] as const;
   for (const [key, names, known] of lists) {
     const unknown = names.find((name) => !known.includes(name));

@@ -34,7 +34,7 @@ export function hasPlaces({ schedule }: RunPlan): boolean {
 }
 
 function localPlaces(place: AnyPlace, { stored, local, hasStruck }: KnownPlaces): readonly AnyPlace[] {
-  if (place.kind === 'line' || place.kind === 'text' || hasStruck(place)) return [place];
+  if (place.kind === 'line' || place.kind === 'text' || place.kind === 'new-change' || hasStruck(place)) return [place];
   if (place.kind === 'call') return nearestCalls(place, local);
   // The function may be inlined, or the run may not have entered it. Before its first change, the disk is as it was at its entry.
   const kind = place.kind === 'within' ? place.call : undefined;

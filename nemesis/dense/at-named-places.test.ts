@@ -42,7 +42,7 @@ test.each([
     'function=f',
     ['backup', 'eio at a call to the disk in f on n1', 'eio-once at a call to the disk in f on n1'],
   ],
-  ['kill,backup', 'function=f', ['backup', 'kill after function']],
+  ['kill,backup', 'function=f', ['backup', 'crash-before at the entry of f on n1,n2,n3', 'kill after function']],
   ['crash', 'log-line=saved', ['crash-after at a line with "saved" on n1,n2,n3']],
   ['crash:before-sync', 'log-line=saved', ['crash after log-line']],
 ])('--nemesis %s --when %s', (nemesis, when, steps) => {
@@ -50,13 +50,14 @@ test.each([
 });
 
 test('the actions run while the fault waits at its place', () => {
-  const [armed, action] = planned('crash,compact', 'function=f');
+  const [early, armed, action] = planned('crash,compact', 'function=f');
+  expect(early).toMatchObject({ isInFirstStart: true, plan: armed?.plan });
   expect(armed).toMatchObject({ isOpening: true, strikeWithinMs: 4000 });
   expect([armed?.hitWithinMs, action?.atMs, action?.isOpening]).toEqual([undefined, armed?.atMs, undefined]);
 });
 
 test('without actions, only a crash gets a restart of its node as a cause', () => {
-  const [, restart] = planned('crash@n2', 'function=f', false);
+  const [, , restart] = planned('crash@n2', 'function=f', false);
   expect(restart).toMatchObject({ isFallback: true, plan: { fault: { kind: 'kill', nodes: ['n2'] } } });
   expect(planned('delay', 'function=f', false).filter(({ isFallback }) => isFallback === true)).toEqual([]);
 });

@@ -30,6 +30,15 @@ export function faultOfSingle(name: string): string | null {
   return /^single:(.*)/.exec(name)?.[1] ?? null;
 }
 
+/** The episode that crashes a node in its first start, after each change to its disk. `first-start:N` begins at the Nth change. */
+export const firstStartName = 'first-start';
+
+/** The change at which such an episode begins; null: it is another one. */
+export function firstChangeOf(name: string): number | null {
+  const found = /^first-start(?::([1-9]\d{0,5}))?$/.exec(name);
+  return found === null ? null : Number(found[1] ?? 1);
+}
+
 export function pairName(first: string, second: string): string {
   return `${first}>${second}`;
 }
@@ -49,10 +58,14 @@ export function printEpisodes(entries: readonly EpisodeEntry[]): string {
 
 /** Reads `--episodes`. `specs`: the faults of the run; null: any are allowed. @throws FaultPlanError */
 export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null): readonly EpisodeEntry[] {
-  const scripted = [anyScripted, ...scriptedNames];
+  const scripted = [anyScripted, ...scriptedNames, firstStartName];
   const families = [...new Set(specs?.map((spec) => familyOf(faultName(spec))))];
   return text.split(',').map((entry) => {
     const [name = '', outcomes, place = ''] = entry.trim().split('@');
+    if (firstChangeOf(name) !== null) {
+      if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no place.`);
+      return { name };
+    }
     const pair = familiesOfPair(name);
     const single = faultOfSingle(name);
     if (single !== null && specs?.map(faultName).includes(single) === false)

@@ -1,5 +1,5 @@
 /** Episodes say what a fault is for, such as the removal of a node. This file picks a fitting one among those that the run allows. */
-import type { Rng } from '#interfaces';
+import type { CallKind, Rng } from '#interfaces';
 import { faultSource } from '../fault-kinds.ts';
 import { faultName, type SinglePlan } from '../fault-plan.ts';
 import type { SingleSpec } from '../fault-spec.ts';
@@ -167,7 +167,7 @@ export class FaultDraws {
   }
 
   /** The longest wait for a crash at this call. */
-  patienceFor(call: 'write' | 'sync' | 'rename'): number {
+  patienceFor(call: CallKind): number {
     return this.ms(steps.patience[call === 'rename' ? 'rename' : 'sync']);
   }
 

@@ -42,14 +42,21 @@ export const crash: CallFaultType<'crash'> = callFault('crash', {
   ending: 'kill',
 });
 
-/** Lets all writes or syncs fail, from one of them on. */
+/** A node may repeat a failed sync until one succeeds. It has to live on for a while, or it never relies on that success. */
+const retryMs = 600;
+
+/** Lets all writes, syncs or reads fail, from one of them on. */
 export const error: CallFaultType<'error'> = callFault('error', {
   variants: {
     'write-eio': { call: 'write', outcome: 'EIO' },
     'write-enospc': { call: 'write', outcome: 'ENOSPC' },
     'sync-eio': { call: 'sync', outcome: 'EIO' },
     'sync-enospc': { call: 'sync', outcome: 'ENOSPC' },
+    'read-eio': { call: 'read', outcome: 'EIO' },
   },
+  // Many stores read only when they start, so plain `error` would often hit nothing.
+  namedVariants: ['read-eio'],
+  rules: (rule, hasEnding) => [rule.call === 'sync' && !hasEnding ? { ...rule, graceMs: retryMs } : rule],
 });
 
 /** Whether the fault, or one of its parts, hits system calls or the threads that make them. */
@@ -58,10 +65,11 @@ export function hitsCalls(fault: WindowFault): boolean {
 }
 
 /** Low, because a window may see only a few calls. Renames are the rarest. */
-const nthMax: Readonly<Record<CallKind, number>> = { write: 6, sync: 6, rename: 2 };
+const nthMax: Readonly<Record<CallKind, number>> = { write: 6, sync: 6, rename: 2, read: 2 };
 
 type CallFaultOptions = Readonly<{
   variants: Readonly<Record<string, Variant>>;
+  namedVariants?: readonly string[];
   targets?: readonly TargetWord[];
   /** The ending if `--nemesis` names none (default: none). */
   ending?: FaultEnding;
@@ -70,11 +78,12 @@ type CallFaultOptions = Readonly<{
 }>;
 
 function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): CallFaultType<Kind> {
-  const { variants, targets = ['one', 'leader', 'minority'], rules = (rule) => [rule] } = options;
-  const names = Object.keys(variants);
+  const { variants, namedVariants = [], targets = ['one', 'leader', 'minority'], rules = (rule) => [rule] } = options;
+  const names = Object.keys(variants).filter((name) => !namedVariants.includes(name));
   return {
     variants: names,
-    shorthands: partsOfNames(names),
+    namedVariants,
+    shorthands: { ...partsOfNames(namedVariants), ...partsOfNames(names) },
     needs: ['calls'],
     hits: 'nodes',
     isAtCalls: true,
@@ -84,7 +93,7 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
       const { files = null, ending = options.ending ?? null } = entry;
       const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };
       const decks = Object.entries(variants).flatMap(([variant, { call, outcome }]) => {
-        if (!variantsOf(entry, names).includes(variant)) return [];
+        if (!variantsOf(entry, Object.keys(variants), names).includes(variant)) return [];
         const cards = targetsOf(entry, targets).map((aim) => ({
           ...nodeCard({}, aim, how),
           draw: (random: Rng, hasBadLinks: boolean) => {

@@ -21,6 +21,8 @@ export interface FaultSource<Plan> {
   /** The name in `--nemesis` (default: the kind). Null: it has none. */
   readonly word?: string | null;
   readonly variants: readonly string[];
+  /** More variants, which come only if an entry names them (default: none). */
+  readonly namedVariants?: readonly string[];
   /** Words that stand for several variants. */
   readonly shorthands?: Readonly<Record<string, readonly string[]>>;
   /** The variants that take `=PERCENT`, each with its highest rate (default: none). */

@@ -37,7 +37,8 @@ const kinds: ReadonlyMap<number, DiskCall> = new Map(
  * programs a line of the log is a place.
  */
 export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' | 'none'): Visit | null {
-  const call = kinds.get(thread.registers.call);
+  const isRead = thread.world.request.failsReads === true && numbersOfKind.read.includes(thread.registers.call);
+  const call = isRead ? 'read' : kinds.get(thread.registers.call);
   if (call === undefined) return null;
   const { host, process, args } = thread;
   const { descriptor } = args;

@@ -8,6 +8,7 @@ import { MS } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import { takesNewChange } from './new-change.ts';
 import { jvmOf, ownCode, unwatchEntries, watchEntries } from './own-code.ts';
 import type { OwnFunction } from './own-functions.ts';
 import { ownStack } from './own-stack.ts';
@@ -122,8 +123,9 @@ export class PlaceTrap implements BreakpointOwner {
         )
       );
     if (place.kind === 'text') return seen.kind === 'line' && detail.includes(place.text);
+    if (place.kind === 'new-change') return takesNewChange(thread, seen);
     if (place.kind !== 'within' || seen.kind !== 'call') return false;
-    if (seen.call === 'open' || seen.call === 'read') return false;
+    if (seen.call === 'open' || (seen.call === 'read' && place.call !== 'read')) return false;
     const isSync = (): boolean => seen.call === 'write' && syncsEachWrite(thread.tid, thread.args.descriptor ?? -1);
     const isOfKind = seen.call === (place.call ?? seen.call) || (place.call === 'sync' && isSync());
     if (!isOfKind || (files !== null && !filesPattern(files).test(detail))) return false;

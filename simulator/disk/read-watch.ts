@@ -34,8 +34,10 @@ export class ReadWatch {
 
   /** The filter for the next start of the node. */
   filter(usual: Filter): Filter {
-    if (this.#unread.size === 0 || !('untraced' in usual)) return usual;
-    return { ...usual, untraced: usual.untraced.filter((call) => !callNumbers(watchedCalls).includes(call)) };
+    const { failsReads = false } = this.#host.world.request;
+    if ((this.#unread.size === 0 && !failsReads) || !('untraced' in usual)) return usual;
+    const traced = callNumbers(this.#unread.size === 0 ? 'pread64 preadv' : watchedCalls);
+    return { ...usual, untraced: usual.untraced.filter((call) => !traced.includes(call)) };
   }
 
   /** Call it before each system call. */

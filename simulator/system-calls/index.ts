@@ -113,7 +113,13 @@ export function handleCall(thread: Thread): void {
   if (handler === undefined) throw thread.refusal(`uses the system call ${thread.callName}, which is not simulated`);
   thread.host.reads.note(thread);
   const { aim } = thread.world;
-  if (aim.isWatching && thread.host.isNode) aim.atCall(thread, () => handler(thread, thread.args));
+  if (aim.isWatching && thread.host.isNode) aim.atCall(thread, () => handle(thread, handler));
+  else handle(thread, handler);
+}
+
+function handle(thread: Thread, handler: Handler): void {
+  const { rules } = thread.host;
+  if (rules.awaitsRead(thread)) rules.apply(thread, () => handler(thread, thread.args));
   else handler(thread, thread.args);
 }
 

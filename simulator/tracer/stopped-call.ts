@@ -14,10 +14,13 @@ export const numbersOfKind: Readonly<Record<CallKind, readonly number[]>> = {
   write: callNumbers('write pwrite64 writev pwritev pwritev2'),
   sync: callNumbers('fsync fdatasync'),
   rename: callNumbers('rename renameat renameat2'),
+  read: callNumbers('read pread64 readv preadv preadv2'),
 };
 
 const kinds = new Map(
-  (['write', 'sync', 'rename'] as const).flatMap((kind) => numbersOfKind[kind].map((call) => [call, kind] as const)),
+  (['write', 'sync', 'rename', 'read'] as const).flatMap((kind) =>
+    numbersOfKind[kind].map((call) => [call, kind] as const),
+  ),
 );
 
 /** The call at which a thread stands. Null: it is of no known kind, or its descriptor is not open. */

@@ -31,6 +31,7 @@ export class ProgramDriver extends SupervisedDriver {
   readonly kind = 'program';
   readonly address: NodeAddress;
   readonly #parts: ProgramDriverParts;
+  repeatsFirstStart = false;
   #starts = 0;
 
   constructor(parts: ProgramDriverParts) {
@@ -54,7 +55,7 @@ export class ProgramDriver extends SupervisedDriver {
       installation: { node: process.execPath, sources: fileURLToPath(programRoot) },
       ...this.files.forStart,
       peers,
-      isFirst: this.#starts++ === 0,
+      isFirst: this.#starts++ === 0 || this.repeatsFirstStart,
       as,
       listen: client,
       namedPorts,

@@ -90,9 +90,9 @@ export class SupervisedEnvironment implements Environment {
     };
     // The end of the supervisor removes everything.
     const driver = { create, remove: async (): Promise<void> => undefined };
-    const { directory: runDirectory, intervalMs } = place;
+    const { directory: runDirectory, intervalMs, firstStartFaults } = place;
     const cluster = await startCluster(
-      { driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs },
+      { driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs, firstStartFaults },
       signal,
     );
     const unknown = ask('beginServing');

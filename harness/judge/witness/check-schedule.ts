@@ -61,7 +61,8 @@ export function checkSchedule(
 function checkDense(windows: readonly Window[], nodes: readonly string[]): readonly string[] {
   const last = windows.findLastIndex(({ step, events }) => step.isLastTry !== true && events.length > 0);
   const begun = windows.filter(
-    ({ step, events }, place) => (place <= last && step.isFallback !== true) || events.length > 0,
+    ({ step, events }, place) =>
+      (place <= last && step.isFallback !== true && step.isInFirstStart !== true) || events.length > 0,
   );
   return begun.flatMap(({ step, number, events }) => {
     const [one, other] = [nodes[0], events.find((event) => event.phase === 'inject')?.anchor ?? nodes[0]].map((node) =>
