@@ -73,7 +73,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   if (!(await killEach(check, cluster, signal))) return;
   const countBefore = ops.length;
   const keys = [...new Set(ops.flatMap((op) => workload.keysOf(op)))];
-  await perform(workload.finalReads(keys, clientNodes(plan)), () => readsMs, signal);
+  for (const batch of workload.finalReads(keys, clientNodes(plan))) await perform(batch, () => readsMs, signal);
   if (workload.ending !== undefined) {
     const context = { nowNs: cluster.clock.nowNs(), free: [], rng: seededRng(plan.seed) };
     const ending = ops.reduce((generator, op) => generator.update(op, context), workload.ending);

@@ -16,13 +16,6 @@ const asked: AskedPaxosRun = {
 
 /** Each changes the files of a good run to look as if a broken harness had written them. */
 const forgeries: Readonly<Record<string, readonly [Forgery, sentence: string]>> = {
-  'final reads are skipped': [
-    {
-      ops: (ops) => ops.filter(({ final }) => final !== true),
-      observations: (observations) => ({ ...observations, final: { wanted: 0, waitedMs: 0 } }),
-    },
-    'final reads were needed',
-  ],
   'operations without an answer are dropped': [{ ops: withoutUnknown }, 'which is missing from the history'],
   'two keys are one in the history': [
     { ops: (ops) => ops.map((op) => (op.key === 'r1' ? { ...op, key: 'r0' } : op)) },

@@ -20,7 +20,7 @@ import { provedSubjects } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
-import { checkRecord } from './witness/check-record.ts';
+import { checkRecord, omittedReads } from './witness/check-record.ts';
 
 /** The verdict on a run. `findings`: every rule that applied; `evidence`: what the run has shown, in sentences. */
 export type Judgement = Readonly<{
@@ -84,6 +84,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     simulation: readSimulationRecord(files),
     audit,
     selfTests,
+    omittedReads: omittedReads({ plan, profile, ops, observations }),
     ...supported,
   });
   // All other findings may follow from the loss.

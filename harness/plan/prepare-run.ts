@@ -82,6 +82,7 @@ export function prepareRun<Asked, Own extends object>(
     ...(system.proposers !== undefined && { proposers: system.proposers }),
     readsBack: true,
     triesEachKind: true,
+    readsEveryKey: true,
     ...(system.usesZero === true && { usesZero: true }),
     ...(system.delivery !== undefined && { delivery: system.delivery }),
     ...(system.without?.includes('commit') === true && { hasCommits: false }),

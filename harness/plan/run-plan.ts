@@ -31,6 +31,8 @@ export type RunPlan = Readonly<
     readsBack?: boolean;
     /** Whether each kind of operation has to work again after the faults. Absent: any write is enough. */
     triesEachKind?: boolean;
+    /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
+    readsEveryKey?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
     endsAtLostNode?: boolean;
     /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */

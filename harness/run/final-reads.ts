@@ -8,7 +8,10 @@ const readsPerSecond = 500;
 
 type FinalReads = Readonly<{
   processes: readonly number[];
+  /** For each batch of reads. */
   timeLimitMs: number;
+  /** After it has aborted, no further batch begins. */
+  stop: AbortSignal;
   hasLostNode?: boolean;
   signal: AbortSignal;
 }>;
@@ -16,16 +19,27 @@ type FinalReads = Readonly<{
 /** Reads everything through every node, and then performs the ending of the workload. Returns the number of planned reads and the time they took. */
 export async function readAllKeys(
   stage: RunStage,
-  { processes, timeLimitMs, hasLostNode = false, signal }: FinalReads,
+  { processes, timeLimitMs, hasLostNode = false, stop, signal }: FinalReads,
 ): Promise<NonNullable<RunObservations['final']>> {
   const { cluster, workload, recorder, receipts, clients, rng, keys } = stage;
   const { clock } = cluster;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
-  const reads = stagger(readsPerSecond, workload.finalReads([...keys], nodes, hasLostNode));
-  const endNs = startNs + timeLimitMs * 1e6;
   const shared = { clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
-  const idle = await interpret({ ...shared, generator: until(endNs, reads), processes });
+  let idle = processes;
+  let endNs = startNs;
+  for (const batch of workload.finalReads([...keys], nodes, hasLostNode)) {
+    const batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
+    endNs += timeLimitMs * 1e6;
+    idle = await interpret({
+      ...shared,
+      generator: until(batchEndNs, stagger(readsPerSecond, batch)),
+      processes: idle,
+    });
+    if (stop.aborted) endNs = batchEndNs;
+    // A node that does not answer would use up the time of every later batch too.
+    if (stop.aborted || clock.nowNs() >= batchEndNs) break;
+  }
   if (stage.ending !== undefined)
     await interpret({ ...shared, generator: until(endNs, stage.ending), processes: idle });
   return { wanted: workload.finalReadCount([...keys], nodes), waitedMs: (clock.nowNs() - startNs) / 1e6 };

@@ -56,3 +56,8 @@ test('the order of a set does not count, but that of a list does', async () => {
   const [list] = await readsAfter('append', [{ f: 'txn', value: [['append', 7, 2]] }], answer);
   expect(list).toMatchObject({ key: '7', again: { n1: '[1,2]', n2: '[2,1]' } });
 });
+
+test('each of many keys is read', async () => {
+  const calls = Array.from({ length: 501 }, (_, key) => register(String(key), 1)).flat();
+  expect(await readsAfter('register', calls, () => 1)).toHaveLength(501);
+});

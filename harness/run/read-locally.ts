@@ -17,8 +17,11 @@ export type LocalAnswers = Readonly<{ key: string; values: Answers; again: Answe
 
 type Round = Readonly<{ keys: readonly string[]; used: Pick<UsedKeys, 'isUnordered'>; signal: AbortSignal }>;
 
-/** Of more keys, every second, third or later one is read, and always the last. */
-const keysMax = 500;
+/** `isSampled`: a plan of an earlier release reads only some of many keys (default: false). */
+type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; isSampled?: boolean; signal: AbortSignal }>;
+
+/** The size of a sample, and the most keys for which an interrupted run has time. */
+export const fewKeysMax = 500;
 const askTimeoutMs = 2000;
 /** After this many reads in a row without an answer, a node is left alone for the round. */
 const failuresMax = 3;
@@ -27,10 +30,10 @@ const shownLengthMax = 60;
 /** Reads the keys from each node's own state. Those that differ or lack an answer are read again after `agreeMs`. */
 export async function readLocally(
   cluster: ReadCluster,
-  { used, agreeMs, signal }: Readonly<{ used: UsedKeys; agreeMs: number; signal: AbortSignal }>,
+  { used, agreeMs, isSampled = false, signal }: LocalReading,
 ): Promise<readonly LocalAnswers[]> {
   const { all } = used;
-  const step = Math.ceil(all.length / keysMax);
+  const step = isSampled ? Math.ceil(all.length / fewKeysMax) : 1;
   const keys = all.filter((_, place) => (all.length - 1 - place) % step === 0);
   const first = await readRound(cluster, { keys, used, signal });
   const open = keys.filter((key) => {

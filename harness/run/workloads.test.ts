@@ -40,7 +40,7 @@ test.each([
   );
 });
 
-test('in a very long run the final reads skip some keys, but never the last one', () => {
+test('a long run of an earlier release skips some keys, but never the last one', () => {
   const workload = workloadOf({ workload: 'register' });
   const keys = (count: number): string[] => Array.from({ length: count }, (_, number) => `register/r${number}`);
   const nodes = ['n1', 'n2'];
@@ -48,10 +48,25 @@ test('in a very long run the final reads skip some keys, but never the last one'
   expect(workload.finalReadCount(keys(6001), nodes)).toBe(6002);
   const context = { nowNs: 0, free: [0], rng: seededRng(1) };
   const [first, last] = [workload.finalReads(keys(6001), nodes), workload.finalReads(keys(6002), nodes)].map(
-    (reads) => {
-      const next = reads.next(context);
-      return next.kind === 'op' ? next.op.key : null;
+    ([reads]) => {
+      const next = reads?.next(context);
+      return next?.kind === 'op' ? next.op.key : null;
     },
   );
   expect([first, last]).toEqual(['r0', 'r1']);
+});
+
+test('the final reads of many keys come in batches, which have each key once', () => {
+  const workload = workloadOf({ workload: 'register', readsEveryKey: true });
+  const keys = Array.from({ length: 12_001 }, (_, number) => `register/r${number}`);
+  const context = { nowNs: 0, free: [0], rng: seededRng(1) };
+  const batches = workload.finalReads(keys, ['n1']).map((batch) => {
+    const read: string[] = [];
+    for (let next = batch.next(context); next.kind === 'op'; next = next.generator.next(context))
+      read.push(`register/${next.op.key}`);
+    return read;
+  });
+  expect(batches.map(({ length }) => length)).toEqual([4001, 4000, 4000]);
+  expect(batches.flat().toSorted()).toEqual(keys.toSorted());
+  expect(workload.finalReadCount(keys, ['n1'])).toBe(keys.length);
 });

@@ -6,6 +6,7 @@ import {
   customWorkload,
   finalReadsOf,
   type HistoryLimits,
+  type Intent,
   keysOfTransaction,
   reserve,
   untilOk,
@@ -24,9 +25,11 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
     adopt(generator: Generator): Generator;
     /** The keys that an operation uses, each after the name of its workload: `register/r0`. */
     keysOf(op: Pick<Op, 'process' | 'f' | 'key' | 'value'>): readonly string[];
-    /** The final reads of everything through each node, and their number. */
-    /** `backsOff`: a node that only fails gets fewer and fewer reads, as in every dense run (default: false). */
-    finalReads(keys: readonly string[], nodes: readonly string[], backsOff?: boolean): Generator;
+    /**
+     * The final reads of everything through each node, in at least one batch. `backsOff`: a node that only fails gets fewer and fewer
+     * reads, as in every dense run (default: false).
+     */
+    finalReads(keys: readonly string[], nodes: readonly string[], backsOff?: boolean): readonly Generator[];
     finalReadCount(keys: readonly string[], nodes: readonly string[]): number;
     /** The name of the check in the summary. */
     checker: string;
@@ -35,12 +38,14 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
   Partial<
-    Pick<RunPlan, 'concurrency' | 'proposers' | 'readsBack' | 'when' | 'delivery'> &
+    Pick<RunPlan, 'concurrency' | 'proposers' | 'readsBack' | 'readsEveryKey' | 'when' | 'delivery'> &
       Pick<SystemProfile, 'workloadAliases'>
   >;
 
-/** Enough reads to use most of the time for final reads. */
-const finalReadsMax = 12_000;
+/** A batch of final reads takes less than half of its time limit. */
+const readsOfBatch = 6000;
+/** The most final reads of a workload in a plan without `readsEveryKey`. */
+const sampledReadsMax = 12_000;
 /** With this pause after a failure, the attempts of a final read last until the time is up. */
 const retryAfterMs = 50;
 
@@ -68,6 +73,10 @@ export function workloadOf(
     withRules(only === undefined ? reserve(parts.map(generatorOf), placeOf) : generatorOf(only), partOf);
   const opsOf = (ops: readonly Op[], part: Workload): readonly Op[] =>
     ops.filter(({ process }) => process !== 'nemesis' && partOf(process) === part);
+  const readsOf = (part: Workload, all: readonly string[], nodes: readonly string[]): readonly Intent[] => {
+    const keys = all.filter((key) => key.startsWith(`${part.name}/`)).map((key) => key.slice(part.name.length + 1));
+    return part.finalReads?.(plan.readsEveryKey === true ? keys : sampleOf(keys, nodes)) ?? [];
+  };
   return {
     parts,
     partOf,
@@ -80,12 +89,21 @@ export function workloadOf(
       if (operations[f]?.access === 'transaction') return keysOfTransaction(value).map((each) => `${name}/${each}`);
       return key === undefined ? [] : [`${name}/${key}`];
     },
-    finalReads: (keys, nodes, backsOff = false) =>
-      together((part) =>
-        finalReadsOf(part, keysToRead(part, keys, nodes), nodes, { ...retries, ...(backsOff && { backsOff }) }),
-      ),
-    finalReadCount: (keys, nodes) =>
-      parts.flatMap((part) => part.finalReads?.(keysToRead(part, keys, nodes)) ?? []).length * nodes.length,
+    finalReads: (keys, nodes, backsOff = false) => {
+      const reads = new Map(parts.map((part) => [part, readsOf(part, keys, nodes)]));
+      const count = [...reads.values()].flat().length * nodes.length;
+      const length = plan.readsEveryKey === true ? Math.max(1, Math.ceil(count / readsOfBatch)) : 1;
+      return Array.from({ length }, (_, batch) =>
+        together((part) => {
+          const own = reads.get(part)?.filter((_read, place) => place % length === batch) ?? [];
+          return finalReadsOf({ ...part, finalReads: () => own }, keys, nodes, {
+            ...retries,
+            ...(backsOff && { backsOff }),
+          });
+        }),
+      );
+    },
+    finalReadCount: (keys, nodes) => parts.flatMap((part) => readsOf(part, keys, nodes)).length * nodes.length,
     ...(parts.some(({ ending }) => ending !== undefined) && {
       ending: together(({ ending }) => ending ?? untilOk(0, [])),
     }),
@@ -146,13 +164,9 @@ function withRules(source: Generator, partOf: RunWorkload['partOf']): Generator 
   };
 }
 
-/**
- * The keys of one workload. After a run of several hours there are too many to read at the end. Some are then skipped, evenly spaced, but
- * never the last one.
- */
-function keysToRead({ name }: Workload, all: readonly string[], nodes: readonly string[]): readonly string[] {
-  const keys = all.filter((key) => key.startsWith(`${name}/`)).map((key) => key.slice(name.length + 1));
-  const step = Math.ceil((keys.length * nodes.length) / finalReadsMax);
+/** Evenly spaced keys, and always the last one. Stored simulations of earlier releases repeat only with these. */
+function sampleOf(keys: readonly string[], nodes: readonly string[]): readonly string[] {
+  const step = Math.ceil((keys.length * nodes.length) / sampledReadsMax);
   return keys.filter((_, place) => (keys.length - 1 - place) % step === 0);
 }
 

@@ -165,10 +165,16 @@ async function observeCluster(
   // They come first, because other reads may repair a replica.
   const localAnswers =
     used !== null && agreeMs !== undefined && notReady === null && !stop.aborted
-      ? await readLocally(cluster, { used, agreeMs, signal: abandon })
+      ? await readLocally(cluster, { used, agreeMs, isSampled: plan.readsEveryKey !== true, signal: abandon })
       : null;
   load.look();
-  const final = await readAllKeys(stage, { processes: idle, timeLimitMs: finalReadsMs, hasLostNode, signal: abandon });
+  const final = await readAllKeys(stage, {
+    processes: idle,
+    timeLimitMs: finalReadsMs,
+    hasLostNode,
+    stop,
+    signal: abandon,
+  });
   load.look();
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);

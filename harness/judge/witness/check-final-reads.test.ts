@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { bundledWorkloads } from '#workloads';
 import { timedHistory } from '../testing/timed-history.ts';
-import { checkFinalReads } from './check-final-reads.ts';
+import { checkFinalReadCount } from './check-final-reads.ts';
 
 const ops = timedHistory(
   ['k0', 'k1'].map((key, at) => ({ at, key, f: 'write' })),
   [],
 );
 const check = (workload: string, wanted: number): readonly string[] =>
-  checkFinalReads(ops, { workload, nodes: ['n1'], concurrency: 1 }, { wanted, waitedMs: 0 });
+  checkFinalReadCount(ops, { workload, nodes: ['n1'], concurrency: 1 }, { wanted, waitedMs: 0 });
 
 test('a workload that the check has never heard of has to read each of its keys', () => {
   expect(check('new-workload', 2)).toEqual([]);

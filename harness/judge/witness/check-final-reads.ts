@@ -5,28 +5,29 @@ import { keysOf } from './accessed-keys.ts';
 
 type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'proposers' | 'concurrency'>;
 
+/** The final reads have to begin after the last heal. */
+export function checkFinalReads(ops: readonly Op[]): readonly string[] {
+  const healed = ops.findLast(({ process, f }) => process === 'nemesis' && f === 'heal-all')?.index ?? 0;
+  const early = ops.find(({ final: isFinal, index }) => isFinal === true && index < healed);
+  return early === undefined ? [] : [`the final reads began at operation ${early.index}, before everything was healed`];
+}
+
 /**
- * Counts the final reads that a run needs from the keys in its history, and compares the count with the harness's count. They have to begin
- * after the last heal. The count is left out only for custom workloads, which choose their final reads.
+ * Counts the final reads that a run needs from the keys in its history, and compares the count with the harness's count. The count is left
+ * out only for custom workloads, which choose their final reads.
  */
-export function checkFinalReads(
+export function checkFinalReadCount(
   ops: readonly Op[],
   plan: FinalPlan,
   final: RunObservations['final'],
 ): readonly string[] {
-  const healed = ops.findLast(({ process, f }) => process === 'nemesis' && f === 'heal-all')?.index ?? 0;
-  const early = ops.find(({ final: isFinal, index }) => isFinal === true && index < healed);
   const needed = neededThroughEachNode(ops, plan);
   const nodes = plan.proposers ?? plan.nodes;
   const wanted = needed === null ? null : needed * nodes.length;
   const counted = final?.wanted ?? 0;
+  if (wanted === null || counted === wanted) return [];
   return [
-    ...(wanted === null || counted === wanted
-      ? []
-      : [
-          `${wanted} final reads were needed (${needed} through each of ${nodes.length} nodes), and ${counted} were planned`,
-        ]),
-    ...(early === undefined ? [] : [`the final reads began at operation ${early.index}, before everything was healed`]),
+    `${wanted} final reads were needed (${needed} through each of ${nodes.length} nodes), and ${counted} were planned`,
   ];
 }
 

@@ -3,7 +3,7 @@ import type { SystemProfile } from '#interfaces';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { checkFailures } from './check-failures.ts';
-import { checkFinalReads } from './check-final-reads.ts';
+import { checkFinalReadCount, checkFinalReads } from './check-final-reads.ts';
 import { checkHomes } from './check-homes.ts';
 import { checkProcesses } from './check-processes.ts';
 import { checkReceipts } from './check-receipts.ts';
@@ -25,10 +25,8 @@ export type HarnessFiles = Readonly<{
  * with the runner. A contradiction is a harness error, so the run proves nothing about the system.
  */
 export function checkRecord({ plan: given, profile, ops, observations }: HarnessFiles): readonly string[] {
-  const { name, receipts, workloadAliases, customWorkloads } = profile;
-  const fullNames = given.workload.split(',').map((part) => workloadAliases[part] ?? part);
-  // A custom workload may have the name of a bundled one, whose rules do not apply to it.
-  const plan = { ...given, workload: customWorkloads === undefined ? fullNames.join(',') : 'custom' };
+  const { name, receipts } = profile;
+  const plan = withFullNames(given, profile);
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false && observations.isRefused !== true;
@@ -51,6 +49,20 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
     ...(isPlayed ? [] : checkValues(ops, plan)),
     ...(areUnique(plan) ? checkFailures(ops, receipts === undefined ? null : name) : []),
     ...(isPlayed ? [] : ofSchedule()),
-    ...(isWhole ? checkFinalReads(ops, plan, observations.final) : []),
+    ...(isWhole ? checkFinalReads(ops) : []),
   ];
+}
+
+/** Describes the reads that the harness has left out. They keep a run from being `valid`, but a violation in the other reads still counts. */
+export function omittedReads({ plan, profile, ops, observations }: HarnessFiles): readonly string[] {
+  const final = observations?.final ?? null;
+  if (final === null || observations?.isInterrupted === true || profile.waives?.includes('operations') === true)
+    return [];
+  return checkFinalReadCount(ops, withFullNames(plan, profile), final);
+}
+
+/** A custom workload may have the name of a bundled one, whose rules do not apply to it. */
+function withFullNames(plan: RunPlan, { workloadAliases, customWorkloads }: SystemProfile): RunPlan {
+  const fullNames = plan.workload.split(',').map((part) => workloadAliases[part] ?? part);
+  return { ...plan, workload: customWorkloads === undefined ? fullNames.join(',') : 'custom' };
 }
