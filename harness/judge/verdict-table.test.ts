@@ -478,6 +478,13 @@ const cases: readonly Case[] = [
     2,
     'no transaction that succeeded touched several lists, so atomicity was not tested',
   ],
+  [
+    'cut short before the check of recovery',
+    { skipsRecovery: true },
+    'unknown',
+    2,
+    'the run was cut short before it had shown that the system recovers',
+  ],
   ['final reads missing', { final: null }, 'unknown', 2, 'the run ended before the final reads'],
   [
     'final reads missing',

@@ -40,6 +40,7 @@ test.each([
 function refusingRun(
   refuses: (attempt: Attempt, node: string) => boolean,
   plan: Sabotage['plan'] = {},
+  stop: AbortSignal = new AbortController().signal,
 ): ReturnType<typeof sabotagedRun> {
   let attempts = 0;
   const connect: Sabotage['connect'] = (connect, node) => {
@@ -53,7 +54,7 @@ function refusingRun(
       [Symbol.asyncDispose]: () => endpoint[Symbol.asyncDispose](),
     };
   };
-  return sabotagedRun('register', { ...short, rate: '50' }, { plan, connect });
+  return sabotagedRun('register', { ...short, rate: '50' }, { plan, connect, stop });
 }
 
 test.each([
@@ -71,6 +72,21 @@ test('a kind of operation that only one node serves is found there, without a lo
   const { judgement, files } = await refusingRun(({ f }, node) => f === 'cas' && node !== 'n3');
   expect(judgement.facts.outages).not.toHaveProperty('lostKinds');
   expect((await readHistory(files.history)).ops.at(-1)?.timeNs).toBeLessThan(5e9);
+});
+
+test.each([
+  ['nothing', []],
+  ['cas', ['cut short before the check of recovery']],
+])('a run that is cut short while %s is refused has the findings %j', async (refused, rows) => {
+  const stop = new AbortController();
+  let attempts = 0;
+  const refuses = ({ f }: Attempt): boolean => {
+    if (++attempts === 15) stop.abort();
+    return f === refused;
+  };
+  const { judgement } = await refusingRun(refuses, {}, stop.signal);
+  expect(judgement.facts.isInterrupted).toBe(true);
+  expect(judgement.findings.map(({ row }) => row)).toEqual(rows);
 });
 
 test('a stored run that did not try each kind of operation keeps its verdict', async () => {

@@ -16,16 +16,21 @@ const recentMs = 300;
 const backedOffMs = 250;
 /** If the workload draws no operation of a kind within this time, it has no use for it, as for the release of a lock that nobody holds. */
 const undrawnMs = 5000;
+/** A run that is cut short waits this long for its cluster to recover. */
+const afterStopMs = 5000;
+
+/** `processes`: the process numbers in use afterwards. `isCutShort`: a stop left no time to see whether the cluster recovers. */
+type FinalWrites = Readonly<{ processes: readonly number[]; isCutShort: boolean }>;
 
 /**
  * The workload goes on until a write has just succeeded, and each kind of operation has succeeded since the final heal. Those operations go
- * through each node in turn. It also ends when an outage has lasted for 20 s. Returns the process numbers in use then.
+ * through each node in turn. It also ends when an outage has lasted for 20 s, or soon after `stop`.
  */
 export async function tryFinalWrites(
   { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan }: RunStage,
-  { processes, signal }: Readonly<{ processes: readonly number[]; signal: AbortSignal }>,
-): Promise<readonly number[]> {
-  if (readBack === null || outages === null || plan.ratePerSecond === 0) return processes;
+  { processes, stop, signal }: Readonly<{ processes: readonly number[]; stop: AbortSignal; signal: AbortSignal }>,
+): Promise<FinalWrites> {
+  if (readBack === null || outages === null || plan.ratePerSecond === 0) return { processes, isCutShort: false };
   const { clock } = cluster;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
@@ -50,9 +55,12 @@ export async function tryFinalWrites(
     const isSettled = (hasWritten && !isWaiting) || isStuck;
     return (isSettled && !(hasWrites && outages.hasDoubtfulNode)) || cluster.unexpectedExits().length > 0;
   };
+  let isCutShort = false;
   const ops: Generator = {
     next(context) {
       if (isOver()) return { kind: 'done' };
+      isCutShort = stop.aborted && context.nowNs - startNs > afterStopMs * 1e6;
+      if (isCutShort) return { kind: 'done' };
       if (context.nowNs < dueNs) return { kind: 'pending', untilNs: dueNs, generator: ops };
       const next = readBack.ops.next(context);
       if (next.kind !== 'op') return next.kind === 'done' ? next : { ...next, generator: ops };
@@ -82,9 +90,19 @@ export async function tryFinalWrites(
       return ops;
     },
   };
-  if (isOver()) return processes;
+  if (isOver()) return { processes, isCutShort };
   const generator = until(startNs + 2 * recoveryMs * 1e6, stagger(opsPerSecond, ops));
-  return interpret({ generator, clients, recorder, receipts, clock, rng: rng.fork('ops'), processes, signal });
+  const idle = await interpret({
+    generator,
+    clients,
+    recorder,
+    receipts,
+    clock,
+    rng: rng.fork('ops'),
+    processes,
+    signal,
+  });
+  return { processes: idle, isCutShort };
 }
 
 /** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */

@@ -13,6 +13,8 @@ import type { RunFiles } from './run-store.ts';
 export type RunObservations = Readonly<{
   version: 1;
   isInterrupted: boolean;
+  /** Whether an interrupted run still had the time to see if its cluster recovers. Absent: no. */
+  hasCheckedRecovery?: boolean;
   /** Whether the cluster failed its start or its first requests, which ended the run. Absent: no. */
   isRefused?: boolean;
   /** The outcome of each step of the played scenario; null if there was none. */

@@ -14,7 +14,7 @@ import { type FirstStart, firstStartOf } from '../run/first-start.ts';
 import { HostClockGuard } from '../run/host-clock-guard.ts';
 import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
-import { localReadOf, readLocally } from '../run/read-locally.ts';
+import { fewKeysMax, localReadOf, readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { type RunLoss, type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
@@ -159,12 +159,18 @@ async function observeCluster(
   const notReady = await waitUntilReady(cluster, hasLostNode ? timeouts.convicted.readyMs : readyMs, abandon);
 
   observe({ kind: 'phase', phase: 'final reads' });
-  const idle = isDecided() ? processes : await tryFinalWrites(stage, { processes, signal: stopOrAbandon });
+  const { processes: idle, isCutShort } = isDecided()
+    ? { processes, isCutShort: false }
+    : await tryFinalWrites(stage, { processes, stop, signal: abandon });
   // An interrupted run waits too, because its final reads could otherwise convict a correct system.
   if (agreeMs !== undefined) await cluster.clock.sleep(agreeMs, abandon);
   // They come first, because other reads may repair a replica.
   const localAnswers =
-    used !== null && agreeMs !== undefined && notReady === null && !stop.aborted
+    used !== null &&
+    agreeMs !== undefined &&
+    notReady === null &&
+    !isCutShort &&
+    (!stop.aborted || used.all.length <= fewKeysMax)
       ? await readLocally(cluster, { used, agreeMs, isSampled: plan.readsEveryKey !== true, signal: abandon })
       : null;
   load.look();
@@ -195,6 +201,7 @@ async function observeCluster(
   return {
     version: 1,
     isInterrupted: stop.aborted,
+    ...(stop.aborted && !isCutShort && { hasCheckedRecovery: true }),
     steps,
     final,
     notReady,

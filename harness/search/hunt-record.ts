@@ -96,7 +96,7 @@ export class HuntRecord {
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
     // A dense run injects only some of the faults that it is allowed.
     for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
-    if (ended.isTooShort !== true) this.#done.workloads.add(one.workload);
+    this.#done.workloads.add(one.workload);
     this.#done.runs += 1;
     this.#unproved.add(ended);
     this.#yields.add(ended);

@@ -59,11 +59,6 @@ test('a fault that a dense run was allowed but did not inject counts as untried'
   expect(reportOfRuns([run])).toContain('Faults never tried: kill.');
 });
 
-test('a workload whose only run was too short to prove its checks counts as untried', () => {
-  expect(reportOfRuns([{ faults: ['kill'] }])).not.toContain('Workloads never tried: register');
-  expect(reportOfRuns([{ faults: ['kill'], isTooShort: true }])).toContain('Workloads never tried: register');
-});
-
 test('a hunt that waited for a new leader and never saw one is unknown', () => {
   const withChanges = (count: number): string =>
     reportOf(['kill'], true, [], { ...nothingTried, events: { 'leader-change': count } });

@@ -30,6 +30,8 @@ export type Sabotage = Readonly<{
   nodes?: (plan: PaxosRunPlan) => PaxosRunPlan;
   /** Parts of the plan that no option of the built-in node gives. */
   plan?: Partial<PaxosRunPlan>;
+  /** Interrupts the run. */
+  stop?: AbortSignal;
 }>;
 
 const never = new AbortController().signal;
@@ -45,7 +47,12 @@ export async function sabotagedRun(
   const plan = { ...preparePaxosRun(scenario, { environment: 'sim', ...asked }), ...sabotage.plan };
   const real = await environmentNamed(plan.environment, plan.faultKinds, paxosSimulation);
   const test = { ...paxosTest(plan), system: paxosSystem(sabotage.nodes?.(plan) ?? plan) };
-  return executeRun(test, { store, environment: sabotaged(real, sabotage), stop: never, abandon: never });
+  return executeRun(test, {
+    store,
+    environment: sabotaged(real, sabotage),
+    stop: sabotage.stop ?? never,
+    abandon: never,
+  });
 }
 
 /** Simulates the files of a broken harness. Absent parts stay unchanged. */
