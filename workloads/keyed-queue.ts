@@ -8,6 +8,7 @@ export const keyedQueue: Workload = {
   name: 'keyed-queue',
   description: 'queues with keys that must deliver all elements in order',
   operations: { enqueue: update, dequeue: updateAndReturn },
+  upkeep: ['dequeue'],
   generator: () =>
     onObjects({ type: 'queue', inUse: 3, opsEach: 300 }, (number, rng) =>
       rng.fraction() < 0.5 ? { f: 'enqueue', value: number } : { f: 'dequeue', value: null },

@@ -1,4 +1,12 @@
-import { checkInWorker, type Delivery, type HistoryVerdict, logPlantings, ModelError, type Op } from '#checker';
+import {
+  checkInWorker,
+  type Delivery,
+  type HistoryVerdict,
+  logPlantings,
+  ModelError,
+  type Op,
+  pollAnswer,
+} from '#checker';
 import { finalPolls, unfinishedPolls } from './generator/final-polls.ts';
 import { sendAndPoll } from './generator/send-and-poll.ts';
 import { read, update, updateAndReturn } from './operation-rules.ts';
@@ -11,6 +19,8 @@ const exactlyOnce: Workload = {
   name: 'log',
   description: 'ordered logs with offsets, from which consumers poll every message',
   operations: { send: updateAndReturn, poll: read, commit: update, committed: read },
+  upkeep: ['commit'],
+  contentsOf: (answer) => pollAnswer(answer)?.messages.map(([, value]) => value),
   generator: ({ hasCommits = true }) => sendAndPoll({ inUse: 3, opsEach: 200, hasCommits }),
   hasReads: true,
   checksEveryWrite: true,

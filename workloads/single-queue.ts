@@ -8,6 +8,7 @@ export const singleQueue: Workload = {
   name: 'single-queue',
   description: 'one queue that must deliver all elements, in any order',
   operations: { enqueue: update, dequeue: updateAndReturn, drain: updateAndReturn },
+  upkeep: ['dequeue', 'drain'],
   generator: ({ usesZero = false }) =>
     drawn(1, {
       draw: (element, rng) =>

@@ -12,6 +12,10 @@ export type Workload = Readonly<{
   description: string;
   /** The operations that a client has to implement, by name. */
   operations: Readonly<Record<string, OperationRules>>;
+  /** The writes that store no new data, such as the commit of an offset. They do not show that the cluster takes writes (default: none). */
+  upkeep?: readonly string[];
+  /** The written values in the answer to a final read, without offsets and the like (default: the whole answer). */
+  contentsOf?: (answer: unknown) => unknown;
   /** The operations that `--omit` may name. The check can still convict without them (default: none). */
   optional?: readonly string[];
   /** Endless: the run limits the time. Its keys need a prefix that no other workload has, because workloads can share a cluster. */

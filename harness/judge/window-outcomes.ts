@@ -35,8 +35,8 @@ export function isDemanding(window: WindowFacts): boolean {
   return leavesQuorum(window) && window.endMs - window.startMs >= demandingWindowMs;
 }
 
-export function isNothing({ reads, writes }: Successes): boolean {
-  return reads + writes === 0;
+export function isNothing({ reads, writes, upkeep = 0 }: Successes): boolean {
+  return reads + writes + upkeep === 0;
 }
 
 /** Whether each kind of operation that the clients issue succeeded at least once. */

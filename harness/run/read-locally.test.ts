@@ -61,3 +61,13 @@ test('each of many keys is read', async () => {
   const calls = Array.from({ length: 501 }, (_, key) => register(String(key), 1)).flat();
   expect(await readsAfter('register', calls, () => 1)).toHaveLength(501);
 });
+
+test('a node may list the messages of a log with or without their offsets', async () => {
+  const values: Readonly<Record<string, unknown>> = { a: [7], b: [[0, 7]], c: [0] };
+  const calls = Object.keys(values).flatMap((key): readonly Call[] => [
+    { f: 'send', key, value: 0 },
+    { f: 'poll', key, value: [[0, 7]], final: true },
+  ]);
+  const reads = await readsAfter('log', calls, (key) => values[key]);
+  expect(reads.map(({ shows }) => shows)).toEqual(['write', 'write', 'other']);
+});

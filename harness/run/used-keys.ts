@@ -7,8 +7,8 @@ type KeyUse = {
   isUnordered: boolean;
   /** Whether a write had no answer, so that it may take effect at any time. */
   mayChange: boolean;
-  /** The value of the last acknowledged write, and those of the final reads. */
-  written: unknown;
+  /** The request and the response of the last acknowledged write, and the values of the final reads. */
+  written: readonly unknown[];
   readonly read: unknown[];
 };
 
@@ -16,6 +16,7 @@ type KeyUse = {
 export class UsedKeys {
   readonly #workload: Pick<RunWorkload, 'partOf'>;
   readonly #uses = new Map<string, KeyUse>();
+  readonly #requests = new Map<number, unknown>();
 
   constructor(workload: Pick<RunWorkload, 'partOf'>) {
     this.#workload = workload;
@@ -31,15 +32,18 @@ export class UsedKeys {
     if (process === 'nemesis') return;
     const part = this.#workload.partOf(process);
     if (final === true) {
-      if (type === 'ok') for (const [key, read] of valuesRead(part, op)) this.#uses.get(key)?.read.push(read);
+      if (type === 'ok')
+        for (const [key, read] of valuesRead(part, op)) this.#uses.get(key)?.read.push(part.contentsOf?.(read) ?? read);
       return;
     }
+    if (type === 'invoke') this.#requests.set(process, value);
     const isTransaction = part.operations[f]?.access === 'transaction';
     for (const key of keysWritten(part, op)) {
-      const use = this.#uses.get(key) ?? { isUnordered: !isTransaction, mayChange: false, written: null, read: [] };
+      const use = this.#uses.get(key) ?? { isUnordered: !isTransaction, mayChange: false, written: [], read: [] };
       this.#uses.set(key, use);
       use.mayChange ||= type === 'info';
-      if (type === 'ok' && !isTransaction) use.written = f === 'cas' && Array.isArray(value) ? value[1] : value;
+      if (type === 'ok' && !isTransaction)
+        use.written = f === 'cas' && Array.isArray(value) ? [value[1]] : [this.#requests.get(process), value];
     }
   }
 
@@ -50,9 +54,9 @@ export class UsedKeys {
 
   /** Compares a node's value, as JSON, with the clients' view. The node may wrap or pad a value, so it only has to contain its words. */
   compare(key: string, text: string): Pick<LocalRead, 'shows' | 'read' | 'mayChange'> {
-    const { read = [], written = null, mayChange = false } = this.#uses.get(key) ?? {};
+    const { read = [], written = [], mayChange = false } = this.#uses.get(key) ?? {};
     const words = new Set(wordsIn(JSON.parse(text)));
-    const known = (read.length > 0 ? read : [written]).filter((value) => wordsIn(value).length > 0);
+    const known = (read.length > 0 ? read : written).filter((value) => wordsIn(value).length > 0);
     if (known.some((value) => wordsIn(value).every((word) => words.has(word)))) return { shows: 'write' };
     if (read.length === 0 || known.length === 0) return {};
     return { shows: 'other', read: JSON.stringify(known[0]), ...(mayChange && { mayChange }) };

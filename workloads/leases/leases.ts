@@ -25,6 +25,7 @@ export const leases: Workload = {
     revoke: { ...update, refusedBy: 'value' },
     read,
   },
+  upkeep: ['grant', 'renew', 'revoke'],
   optional: ['renew', 'revoke'],
   generator: ({ omitted = [], lacked = [] }) =>
     drawn<State>(

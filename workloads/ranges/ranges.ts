@@ -27,6 +27,7 @@ export const ranges: Workload = {
     txn: { ...updateAndReturn, refusedBy: 'value' },
     compact: { ...updateAndReturn, refusedBy: 'value' },
   },
+  upkeep: ['delete', 'compact'],
   optional: ['delete', 'txn', 'compact'],
   generator: ({ omitted = [], lacked = [] }) => {
     const unused = [...omitted, ...lacked, ...(lacked.includes('old-revisions') ? ['compact'] : [])];
