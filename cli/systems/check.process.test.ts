@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -37,4 +37,24 @@ test('an alarm that a node raises only after a restart is shown', { tags: ['pyth
   const options = ['--environment', 'process', '--store', folder];
   const { status, stdout } = await startBallotproof('systems', 'check', join(folder, 'kv.yaml'), ...options).ended;
   expect([status, stdout]).toEqual([1, expect.stringContaining('INVALID  n1 raised an alarm: torn page')]);
+});
+
+test('nodes that need a majority and never talk are a problem', { tags: ['simulator'] }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'check-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const definition = `const values = new Map();
+    export default {
+      nodes: 3, needs: 'majority', load: { rate: '7' }, hunt: { without: ['kill'] },
+      process: () => 'exec sleep 1000',
+      ready: async () => true,
+      workloads: { counter: () => ({ perform: async (f, value, key) =>
+        f === 'add' ? void values.set(key, (values.get(key) ?? 0) + value) : (values.get(key) ?? 0) }) },
+    };`;
+  writeFileSync(join(folder, 'apart.mjs'), definition);
+  const options = ['--environment', 'sim', '--store', folder];
+  const { status, stdout, stderr } = await startBallotproof('systems', 'check', join(folder, 'apart.mjs'), ...options)
+    .ended;
+  expect([status, stdout], stderr).toEqual([1, expect.stringContaining('PROBLEM  partition: the nodes never talked')]);
+  const [checked = ''] = globSync(join(folder, 'checks/*'));
+  expect(JSON.parse(readFileSync(join(checked, 'run-1/latest/results.json'), 'utf8')).reproduce).toContain('--rate 7 ');
 });

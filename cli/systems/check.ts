@@ -6,6 +6,7 @@ import {
   type CheckFinding,
   calmCheckOptions,
   checkDeclarations,
+  checkRate,
   checkSimulation,
   checkSystem,
   type Declarations,
@@ -49,8 +50,9 @@ export async function checkSystemCommand(
   const loaded = await loadDefinition(source);
   const name = asked ?? usualEnvironment(testedDefinition(loaded));
   const workload = named ?? Object.keys(loaded.definition.workloads)[0] ?? 'register';
+  const rate = checkRate(loaded.definition.load?.rate);
   const planned = async (options: RunRequest): Promise<PlannedTest> => {
-    const given = { system: source, workload, seed: '1', ...(set !== undefined && { set }), ...quorumOptions };
+    const given = { system: source, workload, rate, seed: '1', ...(set !== undefined && { set }), ...quorumOptions };
     const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store, testCount: '1' });
     if (first === undefined) throw new UsageError(`${source} cannot be planned.`);
     return first;
@@ -75,7 +77,9 @@ export async function checkSystemCommand(
   };
   const runs = new TrialRuns(directory, tell, runner);
   // Only an ordinary run has oracles, and shows a violation at the start.
-  const hasRun = isVirtual ? await checkSimulation(test, runs) : (await runs.run(test)).judgement.facts.final !== null;
+  const hasRun = isVirtual
+    ? await checkSimulation(test, planned, runs)
+    : (await runs.run(test)).judgement.facts.final !== null;
   if (!isVirtual && (hasRun || !reported.includes('violation'))) {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
     runner.show?.({ doing: 'trying the clients, a kill and a restart' });

@@ -1,10 +1,12 @@
 import { readHistory } from '#checker';
 import { invariant, visibleText } from '#foundation';
 import type { RunFacts, WindowFacts } from '../judge/run-facts.ts';
+import { isEffective } from '../judge/window-outcomes.ts';
 import type { RunRequest } from '../plan/run-options.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { type RunDifference, runDifference } from '../run/run-difference.ts';
 import { NotSimulated } from '../runner/supervise-run.ts';
+import type { PlanTrial } from './check-declarations.ts';
 import { answersFinding, type CheckFinding, operationFindings } from './check-findings.ts';
 import type { TrialRuns } from './trial-runs.ts';
 
@@ -12,7 +14,7 @@ import type { TrialRuns } from './trial-runs.ts';
 export function simulationCheckOptions(nodeCount: number, without: readonly string[] = []): RunRequest {
   const faults = (nodeCount > 1 ? ['kill', 'partition'] : ['kill']).filter((fault) => !without.includes(fault));
   const nemesisInterval = String(8 / Math.max(1, faults.length));
-  return { nemesis: faults.join(',') || 'none', nemesisInterval, timeLimit: '8', rate: '40' };
+  return { nemesis: faults.join(',') || 'none', nemesisInterval, timeLimit: '8' };
 }
 
 /**
@@ -20,7 +22,7 @@ export function simulationCheckOptions(nodeCount: number, without: readonly stri
  * nodes cannot be simulated, or did not get through the run.
  * @throws like `runAndReport`
  */
-export async function checkSimulation(test: PlannedTest, runs: TrialRuns): Promise<boolean> {
+export async function checkSimulation(test: PlannedTest, plan: PlanTrial, runs: TrialRuns): Promise<boolean> {
   const { tell } = runs;
   try {
     const first = await runs.run(test);
@@ -39,12 +41,31 @@ export async function checkSimulation(test: PlannedTest, runs: TrialRuns): Promi
     faultFindings(facts).forEach(tell);
     const second = await runs.execute(test);
     tell(repeatFinding(runDifference(first.files, second.files, test.plan.nodes)));
+    const hasIdleCut = facts.windows.some(({ kind, outcome }) => kind === 'partition' && outcome === 'idle');
+    if (hasIdleCut && needsSeveralNodes(test)) tell(await trafficFinding(test, plan, runs));
     return true;
   } catch (error) {
     if (!(error instanceof NotSimulated)) throw error;
     tell({ kind: 'problem', text: `simulation: ${error.message}` });
     return false;
   }
+}
+
+/** Whether the definition says that no node can take a write alone. */
+function needsSeveralNodes({ plan, system }: PlannedTest): boolean {
+  return plan.nodes.every((_, place) => !system.quorums.isClassic(1 << place));
+}
+
+/** One partition may have cut links that nobody needs. So each node is cut off in turn, until that stops some traffic. */
+async function trafficFinding(test: PlannedTest, plan: PlanTrial, runs: TrialRuns): Promise<CheckFinding> {
+  for (const node of test.plan.nodes.slice(0, -1)) {
+    const cut = await plan({ nemesis: `partition:isolate@${node}`, nemesisInterval: '4', timeLimit: '4' });
+    const { windows } = (await runs.execute(cut)).judgement.facts;
+    if (windows.some(isEffective)) return { kind: 'ok', text: `partition: cutting off ${node} took effect` };
+  }
+  const text =
+    'partition: the nodes never talked to each other, although the definition says that a write needs several of them. Give each node the addresses of the others, such as {peers} or {nodes}.';
+  return { kind: 'problem', text };
 }
 
 function faultFindings({ windows, notHealed, unexpectedExits }: RunFacts): readonly CheckFinding[] {

@@ -27,7 +27,7 @@ export type SystemCheck = Readonly<{
 const workloadMs = { min: 3_000, max: 20_000 } as const;
 const opsWanted = 80;
 const readsMs = 15_000;
-const ratePerSecond = 50;
+const readsPerSecond = 50;
 const judgeMs = 30_000;
 
 /** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError, NodeLost */
@@ -62,7 +62,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   // Each operation has two entries.
   const timeLimitMs = (): number => (isWarm && ops.length >= 2 * opsWanted ? workloadMs.min : workloadMs.max);
   await together(signal, [
-    (either) => perform(workload.generator(plan), timeLimitMs, either),
+    (either) => perform(stagger(Number(plan.ratePerSecond), workload.generator(plan)), timeLimitMs, either),
     async (either) => {
       await warmUp.wait(cluster, either);
       isWarm = true;
@@ -73,11 +73,12 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   if (!(await killEach(check, cluster, signal))) return;
   const countBefore = ops.length;
   const keys = [...new Set(ops.flatMap((op) => workload.keysOf(op)))];
-  for (const batch of workload.finalReads(keys, clientNodes(plan))) await perform(batch, () => readsMs, signal);
+  for (const batch of workload.finalReads(keys, clientNodes(plan)))
+    await perform(stagger(readsPerSecond, batch), () => readsMs, signal);
   if (workload.ending !== undefined) {
     const context = { nowNs: cluster.clock.nowNs(), free: [], rng: seededRng(plan.seed) };
     const ending = ops.reduce((generator, op) => generator.update(op, context), workload.ending);
-    await perform(ending, () => readsMs, signal);
+    await perform(stagger(readsPerSecond, ending), () => readsMs, signal);
   }
   const reads = ops.slice(countBefore);
   const silent = plan.nodes.filter((node) => {
@@ -144,7 +145,7 @@ function performer(check: SystemCheck, cluster: Cluster, record: Recorder['recor
     const startNs = clock.nowNs();
     await using clients = new Clients({ runId: `check-${round}`, cluster, rng, resendFraction: 0, opTimeoutMs });
     processes = await interpret({
-      generator: until(() => startNs + timeLimitMs() * 1e6, stagger(ratePerSecond, generator)),
+      generator: until(() => startNs + timeLimitMs() * 1e6, generator),
       clients,
       recorder: { record },
       clock,

@@ -6,7 +6,7 @@
  * Invariant: it reports what it has tried for real, and gives each problem a remedy.
  */
 
-export { calmCheckOptions, checkDeclarations, type Declarations } from './check-declarations.ts';
+export { calmCheckOptions, checkDeclarations, checkRate, type Declarations } from './check-declarations.ts';
 export type { CheckFinding } from './check-findings.ts';
 export { checkMachine } from './check-machine.ts';
 export { checkSimulation, simulationCheckOptions } from './check-simulation.ts';
