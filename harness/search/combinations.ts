@@ -218,16 +218,17 @@ export class Combinations {
     return prepareRun(undefined, { ...request, ...calm }, this.#system);
   }
 
-  /** The options of `run` that were drawn, without the long list of episodes. */
+  /** The options of `run` that were drawn. With the options of the user, they give the same run. */
   text(one: Combination): string {
-    const { workload, nemesis, nemesisInterval, timeLimit, seed, episodes: _episodes, ...others } = this.#request(one);
+    const { workload, nemesis, nemesisInterval, timeLimit, seed, ...others } = this.#request(one);
     const set = one.set.flatMap((setting) => ['--set', setting]);
     const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
     const drawn = Object.entries(others)
       .filter(([name]) => name !== 'set' && !(name in this.#given))
       .flatMap(([name, value]) => [`--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`, value]);
     const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...drawn, '--seed', seed];
-    return words.map((word) => shellQuoted(String(word))).join(' ');
+    const options = words.map((word) => shellQuoted(String(word))).join(' ');
+    return one.avoided === undefined ? options : `${options}   # without the steps that trigger earlier findings`;
   }
 
   /** Adds a fault of `kind`, if it can be planned with the others. */

@@ -63,10 +63,20 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
           : [`Reproduce: ${reproduce}`]),
         `Replay: ${replay}`,
         `Shrink: ${shrink}`,
+        ...laterLines(failure, reader),
       ];
     }),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** The files of these runs are gone, so only their commands repeat them. */
+function laterLines({ later }: ReportedFailure, reader: Reader): readonly string[] {
+  return later.flatMap(({ run, reproduce }) => {
+    if (reproduce === undefined) return [];
+    const isOnPage = reader === 'terminal' && isTooLongForTerminal(reproduce);
+    return [`Run ${run} has it too: ${isOnPage ? 'its command is on the page' : reproduce}`];
+  });
 }
 
 function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { VerdictKind } from '#checker';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan } from './hunt-report.ts';
+import { huntedSystemText } from './hunt-text.ts';
 import { MergedRuns, seedsOfPart } from './merged-runs.ts';
 
 function run(verdict: VerdictKind, seed: number, fingerprint: string | null = null): HuntedPlan {
@@ -95,4 +96,13 @@ test.each<[readonly VerdictKind[], VerdictKind]>([
   const merged = new MergedRuns(1, null);
   for (const [seed, verdict] of verdicts.entries()) merged.add(1, run(verdict, seed), []);
   expect(merged.hunted.verdict).toBe(expected);
+});
+
+test('the report has the command of a later run of a finding', () => {
+  const merged = new MergedRuns(1, null);
+  const record = new HuntRecord('kv', { combinations: { workloads: [] }, kinds: [], named: [], isSimulated: true });
+  for (const seed of [1, 2])
+    record.add(merged.add(1, { ...run('invalid', seed, 'a'), reproduce: `run --seed ${seed}` }, []));
+  const ending = { store: 'store', firstSeed: 1, runsMax: null, durationMs: 1, isInterrupted: false };
+  expect(huntedSystemText(record.report(merged.hunted, ending))).toContain('Run 2 has it too: run --seed 2\n');
 });
