@@ -7,6 +7,7 @@ export type ScheduledTurn = Readonly<{ name: string; part: string; needsCgroupV1
 export const partCounts: Readonly<Record<string, number>> = {
   'crossed-checks': 8,
   findings: 6,
+  'manual-rest': 3,
   rollout: 3,
 };
 
