@@ -14,9 +14,6 @@ const testing = join(fileURLToPath(programRoot), 'simulator/testing');
 export const programs: string = join(testing, 'programs');
 export const nodes: readonly string[] = ['n1', 'n2', 'n3'];
 
-/** Whether tests of the supervisor are skipped, because it cannot work here. */
-export const isSupervisorAbsent: boolean = missingSupervision() !== null;
-
 export type Simulated = Disposable &
   Readonly<{
     end: SimulationEnd;
