@@ -4,6 +4,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
+  '**/*.sim',
   'checker/**/*',
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/{antithesis,ci-job,documented-steps,export,logs,maelstrom,node-limits}',

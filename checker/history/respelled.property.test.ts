@@ -43,6 +43,7 @@ async function trials(count: number, { isUsual = false, isMapped = false }): Pro
 }
 
 async function verdictOf(path: string, text: string, mapping: Mapping): Promise<string> {
+  rmSync(path, { force: true }); // On ext4, overwriting a file waits for the disk.
   writeFileSync(path, text);
   try {
     const { table, hasRealTime } = await readTable(path, { byKey: 'auto', ...mapping });

@@ -27,6 +27,7 @@ async function reading(mapping: Mapping): Promise<unknown> {
 
 /** Expects the same result with and without patterns. Returns how many lines matched one. */
 async function expectSameReading(text: string, mapping: Mapping = {}): Promise<number> {
+  rmSync(path, { force: true }); // On ext4, overwriting a file waits for the disk.
   writeFileSync(path, text);
   const add = vi.spyOn(RepeatedLines.prototype, 'add');
   const found = await reading(mapping);
