@@ -32,7 +32,9 @@ export class YamlFile {
   readonly #invisible: readonly InvisibleCharacter[];
 
   /** @throws UsageError if the text is not YAML */
-  constructor(path: string, text: string) {
+  constructor(path: string, given: string) {
+    // A carriage return alone ends a line in YAML, but not in the parser.
+    const text = given.replaceAll(/\r(?!\n)/g, '\n');
     this.#path = path;
     refuseDeepNesting(path, text);
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: false });
@@ -43,6 +45,8 @@ export class YamlFile {
     // In a key, such a character can change the nesting without any error.
     const inKey = this.#invisible.find(({ within }) => within === 'key');
     if (inKey !== undefined) throw new UsageError(`${this.placeOf(inKey.offset)}: ${this.#columnHas(inKey)}`);
+    const fence = error === undefined ? -1 : text.search(/^```/m);
+    if (fence !== -1) throw this.error(fence, 'this line is a code fence of Markdown; remove it.');
     if (error !== undefined) throw this.error(error.pos[0], sentenceOf(error));
     this.#findTargets();
   }

@@ -128,3 +128,8 @@ test.each([
 test('quotes and comments may have invisible characters', () => {
   expect(valueIn('# a\u00a0b\nit: { "a\u00a0b": "c\u200bd" }', texts)).toEqual({ 'a\u00a0b': 'c\u200bd' });
 });
+
+test('a carriage return ends a line, and a pasted code fence is named', () => {
+  expect(valueIn('it:\r  a: b\r', texts)).toEqual({ a: 'b' });
+  expect(() => valueIn('```yaml\nit: { a: b }\n```\n', texts)).toThrow('f.yaml:1: this line is a code fence');
+});
