@@ -1,5 +1,6 @@
 import type { FaultKind } from '#interfaces';
 import { type FaultList, faultList } from './faults/fault-list.ts';
+import type { FaultTraits } from './faults/fault-traits.ts';
 import type { FaultSource, FaultType } from './faults/fault-type.ts';
 import { type QuorumPlan, quorum } from './faults/quorum.ts';
 
@@ -23,6 +24,11 @@ export function faultType(kind: Fault['kind']): FaultType<Fault, LeaderPlan> {
 /** Faults along quorums consist of other faults, so they have no type and no injector. */
 export function faultSource(kind: SingleKind): FaultType<Fault, LeaderPlan> | FaultSource<QuorumPlan> {
   return kind === 'quorum' ? quorum : faultType(kind);
+}
+
+/** The traits of a kind. An overlap has none of its own. */
+export function faultTraits(kind: FaultKind): FaultTraits {
+  return kind === 'overlap' ? {} : faultSource(kind).traits;
 }
 
 /** The kinds that have an injector, in the order of the list. */

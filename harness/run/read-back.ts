@@ -9,7 +9,7 @@ import type {
   SystemProfile,
   WindowFault,
 } from '#interfaces';
-import { largestGroup, type NemesisEvent } from '#nemesis';
+import { faultTraits, largestGroup, type NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import { clientNodes } from '../plan/client-nodes.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -23,18 +23,6 @@ const lookEveryMs = 50;
 const waitMsMax = 10_000;
 /** The reads through each node during a fault that may restart it, and the least time between them. */
 const duringFault = { reads: 20, everyMsMin: 200 } as const;
-/** No node restarts during these faults, or they need the operations exactly as planned. */
-const undisturbedKinds: readonly string[] = [
-  'partition',
-  'pause',
-  'link',
-  'connection',
-  'clock',
-  'starve',
-  'stall',
-  'quorum',
-  'quorums',
-];
 const asksApart = 2;
 const once: Round = { everyMs: null };
 
@@ -135,7 +123,10 @@ export class ReadBack {
         keeper.begin(null);
       } else if (this.#plan.when !== undefined) {
         // Faults are many, so only the nodes that were away or may have forgotten something are asked.
-        if (event.phase === 'heal' && (mayRestart(event.fault) || ['partition', 'pause'].includes(event.fault.kind)))
+        if (
+          event.phase === 'heal' &&
+          (mayRestart(event.fault) || faultTraits(event.fault.kind).uses?.includes('absence') === true)
+        )
           keeper.begin(once, 'nodes' in event.fault ? event.fault.nodes : undefined);
       } else if (event.phase === 'probe' && event.when === 'injected' && mayRestart(event.fault)) {
         const lengthMs = this.#plan.schedule[event.window]?.healAfterMs ?? 0;
@@ -183,7 +174,7 @@ export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script
 }
 
 function mayRestart(fault: WindowFault): boolean {
-  return fault.kind === 'overlap' ? fault.faults.some(mayRestart) : !undisturbedKinds.includes(fault.kind);
+  return fault.kind === 'overlap' ? fault.faults.some(mayRestart) : faultTraits(fault.kind).skipsReadBack !== true;
 }
 
 /** The generator of a workload with its current state, so that a later phase of the run can go on with it. */

@@ -7,6 +7,7 @@ import type { Rng } from '#interfaces';
 import {
   type FaultChoice,
   faultName,
+  faultTraits,
   firstStartName,
   kindOfWord,
   namedFaults,
@@ -40,13 +41,6 @@ type Turn = Readonly<{
   isQuiet?: boolean;
   seesMost?: boolean;
 }>;
-
-/** A system that cannot survive the first fault may not survive the second either. `hunt.faults` can still offer it. */
-const excludedWith: ReadonlyMap<string, string> = new Map([
-  ['kill', 'stop'],
-  ['pause', 'stall'],
-  ['link', 'connection'],
-]);
 
 /** Plain `error` leaves it out, so a hunt adds it. */
 const failingReads = 'error:read-eio';
@@ -176,7 +170,9 @@ export class Combinations {
     const isSet = (setting: string): boolean => this.#request(one).set.includes(setting);
     const isPossible = (fault: FaultChoice): boolean =>
       (onlyWith[fault.name] ?? []).every(isSet) && this.refusal({ ...one, faults: [fault] }) === null;
-    const relatives = without.flatMap((word) => excludedWith.get(word) ?? []);
+    const relatives = namedFaults.flatMap(({ word, kind }) =>
+      without.includes(faultTraits(kind).excludedWith ?? word) ? word : [],
+    );
     const survived = survivedFaults(can, [...without, ...relatives]);
     // A crash is a kill at a system call. Only `check` knows whether this machine may trace.
     const hasCrash = this.#check !== undefined && survived.some(({ name }) => name === 'kill');

@@ -1,25 +1,9 @@
-import { type FaultStep, kindsIn } from '#nemesis';
+import { type FaultStep, faultTraits, kindsIn } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { withWindows } from './edit-plan.ts';
 
-/** A system that has to survive these on one node has to on each, and again after the heal. */
-const repeatable: ReadonlySet<string> = new Set([
-  'partition',
-  'pause',
-  'kill',
-  'stop',
-  'restart',
-  'power',
-  'crash',
-  'link',
-  'connection',
-  'stall',
-  'delay',
-  'quorum',
-]);
-
 export function isRepeatable({ plan }: FaultStep): boolean {
-  return kindsIn(plan).every((kind) => repeatable.has(kind));
+  return kindsIn(plan).every((kind) => faultTraits(kind).isRepeatable === true);
 }
 
 /** The plan with its schedule several times in a row, on other nodes in each round. */

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { counted } from '#foundation';
-import { type CueKind, cueTexts, faultName } from '#nemesis';
+import { type CueKind, cueTexts, faultName, faultTraits } from '#nemesis';
 import { faultWindows, nemesisEvent, partsOfWindow } from '../judge/fault-windows.ts';
 
 /** What runs have tried. `faults`: those with a proved effect, by their name. `events`: how often each came when a fault waited for it. */
@@ -20,7 +20,7 @@ export function triedIn(ops: readonly Op[]): Tried {
     .flatMap(partsOfWindow);
   const cues = ops.map(nemesisEvent).flatMap((event) => (event?.phase === 'inject' ? (event.cue ?? []) : []));
   const ended = faults.flatMap((fault) =>
-    'nodes' in fault && ['kill', 'stop', 'power', 'crash'].includes(fault.kind) ? fault.nodes : [],
+    'nodes' in fault && faultTraits(fault.kind).family === 'down' ? fault.nodes : [],
   );
   return {
     faults: totals(faults.map((fault) => [faultName(fault), 1])),

@@ -1,10 +1,7 @@
 import type { Fault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
-import { faultType } from '../fault-kinds.ts';
+import { faultTraits, faultType } from '../fault-kinds.ts';
 import { clientsSender, without } from '../grudge.ts';
-
-/** These faults take nodes or links away completely, and leave all others as they are. */
-const cleanKinds: readonly Fault['kind'][] = ['partition', 'pause', 'kill', 'stop', 'power', 'crash'];
 
 export type ClusterState = Readonly<{
   nodes: readonly string[];
@@ -15,7 +12,9 @@ export type ClusterState = Readonly<{
 
 /** The groups of running nodes between which no message passes, in either direction. */
 function groupsOf({ nodes, faults, down = [] }: ClusterState): readonly (readonly string[])[] {
-  const away = faults.flatMap((fault) => (cleanKinds.includes(fault.kind) ? (effectOf(fault).down ?? []) : []));
+  const away = faults.flatMap((fault) =>
+    faultTraits(fault.kind).sort === 'removing' ? (effectOf(fault).down ?? []) : [],
+  );
   let groups: readonly (readonly string[])[] = [];
   for (const node of without(nodes, [...down, ...away])) {
     const isNear = (group: readonly string[]): boolean =>
@@ -42,7 +41,7 @@ export function votesOf(group: readonly string[], { proposers }: Pick<ClusterSta
  */
 export function connectedQuorum(state: ClusterState, quorums: QuorumFamily): readonly string[] | null {
   const { nodes, faults } = state;
-  if (faults.some(({ kind }) => !cleanKinds.includes(kind))) return null;
+  if (faults.some(({ kind }) => faultTraits(kind).sort !== 'removing')) return null;
   const isWhole = (group: readonly string[]): boolean =>
     group.every((node) => [clientsSender, ...group].every((other) => hears(faults, node, other)));
   const isQuorum = (group: readonly string[]): boolean =>

@@ -1,32 +1,19 @@
-import { kindOfWord } from '../fault-kinds.ts';
+import { faultTraits, kindOfWord, namedFaults } from '../fault-kinds.ts';
+import type { FaultSort } from '../faults/fault-traits.ts';
 import { policy } from '../policy.ts';
 
 const { weights, mixedFactor } = policy.pairs;
 
-/** Faults that differ only in how a node ends, or in when it joins again, are one family. Every other fault and action is its own. */
-const families: Readonly<Record<string, string>> = {
-  kill: 'down',
-  stop: 'down',
-  power: 'down',
-  crash: 'down',
-  'remove-member': 'members',
-  'replace-member': 'members',
-};
-
-/**
- * `removing`: it takes nodes out of the quorums at once. `slowing`: it changes little at the moment of another step. `changing`: all others,
- * which make the nodes run code that they rarely need.
- */
-type Sort = 'removing' | 'slowing' | 'changing';
+const sortsOfFamilies = new Map(namedFaults.map(({ word, kind }) => [familyOf(word), faultTraits(kind).sort]));
 
 /** The family of a fault or an action, by its name in `--nemesis`. */
 export function familyOf(name: string): string {
-  return kindOfWord(name) === null ? name : (families[name] ?? name);
+  const kind = kindOfWord(name);
+  return kind === null ? name : (faultTraits(kind).family ?? name);
 }
 
-export function sortOfFamily(family: string): Sort {
-  if (['partition', 'down', 'pause'].includes(family)) return 'removing';
-  return ['link', 'stall', 'clock', 'delay', 'error'].includes(family) ? 'slowing' : 'changing';
+export function sortOfFamily(family: string): FaultSort {
+  return sortsOfFamilies.get(family) ?? 'changing';
 }
 
 /** Whether the run has actions or changes of members. Faults of connections are the only `changing` ones that every system has. */

@@ -1,8 +1,9 @@
 /** Episodes say what a fault is for, such as the removal of a node. This file picks a fitting one among those that the run allows. */
 import type { CallKind, Rng } from '#interfaces';
-import { faultSource } from '../fault-kinds.ts';
+import { faultSource, faultTraits } from '../fault-kinds.ts';
 import { faultName, type SinglePlan } from '../fault-plan.ts';
 import type { SingleSpec } from '../fault-spec.ts';
+import type { FaultUse } from '../faults/fault-traits.ts';
 import type { ClusterShape } from '../faults/fault-type.ts';
 import { logarithmic } from '../faults/link.ts';
 import { majoritySize } from '../grudge.ts';
@@ -17,23 +18,6 @@ export type FaultDrawsParts = Readonly<{
   intervalMs: number;
   rng: Rng;
 }>;
-
-/**
- * The kinds of fault that serve each purpose. `removal` takes nodes out of the cluster, and `absence` keeps their memory. After `crash` a node
- * has only its disk. It crashes at a call to that disk `inCatchUp` and `inWrite`.
- */
-const uses = {
-  removal: ['partition', 'kill', 'pause', 'power'],
-  absence: ['partition', 'pause'],
-  cut: ['partition'],
-  crash: ['crash', 'kill', 'power'],
-  inCatchUp: ['crash'],
-  inWrite: ['crash'],
-  clock: ['clock'],
-  action: ['action'],
-} as const;
-
-type Use = keyof typeof uses;
 
 const { steps, pairs } = policy;
 
@@ -87,7 +71,7 @@ export class FaultDraws {
     return this.nodes.length > 1 && this.has('removal');
   }
 
-  has(use: Use): boolean {
+  has(use: FaultUse): boolean {
     return this.#specsFor(use).length > 0;
   }
 
@@ -96,7 +80,7 @@ export class FaultDraws {
   }
 
   /** A fault of this use on exactly these nodes, unless it is an action with a target of its own. Needs `has(use)`. Partitions and crashes at calls come more often. */
-  fault(use: Use, victims: readonly string[]): SinglePlan {
+  fault(use: FaultUse, victims: readonly string[]): SinglePlan {
     const specs = this.#specsFor(use);
     const cuts = specs.filter(({ kind }) => kind === 'partition' || kind === 'crash');
     const spec = this.rng.pick(cuts.length > 0 && this.chance(steps.preferredShare) ? cuts : specs);
@@ -179,13 +163,12 @@ export class FaultDraws {
     return { ...plan, fault: { ...plan.fault, rules: plan.fault.rules.map((rule) => ({ ...rule, delayMs })) } };
   }
 
-  #specsFor(use: Use): readonly SingleSpec[] {
-    const kinds: readonly string[] = uses[use];
+  #specsFor(use: FaultUse): readonly SingleSpec[] {
     const isolates = ({ variants }: SingleSpec): boolean =>
       this.nodes.length > 1 && (variants?.includes('isolate') ?? true);
     return this.#parts.specs.filter(
       (spec) =>
-        kinds.includes(spec.kind) &&
+        faultTraits(spec.kind).uses?.includes(use) === true &&
         (spec.target === null || use === 'action') &&
         (spec.kind !== 'partition' || isolates(spec)),
     );

@@ -1,3 +1,4 @@
+import { faultTraits } from '../fault-kinds.ts';
 import type { FaultPlan } from '../fault-plan.ts';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import { placeFault, placeRuleOf } from '../place-fault.ts';
@@ -24,7 +25,9 @@ export function firstStartSteps(later: readonly FaultStep[], request: DenseReque
 function atChanges({ when, specs, cluster, rng }: DenseRequest): readonly FaultPlan[] | null {
   const [first] = (when.episodes ?? []).flatMap(({ name }) => firstChangeOf(name) ?? []);
   if (first === undefined) return null;
-  const endings = specs.filter(({ kind, target }) => ['crash', 'kill', 'power'].includes(kind) && target === null);
+  const endings = specs.filter(
+    ({ kind, target }) => faultTraits(kind).uses?.includes('crash') === true && target === null,
+  );
   if (endings.length === 0)
     throw new FaultPlanError(`"${firstStartName}" needs crash, kill or power, without a target.`);
   const hasPower = endings.some(({ kind, ending }) => kind === 'power' || ending === 'power');

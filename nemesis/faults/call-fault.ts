@@ -2,6 +2,7 @@ import type { CallAction, CallKind, CallRule, Rng, WindowFault } from '#interfac
 import { Deck } from '../deck.ts';
 import { placeText } from '../place.ts';
 import type { TargetWord } from '../target.ts';
+import { downTraits, type FaultTraits } from './fault-traits.ts';
 import type { FaultEnding } from './fault-type.ts';
 import { logarithmic } from './link.ts';
 import { nodeCard, type TypeOn } from './node-fault.ts';
@@ -19,6 +20,7 @@ type Variant = Readonly<{ call: CallKind; outcome: CallAction['outcome'] }>;
 
 /** Slows every write or sync. With an ending, the node halts while one of the calls waits, so that the kill cannot miss it. */
 export const delay: CallFaultType<'delay'> = callFault('delay', {
+  traits: { isDense: true, sort: 'slowing', isRepeatable: true },
   variants: { write: { call: 'write', outcome: 'run' }, sync: { call: 'sync', outcome: 'run' } },
   rules: (rule, hasEnding, rng) => {
     const slow = { ...rule, nth: 1, delayMs: logarithmic(rng, 50, 300) };
@@ -30,6 +32,7 @@ export const delay: CallFaultType<'delay'> = callFault('delay', {
 
 /** Ends the nodes just before or after a call. */
 export const crash: CallFaultType<'crash'> = callFault('crash', {
+  traits: { ...downTraits, uses: ['crash', 'inCatchUp', 'inWrite'] },
   variants: {
     'before-write': { call: 'write', outcome: 'halt-before' },
     'after-write': { call: 'write', outcome: 'halt-after' },
@@ -47,6 +50,7 @@ const retryMs = 600;
 
 /** Lets all writes, syncs or reads fail, from one of them on. */
 export const error: CallFaultType<'error'> = callFault('error', {
+  traits: { isDense: true, sort: 'slowing', endsNodes: true },
   variants: {
     'write-eio': { call: 'write', outcome: 'EIO' },
     'write-enospc': { call: 'write', outcome: 'ENOSPC' },
@@ -68,6 +72,7 @@ export function hitsCalls(fault: WindowFault): boolean {
 const nthMax: Readonly<Record<CallKind, number>> = { write: 6, sync: 6, rename: 2, read: 2 };
 
 type CallFaultOptions = Readonly<{
+  traits: FaultTraits;
   variants: Readonly<Record<string, Variant>>;
   namedVariants?: readonly string[];
   targets?: readonly TargetWord[];
@@ -87,7 +92,7 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
     needs: ['calls'],
     hits: 'nodes',
     isAtCalls: true,
-    isDense: true,
+    traits: options.traits,
     risk: () => 'damage', // so `hunt` draws it only on request: not every machine may trace
     deck: (entry, cluster, rng) => {
       const { files = null, ending = options.ending ?? null } = entry;

@@ -27,7 +27,7 @@ export const clock: FaultType<WrongClocks, OnLeader> = {
   variants,
   needs: ['clock'],
   hits: 'nodes',
-  isDense: true,
+  traits: { isDense: true, sort: 'slowing', uses: ['clock'], skipsReadBack: true },
   deck: (entry, cluster, rng) => {
     const targets = targetsOf(entry, ['one', 'minority', 'leader', 'majority', 'all']);
     const cards = variantsOf(entry, variants)

@@ -24,7 +24,7 @@ export const connection: FaultType<OnLinks, OnLeader> = {
   variants,
   needs: ['supervision', 'bad-links'],
   hits: 'links',
-  isDense: true,
+  traits: { isDense: true, isRepeatable: true, skipsReadBack: true, excludedWith: 'link' },
   deck: (entry, cluster, rng) => {
     const { nodes } = cluster;
     if (nodes.length < 2) return null;

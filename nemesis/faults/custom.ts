@@ -7,6 +7,7 @@ export const custom: TypeOn<Readonly<{ kind: 'own'; name: string }>> = {
   variants: [],
   needs: ['shell'],
   hits: 'nodes',
+  traits: {},
   deck: (entry, cluster, rng) => {
     const trouble = { kind: 'own', name: entry.name } as const;
     const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };

@@ -3,6 +3,7 @@ import { type CallFaultType, crash, delay, error } from './call-fault.ts';
 import { clock } from './clock.ts';
 import { connection } from './connection.ts';
 import { custom } from './custom.ts';
+import { downTraits } from './fault-traits.ts';
 import { link } from './link.ts';
 import { type MemberFaultType, memberFault } from './member.ts';
 import { type NodeFaultType, nodeFault } from './node-fault.ts';
@@ -38,16 +39,39 @@ export type FaultList = Readonly<{
 /** Every kind of fault, by its name in stored files. Each has an injector in `harness/injectors/node-fault-injector.ts`. */
 export const faultList: FaultList = {
   partition,
-  kill: nodeFault('kill', { effect: 'down', state: 'down', isDense: true, risk: () => 'memory' }),
+  kill: nodeFault('kill', {
+    effect: 'down',
+    state: 'down',
+    traits: { ...downTraits, uses: ['removal', 'crash'], noun: 'a kill' },
+    risk: () => 'memory',
+  }),
   // SIGTERM, so the nodes run their code for a clean end.
-  stop: nodeFault('stop', { effect: 'down', state: 'stopped', isDense: true, risk: () => 'memory' }),
-  pause: nodeFault('pause', { effect: 'down', state: 'paused', isDense: true, note: () => 'is paused' }),
+  stop: nodeFault('stop', {
+    effect: 'down',
+    state: 'stopped',
+    traits: { ...downTraits, excludedWith: 'kill', noun: 'a clean stop' },
+    risk: () => 'memory',
+  }),
+  pause: nodeFault('pause', {
+    effect: 'down',
+    state: 'paused',
+    traits: {
+      isDense: true,
+      sort: 'removing',
+      uses: ['removal', 'absence'],
+      isRepeatable: true,
+      skipsReadBack: true,
+      noun: 'a pause',
+    },
+    note: () => 'is paused',
+  }),
   // The nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are ready;
   // `swizzle`: they stop in one order and start in another.
   restart: nodeFault('restart', {
     variants: ['rolling', 'storm', 'early', 'swizzle'],
     targets: (variant) => (variant === 'rolling' ? ['all'] : ['leader', 'minority', 'majority']),
     isOrdered: true,
+    traits: { isRepeatable: true, endsNodes: true, noun: 'quick restarts' },
     risk: () => 'memory',
     effect: 'unsteady',
   }),
@@ -56,7 +80,7 @@ export const faultList: FaultList = {
     needs: ['disks', 'data'],
     effect: 'down',
     state: 'down, without power',
-    isDense: true,
+    traits: { ...downTraits, uses: ['removal', 'crash'], noun: 'a power failure' },
     risk: () => 'damage',
   }),
   // The disk is full, slow or fails; or the data of a killed node has a flipped bit, a torn last write or a missing end.
@@ -67,6 +91,7 @@ export const faultList: FaultList = {
     needs: ['disks', 'data'],
     risk: () => 'damage',
     effect: 'unsteady',
+    traits: { endsNodes: true, noun: 'a fault of the disk' },
     note: (variant) => `disk: ${variant}`,
   }),
   // The nodes lack CPU time, or cannot open more files and connections.
@@ -75,6 +100,7 @@ export const faultList: FaultList = {
     risk: (variant) => (variant === 'files' ? 'damage' : null), // many servers stop on purpose if they cannot open a file
     targets: () => ['one', 'leader', 'minority'],
     effect: 'unsteady',
+    traits: { skipsReadBack: true, noun: 'a lack of resources' },
     note: (variant) => `lacks ${variant}`,
   }),
   delay,
@@ -93,7 +119,7 @@ export const faultList: FaultList = {
     onlyByName: ['rollback'],
     targets: () => ['all'],
     needs: ['upgrade', 'data'],
-    isDense: true,
+    traits: { isDense: true, endsNodes: true, noun: 'an upgrade' },
     risk: (variant) => (variant === 'keep' ? 'memory' : 'damage'), // few programs read the data of a later release
     effect: 'unsteady',
   }),

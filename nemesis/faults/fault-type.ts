@@ -3,6 +3,7 @@ import type { QuorumSystem } from '#quorums';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import type { NodeTraits } from '../quorum/quorum-moment.ts';
 import type { LinkTarget, Target } from '../target.ts';
+import type { FaultTraits } from './fault-traits.ts';
 
 /**
  * A kind of fault, without its injector. Pure. `F`: a fault with its targets, as plain data. `OnLeader`: its plan while the leader is not
@@ -33,8 +34,7 @@ export interface FaultSource<Plan> {
   readonly hits: 'links' | 'nothing' | 'nodes' | 'cluster';
   /** Whether it hits system calls, and so takes `=FILES` and an ending (default: false). */
   readonly isAtCalls?: boolean;
-  /** Whether it can be part of a dense schedule, where no heal waits for a node and other faults come and go (default: false). */
-  readonly isDense?: boolean;
+  readonly traits: FaultTraits;
   /** What a variant may cost a correct system; `hunt` draws faults by it. Null or absent: nothing. Without variants it gets ''. */
   risk?(variant: string): FaultRisk | null;
   /** Why the entry is wrong for a cluster of this size; null: it is not. */

@@ -36,7 +36,7 @@ export const link: FaultType<BadLinks, OnLeader> = {
   percentsMax: { loss: 99, duplicate: 100, reorder: 100 },
   needs: ['bad-links'],
   hits: 'links',
-  isDense: true,
+  traits: { isDense: true, sort: 'slowing', isRepeatable: true, skipsReadBack: true },
   deck: (entry, cluster, rng) => {
     const { nodes } = cluster;
     if (nodes.length < 2) return null;

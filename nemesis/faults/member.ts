@@ -15,7 +15,11 @@ export function memberFault<Kind extends (typeof kinds)[number]>(kind: Kind): Me
       variants: ['dead', 'alive'],
       targets: () => ['one', 'leader'],
       needs: ['members'],
-      isDense: true,
+      traits: {
+        isDense: true,
+        family: 'members',
+        ...(kind === 'remove-member' ? { noun: 'the removal' } : { noun: 'the replacement', endsNodes: true }),
+      },
       // A removed node may depose leaders, and a new one may slow them down.
       effect: 'unsteady',
     }),

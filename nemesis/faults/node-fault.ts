@@ -1,5 +1,6 @@
 import type { Capability } from '#interfaces';
 import { drawVictims, isWord, printTarget, type Target, type TargetWord, target } from '../target.ts';
+import type { FaultTraits } from './fault-traits.ts';
 import type { FaultRisk, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
@@ -23,8 +24,7 @@ export type NodeFaultOptions<Variant> = Readonly<{
   /** Whether the nodes are hit in a random order (default: false). */
   isOrdered?: boolean;
   needs?: readonly Capability[];
-  /** As in `FaultSource` (default: false). */
-  isDense?: boolean;
+  traits: FaultTraits;
   /** As in `FaultSource` (default: none, so `hunt` draws the fault for every system). */
   risk?: (variant: Variant) => FaultRisk | null;
   /** `down`: the nodes do nothing, and the others must make progress if they are a quorum. `unsteady`: no progress is demanded. */
@@ -51,7 +51,7 @@ export function nodeFault(
     variants,
     needs,
     hits: 'nodes',
-    isDense: options.isDense ?? false,
+    traits: options.traits,
     ...(risk !== undefined && { risk }),
     deck: (entry, cluster, rng) => {
       const cards = (variants.length === 0 ? [''] : variantsOf(entry, variants, usual)).flatMap((variant) => {

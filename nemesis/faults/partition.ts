@@ -43,7 +43,13 @@ export const partition: FaultType<Partition, OnLeader> = {
   shorthands: { 'one-way': ['deaf', 'mute'] },
   needs: [],
   hits: 'links',
-  isDense: true,
+  traits: {
+    isDense: true,
+    sort: 'removing',
+    uses: ['removal', 'absence', 'cut'],
+    isRepeatable: true,
+    skipsReadBack: true,
+  },
   objection: (entry, nodeCount) => {
     const named = variantsOf(entry, variants, []);
     const needed = Math.max(0, ...named.map((variant) => nodesMin[variant]));

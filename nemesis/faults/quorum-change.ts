@@ -10,6 +10,7 @@ export const quorumChange: FaultType<QuorumsFault> = {
   variants: [],
   needs: ['quorum-change'],
   hits: 'cluster',
+  traits: { skipsReadBack: true },
   risk: () => 'memory', // the nodes of a definition restart
   objection: ({ text, target }) =>
     target === null ? null : `the quorums change on all nodes; leave out "@${text.split('@')[1]}"`,

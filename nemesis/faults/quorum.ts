@@ -21,6 +21,7 @@ export const quorum: FaultSource<QuorumPlan> = {
   variants: quorumVariants,
   needs: ['known-quorums'],
   hits: 'cluster',
+  traits: { isRepeatable: true, skipsReadBack: true },
   objection: ({ text, target }) =>
     target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
   deck: (entry, { nodes, quorums, traits }, rng) => {

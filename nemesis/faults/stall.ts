@@ -13,7 +13,14 @@ export const stall: TypeOn<Trouble> = {
   variants,
   needs: ['supervision'],
   hits: 'nodes',
-  isDense: true,
+  traits: {
+    isDense: true,
+    sort: 'slowing',
+    isRepeatable: true,
+    skipsReadBack: true,
+    excludedWith: 'pause',
+    noun: 'stalled threads',
+  },
   risk: (variant) => (variant === 'sync' ? 'memory' : null), // so `hunt` draws it only for a system that has something to sync
   deck: (entry, cluster, rng) => {
     const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };

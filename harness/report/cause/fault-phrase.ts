@@ -1,5 +1,5 @@
 import type { Fault, WindowFault } from '#interfaces';
-import { describeFault, placeText } from '#nemesis';
+import { describeFault, faultTraits, placeText } from '#nemesis';
 
 /** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
 export type NodeWords = (nodes: readonly string[]) => string;
@@ -20,23 +20,9 @@ export function faultPhrase(fault: WindowFault, who: NodeWords): string {
     return `${what}, from ${who(senders)} to ${who(receivers)}`;
   }
   if (fault.kind === 'partition') return partitionPhrase(fault, who);
-  const noun = nouns[fault.kind];
+  const { noun } = faultTraits(fault.kind);
   return noun === undefined || !('nodes' in fault) ? describeFault(fault).text : `${noun} of ${who(fault.nodes)}`;
 }
-
-const nouns: Readonly<Partial<Record<Fault['kind'], string>>> = {
-  kill: 'a kill',
-  stop: 'a clean stop',
-  pause: 'a pause',
-  restart: 'quick restarts',
-  power: 'a power failure',
-  disk: 'a fault of the disk',
-  stall: 'stalled threads',
-  starve: 'a lack of resources',
-  upgrade: 'an upgrade',
-  'remove-member': 'the removal',
-  'replace-member': 'the replacement',
-};
 
 function callPhrase({ kind, ending, rules: [rule] }: Extract<Fault, { rules: unknown }>, who: string): string {
   if (rule === undefined) return `a fault of ${who}`;

@@ -1,5 +1,7 @@
 /** The causes in which a node or the whole cluster stops working. */
+
 import type { Op } from '#checker';
+import { faultTraits } from '#nemesis';
 import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
 import { firstError } from '../../judge/first-error-line.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
@@ -27,17 +29,6 @@ export type Course = Readonly<{ ops: readonly Op[]; windows: readonly FaultWindo
 /** An exit within this time is told as a part of the restart. */
 const restartMs = 10_000;
 const typicalShare = 1 / 8;
-const endingKinds: readonly string[] = [
-  'kill',
-  'stop',
-  'restart',
-  'power',
-  'crash',
-  'error',
-  'disk',
-  'upgrade',
-  'replace-member',
-];
 /** These errors only say that the node is away, or that another one leads. */
 const isUsualError =
   /time.?out|timed out|connect|ECONN|socket|closed|does not answer|leader\b|primary|master|redirect/i;
@@ -117,7 +108,7 @@ function endsSinceService(node: string, { ops, windows }: Course, untilNs: numbe
         (fault) =>
           'nodes' in fault &&
           fault.nodes.includes(node) &&
-          (endingKinds.includes(fault.kind) || ('ending' in fault && fault.ending !== null)),
+          (faultTraits(fault.kind).endsNodes === true || ('ending' in fault && fault.ending !== null)),
       ),
     );
 }

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { Place, ReachedPlace } from '#interfaces';
-import { type FaultStep, familyOf, faultName, pairName, placeRuleOf, plannedKind, policy } from '#nemesis';
+import { type FaultStep, familyOf, faultName, faultTraits, pairName, placeRuleOf, plannedKind, policy } from '#nemesis';
 import { type FaultWindow, faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { HuntMemory } from './hunt-memory.ts';
@@ -111,7 +111,7 @@ function failoversMs(ops: readonly Op[], schedule: RunPlan['schedule']): RunStat
     return before?.untilStep === 1 && before.aim === step?.aim ? { before, ...event.cue } : [];
   });
   // The others see at once that a process has ended, and the timeouts after a silent removal are what sets the pace.
-  const isSilent = ({ plan }: FaultStep): boolean => ['partition', 'pause'].includes(plannedKind(plan));
+  const isSilent = ({ plan }: FaultStep): boolean => faultTraits(plannedKind(plan)).uses?.includes('absence') === true;
   const timed = waits.filter(({ before }) => isSilent(before) || !schedule.some(isSilent));
   // Only at the start of an episode is the rest of the cluster healthy.
   const elections = timed.filter(({ on, before }) => on === 'leader-change' && before.isOpening === true);
