@@ -120,7 +120,9 @@ async function test(args: readonly string[], command: Command): Promise<number> 
     return tested.open(withTyped);
   });
   for (const note of notes) say(note);
-  return runTests(tests, { store, json }, ({ plan }, files) => printLogs(files, logStderr === true ? plan.nodes : []));
+  return runTests(tests, { store, json }, ({ plan }, { files }) =>
+    printLogs(files, logStderr === true ? plan.nodes : []),
+  );
 }
 
 async function hunt(args: readonly string[], command: Command): Promise<number> {

@@ -3,8 +3,9 @@ import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
-import { planTests, prepareTests, type TestRequest, type TestRunner } from '#harness/runner';
-import { sendResult } from '#harness/subcommand';
+import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
+import { findingsOfRun } from '#harness/search';
+import { knownFindings, sendResult } from '#harness/subcommand';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { printResult, say, stdoutReader } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
@@ -17,11 +18,17 @@ export type RunCommandOptions = Omit<TestRequest, 'preset'> &
 /** Runs a preset once or more, increasing the seed each time. Returns the exit status of the worst verdict. */
 export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
   const { store, json, ...request } = withoutChoice(options);
-  const tests = await prepareTests(await chosenSystem(options), { ...request, preset }, { store, say });
-  return runTests(tests, { store, json });
+  const system = await chosenSystem(options);
+  const tests = await prepareTests(system, { ...request, preset }, { store, say });
+  const known = knownFindings();
+  return runTests(tests, { store, json }, async (test, run, runner) => {
+    if (known === null || run.judgement.verdict !== 'invalid') return;
+    const findings = await findingsOfRun(test, run, { runner, store, known, open: async (plan) => system.open(plan) });
+    await sendResult({ kind: 'findings', findings });
+  });
 }
 
-type AfterRun = (test: PlannedTest, files: RunFiles) => void;
+type AfterRun = (test: PlannedTest, run: ReportedRun, runner: TestRunner) => unknown;
 
 /** Executes runs one after the other. `afterRun` comes before each report. Returns the exit status of the worst verdict. */
 export async function runTests(
@@ -57,8 +64,9 @@ async function runOnce(
   const { plan, profile } = test;
   say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
   try {
-    const { judgement, files, results, summaryFor } = await runner.run(test);
-    afterRun?.(test, files);
+    const run = await runner.run(test);
+    const { judgement, files, results, summaryFor } = run;
+    await afterRun?.(test, run, runner);
     printResult({ json: isJson }, results, () => summaryFor(stdoutReader()));
     await sendResult({ kind: 'run', results });
     if (isJson) for (const line of briefLines(results, files)) say(line);

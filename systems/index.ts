@@ -6,6 +6,7 @@
  * Invariant: a bundled system is an ordinary definition, and the harness imports none of them.
  */
 
+export { baselineSystem } from './baseline-system.ts';
 export { findingsVerdict, findingText } from './finding-report.ts';
 export { findingArguments, findings } from './findings.ts';
 export { knownSystems } from './known-systems.ts';

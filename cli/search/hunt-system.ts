@@ -6,16 +6,16 @@ import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
-import { type FixedOptions, type HuntContext, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
 import {
-  fingerprintInSystem,
-  isWorker,
-  knownFindings,
-  memoryFolder,
-  memoryStart,
-  sendResult,
-} from '#harness/subcommand';
-import { knownSystems, systemNamed } from '#systems';
+  type BaselineSystem,
+  type FixedOptions,
+  type HuntContext,
+  huntedSystemText,
+  huntSystem,
+  likelyCombinations,
+} from '#harness/search';
+import { expectedFinding, isWorker, knownFindings, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
+import { baselineSystem, knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
 import { printResult, stdoutReader } from '../print.ts';
@@ -33,6 +33,8 @@ export type SystemHuntOptions = SystemChoice &
     on?: string;
     continue?: boolean;
     explain?: boolean;
+    baseline?: string;
+    set?: readonly string[];
     store: string;
     json?: boolean;
   }>;
@@ -73,6 +75,10 @@ export function withSystemOptions(command: Command): Command {
       '--system <name or file>',
       `the file of your definition, or a bundled system: ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
     );
+  command.option(
+    '--baseline <file>',
+    'the definition of an earlier build; only findings that it does not have fail the hunt',
+  );
   command.option('--no-explain', 'do not look for the trigger of a finding in the simulator');
   addSetUpOptions(command);
   for (const [name, { flag, help, isRepeated }] of Object.entries(ofRun)) {
@@ -95,7 +101,7 @@ export function isSystemHunt(command: Command, file: string | undefined): boolea
   for (const option of command.options) {
     const name = option.attributeName();
     if (command.getOptionValueSource(name) !== 'cli' || [...common, ...shared].includes(name)) continue;
-    if (Object.hasOwn({ ...ofRun, ...setUpOptions }, name) === drawsPlans) continue;
+    if (Object.hasOwn({ ...ofRun, ...setUpOptions, baseline: true }, name) === drawsPlans) continue;
     throw new UsageError(
       drawsPlans
         ? `${option.long} works only for the built-in node; leave it out, or leave out --system.`
@@ -116,6 +122,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   if (cluster !== null && options.antithesis !== undefined)
     throw new UsageError('workers cannot run an Antithesis set-up; leave out --on.');
   const limits = limitsOf(options);
+  const baseline = await baselineOf(options);
   const system = await chosenSystem(options);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const fixed = fixedOf(options);
@@ -123,24 +130,27 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
   const explains = options.explain !== false && !isPart;
-  const place = { ...limits, runner, store, memory, explains, known: knownFindings(), hasPage: !isWorker() };
+  const place = {
+    ...limits,
+    runner,
+    store,
+    memory,
+    explains,
+    baseline,
+    known: knownFindings() ?? [],
+    expects: expectedFinding(),
+    hasPage: !isWorker(),
+  };
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
   printResult(options, report, () => huntedSystemText(report, stdoutReader()));
   const { verdict, sentence, failures } = report;
-  // The first finding that is not known is the result.
-  const ordered = failures.toSorted((one, other) => Number('knownAs' in one) - Number('knownAs' in other));
-  const directory = ordered[0]?.directory ?? null;
+  const directory = verdict === 'invalid' ? (failures[0]?.directory ?? null) : null;
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });
   await sendResult({
     kind: 'findings',
-    findings: ordered.map((one) => ({
-      fingerprint: one.knownAs ?? fingerprintInSystem(one.fingerprint ?? '', system.name),
-      sentence: one.sentence,
-      directory: one.directory,
-      reproduce: one.reproduce ?? one.replay,
-    })),
+    findings: failures.flatMap(({ violations = [] }) => violations),
   });
   await sendResult(
     directory === null
@@ -153,7 +163,23 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
 /** Checks the options and the definition. Starts nothing but the survey of a set-up. @throws UsageError */
 export async function planSystemHunt(options: SystemHuntOptions): Promise<void> {
   limitsOf(options);
+  await baselineOf(options);
   likelyCombinations(await chosenSystem(options), fixedOf(options));
+}
+
+async function baselineOf({
+  baseline,
+  on,
+  antithesis,
+  system = '',
+  set = [],
+}: SystemHuntOptions): Promise<BaselineSystem | undefined> {
+  if (baseline === undefined) return undefined;
+  if (on === 'kubernetes' || antithesis !== undefined)
+    throw new UsageError(
+      `--baseline and ${antithesis === undefined ? '--on kubernetes' : '--antithesis'} cannot be combined; leave one of them out.`,
+    );
+  return baselineSystem(baseline, system, set);
 }
 
 function limitsOf(options: SystemHuntOptions): Omit<HuntContext, 'runner' | 'store'> {

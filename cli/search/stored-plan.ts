@@ -18,7 +18,7 @@ import {
   shrinkPlan,
   shrunkPlanText,
   stoppedReplayText,
-  storedFingerprint,
+  storedFailure,
   usualFindingTries,
 } from '#harness/search';
 import { repeatableRun } from '#systems';
@@ -68,9 +68,8 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
       `the ${core === undefined ? 'messages' : 'cores'} may hold the secrets of the definition, so do not pass them on`,
     );
   if (stopping !== null) return replayUntilCommand(run, options);
-  const hasFailed = (): boolean => existsSync(run.files.results) && storedFingerprint(run.files) !== null;
   const architecture = otherArchitecture(run.files);
-  const isSearch = architecture !== null && hasFailed();
+  const isSearch = architecture !== null && existsSync(run.files.results) && (await storedFailure(run.files)) !== null;
   const place = placeOf({ ...(run.isSupervised && { tries: String(isSearch ? usualFindingTries : 1) }), ...options });
   using runner = terminalRunner(options.store, {
     stopping: 'stopping: the finished tries are the result',

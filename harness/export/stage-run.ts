@@ -8,7 +8,7 @@ import { credential } from '../run/keep-scripts.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
-import type { RepeatableRun } from '../search/plan-search.ts';
+import { type RepeatableRun } from '../search/laboratory/repeatable-run.ts';
 import { cleanedRecord } from './cleaned-record.ts';
 import { archived, type Cleaners, cleanersFor } from './cleaners.ts';
 import { copyRun } from './copy-run.ts';

@@ -6,7 +6,7 @@ import { readCapture } from '../report/messages/read-capture.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
 import { changedPrograms, runDifference } from '../run/run-difference.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import type { RepeatableRun } from '../search/plan-search.ts';
+import { type RepeatableRun } from '../search/laboratory/repeatable-run.ts';
 import { withCapture } from '../search/replay-messages.ts';
 import { isOfOtherVersion, isWholeSimulation } from '../search/replay-simulation.ts';
 import type { Trial } from './issue-page.ts';

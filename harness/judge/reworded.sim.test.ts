@@ -7,8 +7,8 @@ import { cardinalityFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { answerOf } from '../../rollout/certify/certificate.ts';
 import { safetyViolations } from '../../rollout/certify/trial-outcome.ts';
-import { violationsOf } from '../report/cause/symptoms.ts';
-import { fingerprintOf } from '../search/plan-search.ts';
+import { splitJudgement } from '../report/cause/split-judgement.ts';
+import { failedCheck } from './failed-check.ts';
 import type { Judgement } from './judge-run.ts';
 import { combinedVerdict, provedSubjects, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -46,8 +46,8 @@ function decisions(judgement: Judgement): unknown {
     verdicts: [verdict, verdictAmongMany(found), verdictOfShortRun(found)],
     rows: found.map(({ row, subject }) => [row, subject]),
     proved: provedSubjects(facts),
-    fingerprint: fingerprintOf({ ...judgement, verdict, findings: found }),
-    kinds: violationsOf({ ...judgement, verdict, findings: found }).map(({ kind }) => kind),
+    fingerprint: failedCheck({ ...judgement, findings: found }),
+    kinds: splitJudgement({ ...judgement, verdict, findings: found }).map(({ kind }) => kind),
     instance: instanceAtFault(facts.verdicts, [])?.instance,
     convictsControl: [conflict !== null, twoChosen !== null],
     certificate: answerOf({ safety: 'safe', objection: null, ...tested }, null).words,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fingerprintOfSentence } from '../subcommand/fingerprint.ts';
+import { fingerprintOfSentence } from '../judge/fingerprint.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
 import { junitXml, summaryMarkdown } from './night-reports.ts';
@@ -34,6 +34,32 @@ describe('a nightly run', () => {
     expect(summarize([control, passed], { suite })).toMatchObject({ verdict: 'green', reasons: [] });
     expect(summarize([{ ...control, verdict: 'valid' }], { suite }).reasons[0]).toMatch('should have been invalid');
     expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 controls had no time to run']);
+  });
+
+  const knowing = (fingerprint: string): Partial<NightResults> => ({
+    suite: { tests: [], controls: [], known: [{ fingerprint, ticket: '', until: null }] },
+  });
+
+  test('is green only if each violation of a run is known', () => {
+    const crash = { fingerprint: 'g', sentence: 'a crash', directory: null, reproduce: '' };
+    expect(summarize([failed], knowing('f')).verdict).toBe('green');
+    expect(summarize([{ ...failed, moreFindings: [crash] }], knowing('f')).reasons).toEqual(['new (g): a crash']);
+  });
+
+  test('is not green if experiments leave open, or refute, that a finding is the known one', () => {
+    const open: NightRecord = { ...failed, standing: 'undecided', evidence: 'the time ended' };
+    expect(summarize([failed, open], knowing('f')).verdict).toBe('unknown');
+    expect(summarize([failed, { ...open, standing: 'new' }], knowing('f')).verdict).toBe('red');
+  });
+
+  test('accepts the fingerprint of an earlier release, and lists the entries to write instead', () => {
+    const crash = (own: string): NightRecord => ({ ...failed, sentence: own, names: { own, earlier: 'f' } });
+    const night = summarize([crash('abort'), crash('segfault'), crash('abort')], knowing('f'));
+    expect(night.verdict).toBe('green');
+    expect(summaryMarkdown(night).match(/fingerprint: "\w+"/g)).toEqual([
+      'fingerprint: "abort"',
+      'fingerprint: "segfault"',
+    ]);
   });
 
   test('lists each finding of a hunt that went on, with its explanation in every report', () => {

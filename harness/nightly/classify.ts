@@ -1,4 +1,5 @@
-import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary } from './night.ts';
+import { hasTrigger } from '../subcommand/known-findings.ts';
+import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary, type WideEntry } from './night.ts';
 import type { KnownFinding, Suite, SuiteTest } from './suite.ts';
 
 /** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
@@ -17,16 +18,22 @@ export type NightResults = Readonly<{
 export function summarizeNight(results: NightResults): NightSummary {
   const { suite, records, earlier, shrunk, explanationOf = () => [], startedAt, tookMs } = results;
   const violations = records
-    .filter(({ kind, verdict }) => kind !== 'control' && verdict === 'invalid')
+    .filter(({ kind, verdict, standing }) => kind !== 'control' && (verdict === 'invalid' || standing !== undefined))
     .flatMap(findingRecords);
   const groups = Map.groupBy(violations, ({ fingerprint }) => fingerprint ?? '');
   const [last] = earlier;
-  const findings = Array.from(groups, ([fingerprint, [first, ...more]]): NightlyFailure | null => {
+  const findings = Array.from(groups, ([fingerprint, group]): NightlyFailure | null => {
+    const [first, ...more] = group.toSorted((one, other) => urgency(other) - urgency(one));
     if (first === undefined) return null;
-    const listed = suite.known.find((known) => known.fingerprint === fingerprint);
+    // Experiments may have shown that it is another bug than the listed one.
+    const isRefuted = first.standing === 'new' && first.evidence !== undefined;
+    const listed = suite.known.find(
+      (known) => !isRefuted && [fingerprint, first.names?.earlier].includes(known.fingerprint),
+    );
     const isIn = (night: Pick<NightSummary, 'findings'> | undefined): boolean =>
-      night?.findings.some((finding) => finding.fingerprint === fingerprint) === true;
-    const state = listed === undefined ? stateOf(isIn(last), earlier.some(isIn)) : stateOfKnown(listed, startedAt);
+      night?.findings.some((finding) => [fingerprint, first.names?.earlier].includes(finding.fingerprint)) === true;
+    const bySuite = listed === undefined ? stateOf(isIn(last), earlier.some(isIn)) : stateOfKnown(listed, startedAt);
+    const state = first.standing === 'undecided' ? 'undecided' : first.standing === 'baseline' ? 'known' : bySuite;
     const explanation = [first, ...more].map(explanationOf).find(({ length }) => length > 0);
     return {
       fingerprint,
@@ -45,17 +52,23 @@ export function summarizeNight(results: NightResults): NightSummary {
     ...findingReasons(findings),
   ];
   const passed = records.filter(({ verdict }) => verdict === 'valid').map(({ expects }) => expects);
+  const undecided = findings.filter(({ state }) => state === 'undecided').map(findingLine);
+  const warnings = wideEntries(suite.known, violations);
   return {
     version: 1,
     startedAt,
     tookMs,
-    verdict: reasons.length === 0 ? quietVerdict(records) : 'red',
+    verdict: reasons.length > 0 ? 'red' : undecided.length > 0 ? 'unknown' : quietVerdict(records),
     reasons,
-    notes: nightNotes(suite.tests, records),
+    notes: [...undecided, ...nightNotes(suite.tests, records)],
+    ...(warnings.length > 0 && { warnings }),
     findings,
     gone: (last?.findings ?? [])
       .map(({ fingerprint }) => fingerprint)
-      .filter((each) => !groups.has(each) && passed.includes(each)),
+      .filter(
+        (each) =>
+          !groups.has(each) && violations.every(({ names }) => names?.earlier !== each) && passed.includes(each),
+      ),
     records,
   };
 }
@@ -95,9 +108,30 @@ function failureReasons(records: readonly NightRecord[]): readonly string[] {
 }
 
 function findingReasons(findings: readonly NightlyFailure[]): readonly string[] {
-  return findings
-    .filter(({ state }) => state !== 'known')
-    .map(({ state, sentence, fingerprint }) => `${state} (${fingerprint}): ${sentence}`);
+  return findings.filter(({ state }) => state !== 'known' && state !== 'undecided').map(findingLine);
+}
+
+function findingLine({ state, sentence, fingerprint, first: { evidence } }: NightlyFailure): string {
+  return `${state} (${fingerprint}): ${sentence}${evidence === undefined ? '' : ` (${evidence})`}`;
+}
+
+/** Of the records with one fingerprint, the one that needs most attention stands for all. */
+function urgency({ standing = 'known' }: NightRecord): number {
+  return ['baseline', 'known', 'undecided', 'new'].indexOf(standing);
+}
+
+/** The entries without a trigger that have covered a finding with another fingerprint, as those of earlier releases do. */
+function wideEntries(known: readonly KnownFinding[], violations: readonly NightRecord[]): readonly WideEntry[] {
+  return known.flatMap(({ fingerprint }) => {
+    const covered = violations.flatMap(({ fingerprint: listed, names, sentence }) => {
+      if (names === undefined || hasTrigger(fingerprint) || names.own === fingerprint) return [];
+      return [listed, names.earlier].includes(fingerprint) ? { fingerprint: names.own, sentence } : [];
+    });
+    const once = covered.filter(
+      (one, at) => covered.findIndex((other) => other.fingerprint === one.fingerprint) === at,
+    );
+    return once.length === 0 ? [] : { fingerprint, covered: once };
+  });
 }
 
 /** Notes on inconclusive tests: those that were flaky, stayed `unknown`, or did not run for lack of time. Pure. */

@@ -52,7 +52,7 @@ function testCase(record: NightRecord, finding: NightlyFailure | undefined): Mar
   if (isExpected && !(kind === 'control' && verdict === 'valid')) return markup`${open}/>`;
   if (verdict === 'failed')
     return markup`${open}><error message="${sentence}" type="failed">${reproduce}</error></testcase>`;
-  if (verdict === 'unknown' || finding?.state === 'known')
+  if (verdict === 'unknown' || finding?.state === 'known' || finding?.state === 'undecided')
     return markup`${open}><skipped message="${sentence}"/></testcase>`;
   const why = kind === 'control' ? 'the control was not detected' : sentence;
   return markup`${open}><failure message="${why}" type="${fingerprint ?? verdict}">${[...(finding?.explanation ?? []), reproduce].join('\n')}</failure></testcase>`;
@@ -60,7 +60,7 @@ function testCase(record: NightRecord, finding: NightlyFailure | undefined): Mar
 
 /** The summary for a CI job's log, which may be the only output that is kept. */
 export function summaryForLog(
-  { verdict, reasons, notes = [], findings, gone, records }: NightSummary,
+  { verdict, reasons, notes = [], warnings, findings, gone, records }: NightSummary,
   store: string,
 ): string {
   const lines = [
@@ -68,6 +68,7 @@ export function summaryForLog(
     ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
     ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
+    ...warningLines(warnings),
     ...findings.flatMap(({ fingerprint, shrunk, first, explanation = [] }) => {
       const page = pageOf(first);
       return [
@@ -79,6 +80,14 @@ export function summaryForLog(
     }),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** The entries can be pasted into a suite. */
+function warningLines(warnings: NightSummary['warnings'] = []): readonly string[] {
+  return warnings.flatMap(({ fingerprint, covered }) => [
+    `Warning: the known entry ${fingerprint} is too wide, and can hide a new bug. It has covered these findings. Replace it by those that you know:`,
+    ...covered.map((one) => `  - { fingerprint: "${one.fingerprint}" }   # ${one.sentence.replaceAll('\n', ' ')}`),
+  ]);
 }
 
 function replayCommand(store: string, page: string): string {
@@ -105,6 +114,9 @@ export function summaryMarkdown(summary: NightSummary): string {
     `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
     ...testedLines(records).flatMap((line) => ['', plain(line)]),
     ...(reasons.length === 0 ? [] : ['', ...reasons.map((reason) => `- ${plain(reason)}`)]),
+    ...(summary.warnings === undefined
+      ? []
+      : ['', '## Warnings', '', ...warningLines(summary.warnings).map((line) => `    ${visibleText(line)}`)]),
     ...(findings.length === 0 ? [] : ['', '| state | finding | times | repeat |', '| --- | --- | --- | --- |']),
     ...findings.map(
       ({ state, sentence, times, shrunk, first, ticket, fingerprint }) =>
@@ -192,6 +204,7 @@ ${htmlList([...testedLines(records), ...reasons])}
 ${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
 ${gone.length > 0 && markup`<p>Gone since the previous night: ${gone.join(', ')}.</p>`}
 ${htmlList(notes)}
+${night.warnings !== undefined && markup`<pre>${warningLines(night.warnings).join('\n')}</pre>`}
 ${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary>${testsTable(records)}</details>`}
 </section>`;
 }

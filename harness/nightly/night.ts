@@ -12,9 +12,10 @@ export type NightRecord = CommandOutcome &
     isRepetition?: boolean;
   }>;
 
-/** A record for each finding of a command. Only a hunt that goes on has several. */
+/** A record for each finding of a command. */
 export function findingRecords({ moreFindings = [], ...record }: NightRecord): readonly NightRecord[] {
-  return [record, ...moreFindings.map((finding) => ({ ...record, ...finding, tookMs: 0 }))];
+  const { evidence: _evidence, ...shared } = record;
+  return [record, ...moreFindings.map((finding) => ({ ...shared, ...finding, tookMs: 0 }))];
 }
 
 /** All records with the same fingerprint. */
@@ -24,9 +25,9 @@ export type NightlyFailure = Readonly<{
   times: number;
   /**
    * `new`: not seen in any earlier night; `back`: seen earlier, but not in the last night; `again`: also seen in the last night; `known`:
-   * listed; `expired`: listed for too long.
+   * listed, or also on the baseline of its hunt; `expired`: listed for too long; `undecided`: it may or may not be a known one.
    */
-  state: 'new' | 'back' | 'again' | 'known' | 'expired';
+  state: 'new' | 'back' | 'again' | 'known' | 'expired' | 'undecided';
   ticket: string | null;
   first: NightRecord;
   /** The command that repeats the smallest scenario with the same violation; null: none was found. */
@@ -40,10 +41,12 @@ export type NightSummary = Readonly<{
   version: 1;
   startedAt: string;
   tookMs: number;
-  /** `unknown`: a test reached no verdict, or none ran. */
+  /** `unknown`: a test reached no verdict, none ran, or a finding is undecided. */
   verdict: keyof typeof nightVerdicts;
   /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
   notes?: readonly string[];
+  /** One for each entry of `known` that covers more than one bug could, with the entries to write instead (default: none). */
+  warnings?: readonly WideEntry[];
   /** Default: the whole suite. */
   shard?: Shard;
   /** The reasons why the night failed. */
@@ -52,6 +55,12 @@ export type NightSummary = Readonly<{
   /** Fingerprints of the last night that were tried again and did not occur. */
   gone: readonly string[];
   records: readonly NightRecord[];
+}>;
+
+/** An entry of `known`, and the findings that it has covered, with their own fingerprints. */
+export type WideEntry = Readonly<{
+  fingerprint: string;
+  covered: readonly Pick<NightlyFailure, 'fingerprint' | 'sentence'>[];
 }>;
 
 /** One of several machines that share a night. `part` counts from 1. */

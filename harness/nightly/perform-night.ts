@@ -1,6 +1,6 @@
 import type { CommandOutcome, CommandRequest } from '../subcommand/run-command.ts';
 import { chooseTest } from './choose-test.ts';
-import type { NightRecord } from './night.ts';
+import { findingRecords, type NightRecord } from './night.ts';
 import type { Suite, SuiteTest } from './suite.ts';
 
 export type NightPerformance = Readonly<{
@@ -13,7 +13,7 @@ export type NightPerformance = Readonly<{
   nowMs: () => number;
   newSeed: () => number;
   run: (
-    request: Pick<CommandRequest, 'timeLimitMs' | 'known'> & Pick<NightRecord, 'kind' | 'command' | 'seed'>,
+    request: Pick<CommandRequest, 'timeLimitMs' | 'known' | 'expects'> & Pick<NightRecord, 'kind' | 'command' | 'seed'>,
   ) => Promise<CommandOutcome>;
   /** Called for the first failure of each kind. */
   shrink: (record: NightRecord, leftMs: number) => Promise<void>;
@@ -33,11 +33,9 @@ export async function performNight(performance: NightPerformance): Promise<reado
   const perform = async (
     test: Pick<NightRecord, 'kind' | 'command' | 'seed'> & Partial<Pick<NightRecord, 'expects' | 'isRepetition'>>,
   ): Promise<NightRecord> => {
-    const { kind, command, seed } = test;
-    // A hunt goes past known findings, unless it only has to show that one is still there.
-    const listed = suite.known.map(({ fingerprint }) => fingerprint);
-    const known = kind === 'control' || listed.includes(test.expects ?? '') ? [] : listed;
-    const ended = { ...test, ...(await run({ kind, command, seed, known, timeLimitMs: leftMs() })) };
+    const { kind, command, seed, expects } = test;
+    const known = kind === 'control' ? undefined : suite.known.map(({ fingerprint }) => fingerprint);
+    const ended = { ...test, ...(await run({ kind, command, seed, known, expects, timeLimitMs: leftMs() })) };
     records.push(ended);
     record(ended);
     if (isFirstOfItsKind(ended, records) && !signal.aborted) await shrink(ended, leftMs());
@@ -55,7 +53,11 @@ export async function performNight(performance: NightPerformance): Promise<reado
     if (!isDone('control', command) && fits({ command })) await perform({ kind: 'control', command, seed: newSeed() });
   }
   for (const { command, seed, fingerprint } of regressions) {
-    const wasTried = records.some((known) => known.kind === 'regression' && known.expects === fingerprint);
+    const wasTried = records.some(
+      (known) =>
+        known.kind === 'regression' &&
+        (known.expects === fingerprint || findingRecords(known).some((one) => one.fingerprint === fingerprint)),
+    );
     if (wasTried || fingerprint === null || !fits({ command })) continue;
     await perform({ kind: 'regression', command, seed, expects: fingerprint });
   }

@@ -6,6 +6,7 @@ import { HuntRecord } from '../search/hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from '../search/hunt-report.ts';
 import { HuntRuns } from '../search/hunt-runs.ts';
 import { type HuntContext, openHunt, type WholeHunt } from '../search/hunt-system.ts';
+import { Laboratory } from '../search/laboratory/laboratory.ts';
 import { HuntLearning, type WorkerUpdate } from '../search/memory/hunt-learning.ts';
 import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from '../search/page/hunt-watch.ts';
@@ -61,10 +62,12 @@ export async function huntOnWorkers(
   const repeatHere = async (run: HuntedPlan): Promise<string | null> => {
     const plan = new HuntPlans(system, fixed).of(run.one);
     if (plan === null) return null;
-    using runs = new HuntRuns(system, { runner, store, deadline: context.abandon });
+    const place = { runner, store, deadline: context.abandon };
+    using lab = new Laboratory(place);
+    const runs = new HuntRuns(system, lab, place);
     const again = await runs.once(plan, context.abandon);
     if (again?.verdict !== 'invalid') return null;
-    runs.settle(again.directory, true);
+    lab.settle(again.directory, true);
     return again.directory;
   };
   const fetched = async (worker: WorkerPod, run: HuntedPlan): Promise<HuntedPlan> => {

@@ -15,7 +15,7 @@ import type { RunEvent } from '../run/run-event.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type FixedOptions, likelyCombinations } from '../search/combinations.ts';
-import { removeRun } from '../search/remove-run.ts';
+import { removeRun } from '../search/laboratory/remove-run.ts';
 import type { Question } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
 import { HuntPlans, ownRun, type Planner } from './own-plans.ts';

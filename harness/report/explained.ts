@@ -11,12 +11,14 @@ import { readPlan } from '../run/stored-run.ts';
  */
 export type Explained = Readonly<{
   version: 1;
-  /** The `kind` of the symptom that was explained. */
+  /** The `kind` of the violation that was explained. */
   kind: string;
   /** Whether it also fails with all faults muted. */
   needsNoFault: boolean;
   /** Whether it passes with a kill in place of its power failure (default: false). */
   needsDataLoss?: boolean;
+  /** The `triggerSorts` of the steps that are enough, or else of the last step that it needs. Absent: they are not known. */
+  needs?: readonly string[];
   trigger: Trigger | null;
   enough: Enough | null;
   /** The names of the episodes that have a step of `enough`, or else the trigger. Absent in the files of earlier releases. */

@@ -6,11 +6,11 @@ import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
+import { type Violation } from '../judge/violation.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
-import type { Symptom } from './cause/symptoms.ts';
 import { type Explained, readExplained } from './explained.ts';
 import type { Twins } from './messages/twins.ts';
 import { writeMessages } from './messages/write-messages.ts';
@@ -30,7 +30,7 @@ export type RunResults = Readonly<{
   commit: string | null;
   reproduce: string;
   /** The violations, the earliest first. Absent: there are none, or an earlier release made the run. */
-  symptoms?: readonly Symptom[];
+  symptoms?: readonly Violation[];
   /** Absent: no experiments were made. */
   explanation?: Explained;
 }> &
@@ -73,7 +73,7 @@ export async function writeReport(
   });
   const heading = { version: 1, sentence: cause.sentence, directory, commit, reproduce } as const;
   const ofFailure = {
-    ...(cause.symptoms.length > 0 && { symptoms: cause.symptoms }),
+    ...(cause.violations.length > 0 && { symptoms: cause.violations }),
     ...(explained !== null && { explanation: explained }),
   };
   // The judgement may be the results of an earlier report.

@@ -1,10 +1,4 @@
 import type { Judgement } from '../judge/judge-run.ts';
-import type { Cause } from '../report/cause/cause.ts';
-
-/** What tells failures apart: the kind of the earliest violation. */
-export function kindOfFailure({ symptoms: [first] }: Pick<Cause, 'symptoms'>): string {
-  return first?.kind ?? '';
-}
 
 /** The rule that made a run of a hunt `unknown`. */
 export function unknownKind({ findings }: Pick<Judgement, 'findings'>): string {

@@ -1,24 +1,25 @@
 /** A failure from another architecture cannot be repeated, because another binary makes another run. So `replay` looks for it. */
+
 import { architectureText, counted, shellQuoted, visibleText } from '#foundation';
 import type { Place } from '#interfaces';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
-import type { Symptom } from '../report/cause/symptoms.ts';
-import { readExplained, readShortPlan } from '../report/explained.ts';
+import { readShortPlan } from '../report/explained.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
-import { storedSymptoms } from './explain/explain-stored.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { removeRun } from './laboratory/remove-run.ts';
+import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
+import { type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
+import { attemptText, outcomeOf, type Tally, tallyOf } from './laboratory/tally.ts';
 import { hasPlaces, withLocalPlaces } from './local-places.ts';
-import { type RepeatableRun, type SearchContext, storedFingerprint } from './plan-search.ts';
-import { removeRun } from './remove-run.ts';
+import { type SearchContext } from './plan-search.ts';
 import { type Comparison, comparisonLines, type ReplayedSimulation, replaySimulation } from './replay-simulation.ts';
 import { placeKey } from './retest-demands.ts';
 import { laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
-import { RetestRuns } from './retest-runs.ts';
 import type { Attempt } from './search.ts';
-import { type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
-import { attemptText, type Tally, tallyOf } from './tally.ts';
+import { servedAttempt } from './served-attempt.ts';
 
 /** The output of `replay --json` for a failing run from another architecture. Its comparison is that of two runs of `found`. */
 export type FoundAgain = ReplayedSimulation &
@@ -50,11 +51,9 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
   const say = (line: string): void => runner.say(visibleText(line));
   say(`the stored run was made on ${there}, and this machine is ${here}. Another binary makes another run.`);
   say(`looking for the same failure with the local build for ${here}, in up to ${counted(tries, 'run')}`);
-  const isWanted = await wantedSymptom(run);
-  const fingerprint = storedFingerprint(run.files);
-  using runs = new RetestRuns({ runner, store, deadline: new AbortController().signal });
+  const wanted = await storedFailure(run.files);
+  using lab = new Laboratory({ runner, store });
   const attempts: Attempt[] = [];
-  const tallied: Attempt[] = [];
   const aside = new SideFailures();
   const local: Place[] = [];
   const met = new Set<string>();
@@ -63,26 +62,23 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
   for (const { name, plan: planned, turn } of seededPlans(run, tries)) {
     const plan = withLocalPlaces(planned, { stored, local, hasStruck: (one) => met.has(placeKey(one)) }, turn);
     runner.show?.({ doing: `run ${attempts.length + 1} of up to ${tries}: ${name}` });
-    const test = simulatedWith(await run.open(plan), { listsPlaces: hasPlaces(plan) && 'calls' });
-    const ended = await runs.once(test, runner.stop, attempts.length === 0);
-    if (ended === null) break;
-    const { verdict, sentence, directory, tookMs } = ended;
-    const files = directory === null ? null : runFiles(directory);
-    const isSame = files !== null && verdict === 'invalid' && (await storedSymptoms({ files })).some(isWanted);
-    const isNewKind = !isSame && verdict === 'invalid' && aside.add(sideFailure(ended, whyAside));
-    const kept = isSame || isNewKind ? directory : null;
-    attempts.push({ verdict, sentence, fingerprint: ended.fingerprint, directory: kept, tookMs });
-    // One check may fail for several reasons, so the symptoms decide what counts as the same way.
-    const bySymptoms = { ...ended, fingerprint: isSame ? fingerprint : null };
-    tallied.push(bySymptoms);
-    say(`${name}, seed ${plan.seed}: ${attemptText(bySymptoms, fingerprint)}`);
+    const open = async () => simulatedWith(await run.open(plan), { listsPlaces: hasPlaces(plan) && 'calls' });
+    const trial = await lab.run(plan, open, { mustStart: attempts.length === 0 });
+    const ended = await servedAttempt(trial);
+    if (trial === null || ended === null) break;
+    const { sentence, directory } = ended;
+    const files = trial.judged?.files ?? null;
+    const isSame = files !== null && outcomeOf(ended, wanted) === 'same';
+    const kept = isSame || aside.addOthers(ended, [], whyAside) ? directory : null;
+    attempts.push({ ...trial.attempt, directory: kept });
+    say(`${name}, seed ${plan.seed}: ${attemptText(ended, wanted)}`);
     local.push(...(files === null ? [] : readPlaces(files).map((reached) => reached.place)));
     for (const key of ended.met ?? []) met.add(key);
-    runs.settle(directory, kept !== null);
+    lab.settle(directory, kept !== null);
     if (isSame) found = { name, plan, directory: files.directory, sentence };
     if (isSame) break;
   }
-  const tally = tallyOf(tallied, fingerprint);
+  const tally = tallyOf(attempts, wanted);
   const { repeats, ...comparison } =
     found === null ? { repeats: null, difference: null, changed: [] } : await secondRun(run, found, place);
   return {
@@ -141,16 +137,6 @@ function seededPlans(
     const turn = order.slice(0, at).filter((earlier) => earlier === named).length;
     return { ...named, turn, ...(turn > 0 && { plan: { ...named.plan, seed: laterSeed(named.plan, at) } }) };
   });
-}
-
-/** The symptom that was explained, or else the first one. */
-async function wantedSymptom(run: RepeatableRun): Promise<(symptom: Symptom) => boolean> {
-  const explained = readExplained(run.files);
-  const symptoms = await storedSymptoms(run);
-  const wanted = symptoms.find(({ kind }) => kind === explained?.kind) ?? symptoms[0];
-  // Lost data leaves any garbage, and a node has other words for each kind of it.
-  const acceptsAnyFailedStart = wanted?.isAtStart === true && explained?.needsDataLoss === true;
-  return ({ kind, isAtStart }) => kind === wanted?.kind || (acceptsAnyFailedStart && isAtStart === true);
 }
 
 /** Replays the run that was found, as its user will. */

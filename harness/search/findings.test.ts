@@ -1,19 +1,15 @@
 import { expect, test } from 'vitest';
-import type { Symptom } from '../report/cause/symptoms.ts';
+import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
+import { type Violation } from '../judge/violation.ts';
 import type { Explained } from '../report/explained.ts';
+import { type Standing } from '../subcommand/sent-finding.ts';
 import { type Finding, Findings } from './findings.ts';
 import type { HuntedPlan } from './hunt-report.ts';
+import { type Triaged } from './triage/suspect.ts';
 
-const symptom = (kind: string, family: Symptom['family']): Symptom => ({
-  kind,
-  family,
-  sentence: kind,
-  check: kind,
-  atMs: 1,
-});
-const [stale, refused] = [symptom('stale read', 'data'), symptom('refused write', 'data')];
-const [abort, segfault] = [symptom('abort in append', 'report'), symptom('segfault in load', 'report')];
-const [leaders, stuck] = [symptom('two leaders', 'leaders'), symptom('stuck', 'stuck')];
+const [stale, refused] = [violationOfKind('stale read', 'data'), violationOfKind('refused write', 'data')];
+const [abort, segfault] = [violationOfKind('abort in append', 'report'), violationOfKind('segfault in load', 'report')];
+const [leaders, stuck] = [violationOfKind('two leaders', 'leaders'), violationOfKind('stuck', 'stuck')];
 
 function explanation(...steps: readonly string[]): Explained {
   const enough = steps.length === 0 ? null : { steps, rounds: 8, seeds: [], failedSeeds: [] };
@@ -27,9 +23,9 @@ function hunt() {
   let number = 0;
   return {
     findings,
-    run: (...symptoms: readonly Symptom[]) =>
-      findings.add({ number: ++number, verdict: 'invalid', symptoms } as HuntedPlan).at(-1) as Finding,
-    listed: () => findings.all.map(({ symptom: { kind }, runs }) => `${kind}: ${runs.length}`),
+    run: (...violations: readonly Violation[]) =>
+      findings.add({ number: ++number, verdict: 'invalid', violations } as HuntedPlan).at(-1) as Finding,
+    listed: () => findings.all.map(({ violation: { kind }, runs }) => `${kind}: ${runs.length}`),
   };
 }
 
@@ -49,7 +45,7 @@ test('crashes at different places are different findings', () => {
 test('two anomalies that need no fault are one finding', () => {
   const { findings, run, listed } = hunt();
   for (const one of [refused, stale]) findings.explain(run(one), explanation(), [[one]]);
-  expect([listed(), findings.all[0]?.alsoSeen]).toEqual([['refused write: 2'], ['stale read']]);
+  expect([listed(), [...(findings.all[0]?.alsoSeen.keys() ?? [])]]).toEqual([['refused write: 2'], ['stale read']]);
 });
 
 test('a finding that needs no fault hides no later violation of its runs', () => {
@@ -60,7 +56,7 @@ test('a finding that needs no fault hides no later violation of its runs', () =>
 });
 
 test('a later violation is a consequence unless an experiment has it first', () => {
-  const listedAfter = (seen: readonly Symptom[]): readonly string[] => {
+  const listedAfter = (seen: readonly Violation[]): readonly string[] => {
     const { findings, run, listed } = hunt();
     findings.explain(run(abort, stuck), explanation('a kill'), [seen]);
     return listed();
@@ -69,8 +65,40 @@ test('a later violation is a consequence unless an experiment has it first', () 
   expect(listedAfter([stuck])).toEqual(['abort in append: 1', 'stuck: 1']);
 });
 
+test('a crash and a lost write with one trigger stay two findings, in either order', () => {
+  for (const both of [
+    [stale, segfault],
+    [segfault, stale],
+  ]) {
+    const { findings, run, listed } = hunt();
+    findings.explain(run(...both), explanation('a kill'), [both]);
+    expect(listed()).toHaveLength(2);
+  }
+});
+
+test('a hunt that stops at its first finding still names a later crash of that run', () => {
+  const findings = new Findings(false);
+  findings.add({ number: 1, verdict: 'invalid', violations: [stale, segfault] } as unknown as HuntedPlan);
+  expect([findings.all.length, findings.has(segfault.kind)]).toEqual([1, true]);
+});
+
+test('a known finding takes in no new violation, not even one of its own kind', () => {
+  const { findings, run } = hunt();
+  const as = (is: Standing['is'], violation: Violation): Triaged => ({ ...violation, standing: { is } });
+  run(as('known', stale), as('new', abort));
+  findings.explain(run(as('new', stale)), explanation(), [[stale]]);
+  run(as('undecided', segfault));
+  run(as('baseline', segfault));
+  expect(findings.all.map(({ violation }) => `${violation.standing?.is} ${violation.kind}`)).toEqual([
+    'new abort in append',
+    'new stale read',
+    'known stale read',
+    'baseline segfault in load',
+  ]);
+});
+
 test('failed starts with different words are one finding only if each needs the loss of unsynced data', () => {
-  const start = (words: string): Symptom => ({ ...symptom(words, 'report'), isAtStart: true });
+  const start = (words: string): Violation => ({ ...violationOfKind(words, 'report'), isAtStart: true });
   const { findings, run, listed } = hunt();
   const lossy = { ...explanation('a power failure'), needsDataLoss: true };
   findings.explain(run(start('bad checksum')), lossy, [[start('no metadata')]]);

@@ -1,26 +1,31 @@
 /**
  * One cause should be one finding. A run counts for the finding of its earliest violation. Steps separate nothing, because one bug can be
- * reached in several ways, so a finding has a list of triggers.
+ * reached in several ways, so a finding has a list of triggers. A violation that is not new is never merged with another kind, because it
+ * would excuse that one.
  */
-import type { Symptom } from '../report/cause/symptoms.ts';
+
+import { isSameViolation, saysLittle, type Violation } from '../judge/violation.ts';
 import type { Explained } from '../report/explained.ts';
-import { fingerprintOfSentence } from '../subcommand/fingerprint.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
-import { failureKey } from './side-failures.ts';
+import { failureKey } from './laboratory/side-failures.ts';
+import { isNew, type Triaged } from './triage/suspect.ts';
 
 type Ended = Omit<PlanAttempt, 'reached'>;
 
+/** A violation, and the run that had it first. */
+export type Sighting = Readonly<{ violation: Violation; run: HuntedPlan }>;
+
 export type Finding = {
   readonly first: HuntedPlan;
-  readonly symptom: Symptom;
+  readonly violation: Triaged;
   /** The finding that came earlier in its first run; null: it was the earliest itself. */
   readonly behind: Finding | null;
-  /** The kinds of symptom that count as this finding, and those that do so only if they follow one of these. */
+  /** The kinds of violation that count as this finding, and those that do so only if they follow one of these. */
   readonly kinds: Set<string>;
   readonly consequences: Set<string>;
-  /** The sentences of the other kinds that were merged into it. */
-  readonly alsoSeen: string[];
+  /** Each other kind of violation that was counted for it, so that the report leaves none out. */
+  readonly alsoSeen: Map<string, Sighting>;
   /** The numbers of its runs. */
   readonly runs: number[];
   /** Runs that look alike may have different causes. So the commands of a few later ones are kept, without their files. */
@@ -28,7 +33,7 @@ export type Finding = {
   readonly explanations: Explained[];
 };
 
-const findingsMax = 20;
+const findingsMax = 100;
 const laterMax = 5;
 /** A finding that has come in so many runs in a row is taken to be in all of them. */
 const streakOfUnavoidable = 3;
@@ -36,6 +41,7 @@ const streakOfUnavoidable = 3;
 /** The findings of a hunt. Pure. */
 export class Findings {
   #all: readonly Finding[] = [];
+  #notNew: readonly Finding[] = [];
   #lastRun = 0;
   readonly #looksBehind: boolean;
 
@@ -44,49 +50,53 @@ export class Findings {
     this.#looksBehind = looksBehind;
   }
 
+  /** The new ones come first. */
   get all(): readonly Finding[] {
-    return this.#all;
+    return [...this.#all, ...this.#notNew];
   }
 
-  /** The kinds that come in nearly every run. */
-  get unavoidable(): readonly string[] {
-    return this.#all.flatMap((finding) => (this.#isUnavoidable(finding) ? [...finding.kinds] : []));
+  /** The violations that come in nearly every run. */
+  get unavoidable(): readonly Violation[] {
+    return this.all
+      .filter((finding) => this.#isUnavoidable(finding))
+      .flatMap(({ violation, kinds }) => [...kinds].map((kind) => ({ ...violation, kind })));
   }
 
   /** Whether a finding is a start that fails only after the loss of unsynced data. */
   get hasDamagedStart(): boolean {
-    return this.#all.some(({ symptom, explanations }) => isDamagedStart(symptom, explanations));
+    return this.#all.some(({ violation, explanations }) => isDamagedStart(violation, explanations));
   }
 
   ofKind(kind: string): Finding | undefined {
     return this.#all.find(({ kinds }) => kinds.has(kind));
   }
 
-  /** Whether the run has a violation that would be a new finding. */
+  /** Whether the report names this kind of violation. */
+  has(kind: string): boolean {
+    return this.all.some(({ kinds, alsoSeen }) => kinds.has(kind) || alsoSeen.has(kind));
+  }
+
+  /** Whether the run has a violation that would be another finding. */
   isNew(ended: Ended): boolean {
-    const [first, ...later] = symptomsOf(ended);
+    const violations = violationsOf(ended).filter((one) => this.#notNewFinding(one) === undefined);
+    const [first, ...later] = violations;
+    if (!violations.every(isNew)) return true;
     if (first === undefined || this.#all.length >= findingsMax) return false;
     const known = this.#findingOf(first, later);
-    return known === undefined || later.some((symptom) => this.#isHidden(symptom, known));
+    return known === undefined || later.some((violation) => this.#isHidden(violation, known));
   }
 
   /** Returns the findings that the run has, the earliest first. */
   add(ended: HuntedPlan): readonly Finding[] {
-    const [first, ...later] = symptomsOf(ended);
-    const main = first && (this.#findingOf(first, later) ?? this.#open(ended, first, null));
-    if (first === undefined || main === undefined) {
-      this.#lastRun = ended.number;
-      return [];
-    }
-    if (!main.kinds.has(first.kind)) main.alsoSeen.push(first.sentence);
-    main.kinds.add(first.kind);
-    const others = later.flatMap((symptom) => {
-      if (this.#isHidden(symptom, main)) return this.#open(ended, symptom, main) ?? [];
-      const known = this.ofKind(symptom.kind);
-      if (known === undefined) main.consequences.add(symptom.kind);
-      return known === undefined || this.#follows(symptom, main) ? [] : known;
-    });
-    const findings = [...new Set([main, ...others])];
+    const violations = violationsOf(ended);
+    const notNew = violations.filter((one) => !isNew(one)).map((one) => this.#addNotNew(ended, one));
+    const findings = [...new Set([...this.#addNew(ended, violations.filter(isNew)), ...notNew])];
+    // A place is the same bug in each run, so a later run can decide what an earlier one has left open.
+    const decided = violations.filter((one) => !saysLittle(one) && one.standing?.is !== 'undecided');
+    this.#notNew = this.#notNew.filter(
+      ({ violation }) =>
+        violation.standing?.is !== 'undecided' || !decided.some((one) => isSameViolation(violation, one)),
+    );
     for (const { runs, later: kept, first: firstRun } of findings) {
       runs.push(ended.number);
       if (firstRun !== ended && kept.length < laterMax) kept.push(ended);
@@ -97,74 +107,115 @@ export class Findings {
 
   /**
    * Takes the explanation of a finding, and returns the finding that has it now: the experiments may show that it is an earlier one.
-   * `seen`: the symptoms of the experiments in which it came.
+   * `seen`: the violations of the experiments in which it came.
    */
-  explain(finding: Finding, explained: Explained, seen: readonly (readonly Symptom[])[]): Finding {
-    const { symptom, behind } = finding;
+  explain(finding: Finding, explained: Explained, seen: readonly (readonly Violation[])[]): Finding {
+    const { violation, behind } = finding;
+    if (!isNew(violation)) {
+      if (finding.explanations.length === 0) finding.explanations.push(explained);
+      return finding;
+    }
+    const sighting = { violation, run: finding.first };
     const wasEverFirst = seen.some(([first]) => first !== undefined && finding.kinds.has(first.kind));
     if (
       behind !== null &&
+      // Two bugs may have one trigger, so experiments cannot show that a crash is only a consequence.
+      violation.family !== 'report' &&
+      !(violation.family === 'data' && behind.violation.family === 'report') &&
       this.#all.includes(behind) &&
       !this.#isUnavoidable(behind) &&
       seen.length > 0 &&
       !wasEverFirst
     ) {
-      behind.consequences.add(symptom.kind);
+      behind.consequences.add(violation.kind);
+      noteSeen(behind, sighting);
       this.#all = this.#all.filter((other) => other !== finding);
       return behind;
     }
     // Wrong data has many faces. Two of them are one finding if neither needs a fault, or if one run has both.
     const together = seen.flat().filter(({ family }) => family === 'data');
     const isSameData = (other: Finding): boolean =>
-      [symptom, other.symptom].every(({ family }) => family === 'data') &&
+      [violation, other.violation].every(({ family }) => family === 'data') &&
       (needsNoFault(other)
         ? explained.needsNoFault
         : !this.#isUnavoidable(other) && together.some(({ kind }) => other.kinds.has(kind)));
     // So have the files that a power failure leaves.
-    const isDamaged = isDamagedStart(symptom, [explained]);
+    const isDamaged = isDamagedStart(violation, [explained]);
     const same = this.#all.find(
       (other) =>
-        other !== finding && (isSameData(other) || (isDamaged && isDamagedStart(other.symptom, other.explanations))),
+        other !== finding && (isSameData(other) || (isDamaged && isDamagedStart(other.violation, other.explanations))),
     );
     const owner = same ?? finding;
     const isRepeated = isDamaged && same !== undefined;
     if (!isRepeated && owner.explanations.every((other) => !isSameTrigger(other, explained)))
       owner.explanations.push(explained);
-    if (symptom.family === 'data' && !explained.needsNoFault)
+    if (violation.family === 'data' && !explained.needsNoFault)
       for (const { kind } of together) if (this.ofKind(kind) === undefined) owner.consequences.add(kind);
-    for (const { kind, sentence, isAtStart } of isDamaged ? seen.flat() : []) {
-      if (isAtStart !== true || this.ofKind(kind) !== undefined) continue;
-      owner.kinds.add(kind);
-      owner.alsoSeen.push(sentence);
+    for (const other of isDamaged ? seen.flat() : []) {
+      if (other.isAtStart !== true || this.ofKind(other.kind) !== undefined) continue;
+      owner.kinds.add(other.kind);
+      noteSeen(owner, { ...sighting, violation: other });
     }
     if (same === undefined) return finding;
     for (const kind of finding.kinds) same.kinds.add(kind);
-    same.alsoSeen.push(symptom.sentence);
+    for (const other of [sighting, ...finding.alsoSeen.values()]) noteSeen(same, other);
     same.runs.push(...finding.runs.filter((run) => !same.runs.includes(run)));
     this.#all = this.#all.filter((other) => other !== finding);
     return same;
   }
 
+  #addNew(run: HuntedPlan, [first, ...later]: readonly Violation[]): readonly Finding[] {
+    const main = first && (this.#findingOf(first, later) ?? this.#open(run, first, null));
+    if (first === undefined || main === undefined) return [];
+    noteSeen(main, { violation: first, run });
+    main.kinds.add(first.kind);
+    const others = later.flatMap((violation) => {
+      if (this.#isHidden(violation, main)) return this.#open(run, violation, main) ?? [];
+      const known = this.ofKind(violation.kind);
+      if (known !== undefined) return this.#follows(violation, main) ? [] : known;
+      main.consequences.add(violation.kind);
+      noteSeen(main, { violation, run });
+      return [];
+    });
+    return [main, ...others];
+  }
+
+  #addNotNew(run: HuntedPlan, violation: Triaged): Finding {
+    const finding = this.#notNewFinding(violation) ?? newFinding(run, violation, null);
+    this.#notNew = [...new Set([...this.#notNew, finding])];
+    return finding;
+  }
+
+  /** A violation that has no standing yet is taken to get that of its kind. */
+  #notNewFinding(violation: Triaged): Finding | undefined {
+    const { standing } = violation;
+    return this.#notNew.find(
+      ({ violation: other }) =>
+        isSameViolation(other, violation) &&
+        (standing === undefined || (standing.is === other.standing?.is && standing.knownAs === other.standing.knownAs)),
+    );
+  }
+
   /** Which check sees wrong data first is chance. So a run also counts for a finding with which its first violation has come together. */
-  #findingOf(first: Symptom, later: readonly Symptom[]): Finding | undefined {
+  #findingOf(first: Violation, later: readonly Violation[]): Finding | undefined {
     const isCompanion = (finding: Finding): boolean =>
-      finding.symptom.family === 'data' &&
+      finding.violation.family === 'data' &&
       !this.#isUnavoidable(finding) &&
       (finding.consequences.has(first.kind) || later.some(({ kind }) => finding.kinds.has(kind)));
     return this.ofKind(first.kind) ?? (first.family === 'data' ? this.#all.find(isCompanion) : undefined);
   }
 
   /** Whether a later violation of a run needs a finding of its own, which the earliest one would hide. */
-  #isHidden(symptom: Symptom, earlier: Finding): boolean {
-    if (!this.#looksBehind || this.ofKind(symptom.kind) !== undefined) return false;
+  #isHidden(violation: Violation, earlier: Finding): boolean {
+    if (!this.#looksBehind || this.ofKind(violation.kind) !== undefined) return false;
     return (
-      this.#isUnavoidable(earlier) || (!earlier.consequences.has(symptom.kind) && !this.#follows(symptom, earlier))
+      this.#isUnavoidable(earlier) || (!earlier.consequences.has(violation.kind) && !this.#follows(violation, earlier))
     );
   }
 
   /** Wrong data is the usual consequence of wrong data, and of two leaders. */
-  #follows({ family }: Symptom, earlier: Finding): boolean {
-    return family === 'data' && ['data', 'leaders'].includes(earlier.symptom.family) && !this.#isUnavoidable(earlier);
+  #follows({ family }: Violation, earlier: Finding): boolean {
+    return family === 'data' && ['data', 'leaders'].includes(earlier.violation.family) && !this.#isUnavoidable(earlier);
   }
 
   #isUnavoidable(finding: Finding): boolean {
@@ -172,35 +223,37 @@ export class Findings {
     return needsNoFault(finding) || (hasStreak && finding.explanations.every(({ trigger }) => trigger === null));
   }
 
-  #open(first: HuntedPlan, symptom: Symptom, behind: Finding | null): Finding | undefined {
+  #open(first: HuntedPlan, violation: Violation, behind: Finding | null): Finding | undefined {
     if (this.#all.length >= findingsMax) return undefined;
-    const lists = { alsoSeen: [], runs: [], later: [], explanations: [] };
-    const finding = {
-      first,
-      symptom,
-      behind,
-      kinds: new Set([symptom.kind]),
-      consequences: new Set<string>(),
-      ...lists,
-    };
+    const finding = newFinding(first, violation, behind);
     this.#all = [...this.#all, finding];
     return finding;
   }
 }
 
-/** The fingerprints by which users may know a finding: that of its first run, and that of its own check. */
-export function fingerprintsOf({ first, symptom, behind }: Finding): readonly string[] {
-  return [
-    ...(behind === null && first.fingerprint !== null ? [first.fingerprint] : []),
-    fingerprintOfSentence(symptom.check),
-  ];
+function newFinding(first: HuntedPlan, violation: Triaged, behind: Finding | null): Finding {
+  const lists = { runs: [], later: [], explanations: [] };
+  return {
+    first,
+    violation,
+    behind,
+    kinds: new Set([violation.kind]),
+    consequences: new Set(),
+    alsoSeen: new Map(),
+    ...lists,
+  };
+}
+
+function noteSeen({ violation, alsoSeen }: Finding, sighting: Sighting): void {
+  const { kind } = sighting.violation;
+  if (kind !== violation.kind && !alsoSeen.has(kind)) alsoSeen.set(kind, sighting);
 }
 
 function needsNoFault({ explanations }: Finding): boolean {
   return explanations.some((explained) => explained.needsNoFault);
 }
 
-function isDamagedStart({ isAtStart }: Symptom, explanations: readonly Explained[]): boolean {
+function isDamagedStart({ isAtStart }: Violation, explanations: readonly Explained[]): boolean {
   return isAtStart === true && explanations.some(({ needsDataLoss }) => needsDataLoss === true);
 }
 
@@ -210,10 +263,10 @@ function isSameTrigger(one: Explained, other: Explained): boolean {
   return isEmpty || (one.enough !== null && one.enough.steps.join() === other.enough?.steps.join());
 }
 
-function symptomsOf(ended: Ended): readonly Symptom[] {
-  const { verdict, symptoms = [], sentence } = ended;
+function violationsOf(ended: Ended): readonly Triaged[] {
+  const { verdict, violations = [], sentence } = ended;
   if (verdict !== 'invalid') return [];
-  return symptoms.length > 0
-    ? symptoms
-    : [{ kind: failureKey(ended), family: 'report', sentence, check: '', atMs: null }];
+  return violations.length > 0
+    ? violations
+    : [{ kind: failureKey(ended), family: 'report', sentence, check: '', place: null, atMs: null }];
 }

@@ -1,11 +1,10 @@
-import { fingerprintInSystem } from '../subcommand/fingerprint.ts';
-import { type Finding, Findings, fingerprintsOf } from './findings.ts';
+import { type Finding, Findings } from './findings.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem, type Untried } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
+import { failureKey, type SideFailure, SideFailures } from './laboratory/side-failures.ts';
 import type { HuntedCases } from './merged-runs.ts';
 import { RuleYields } from './rule-yields.ts';
 import { RunsByKind } from './runs-by-kind.ts';
-import { failureKey, type SideFailure, SideFailures } from './side-failures.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 import { type OfferedFaults, Unproved } from './unproved.ts';
 
@@ -15,7 +14,7 @@ type Offer = OfferedFaults &
     isSimulated: boolean;
   }>;
 
-type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
+type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 'baseline'> &
   Readonly<{ store: string; runsMax: number | null }>;
 
 /** A hunt keeps the first run of so many reasons for `unknown`. */
@@ -24,7 +23,6 @@ const unknownKindsMax = 10;
 /** What a hunt remembers of its runs, wherever they ran. Pure. */
 export class HuntRecord {
   readonly findings: Findings;
-  readonly #known: readonly string[];
   readonly #name: string;
   readonly #offer: Offer;
   readonly #done = { runs: 0, faults: new Set<string>(), workloads: new Set<string>() };
@@ -33,17 +31,13 @@ export class HuntRecord {
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   readonly #unproved: Unproved;
   readonly #yields = new RuleYields();
+  readonly #muted = new Set<string>();
   #tried = nothingTried;
   #lastNewsRun = 0;
 
-  /** `name`: of the system. `continues`: whether the hunt goes on after a failure. `known`: the fingerprints that a suite lists. */
-  constructor(
-    name: string,
-    offer: Offer,
-    { continues = false, known = [] }: Readonly<{ continues?: boolean; known?: readonly string[] }> = {},
-  ) {
-    this.findings = new Findings(continues || known.length > 0);
-    this.#known = known;
+  /** `name`: of the system. `continues`: whether the hunt goes on after a failure. */
+  constructor(name: string, offer: Offer, { continues = false }: Readonly<{ continues?: boolean }> = {}) {
+    this.findings = new Findings(continues);
     this.#name = name;
     this.#offer = offer;
     this.#unproved = new Unproved(offer);
@@ -65,12 +59,6 @@ export class HuntRecord {
     return this.findings.isNew(ended);
   }
 
-  /** The fingerprint under which a suite lists a finding; null: it is not known. */
-  knownAs(finding: Finding): string | null {
-    const own = fingerprintsOf(finding).map((fingerprint) => fingerprintInSystem(fingerprint, this.#name));
-    return own.find((fingerprint) => this.#known.includes(fingerprint)) ?? null;
-  }
-
   /** The directories that the report will name if this run is added next. */
   keptDirectories(ended: HuntedPlan): readonly string[] {
     const aside = (ended.aside ?? []).flatMap((one) => (this.#aside.isNew(one) ? (one.directory ?? []) : []));
@@ -79,7 +67,7 @@ export class HuntRecord {
 
   /** True: the report will name it. */
   setAside(failure: SideFailure): boolean {
-    return this.findings.ofKind(failureKey(failure)) === undefined && this.#aside.add(failure);
+    return !this.findings.has(failureKey(failure)) && this.#aside.add(failure);
   }
 
   #ownDirectories(ended: HuntedPlan): readonly string[] {
@@ -97,6 +85,7 @@ export class HuntRecord {
     // A dense run injects only some of the faults that it is allowed.
     for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
     this.#done.workloads.add(one.workload);
+    for (const name of ended.muted ?? []) this.#muted.add(name);
     this.#done.runs += 1;
     this.#unproved.add(ended);
     this.#yields.add(ended);
@@ -111,9 +100,11 @@ export class HuntRecord {
   }
 
   report(hunted: HuntedCases, { runsMax, ...ending }: Ending): HuntedSystem {
-    const otherFailures = this.#aside.all.filter((failure) => this.findings.ofKind(failureKey(failure)) === undefined);
+    const otherFailures = this.#aside.all.filter((failure) => !this.findings.has(failureKey(failure)));
     return huntedSystem(hunted, {
-      failures: this.findings.all.map((finding) => ({ finding, knownAs: this.knownAs(finding) })),
+      failures: this.findings.all,
+      name: this.#name,
+      mutedFaults: [...this.#muted],
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),
       tried: this.#tried,
@@ -127,7 +118,7 @@ export class HuntRecord {
           ? this.untried.faults.filter((name) => this.#unproved.declared.includes(name))
           : this.untried.faults,
       hasAllRuns: this.#done.runs === runsMax,
-      repeats: this.#offer.isSimulated ? { ...this.#repeats, name: this.#name } : null,
+      repeats: this.#offer.isSimulated ? this.#repeats : null,
       ...ending,
     });
   }

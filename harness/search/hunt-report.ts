@@ -2,20 +2,23 @@ import type { VerdictKind } from '#checker';
 import { counted, shellQuoted } from '#foundation';
 import type { Property } from '#interfaces';
 import type { CoverageReport } from '../coverage/index.ts';
-import { subjectText } from '../judge/proofs.ts';
+import { faultSubject, subjectText } from '../judge/proofs.ts';
 import type { Explained } from '../report/explained.ts';
 import type { RunDifference } from '../run/run-difference.ts';
+import { type SentFinding } from '../subcommand/command-result.ts';
+import { sentFinding } from '../subcommand/sent-finding.ts';
 import type { Combination } from './combination.ts';
-import { type Finding, fingerprintsOf } from './findings.ts';
+import { type Finding } from './findings.ts';
 import type { HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import { huntedProperties } from './hunted-properties.ts';
+import type { SideFailure } from './laboratory/side-failures.ts';
 import type { MemoryReport } from './memory/memory-report.ts';
 import type { HuntedCases } from './merged-runs.ts';
+import { verdictWithoutFailures } from './merged-runs.ts';
 import type { RuleYield } from './rule-yields.ts';
 import type { RunsOfKind } from './runs-by-kind.ts';
 import type { Attempt } from './search.ts';
-import type { SideFailure } from './side-failures.ts';
 import type { Tried } from './tried.ts';
 import type { MissingProof } from './unproved.ts';
 
@@ -40,10 +43,12 @@ export type ReportedFailure = ReportedRun &
     shrink: string;
     /** One for each trigger that was seen; empty: no experiments were made. */
     explanations: readonly Explained[];
-    /** The first sentences of runs that show the same finding in another way. */
+    /** The sentences of the other violations that were counted for this finding. */
     alsoSeen: readonly string[];
     /** Only in a night: the fingerprint under which its suite lists the finding as known. */
     knownAs?: string;
+    /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. Absent in the reports of earlier releases. */
+    violations?: readonly SentFinding[];
   }>;
 
 /** The result of a hunt. */
@@ -51,6 +56,8 @@ export type HuntedSystem = Readonly<{
   version: 1;
   verdict: VerdictKind;
   sentence: string;
+  /** The definition with which the findings were compared. Absent: none. */
+  baseline?: string;
   firstSeed: number;
   durationMs: number;
   isInterrupted: boolean;
@@ -101,6 +108,7 @@ type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly
 
 type Circumstances = Pick<
   HuntedSystem,
+  | 'baseline'
   | 'firstSeed'
   | 'durationMs'
   | 'isInterrupted'
@@ -117,18 +125,36 @@ type Circumstances = Pick<
     hasAllRuns: boolean;
     /** The untried faults without which the hunt is not `valid`. */
     missedFaults: readonly string[];
-    failures: readonly Readonly<{ finding: Finding; knownAs: string | null }>[];
+    failures: readonly Finding[];
+    /** Of the system. */
+    name: string;
+    /** The faults that runs have left out on purpose. The hunt does not owe them. */
+    mutedFaults: readonly string[];
     unknown: readonly RunsOfKind[];
-    /** Null: the nodes were real. `name`: of the system. */
-    repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
+    /** Null: the nodes were real. */
+    repeats: Readonly<{ twice: number; different: number; first: HuntedPlan | null }> | null;
     store: string;
   }>;
 
 export function huntedSystem(
   hunted: HuntedCases,
-  { failures, unknown, repeats, store, hasAllRuns, missedFaults, ...rest }: Circumstances,
+  {
+    failures,
+    unknown,
+    repeats,
+    store,
+    hasAllRuns,
+    missedFaults: untried,
+    mutedFaults,
+    name: system,
+    ...rest
+  }: Circumstances,
 ): HuntedSystem {
-  const { verdict, counts, failure, reached } = hunted;
+  const { counts, reached } = hunted;
+  const ofBaseline = rest.baseline === undefined ? null : baselineVerdict(failures);
+  const verdict = ofBaseline === null ? hunted.verdict : (ofBaseline.verdict ?? verdictWithoutFailures(counts));
+  const missedFaults = untried.filter((fault) => !mutedFaults.includes(fault));
+  const nothing = ofBaseline !== null && failures.length > 0 ? 'no new finding' : 'no violation';
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
   const goals = [...reached].flatMap((text) => /^goal: (.*)/s.exec(text)?.[1] ?? []).toSorted();
   const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
@@ -139,19 +165,19 @@ export function huntedSystem(
     `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
   const isTooShort = verdict === 'valid' && missedFaults.length > 0;
-  const [missingProofs] = rest.unproved;
+  const missingProofs = rest.unproved.find(({ subject }) => !mutedFaults.map(faultSubject).includes(subject));
   const isTooCalm = verdict === 'valid' && rest.tried.events['leader-change'] === 0 && count('leader') === 0;
-  const none = `no violation in ${counted(counts.valid, 'valid run')}`;
+  const none = `${nothing} in ${counted(counts.valid, 'valid run')}`;
   const doubt = [
-    differs && `no violation was found, but ${repeats.name} does not repeat in the simulator.`,
+    differs && `${nothing} was found, but ${system} does not repeat in the simulator.`,
     missingProofs !== undefined &&
-      `no violation was found, but no run has seen ${subjectText(missingProofs.subject)} at work: ${missingProofs.why}`,
+      `${nothing} was found, but no run has seen ${subjectText(missingProofs.subject)} at work: ${missingProofs.why}`,
     isTooShort &&
       `${none}, but the hunt ended before it tried ${missedFaults.join(', ')}; raise ${hasAllRuns ? '--seeds' : '--time-limit'}.`,
     isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
   ].find((sentence) => sentence !== false);
-  const open = doubt ?? openSentence(hunted, rest.isInterrupted);
-  const seeded = ({ reproduce, second }: HuntedPlan) =>
+  const open = doubt ?? openSentence({ ...hunted, verdict }, rest.isInterrupted, nothing);
+  const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
     reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
   const reported = ({ first, count: runs, later }: RunsOfKind): ReportedRun => ({
     run: first.number,
@@ -163,26 +189,40 @@ export function huntedSystem(
     ...seeded(first),
     later: later.map((run) => ({ run: run.number, sentence: run.sentence, ...seeded(run) })),
   });
-  const reportedFailure = ({ finding, knownAs }: Circumstances['failures'][number]): ReportedFailure => {
-    const { first, symptom, behind, runs, later, explanations, alsoSeen } = finding;
+  const reportedFailure = (finding: Finding): ReportedFailure => {
+    const { first, violation, runs, later, explanations, alsoSeen } = finding;
     // The report of its first run is about the violation that came before it.
-    const directory = (behind === null ? null : explanations[0]?.directories.failingTwin) ?? first.directory;
+    const directory =
+      (first.kind === violation.kind ? null : explanations[0]?.directories.failingTwin) ?? first.directory;
+    const source = {
+      system,
+      needs: (explanations[0] ?? violation.failure?.explained)?.needs,
+      directory,
+      reproduce: seeded(first).reproduce ?? command('replay', directory),
+    };
+    const own = sentFinding(violation, source);
+    const others = [...alsoSeen.values()].map((other) =>
+      sentFinding(other.violation, { ...source, ...seeded(other.run) }),
+    );
+    const { knownAs } = violation.standing ?? {};
     return {
       ...reported({ first, count: runs.length, later }),
-      sentence: symptom.sentence,
-      fingerprint: fingerprintsOf(finding)[0] ?? null,
+      sentence: violation.sentence,
+      fingerprint: own.names?.own ?? null,
       directory,
       replay: command('replay', directory),
       shrink: command('shrink', directory),
       explanations,
-      alsoSeen,
-      ...(knownAs !== null && { knownAs }),
+      alsoSeen: others.map(({ sentence }) => sentence),
+      violations: [own, ...others],
+      ...(knownAs !== undefined && { knownAs }),
     };
   };
   return {
     version: 1,
-    verdict: doubt !== undefined && failure === null ? 'unknown' : verdict,
-    sentence: failures.find(({ knownAs }) => knownAs === null)?.finding.symptom.sentence ?? failure?.sentence ?? open,
+    verdict: doubt !== undefined && verdict !== 'invalid' ? 'unknown' : verdict,
+    sentence:
+      (ofBaseline === null ? (failures[0]?.violation ?? hunted.failure)?.sentence : ofBaseline.sentence) ?? open,
     ...rest,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
@@ -196,6 +236,17 @@ export function huntedSystem(
   };
 }
 
+/** Empty: all findings are old, so the other runs decide. */
+function baselineVerdict(findings: readonly Finding[]): Partial<Pick<HuntedSystem, 'verdict' | 'sentence'>> {
+  const { new: fresh, undecided } = Object.groupBy(findings, ({ violation }) => violation.standing?.is ?? 'new');
+  if (fresh !== undefined) return { verdict: 'invalid', sentence: `${counted(fresh.length, 'new finding')}.` };
+  if (undecided === undefined) return {};
+  return {
+    verdict: 'unknown',
+    sentence: `${counted(undecided.length, 'finding')} may be new, or also on the baseline.`,
+  };
+}
+
 function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {
   const difference = ended?.second?.difference ?? null;
   if (ended === null || difference === null) return null;
@@ -203,12 +254,13 @@ function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {
   return { run: ended.number, seed: ended.one.seed, directories, difference };
 }
 
-function openSentence({ verdict, counts }: HuntedCases, isInterrupted: boolean): string {
+function openSentence({ verdict, counts }: HuntedCases, isInterrupted: boolean, nothing: string): string {
   const { valid, unknown } = counts;
   if (verdict === 'valid') {
-    return `no violation in ${counted(valid, 'valid run')}${unknown === 0 ? '' : `; ${unknown} more ended unknown`}.`;
+    return `${nothing} in ${counted(valid, 'valid run')}${unknown === 0 ? '' : `; ${unknown} more ended unknown`}.`;
   }
   if (unknown > 0)
     return `${unknown} of ${counted(valid + unknown, 'run')} ended unknown, so the hunt proves too little.`;
+  if (counts.invalid > 0) return 'every run had a finding of the baseline, and that may hide a new one.';
   return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
 }

@@ -12,18 +12,19 @@ import type { TestRunner } from '../runner/test-runner.ts';
 import type { Combination } from './combination.ts';
 import { Combinations, choicesOf, type FixedOptions, likelyCombinations, offeredFault } from './combinations.ts';
 import { isDense } from './dense-draws.ts';
-import { HuntExplainer } from './explain/hunt-explainer.ts';
 import { FailingSettings } from './failing-settings.ts';
-import type { Finding } from './findings.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws, isTurn } from './hunt-draws.ts';
+import { HuntFindings } from './hunt-findings.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { sideFailure } from './laboratory/side-failures.ts';
 import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './memory/hunt-learning.ts';
 import { MergedRuns } from './merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
-import { sideFailure } from './side-failures.ts';
+import { type BaselineSystem } from './triage/baseline.ts';
 import type { OfferedFaults } from './unproved.ts';
 import { isShownByNode, UsableValues } from './varied-clients.ts';
 
@@ -41,6 +42,10 @@ export type HuntContext = Readonly<{
   explains?: boolean;
   /** The fingerprints of a suite. The hunt goes on after those findings (default: none). */
   known?: readonly string[];
+  /** The known finding at which it ends all the same (default: none). */
+  expects?: string | undefined;
+  /** The earlier build whose findings are not new (default: none). */
+  baseline?: BaselineSystem | undefined;
   /** The hunt that this one is a part of (default: none). */
   whole?: WholeHunt;
   /** Absent: it keeps nothing for later hunts, and looks neither at places nor at the coverage. */
@@ -69,7 +74,18 @@ export async function huntSystem(
   fixed: FixedOptions,
   context: HuntContext,
 ): Promise<WatchedHunt> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, known = [], whole } = context;
+  const {
+    runner,
+    store,
+    firstSeed,
+    runsMax,
+    timeLimitMs,
+    workers,
+    continues = false,
+    known = [],
+    baseline,
+    whole,
+  } = context;
   const say = (line: string): void => runner.say(visibleText(line));
   const log = (line: string): void => (runner.log ?? runner.say)(visibleText(line));
   const startMs = performance.now();
@@ -79,41 +95,38 @@ export async function huntSystem(
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const opened = await openHunt(system, fixed, context);
   const { combinations, isSimulated } = opened;
-  const record = new HuntRecord(system.name, opened, { continues, known });
-  const explainer =
-    isSimulated && context.explains === true
-      ? new HuntExplainer({
-          system,
-          record,
-          runner,
-          store,
-          workers,
-          deadline,
-          timeLimitMs,
-          known,
-          memory: context.memory,
-          say,
-        })
-      : null;
+  const record = new HuntRecord(system.name, opened, {
+    continues: continues || known.length > 0 || baseline !== undefined,
+  });
+  using lab = new Laboratory({ runner, store, deadline });
+  const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
+  const findings = await HuntFindings.open({ ...context, ...opened, system, record, lab, deadline, leftMs, say, log });
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
   using learning = new HuntLearning(system.name, isSimulated ? context.memory : undefined, say);
   const { memory, coverage } = learning;
   const circumstances = { sizes, memory, untriedFaults: () => record.wantedFaults, say };
   const draws = new HuntDraws(combinations, circumstances);
-  using runs = new HuntRuns(system, { runner, store, deadline, coverage });
+  const runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });
   const failing = new FailingSettings(combinations.settings);
   const avoiding = (one: Combination): Combination => {
     const other = { ...one, set: failing.avoided(one) };
     // With another setting, the system may not have to survive the same faults.
     const chosen = isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
-    return explainer?.avoiding(chosen) ?? chosen;
+    return findings.avoiding(chosen);
   };
   const values = new UsableValues(say);
   const sum = new MergedRuns(firstSeed, runsMax);
   const reportNow = (): HuntedSystem => {
     const durationMs = Math.round(performance.now() - startMs);
-    const ending = { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted };
-    const avoided = explainer?.avoidedFindings ?? [];
+    const ending = {
+      store,
+      firstSeed,
+      runsMax,
+      durationMs,
+      isInterrupted: runner.stop.aborted,
+      ...(baseline && { baseline: baseline.title }),
+    };
+    const { avoided } = findings;
     return { ...record.report(sum.hunted, ending), ...learning.report(), ...(avoided.length > 0 && { avoided }) };
   };
   using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
@@ -125,12 +138,11 @@ export async function huntSystem(
   };
   /** The runs that have ended before their turn. */
   const uncounted = new Map<number, PlanAttempt>();
-  /** The run that has ended the hunt. It is explained when the others have stopped. */
-  let last = null as Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null;
   await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) => values.withoutRefused(avoiding(draws.draw(seed))),
       run: async (drawn, { number, unwanted }) => {
+        if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
         if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));
         const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
@@ -143,7 +155,7 @@ export async function huntSystem(
               combinations.calmPlan(one),
               (first) => isShownByNode(first) && runsTwice(number, first),
             );
-            if (trial?.verdict !== 'invalid') runs.settle(trial?.directory ?? null, false);
+            if (trial?.verdict !== 'invalid') lab.settle(trial?.directory ?? null, false);
             return trial;
           },
           asDrawn: (one) => draws.withUsableSize(one, run),
@@ -154,14 +166,15 @@ export async function huntSystem(
     },
     {
       firstSeed,
-      continues: () => last === null,
+      continues: () => findings.goesOn,
       atOnce: isSimulated ? workers : 1,
       ...(runsMax !== null && { runsMax }),
       onStart: ({ number, one }) => {
-        if (runner.stop.aborted || deadline.aborted) return;
+        if (lab.isOver || !findings.hasTimeForRun) return;
         log(`run ${number}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`);
       },
-      onEnd: async (ended, fresh) => {
+      onEnd: async (run, fresh) => {
+        const ended = await findings.triaged(run);
         const { number, verdict, sentence, directory, second } = ended;
         uncounted.delete(number);
         const differs = second !== undefined && second.difference !== null;
@@ -179,19 +192,13 @@ export async function huntSystem(
         failing.learn(ended.one, verdict);
         if (ended.performed && ended.cost) draws.dense.learn({ ...ended.performed, ...ended.cost });
         const kept = record.keptDirectories(ended);
-        const findings = record.add(ended);
+        const own = record.add(ended);
         sum.add(firstSeed, ended, fresh);
         watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
         if (isFinding && directory !== null) pointLatest(store, directory);
-        const isUnknown = (finding: Finding): boolean =>
-          record.findings.all.includes(finding) && record.knownAs(finding) === null;
-        // A later violation may turn out to be a consequence of a known one.
-        if (continues || findings.slice(0, 1).every((finding) => !isUnknown(finding)))
-          await explainer?.explain(ended, findings, true);
-        if (!continues && findings.some(isUnknown))
-          last = { run: ended, findings: findings.filter((one) => one.explanations.length === 0) };
+        await findings.follow(ended, own);
         for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((run) => run?.directory ?? []))
-          runs.settle(one, kept.includes(one));
+          lab.settle(one, kept.includes(one));
         const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
         const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
         whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.update(statistics));
@@ -204,10 +211,14 @@ export async function huntSystem(
       'It is not counted, because it ended when the hunt had stopped at its first finding.',
     );
     for (const failure of [...(record.isNewFailure(ended) ? [own] : []), ...(ended.aside ?? [])])
-      runs.settle(failure.directory, record.setAside(failure));
+      lab.settle(failure.directory, record.setAside(failure));
   }
-  if (last !== null) await explainer?.explain(last.run, last.findings.slice(0, 1), false);
-  return watch.finish(reportNow());
+  await findings.finish();
+  const report = reportNow();
+  // The next command is mostly about the new finding, and its run may have begun with an old one.
+  const [first] = baseline === undefined ? [] : report.failures;
+  if (first?.directory) pointLatest(store, first.directory);
+  return watch.finish(report);
 }
 
 /** Checks the options, and says what the hunt will draw. @throws UsageError */

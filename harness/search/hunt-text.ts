@@ -7,9 +7,9 @@ import type { Reader } from '../report/summary.ts';
 import { differenceLines } from '../run/run-difference.ts';
 import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
 import { propertyLines } from './hunted-properties.ts';
+import { sideFailureLines } from './laboratory/side-failures.ts';
 import { memoryLines } from './memory/memory-report.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
-import { sideFailureLines } from './side-failures.ts';
 import { triedLines } from './tried.ts';
 
 const lostShownMax = 10;
@@ -17,14 +17,17 @@ const lostShownMax = 10;
 /** The report of a hunt. If it has findings, only the file says what else was tried. */
 export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
   const { verdict, sentence, runs, failures, unknown, coverage, outlook, page = null } = hunted;
-  const isWhole = failures.length === 0 || reader === 'file';
+  const isWhole = verdict !== 'invalid' || reader === 'file';
   const isAlone = failures.length === 1 && runs.invalid === 1;
+  const alone = isAlone ? failures.flatMap(explanationLines) : [];
   const code = coverage?.programs.map((program) => `${coverageHead(program)}.`) ?? [];
   const lines = [
     `${verdict.toUpperCase()}: ${sentence}`,
+    ...standingLines(hunted),
     '',
-    ...(isAlone && failures[0]?.explanations.length ? [...explanationLines(failures[0]), ''] : []),
+    ...(alone.length > 0 ? [...alone, ''] : []),
     runsLine(hunted),
+    ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
     ...(reader === 'file' ? [reachedLine(hunted)] : []),
     ...(isWhole
       ? [
@@ -77,6 +80,22 @@ function laterLines({ later }: ReportedFailure, reader: Reader): readonly string
     const isOnPage = reader === 'terminal' && isTooLongForTerminal(reproduce);
     return [`Run ${run} has it too: ${isOnPage ? 'its command is on the page' : reproduce}`];
   });
+}
+
+export const standingLabels = {
+  new: 'New:',
+  undecided: 'Undecided:',
+  baseline: 'Also on the baseline:',
+  known: 'Known:',
+} as const;
+
+/** Says for each finding whether the baseline has it too. Empty: the hunt had no baseline. */
+function standingLines({ baseline, failures }: HuntedSystem): readonly string[] {
+  const width = standingLabels.baseline.length + 2;
+  return (baseline === undefined ? [] : failures).flatMap(({ sentence, violations: [own] = [] }) => [
+    `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${sentence}`,
+    ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
+  ]);
 }
 
 function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {

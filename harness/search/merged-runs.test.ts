@@ -64,8 +64,8 @@ test('findings of several parts are merged by their kind, and only the first of 
     verdict: 'invalid',
     runs: { valid: 1, invalid: 3, unknown: 0 },
     failures: [
-      { run: 2, fingerprint: 'a', count: 2 },
-      { run: 3, fingerprint: 'b', count: 1 },
+      { run: 2, count: 2 },
+      { run: 3, count: 1 },
     ],
   });
 });

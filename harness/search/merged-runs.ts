@@ -9,6 +9,11 @@ export type HuntedCases = Readonly<{
   reached: ReadonlySet<string>;
 }>;
 
+/** A hunt is `valid` only if at least half of these runs were. */
+export function verdictWithoutFailures({ valid, unknown }: HuntedCases['counts']): VerdictKind {
+  return valid > 0 && valid >= unknown ? 'valid' : 'unknown';
+}
+
 /** Each part of a hunt draws at most so many consecutive seeds. */
 export const seedsOfPart = 500_000;
 
@@ -29,10 +34,9 @@ export class MergedRuns {
     this.#runsMax = runsMax ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Without a failure the verdict is `valid` only if at least half of the runs were. */
   get hunted(): HuntedCases {
     const { valid, invalid, unknown } = this.#counts;
-    const verdict = invalid > 0 ? 'invalid' : valid > 0 && valid >= unknown ? 'valid' : 'unknown';
+    const verdict = invalid > 0 ? 'invalid' : verdictWithoutFailures(this.#counts);
     return { verdict, counts: { valid, invalid, unknown }, failure: this.#failure, reached: this.#reached };
   }
 

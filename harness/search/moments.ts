@@ -1,4 +1,5 @@
 /** The moments at which a replay can stop. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Operation, pairOps, readHistory } from '#checker';
@@ -11,7 +12,8 @@ import type { RunResults } from '../report/write-report.ts';
 import { runDifference } from '../run/run-difference.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 import type { EarlyEnd } from '../runner/supervise-run.ts';
-import type { RepeatableRun, SearchContext } from './plan-search.ts';
+import { type RepeatableRun } from './laboratory/repeatable-run.ts';
+import type { SearchContext } from './plan-search.ts';
 import { withCapture } from './replay-messages.ts';
 
 /** `name`: for the directory. `words`: what happens then, if it is more than a time. */

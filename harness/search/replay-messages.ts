@@ -7,8 +7,9 @@ import { simulatedWith } from '../plan/tested-system.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
 import { runDifference } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
-import type { RepeatableRun, SearchContext } from './plan-search.ts';
-import { removeRun } from './remove-run.ts';
+import { removeRun } from './laboratory/remove-run.ts';
+import { type RepeatableRun } from './laboratory/repeatable-run.ts';
+import type { SearchContext } from './plan-search.ts';
 import { type ReplayedSimulation, replaySimulation } from './replay-simulation.ts';
 
 /** The files that show the messages of a run. */

@@ -1,11 +1,13 @@
 import { readHistory, type VerdictKind } from '#checker';
 import { visibleText } from '#foundation';
 import { nemesisEvent } from '../judge/fault-windows.ts';
-import { faultText, withHitTargets } from './edit-plan.ts';
-import { planSearch, type RepeatableRun, type SearchContext, storedFingerprint } from './plan-search.ts';
+import { faultText, withHitTargets } from './laboratory/edit-plan.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
+import { type Tally, tallyText } from './laboratory/tally.ts';
+import { Trials } from './laboratory/trials.ts';
+import { planSearch, type SearchContext } from './plan-search.ts';
 import type { Attempt } from './search.ts';
-import { type Tally, tallyText } from './tally.ts';
-import { Trials } from './trials.ts';
 
 /** The output of `replay --json` for a defined system. */
 export type ReplayedPlan = Readonly<{
@@ -22,7 +24,7 @@ export type ReplayedPlan = Readonly<{
  */
 export async function replayPlan(run: RepeatableRun, place: SearchContext): Promise<ReplayedPlan> {
   const { say } = place.runner;
-  const fingerprint = storedFingerprint(run.files);
+  const wanted = await storedFailure(run.files);
   const { ops } = await readHistory(run.files.history);
   const events = ops.flatMap((op) => nemesisEvent(op) ?? []);
   const plan = run.plan.isEdited === true ? run.plan : withHitTargets(run.plan, events);
@@ -30,12 +32,13 @@ export async function replayPlan(run: RepeatableRun, place: SearchContext): Prom
     if (step === run.plan.schedule[window]) continue;
     say(`window ${window + 1} hits the node that was the leader in the stored run: ${faultText(step.plan)}`);
   }
-  const search = planSearch(run, place);
-  const trials = new Trials(search, fingerprint, say);
+  using lab = new Laboratory(place);
+  const search = planSearch(run, lab, place);
+  const trials = new Trials(search, wanted, say);
   const tally = await trials.repeat(plan, 'replay', ({ tries }) => tries >= search.tries);
   const open = tally.valid === search.tries ? 'valid' : 'unknown';
-  const before = fingerprint === null ? '; the stored run had not failed' : '';
-  const counts = fingerprint === null ? tallyText(tally).replace(', in another way', '') : tallyText(tally);
+  const before = wanted === null ? '; the stored run had not failed' : '';
+  const counts = wanted === null ? tallyText(tally).replace(', in another way', '') : tallyText(tally);
   return {
     version: 1,
     verdict: tally.same + tally.other > 0 ? 'invalid' : open,

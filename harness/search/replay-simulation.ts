@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { architectureText, counted, visibleText } from '#foundation';
-import { triesFolder } from '../environments/left-overs/index.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
 import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { modelOf, readSimulationRecord, simulationModel } from '../run/simulation-record.ts';
 import { readObservations, readPlan } from '../run/stored-run.ts';
-import { fingerprintOf, type RepeatableRun, type SearchContext, storedFingerprint } from './plan-search.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
+import { tallyOf } from './laboratory/tally.ts';
+import { type SearchContext } from './plan-search.ts';
 import type { ReplayedPlan } from './replay-plan.ts';
 import type { Attempt } from './search.ts';
-import { tallyOf } from './tally.ts';
 
 /** How a new run relates to the stored one. `difference.one` is of the stored run. `changed`: the inputs that differ, in words. */
 export type Comparison = Readonly<{ difference: RunDifference | null; changed: readonly string[] }>;
@@ -33,17 +33,18 @@ export async function replaySimulation(
 ): Promise<ReplayedSimulation> {
   const other = otherArchitecture(files);
   const isComparable = other === null && isWholeSimulation(files);
-  const fingerprint = existsSync(files.results) ? storedFingerprint(files) : null;
+  const wanted = existsSync(files.results) ? await storedFailure(files) : null;
+  using lab = new Laboratory({ runner, store });
   const runs: Attempt[] = [];
   let comparison: Comparison = { difference: null, changed: [] };
   while (runs.length < (isComparable ? tries : 1) && comparison.difference === null && !runner.stop.aborted) {
     runner.say(`simulating seed ${plan.seed} again${tries === 1 ? '' : `, try ${runs.length + 1}`}`);
-    const startMs = performance.now();
-    const again = await runner.run(await open(plan), { store: join(store, triesFolder) });
+    const { attempt, judged: again, error } = await lab.perform(plan, open);
+    lab.settle(attempt.directory, true);
+    if (again === null) throw error;
     if (!isWholeSimulation(again.files)) break;
-    const { verdict, sentence, directory, commit } = again.results;
-    const tookMs = performance.now() - startMs;
-    runs.push({ verdict, sentence, fingerprint: fingerprintOf(again.judgement), directory, tookMs });
+    const { verdict, commit } = again.results;
+    runs.push({ ...attempt, verdict });
     if (!isComparable) break;
     comparison = {
       difference: runDifference(files, again.files, plan.nodes),
@@ -56,7 +57,7 @@ export async function replaySimulation(
     version: 1,
     verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
     sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: isOfOtherVersion(files) }),
-    tally: tallyOf(runs, fingerprint),
+    tally: tallyOf(runs, wanted),
     runs,
     isSame,
     ...comparison,

@@ -10,8 +10,9 @@ import { timeStamp } from '../run/time-stamp.ts';
 import { environmentNamed, faultsOfPlan } from '../runner/environment-named.ts';
 import { sourceCommit } from '../runner/source-commit.ts';
 import { superviseRun } from '../runner/supervise-run.ts';
+import { type RepeatableRun } from './laboratory/repeatable-run.ts';
 import { answerMoment, type Moment, namedMoment } from './moments.ts';
-import type { RepeatableRun, SearchContext } from './plan-search.ts';
+import type { SearchContext } from './plan-search.ts';
 import { type Comparison, comparisonLines, isOfOtherVersion, isWholeSimulation } from './replay-simulation.ts';
 
 /** The output of `replay --until --json`. `isSame`: up to that moment it was the stored run. `moment`: what happens then, in words. */

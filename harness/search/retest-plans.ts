@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
-import { isRepeatable, repeatedWindows } from './repeated-steps.ts';
+import { isRepeatable, repeatedWindows } from './laboratory/repeated-steps.ts';
 import type { ShrunkPlan } from './shrink-plan.ts';
 
 export type NamedPlan = Readonly<{ name: string; plan: RunPlan }>;

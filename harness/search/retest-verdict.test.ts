@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
 import { type Pair, retestVerdict, type ServedAttempt } from './retest-verdict.ts';
 
+const stale = violationOfKind('stale');
 const passed: ServedAttempt = {
   verdict: 'valid',
   sentence: '',
@@ -12,8 +14,8 @@ const passed: ServedAttempt = {
 };
 const runs = {
   passed,
-  failed: { ...passed, verdict: 'invalid', fingerprint: 'stale' },
-  crashed: { ...passed, verdict: 'invalid', fingerprint: 'crash' },
+  failed: { ...passed, verdict: 'invalid', violations: [stale] },
+  crashed: { ...passed, verdict: 'invalid', violations: [violationOfKind('crash')] },
   stuck: { ...passed, verdict: 'unknown' },
   unread: { ...passed, served: { write: 20 } },
   refused: { ...passed, proved: ['check:replica hashes'] },
@@ -52,22 +54,22 @@ test.each([
     'fixed',
   ],
 ])('%s', (_, groups, verdict, outcome) => {
-  expect(retestVerdict(passed, groups.flat(), 'stale')).toMatchObject({ verdict, outcome });
+  expect(retestVerdict(passed, groups.flat(), stale)).toMatchObject({ verdict, outcome });
 });
 
 test('the stored seed can refute a fix, but is not counted', () => {
-  expect(retestVerdict(runs.failed, cured, 'stale').outcome).toBe('still-fails');
-  expect(retestVerdict(passed, cured, 'stale').sentence).toBe('the failure is gone: failed 7 of 7 before, 0 of 7 now');
+  expect(retestVerdict(runs.failed, cured, stale).outcome).toBe('still-fails');
+  expect(retestVerdict(passed, cured, stale).sentence).toBe('the failure is gone: failed 7 of 7 before, 0 of 7 now');
 });
 
 test('the new program has to reach each place that the failing run has struck', () => {
   const places = new Map([['key', 'the entry of save']]);
-  expect(retestVerdict(passed, cured, 'stale', places)).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
-  expect(retestVerdict({ ...passed, met: ['key'] }, cured, 'stale', places).outcome).toBe('fixed');
+  expect(retestVerdict(passed, cured, stale, places)).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
+  expect(retestVerdict({ ...passed, met: ['key'] }, cured, stale, places).outcome).toBe('fixed');
 });
 
 test('a lost fault is named before the check that depends on it', () => {
   const before = { ...runs.failed, proved: ['check:replica hashes', 'fault:compact'] };
   const all = Array.from({ length: 7 }, () => ({ before, now: { ...passed, proved: [] } }));
-  expect(retestVerdict(passed, all, 'stale').sentence).toContain('the fault "compact"');
+  expect(retestVerdict(passed, all, stale).sentence).toContain('the fault "compact"');
 });

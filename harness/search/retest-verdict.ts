@@ -1,8 +1,9 @@
 import type { VerdictKind } from '#checker';
 import { counted } from '#foundation';
 import { faultSubject, subjectText } from '../judge/proofs.ts';
+import { type WantedViolation } from '../judge/violation.ts';
+import { outcomeOf, type Tally, tallyOf } from './laboratory/tally.ts';
 import type { Attempt } from './search.ts';
-import { outcomeOf, type Tally, tallyOf } from './tally.ts';
 
 /** `served`: the operations that succeeded, by function. `proved`: the subjects that were seen at work. `met`: the keys of `metDemands` (default: none). */
 export type ServedAttempt = Attempt &
@@ -27,22 +28,22 @@ const curedMin = 7;
 const fewSeeds = 20;
 
 /**
- * Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. `demands`: the
+ * Decides whether a change has fixed the `wanted` violation. `first`: the stored plan and seed, on the new program. `demands`: the
  * `retestDemands` of the failing run.
  */
 export function retestVerdict(
   first: (Attempt & Pick<ServedAttempt, 'met'>) | null,
   pairs: readonly Pair[],
-  fingerprint: string,
+  wanted: WantedViolation,
   demands: ReadonlyMap<string, string> = new Map(),
 ): RetestVerdict {
   const before = tallyOf(
     pairs.map((pair) => pair.before),
-    fingerprint,
+    wanted,
   );
   const now = tallyOf(
     pairs.map((pair) => pair.now),
-    fingerprint,
+    wanted,
   );
   const counts = `failed ${before.same} of ${before.tries} before, ${now.same} of ${now.tries} now`;
   const ended = (verdict: VerdictKind, outcome: RetestVerdict['outcome'], sentence: string): RetestVerdict => ({
@@ -52,7 +53,7 @@ export function retestVerdict(
     before,
     now,
   });
-  const ofFirst = first === null ? null : outcomeOf(first, fingerprint);
+  const ofFirst = first === null ? null : outcomeOf(first, wanted);
   if (now.same > 0) return ended('invalid', 'still-fails', `it still fails: ${counts}`);
   if (ofFirst === 'same')
     return ended(
@@ -71,9 +72,7 @@ export function retestVerdict(
   if (missed !== undefined) return ended('unknown', 'proves-less', `${counts}, but ${missed}`);
   const loss = lostService(pairs, before, now);
   if (loss !== null) return ended('unknown', 'serves-less', `${counts}, but ${loss}`);
-  const passing = pairs.filter(
-    (pair) => outcomeOf(pair.before, fingerprint) === 'same' && pair.now.verdict === 'valid',
-  );
+  const passing = pairs.filter((pair) => outcomeOf(pair.before, wanted) === 'same' && pair.now.verdict === 'valid');
   const lost = lostProof(passing);
   if (lost !== null) return ended('unknown', 'proves-less', `${counts}, but ${lost}`);
   const cured = passing.length;

@@ -14,6 +14,7 @@ import {
 import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 import { cachePath } from '../environments/user-cache.ts';
+import { type WantedViolation } from '../judge/violation.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
 import { definitionPlace } from '../run/definition-place.ts';
@@ -23,13 +24,14 @@ import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
+import { failureKey, type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
+import { attemptText, outcomeOf } from './laboratory/tally.ts';
 import { retestDemands } from './retest-demands.ts';
 import { laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
-import { type RetestAttempt, RetestRuns } from './retest-runs.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
-import { failureKey, type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
-import { attemptText, outcomeOf } from './tally.ts';
+import { type RetestAttempt, servedAttempt } from './served-attempt.ts';
 
 /** The system after a change. `changes`: what the user has named, such as a setting, in words. */
 export type ChangedSystem = Readonly<{ open: RepeatableRun['open']; changes: readonly string[] }>;
@@ -69,8 +71,8 @@ const changesShownMax = 5;
 /** `settleOld` removes a run of the old program, unless it has failed in a new way. */
 type Retest = RetestContext &
   Readonly<{
-    runs: RetestRuns;
-    fingerprint: string;
+    lab: Laboratory;
+    wanted: WantedViolation;
     old: RepeatableRun['open'];
     settleOld: (attempt: RetestAttempt) => void;
     say: (line: string) => void;
@@ -87,10 +89,9 @@ export async function retest(
 ): Promise<Retested> {
   const { files, plan } = run;
   const { runner, store, seeds, timeLimitMs, workers } = place;
-  const fingerprint = storedFingerprint(files);
+  const wanted = await storedFailure(files);
   const record = readSimulationRecord(files);
-  if (fingerprint === null || record === null)
-    throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
+  if (wanted === null || record === null) throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
   const { profile } = await run.open(plan);
   const demands = retestDemands({
     ops: (await readHistory(files.history)).ops,
@@ -101,7 +102,7 @@ export async function retest(
   const old = async (one: RunPlan): Promise<PlannedTest> => simulatedWith(await run.open(one), { earlierFiles });
   const current = async (one: RunPlan): Promise<PlannedTest> =>
     simulatedWith(await changedSystem.open(one), { hasNewImages: true });
-  using runs = new RetestRuns({
+  using lab = new Laboratory({
     runner,
     store,
     deadline: AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1))),
@@ -110,13 +111,13 @@ export async function retest(
   runner.show?.({ timeLimitMs, doing: 'the stored seed on the new program' });
   const [ofOld, ofNew] = [new SideFailures(), new SideFailures()];
   const isNewKind = (attempt: RetestAttempt, kinds: SideFailures, why: string): boolean =>
-    outcomeOf(attempt, fingerprint) === 'other' && kinds.add(sideFailure(attempt, why));
+    kinds.addOthers(attempt, [wanted], why);
   const settleOld = (attempt: RetestAttempt): void =>
-    runs.settle(attempt.directory, isNewKind(attempt, ofOld, whyOfOld));
-  const context: Retest = { ...place, runs, fingerprint, old, settleOld, say };
+    lab.settle(attempt.directory, isNewKind(attempt, ofOld, whyOfOld));
+  const context: Retest = { ...place, lab, wanted, old, settleOld, say };
 
   // Only a run tells which files and images the new program has.
-  const first = await runs.once(await current(plan), runner.stop, true);
+  const first = await lab.run(plan, current, { mustStart: true }).then(servedAttempt);
   const firstDirectory = first?.directory ?? null;
   const changed = [
     ...changedSystem.changes,
@@ -126,53 +127,53 @@ export async function retest(
     throw new UsageError(
       `nothing has changed since ${files.directory}. Rebuild the program, or name the new one with --system, --set or --image.`,
     );
-  if (first !== null) say(`the stored seed on the new program: ${attemptText(first, fingerprint)}`);
+  if (first !== null) say(`the stored seed on the new program: ${attemptText(first, wanted)}`);
 
   const pairs: Pair[] = [];
   const hasAnswer = (): boolean => {
-    const { outcome, before } = retestVerdict(first, pairs, fingerprint, demands);
+    const { outcome, before } = retestVerdict(first, pairs, wanted, demands);
     const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
     return seeds === null ? outcome === 'still-fails' || (isEnough && outcome !== 'too-rare') : pairs.length >= seeds;
   };
   // Of each outcome, the first run of the new program stays until the end.
-  const examples = new Map(first === null ? [] : [[outcomeOf(first, fingerprint), first]]);
-  if (first !== null && isNewKind(first, ofNew, whyOfNew)) runs.settle(first.directory, true);
+  const examples = new Map(first === null ? [] : [[outcomeOf(first, wanted), first]]);
+  if (first !== null && isNewKind(first, ofNew, whyOfNew)) lab.settle(first.directory, true);
   const chosen =
-    hasAnswer() || runs.isOver ? null : await likeliestPlan(retestPlans(plan, planBeforeShrinking(files)), context);
+    hasAnswer() || lab.isOver ? null : await likeliestPlan(retestPlans(plan, planBeforeShrinking(files)), context);
   function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
       const seeded = { ...one, seed: laterSeed(plan, choice.runsMax + count) };
       yield async (unwanted) => [
         seeded.seed,
-        await runs.once(await old(seeded), unwanted),
-        await runs.once(await current(seeded), unwanted),
+        await lab.run(seeded, old, { unwanted }).then(servedAttempt),
+        await lab.run(seeded, current, { unwanted }).then(servedAttempt),
       ];
     }
   }
   for await (const [seed, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
     if (before === null || now === null) break;
     pairs.push({ before, now });
-    const outcome = outcomeOf(now, fingerprint);
+    const outcome = outcomeOf(now, wanted);
     settleOld(before);
-    if (isNewKind(now, ofNew, whyOfNew)) runs.settle(now.directory, true);
-    if (examples.has(outcome)) runs.settle(now.directory, false);
+    if (isNewKind(now, ofNew, whyOfNew)) lab.settle(now.directory, true);
+    if (examples.has(outcome)) lab.settle(now.directory, false);
     else examples.set(outcome, now);
     const failed = (side: keyof Pair): number =>
-      pairs.filter((pair) => outcomeOf(pair[side], fingerprint) === 'same').length;
+      pairs.filter((pair) => outcomeOf(pair[side], wanted) === 'same').length;
     const tally = `failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now`;
     runner.show?.({ doing: 'each seed on the old and the new program', results: [tally] });
     if (before.verdict === 'invalid' || now.verdict === 'invalid' || pairs.length % 10 === 0)
-      say(`seed ${seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, fingerprint)}` : ''}`);
+      say(`seed ${seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, wanted)}` : ''}`);
     if (hasAnswer()) break;
   }
 
-  const verdict = retestVerdict(first, pairs, fingerprint, demands);
+  const verdict = retestVerdict(first, pairs, wanted, demands);
   const shown =
     examples.get('same') ??
     examples.get('other') ??
     (verdict.verdict === 'valid' ? undefined : examples.get('unknown'));
   const { directory = null, sentence = '' } = shown ?? {};
-  runs.settle(directory, true);
+  lab.settle(directory, true);
   const kept = directory === null ? null : { sentence, directory };
   const others = [...ofNew.all.filter((one) => !shown || failureKey(one) !== failureKey(shown)), ...ofOld.all];
   return {
@@ -192,7 +193,7 @@ export async function retest(
  */
 async function likeliestPlan(
   plans: readonly NamedPlan[],
-  { runs, old, settleOld, fingerprint, workers, timeLimitMs, seeds, say, runner }: Retest,
+  { lab, old, settleOld, wanted, workers, timeLimitMs, seeds, say, runner }: Retest,
 ): Promise<NamedPlan | null> {
   const scores = plans.map((named) => ({ named, begun: 0, ended: 0, failed: 0, cost: 0 }));
   type Score = (typeof scores)[number];
@@ -206,7 +207,9 @@ async function likeliestPlan(
       score.begun += 1;
       yield async (unwanted) => [
         score,
-        await runs.once(await old({ ...plan, seed: laterSeed(plans[0]?.plan ?? plan, count) }), unwanted),
+        await lab
+          .run({ ...plan, seed: laterSeed(plans[0]?.plan ?? plan, count) }, old, { unwanted })
+          .then(servedAttempt),
       ];
     }
   }
@@ -219,7 +222,7 @@ async function likeliestPlan(
     settleOld(attempt);
     score.ended += 1;
     score.cost += attempt.cost;
-    if (outcomeOf(attempt, fingerprint) === 'same') score.failed += 1;
+    if (outcomeOf(attempt, wanted) === 'same') score.failed += 1;
     if (score.failed >= choice.failures || performance.now() > endMs) break;
   }
   for (const { named, failed, ended } of scores) say(`  ${named.name}: failed ${failed} of ${counted(ended, 'time')}`);

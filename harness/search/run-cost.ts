@@ -1,8 +1,9 @@
 import { policy } from '#nemesis';
+import { type Judgement } from '../judge/judge-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunFiles } from '../run/run-store.ts';
+import { readJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
-import { simulationCost } from './plan-search.ts';
 
 /**
  * What a run has cost, in system calls: as a whole, after the first start of its nodes, and for one start of a node. `nodeIntervals`: its
@@ -22,4 +23,15 @@ export function runCost(
   const workCost = simulationCost(files) - start + restarts * nodeStartCost;
   const nodeIntervals = (plan.nodes.length * lastNs) / 1e6 / plan.nemesisIntervalMs;
   return { whole: start + plan.nodes.length * nodeStartCost + workCost, workCost, nodeStartCost, nodeIntervals };
+}
+
+/** It grows with the CPU time of a judged simulation, but is the same on every machine. Null: the run did not start. */
+export function simulationCost(files: RunFiles | null): number {
+  if (files === null) return policy.cost.start;
+  return policy.cost.start + (readSimulationRecord(files)?.calls ?? 0) + policy.cost.operation * operationCount(files);
+}
+
+/** The operations in the history of a judged run, with its warm-up and its final reads. */
+export function operationCount({ results }: RunFiles): number {
+  return (readJson(results) as Judgement).facts.ops.invoked;
 }

@@ -1,6 +1,6 @@
 import type { HuntedPlan } from './hunt-report.ts';
+import { failureKey } from './laboratory/side-failures.ts';
 import type { Attempt } from './search.ts';
-import { failureKey } from './side-failures.ts';
 
 /** The first run of a kind, the number of all its runs, and the next few of them. */
 export type RunsOfKind = Readonly<{ first: HuntedPlan; count: number; later: readonly HuntedPlan[] }>;

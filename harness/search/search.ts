@@ -1,4 +1,5 @@
 import type { VerdictKind } from '#checker';
+import { type Violation } from '../judge/violation.ts';
 
 /** Cases that can be run and made smaller. Proposing and running are apart, so `shrinkCase` knows nothing about a case. */
 export type Search<Case> = Readonly<{
@@ -17,10 +18,11 @@ export type Smaller<Case> = Readonly<{ change: string; one: Case }>;
 export type Attempt = Readonly<{
   verdict: VerdictKind;
   sentence: string;
-  /** Identifies the check that failed; null: none did. */
+  /** The fingerprint and the kind of its earliest violation; null and empty: it has none. */
   fingerprint: string | null;
-  /** Tells the failures of one check apart (default: they are all alike). */
   kind?: string;
+  /** The earliest comes first (default: none). */
+  violations?: readonly Violation[];
   /** Null: it has left no report. */
   directory: string | null;
   tookMs: number;

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
+import { tallyText } from './laboratory/tally.ts';
+import { Trials } from './laboratory/trials.ts';
 import type { Attempt } from './search.ts';
 import { shrinkCase } from './shrink-case.ts';
-import { tallyText } from './tally.ts';
-import { Trials } from './trials.ts';
 
 /** The check that fails in the run with this number, counted for each size; null: none. */
 type Failure = (size: number, run: number) => string | null;
@@ -15,12 +16,19 @@ async function shrunk(failure: Failure, { runsMax = 1000, timeLimitMs = 1e9 } = 
     sizes.push(size);
     const check = failure(size, sizes.filter((each) => each === size).length);
     const verdict = check === null ? 'valid' : 'invalid';
-    return { verdict, sentence: '', fingerprint: check, directory: null, tookMs: 1000 };
+    return {
+      verdict,
+      sentence: '',
+      fingerprint: check,
+      violations: check === null ? [] : [violationOfKind(check)],
+      directory: null,
+      tookMs: 1000,
+    };
   };
   const smaller = (size: number) => (size === 0 ? [] : [{ change: String(size - 1), one: size - 1 }]);
   const { one, tally, isComplete } = await shrinkCase(9, {
     search: { smaller, tries: 5 },
-    trials: new Trials({ run }, 'lost', () => undefined),
+    trials: new Trials({ run }, violationOfKind('lost'), () => undefined),
     leftMs: () => timeLimitMs - sizes.length * 1000,
     keep: () => undefined,
   });

@@ -1,6 +1,6 @@
+import type { Tally } from './laboratory/tally.ts';
+import type { Trials } from './laboratory/trials.ts';
 import type { Search } from './search.ts';
-import type { Tally } from './tally.ts';
-import type { Trials } from './trials.ts';
 
 export type ShrinkRequest<Case> = Readonly<{
   search: Pick<Search<Case>, 'smaller' | 'tries'>;

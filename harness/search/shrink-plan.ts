@@ -1,6 +1,7 @@
 import { realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
+import { isSameViolation } from '../judge/violation.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
@@ -8,23 +9,19 @@ import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
-import { faultText, withoutWindow } from './edit-plan.ts';
 import { explainStored } from './explain/explain-stored.ts';
 import { anomalyName } from './failure-kind.ts';
-import {
-  operationCount,
-  planSearch,
-  type RepeatableRun,
-  type SearchContext,
-  storedFingerprint,
-} from './plan-search.ts';
-import { removeRun } from './remove-run.ts';
+import { faultText, withoutWindow } from './laboratory/edit-plan.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { type RepeatableRun, storedFailure, storedViolations } from './laboratory/repeatable-run.ts';
+import { type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
+import { type Tally, tallyText } from './laboratory/tally.ts';
+import { Trials } from './laboratory/trials.ts';
+import { planSearch, type SearchContext } from './plan-search.ts';
 import { addMessages, type MessageFiles, messageLines } from './replay-messages.ts';
+import { operationCount } from './run-cost.ts';
 import { shrinkCase } from './shrink-case.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
-import { type SideFailure, SideFailures, sideFailure, sideFailureLines } from './side-failures.ts';
-import { outcomeOf, type Tally, tallyText } from './tally.ts';
-import { Trials } from './trials.ts';
 
 /** The content of `shrink.json` in the directory of a shrunk run, and the output of `--json`. */
 export type ShrunkPlan = Readonly<{
@@ -65,7 +62,7 @@ export async function shrinkPlan(
   place: Omit<SearchContext, 'deadline'> & Readonly<{ timeLimitMs: number; workers: number }>,
 ): Promise<ShrunkPlan> {
   const { runner, store, timeLimitMs, workers } = place;
-  const stored = storedFingerprint(run.files);
+  const stored = await storedFailure(run.files);
   if (stored === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
   refuseOtherArchitecture(run.files, 'shrink');
   const startMs = performance.now();
@@ -75,7 +72,8 @@ export async function shrinkPlan(
   const say = (line: string): void => runner.say(timed(line));
   runner.show?.({ timeLimitMs });
   const deadline = AbortSignal.timeout(Math.ceil(timeLimitMs));
-  const search = planSearch(run, { ...place, deadline });
+  using lab = new Laboratory({ ...place, deadline });
+  const search = planSearch(run, lab, place);
   const aside = new SideFailures();
   const timedRunner = { ...runner, say, log: (line: string) => log(timed(line)) };
   const asked = run.isSupervised
@@ -83,8 +81,8 @@ export async function shrinkPlan(
     : null;
   const explanation = asked?.explained ?? null;
   const start = runFiles(explanation?.directories.result ?? run.files.directory);
-  const fingerprint = storedFingerprint(start) ?? stored;
-  const trials = new Trials(search, fingerprint, (line) => log(timed(line)));
+  const wanted = (await storedFailure(start)) ?? stored;
+  const trials = new Trials(search, wanted, (line) => log(timed(line)));
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
   const command = `npx ballotproof replay ${shellQuoted(link)}`;
   const sizeOf = (plan: RunPlan): string => {
@@ -102,7 +100,14 @@ export async function shrinkPlan(
   // The program may have changed since a stored explanation, so the result of that has to fail again.
   if (asked?.isNew === true && start.directory !== run.files.directory) {
     const { verdict, sentence } = readJson(start.results) as RunResults;
-    trials.adopt(first, { verdict, sentence, fingerprint, directory: start.directory, tookMs: 0 });
+    trials.adopt(first, {
+      verdict,
+      sentence,
+      fingerprint: null,
+      violations: [wanted],
+      directory: start.directory,
+      tookMs: 0,
+    });
     keep(first);
   }
   const leftMs = (): number => timeLimitMs - elapsedMs();
@@ -116,14 +121,14 @@ export async function shrinkPlan(
   pointTo(directory, link);
   const faults =
     directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
-  const why = 'Shrinking did not follow it, because another check failed. It may be another bug.';
-  for (const attempt of trials.all)
-    if (outcomeOf(attempt, fingerprint) === 'other') aside.add(sideFailure(attempt, why));
+  const expected = [wanted, ...(await storedViolations(run.files))];
+  const why = 'Shrinking did not follow it, because it is another violation. It may be another bug.';
+  for (const attempt of trials.all) aside.addOthers(attempt, expected, why);
   const result: ShrunkPlan = {
     version: 1,
     from: run.files.directory,
     fromSentence: original.sentence,
-    ...(was !== is && fingerprint === stored && { anomalies: [was, is] }),
+    ...(was !== is && isSameViolation(stored, wanted) && { anomalies: [was, is] }),
     before,
     after: sizeOf(one),
     isComplete,
@@ -134,9 +139,7 @@ export async function shrinkPlan(
     ...(aside.all.length > 0 && { otherFailures: aside.all }),
   };
   // Any simulation can be run again, so only the runs that the result names are kept.
-  const kept = [directory, start.directory, ...aside.all.map((failure) => failure.directory)];
-  const others = run.isSupervised ? trials.all.filter((attempt) => !kept.includes(attempt.directory)) : [];
-  for (const other of others) removeRun(other.directory, runner.say);
+  for (const kept of [directory, ...aside.all.map((failure) => failure.directory)]) lab.settle(kept, true);
   if (directory === null) return result;
   const files = runFiles(directory);
   writeJson(files.shrink, result);

@@ -3,12 +3,13 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import { runFiles } from '../run/run-store.ts';
 import { workloadOfRun } from '../run/workloads.ts';
 import { failureClues } from './failure-clues.ts';
-import { operationCount, type RepeatableRun } from './plan-search.ts';
+import { type RepeatableRun } from './laboratory/repeatable-run.ts';
+import type { Tally } from './laboratory/tally.ts';
+import type { Trials } from './laboratory/trials.ts';
+import { operationCount } from './run-cost.ts';
 import type { Smaller } from './search.ts';
 import type { ShrunkCase } from './shrink-case.ts';
 import { smallerSimulations } from './smaller-simulations.ts';
-import type { Tally } from './tally.ts';
-import type { Trials } from './trials.ts';
 
 export type SimulationShrinking = Readonly<{
   trials: Trials<RunPlan>;

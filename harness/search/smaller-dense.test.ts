@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { preparePaxosRun } from '#cluster-node/system';
 import type { FaultStep } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { withoutWindow } from './edit-plan.ts';
+import { withoutWindow } from './laboratory/edit-plan.ts';
 import { smallerDense } from './smaller-dense.ts';
 
 const kill = { on: 'nodes', target: null, fault: { kind: 'kill', nodes: ['n1'] } } as const;

@@ -1,6 +1,6 @@
 import type { FaultStep } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
+import { faultText, withoutWindow, withWindows } from './laboratory/edit-plan.ts';
 import type { Smaller } from './search.ts';
 
 type Plans = Iterable<Smaller<RunPlan>>;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { preparePaxosRun } from '#cluster-node/system';
 import { checkSchedule } from '../judge/witness/check-schedule.ts';
-import { faultText, withHitTargets } from './edit-plan.ts';
+import { faultText, withHitTargets } from './laboratory/edit-plan.ts';
 import { smallerPlans } from './smaller-plans.ts';
 
 const planOf = (nemesis: string, timeLimit: string) => preparePaxosRun('register', { seed: '1', nemesis, timeLimit });

@@ -1,7 +1,7 @@
 import { counted } from '#foundation';
 import type { FaultPlan, FaultStep } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
+import { faultText, withoutWindow, withWindows } from './laboratory/edit-plan.ts';
 import type { Smaller } from './search.ts';
 
 /** The plan of the same system on its first `count` nodes, with the same faults; null: the system cannot have that size. */

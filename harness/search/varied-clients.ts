@@ -4,7 +4,7 @@ import { bundledWorkload } from '#workloads';
 import { checkSubject } from '../judge/proofs.ts';
 import type { Combination } from './combination.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
-import { sideFailure } from './side-failures.ts';
+import { sideFailure } from './laboratory/side-failures.ts';
 
 /** What a run without faults has shown. Null: the hunt is over. */
 export type Trial = PlanAttempt | null;
@@ -22,8 +22,8 @@ export function withVariedClients(one: Combination): Combination {
 }
 
 /** Whether a node itself shows that something is wrong, by a crash, an alarm or a failed assertion. No misread answer can cause that. */
-export function isShownByNode({ symptoms = [] }: PlanAttempt): boolean {
-  return symptoms.some(({ family }) => family === 'report');
+export function isShownByNode({ violations = [] }: PlanAttempt): boolean {
+  return violations.some(({ family }) => family === 'report');
 }
 
 /** The sizes of values that a system takes. It promises nothing about others, so each size has to pass a run without faults first. */

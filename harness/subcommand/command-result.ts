@@ -1,6 +1,7 @@
 import type { SystemProfile, SystemVersion } from '#interfaces';
 import { type RunOutcome } from '../judge/exit-status.ts';
 import { type RunResults } from '../report/write-report.ts';
+import { type Standing } from './sent-finding.ts';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
 export type CommandResult =
@@ -12,13 +13,20 @@ export type CommandResult =
 
 /** One finding of a command. `directory`: that of its run. `reproduce`: the command that repeats it. */
 export type SentFinding = Readonly<{
+  /** That of the entry of the suite that covers it, or else its own. */
   fingerprint: string;
+  /** Its own fingerprint, and the one that earlier releases gave it. The records of those releases have neither. */
+  names?: Readonly<{ own: string; earlier: string }>;
+  /** Why it counts as it does, as a sentence (default: its fingerprint says it all). */
+  evidence?: string;
+  /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */
+  standing?: Standing['is'];
   sentence: string;
   directory: string | null;
   reproduce: string;
 }>;
 
-/** A result, the version of the system before each run, or the page and the findings of a hunt. */
+/** A result, the version of the system before each run, the page of a hunt, or findings. */
 export type CommandMessage =
   | CommandResult
   | Readonly<{ kind: 'system'; system: SystemVersion }>

@@ -15,7 +15,6 @@ export {
   verdictOfResult,
 } from './command-result.ts';
 export { commandWords } from './command-words.ts';
-export { fingerprintInSystem } from './fingerprint.ts';
-export { knownFindings } from './known-findings.ts';
+export { expectedFinding, knownFindings } from './known-findings.ts';
 export { memoryFolder, memoryStart } from './memory-start.ts';
 export { resultOfCommand, runCommand } from './run-command.ts';

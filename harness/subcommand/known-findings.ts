@@ -1,7 +1,59 @@
-/** Set for a hunt in a night: the fingerprints that the suite lists as known, between commas. */
-export const knownVariable = 'BALLOTPROOF_KNOWN';
+/** How a night tells its commands which findings are known, and which violations an entry of `known` covers. */
+import { tellingSorts } from '#nemesis';
+import { fingerprintOf, fingerprintOfCheck } from '../judge/fingerprint.ts';
+import { saysLittle, type Violation } from '../judge/violation.ts';
 
-/** The fingerprints of the findings after which this hunt goes on. */
-export function knownFindings(): readonly string[] {
-  return (process.env[knownVariable] ?? '').split(',').filter((fingerprint) => fingerprint !== '');
+/** Set for the tests of a night: the fingerprints that the suite lists as known, between commas. */
+export const knownVariable = 'BALLOTPROOF_KNOWN';
+/** Set for a hunt that only has to show that this finding is still there. */
+export const expectsVariable = 'BALLOTPROOF_EXPECTS';
+
+/** An entry of `known`. It covers a violation only with one of these `sorts` of trigger; null: with any. */
+export type KnownEntry = Readonly<{ fingerprint: string; sorts: readonly string[] | null }>;
+
+/** The sort of trigger of a violation that comes without any fault. */
+export const noFault = 'no-fault';
+
+/** The fingerprints that the suite lists; null: this command is no test of a night. */
+export function knownFindings(): readonly string[] | null {
+  return process.env[knownVariable]?.split(',').filter((fingerprint) => fingerprint !== '') ?? null;
+}
+
+export function expectedFinding(): string | undefined {
+  return process.env[expectsVariable];
+}
+
+/**
+ * The fingerprint that a suite should list, such as `3fa2c1d09b7e` for a crash, or `81d0c2e4aa57-power` for a lost write. `needs`: the sorts
+ * of faults that experiments have shown to be needed. Without them, the trigger may be any fault that came before the violation.
+ */
+export function fingerprintToList(violation: Violation, system: string | null, needs?: readonly string[]): string {
+  const own = fingerprintOf(violation, system);
+  return saysLittle(violation) ? `${own}-${triggerOf(violation, needs).join('+')}` : own;
+}
+
+/** The sorts of trigger that the fingerprint of a violation names. */
+export function triggerOf({ after = [] }: Pick<Violation, 'after'>, needs?: readonly string[]): readonly string[] {
+  const sorts = needs === undefined ? after.toSorted() : tellingSorts(needs);
+  return sorts.length === 0 ? [noFault] : sorts;
+}
+
+/** The entries that may cover a violation, the most exact first. One whose trigger did not come before the violation cannot. Pure. */
+export function entriesFor(
+  violation: Violation,
+  system: string | null,
+  known: readonly string[],
+): readonly KnownEntry[] {
+  const own = fingerprintOf(violation, system);
+  const possible = [noFault, ...(violation.after ?? [])];
+  const withTrigger = known
+    .filter((fingerprint) => fingerprint.startsWith(`${own}-`))
+    .map((fingerprint) => ({ fingerprint, sorts: fingerprint.slice(own.length + 1).split('+') }))
+    .filter(({ sorts }) => sorts.some((sort) => possible.includes(sort)));
+  const plain = [own, fingerprintOfCheck(violation.check, system)].filter((fingerprint) => known.includes(fingerprint));
+  return [...withTrigger, ...plain.map((fingerprint) => ({ fingerprint, sorts: null }))];
+}
+
+export function hasTrigger(fingerprint: string): boolean {
+  return fingerprint.includes('-');
 }

@@ -5,7 +5,7 @@ import { type VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
 import type { SystemVersion } from '#interfaces';
 import { strongestOutcome } from '../judge/exit-status.ts';
-import { failedCheck } from '../judge/failed-check.ts';
+import { fingerprintOfSentence, systemOfPlan } from '../judge/fingerprint.ts';
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import {
   type CommandMessage,
@@ -15,9 +15,9 @@ import {
   verdictOfResult,
 } from './command-result.ts';
 import { commandWords } from './command-words.ts';
-import { fingerprintOfRun, fingerprintOfSentence } from './fingerprint.ts';
-import { knownVariable } from './known-findings.ts';
+import { expectsVariable, knownVariable } from './known-findings.ts';
 import { memoryVariable } from './memory-start.ts';
+import { sentFinding } from './sent-finding.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
@@ -28,32 +28,35 @@ export type CommandRequest = Readonly<{
   store?: string;
   /** The folder with the memory that a hunt begins with (default: none). */
   memory?: string | undefined;
-  /** The fingerprints after which a hunt goes on (default: none). */
-  known?: readonly string[];
+  /** The fingerprints that a suite lists. Absent: the command is no test of a night. */
+  known?: readonly string[] | undefined;
+  /** The known finding at which a hunt ends (default: it goes past all). */
+  expects?: string | undefined;
   /** The command is interrupted after this time, and ends a little later. */
   timeLimitMs: number;
   signal: AbortSignal;
 }>;
 
 /** How a command ended. */
-export type CommandOutcome = Readonly<{
-  /** `failed`: an error in Ballotproof itself. */
-  verdict: VerdictKind | 'failed';
-  sentence: string;
-  /** Identifies the kind of violation; null if there is none. */
-  fingerprint: string | null;
-  /** The run's directory, relative to the store; null if there is none. */
-  directory: string | null;
-  /** The command that repeats it. */
-  reproduce: string;
-  /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
-  systems?: readonly SystemVersion[];
-  /** The page of a hunt, relative to the store; absent: there is none. */
-  page?: string;
-  /** The other findings of a hunt that has gone on, with directories as above; absent: none. */
-  moreFindings?: readonly SentFinding[];
-  tookMs: number;
-}>;
+export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'> &
+  Readonly<{
+    /** `failed`: an error in Ballotproof itself. */
+    verdict: VerdictKind | 'failed';
+    sentence: string;
+    /** Identifies the kind of violation; null if there is none. */
+    fingerprint: string | null;
+    /** The run's directory, relative to the store; null if there is none. */
+    directory: string | null;
+    /** The command that repeats it. */
+    reproduce: string;
+    /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
+    systems?: readonly SystemVersion[];
+    /** The page of a hunt, relative to the store; absent: there is none. */
+    page?: string;
+    /** Its other findings, with directories as above; absent: none. */
+    moreFindings?: readonly SentFinding[];
+    tookMs: number;
+  }>;
 
 const program = fileURLToPath(new URL('bin/ballotproof.mjs', packageRoot));
 /** After an interrupt, a run needs up to half a minute to heal and judge. */
@@ -65,7 +68,8 @@ export async function runCommand({
   seed,
   store,
   memory,
-  known = [],
+  known,
+  expects,
   timeLimitMs,
   signal,
 }: CommandRequest): Promise<CommandOutcome> {
@@ -75,9 +79,9 @@ export async function runCommand({
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(store === undefined ? [] : ['--store', store]),
   ];
-  const result = await resultOfCommand(args, { memory, known, timeLimitMs, signal });
+  const result = await resultOfCommand(args, { memory, known, expects, timeLimitMs, signal });
   const reproduce = `npx ballotproof ${command}${seed === undefined ? '' : ` --seed ${seed}`}`;
-  const [main, ...more] = result.findings;
+  const [main, ...more] = result.findings.length > 0 ? result.findings : unsortedFindings(result);
   const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...(main ?? detailsOf(result)) };
   const inStore = (path: string | null): string | null =>
     path === null || store === undefined ? path : relative(store, path);
@@ -95,12 +99,17 @@ export async function runCommand({
 /** Runs a command in a separate process and returns the result that it sent; of several runs, the one that sets the exit status. */
 export async function resultOfCommand(
   args: readonly string[],
-  { memory, known = [], timeLimitMs, signal }: Pick<CommandRequest, 'memory' | 'known' | 'timeLimitMs' | 'signal'>,
+  { memory, known, expects, timeLimitMs, signal }: Omit<CommandRequest, 'command' | 'seed' | 'store'>,
 ): Promise<
   CommandResult & Readonly<{ systems: readonly SystemVersion[]; findings: readonly SentFinding[]; page?: string }>
 > {
   const child = execa(process.execPath, [program, ...args], {
-    env: { [sendsResultsVariable]: '1', [memoryVariable]: memory, [knownVariable]: known.join() },
+    env: {
+      [sendsResultsVariable]: '1',
+      [memoryVariable]: memory,
+      [knownVariable]: known?.join(),
+      [expectsVariable]: expects,
+    },
     stdio: ['ignore', 'ignore', 'pipe'],
     ipc: true,
     serialization: 'json',
@@ -126,7 +135,7 @@ export async function resultOfCommand(
       message.kind !== 'findings',
   );
   const page = messages.find((message) => message.kind === 'page')?.page;
-  const findings = messages.find((message) => message.kind === 'findings')?.findings ?? [];
+  const findings = messages.flatMap((message) => (message.kind === 'findings' ? message.findings : []));
   const sent = messages.filter((message) => message.kind === 'system');
   const systems = [...new Map(sent.map(({ system }) => [JSON.stringify(system), system])).values()];
   const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));
@@ -137,14 +146,17 @@ export async function resultOfCommand(
   return { ...(result ?? { kind: 'error', sentence }), systems, findings, ...(page !== undefined && { page }) };
 }
 
+/** The violations of a run that has made no experiments about them. */
+function unsortedFindings(result: CommandResult): readonly SentFinding[] {
+  if (result.kind !== 'run') return [];
+  const { symptoms = [], directory, reproduce, plan } = result.results;
+  return symptoms.map((one) =>
+    sentFinding(one, { system: systemOfPlan(plan), needs: undefined, directory, reproduce }),
+  );
+}
+
 function detailsOf(result: CommandResult): Partial<Pick<CommandOutcome, 'fingerprint' | 'directory' | 'reproduce'>> {
-  if (result.kind === 'run') {
-    const { verdict, directory, reproduce, plan } = result.results;
-    const { system } = plan as Readonly<{ system?: Readonly<{ name: string }> }>;
-    const fingerprint =
-      verdict === 'invalid' ? fingerprintOfRun(failedCheck(result.results), system?.name ?? null) : null;
-    return { fingerprint, directory, reproduce };
-  }
+  if (result.kind === 'run') return { directory: result.results.directory, reproduce: result.results.reproduce };
   const failure = result.kind === 'hunt' ? result.report.failures[0] : undefined;
   if (failure === undefined) return {};
   const { fingerprint, directory, command } = failure;

@@ -20,7 +20,7 @@ type Variant = Readonly<{ call: CallKind; outcome: CallAction['outcome'] }>;
 
 /** Slows every write or sync. With an ending, the node halts while one of the calls waits, so that the kill cannot miss it. */
 export const delay: CallFaultType<'delay'> = callFault('delay', {
-  traits: { isDense: true, sort: 'slowing', isRepeatable: true },
+  traits: { isDense: true, sort: 'slowing', trigger: 'network', isRepeatable: true },
   variants: { write: { call: 'write', outcome: 'run' }, sync: { call: 'sync', outcome: 'run' } },
   rules: (rule, hasEnding, rng) => {
     const slow = { ...rule, nth: 1, delayMs: logarithmic(rng, 50, 300) };
@@ -50,7 +50,7 @@ const retryMs = 600;
 
 /** Lets all writes, syncs or reads fail, from one of them on. */
 export const error: CallFaultType<'error'> = callFault('error', {
-  traits: { isDense: true, sort: 'slowing', endsNodes: true },
+  traits: { isDense: true, sort: 'slowing', trigger: 'disk', endsNodes: true },
   variants: {
     'write-eio': { call: 'write', outcome: 'EIO' },
     'write-enospc': { call: 'write', outcome: 'ENOSPC' },

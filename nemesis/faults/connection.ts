@@ -24,7 +24,7 @@ export const connection: FaultType<OnLinks, OnLeader> = {
   variants,
   needs: ['supervision', 'bad-links'],
   hits: 'links',
-  traits: { isDense: true, isRepeatable: true, skipsReadBack: true, excludedWith: 'link' },
+  traits: { isDense: true, isRepeatable: true, skipsReadBack: true, excludedWith: 'link', trigger: 'link' },
   deck: (entry, cluster, rng) => {
     const { nodes } = cluster;
     if (nodes.length < 2) return null;

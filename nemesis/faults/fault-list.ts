@@ -61,6 +61,7 @@ export const faultList: FaultList = {
       uses: ['removal', 'absence'],
       isRepeatable: true,
       skipsReadBack: true,
+      trigger: 'network',
       noun: 'a pause',
     },
     note: () => 'is paused',

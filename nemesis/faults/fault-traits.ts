@@ -16,6 +16,8 @@ export type FaultTraits = Readonly<{
   skipsReadBack?: boolean;
   /** A system that cannot survive this other fault may not survive it either, so `hunt.without` excludes both (default: none). */
   excludedWith?: string;
+  /** Its sort of trigger, which fingerprints name. Faults that reach the same bugs share one (default: its own name). */
+  trigger?: 'network' | 'link' | 'restart' | 'disk' | 'members';
   /** Its name in a sentence such as "a kill of n1" (default: the text of `describe`). */
   noun?: string;
 }>;
@@ -37,6 +39,7 @@ export const downTraits: FaultTraits = {
   isDense: true,
   sort: 'removing',
   family: 'down',
+  trigger: 'restart',
   isRepeatable: true,
   endsNodes: true,
 };

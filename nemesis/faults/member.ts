@@ -18,6 +18,7 @@ export function memberFault<Kind extends (typeof kinds)[number]>(kind: Kind): Me
       traits: {
         isDense: true,
         family: 'members',
+        trigger: 'members',
         ...(kind === 'remove-member' ? { noun: 'the removal' } : { noun: 'the replacement', endsNodes: true }),
       },
       // A removed node may depose leaders, and a new one may slow them down.

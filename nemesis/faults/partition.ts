@@ -46,6 +46,7 @@ export const partition: FaultType<Partition, OnLeader> = {
   traits: {
     isDense: true,
     sort: 'removing',
+    trigger: 'network',
     uses: ['removal', 'absence', 'cut'],
     isRepeatable: true,
     skipsReadBack: true,

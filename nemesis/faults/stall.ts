@@ -16,6 +16,7 @@ export const stall: TypeOn<Trouble> = {
   traits: {
     isDense: true,
     sort: 'slowing',
+    trigger: 'network',
     isRepeatable: true,
     skipsReadBack: true,
     excludedWith: 'pause',

@@ -107,7 +107,7 @@ test('a crash at a start is told as that, and quotes the message of a log in JSO
 
 test('a cluster that takes no write is placed at its last one, with the error that tells most', () => {
   const usual = 'PUT /kv was answered with 503: not the leader';
-  const { sentence, symptoms } = causeIn({
+  const { sentence, violations } = causeIn({
     faults: [
       [1, kill],
       [5, cut],
@@ -128,7 +128,7 @@ test('a cluster that takes no write is placed at its last one, with the error th
     },
   });
   expect(sentence).toBe('the cluster took no write for 20 s after all faults had ended: 500: read-only');
-  expect(symptoms.map(({ kind }) => kind)).toEqual(['stuck: read-only']);
+  expect(violations.map(({ kind }) => kind)).toEqual(['stuck: read-only']);
 });
 
 test('a quorum that takes no write is quoted with its own error, not with that of a node that is cut off', () => {
@@ -181,7 +181,7 @@ test('the earliest violation comes first, and the others are listed after it', (
   } as const;
   const anomaly = 'Two leaders: both n2 (at 2.0 s) and n1 (in line 1 of its log) led the term 3.';
   const leaders = { kind: 'invalid', code: 'Two leaders', evidence: ['y'], anomaly } as const;
-  const { sentence, symptoms } = causeIn({
+  const { sentence, violations } = causeIn({
     log: [[3, 'leads term 3']],
     unexpectedExits: exitAt(9, 'panic: gap'),
     verdicts: [
@@ -190,7 +190,7 @@ test('the earliest violation comes first, and the others are listed after it', (
     ],
   });
   expect(sentence).toBe(anomaly);
-  expect(symptoms.map(({ family, check, atMs }) => [family, check, atMs])).toEqual([
+  expect(violations.map(({ family, check, atMs }) => [family, check, atMs])).toEqual([
     ['leaders', 'terms', 3000],
     ['data', 'linearizability', 8000],
     ['report', 'n1 ended by itself (status); last log line', 9000],
@@ -198,7 +198,7 @@ test('the earliest violation comes first, and the others are listed after it', (
 });
 
 test('crashes are told apart by the words of their error, not by its numbers', () => {
-  const kindOf = (logTail: string) => causeIn({ unexpectedExits: exitAt(2, logTail) }).symptoms[0]?.kind;
+  const kindOf = (logTail: string) => causeIn({ unexpectedExits: exitAt(2, logTail) }).violations[0]?.kind;
   expect(kindOf('12:00:01 panic: tocommit(7) at 0xc0ffee')).toBe(kindOf('12:00:09 panic: tocommit(81) at 0x1f'));
   expect(kindOf('{"level":"panic","msg":"no snapshot"}')).not.toBe(kindOf('{"level":"panic","msg":"short log"}'));
 });
@@ -228,7 +228,7 @@ test('a crash names the function of its stack', () => {
     [2.2, 'main.main()'],
   ] as const;
   const cause = causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') });
-  expect(cause.symptoms[0]?.kind).toBe('crash panic nil map in example.org/kv/store.(*Disk).reload');
+  expect(cause.violations[0]?.kind).toBe('crash panic nil map in example.org/kv/store.(*Disk).reload');
   expect(cause.errors.at(-1)).toBe('The innermost function in the stack of n1 is example.org/kv/store.(*Disk).reload.');
 });
 

@@ -1,16 +1,18 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
+import { triggerSorts } from '#nemesis';
 import { failedCheck } from '../../judge/failed-check.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
+import { type Violation } from '../../judge/violation.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
 import { loggedMoment, violationMoment } from './moment.ts';
 import { type Course, exitTrouble, silenceTrouble, startTrouble, type Trouble, writeTrouble } from './node-causes.ts';
 import { crashFunction, serverErrors, serverWords } from './server-errors.ts';
-import { type JudgedViolations, type Symptom, violationsOf } from './symptoms.ts';
+import { type JudgedViolations, splitJudgement } from './split-judgement.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
 /** Why a run has its verdict, for the first screen of its report. */
@@ -18,7 +20,7 @@ export type Cause = Readonly<{
   /** What went wrong first. */
   sentence: string;
   /** The violations of an invalid run, the earliest first. */
-  symptoms: readonly Symptom[];
+  violations: readonly Violation[];
   /** The faults at that time, and what the servers said, in sentences. */
   faults: readonly string[];
   errors: readonly string[];
@@ -57,16 +59,16 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const isOfNodes = verdict !== 'valid' && !ownRows.includes(first?.row ?? '');
   const signs = verdict === 'invalid' ? signsOf(judgement, course, sources) : [];
   const trouble = signs[0]?.trouble ?? (isOfNodes ? troubleOf(judgement, course, sources) : null);
-  const symptoms = signs.map(({ symptom }) => symptom);
+  const violations = signs.map(({ violation }) => violation);
   if (trouble === null)
-    return { sentence: verdictSentence(judgement), faults: [], errors: [], consequences: [], symptoms };
+    return { sentence: verdictSentence(judgement), faults: [], errors: [], consequences: [], violations };
   const { moment, isLasting = false } = trouble;
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
   const isStop = first?.row !== 'a checker objects';
   return {
-    sentence: symptoms[0]?.sentence ?? sentenceOf(trouble, judgement),
-    symptoms,
+    sentence: violations[0]?.sentence ?? sentenceOf(trouble, judgement),
+    violations,
     faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
     ...(moment !== null && { atMs: moment.toMs }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
@@ -81,38 +83,44 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   };
 }
 
-type Sign = Readonly<{ trouble: Trouble; symptom: Symptom }>;
+type Sign = Readonly<{ trouble: Trouble; violation: Violation }>;
 
 /** The first violation of each kind. The earliest comes first, if its time and that of the usual first one are known. */
 function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources): readonly Sign[] {
-  const signs = violationsOf(whole).flatMap(({ kind, family, judgement }): readonly Sign[] => {
+  const signs = splitJudgement(whole).flatMap(({ kind, family, judgement, place: message = null }): readonly Sign[] => {
     const trouble = troubleOf(judgement, course, sources);
     if (trouble === null) return [];
     const { moment } = trouble;
     const place = moment !== null && family === 'report' ? crashFunction(moment, sources.logs) : null;
     const words = trouble.isTypical === true ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
-    const symptom = {
+    const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
+    const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
+    const violation: Violation = {
       kind: place === null ? `${kind}${words}` : `${kind} in ${place}`,
       family,
       sentence: sentenceOf(trouble, judgement),
       check: failedCheck(judgement),
-      atMs: moment === null ? null : (moment.shownMs ?? moment.toMs),
+      place: place ?? message,
+      atMs,
+      ...(moment?.node !== undefined && { node: moment.node }),
+      operations: moment?.operations.map(({ invokeIndex }) => invokeIndex) ?? [],
+      after: [...new Set(earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))))],
       ...(trouble.isAtStart === true && { isAtStart: true }),
     };
-    return [{ trouble, symptom }];
+    return [{ trouble, violation }];
   });
-  const timeOf = ({ symptom }: Sign): number => symptom.atMs ?? Number.MAX_VALUE;
+  const timeOf = ({ violation }: Sign): number => violation.atMs ?? Number.MAX_VALUE;
   // The audit of a system that reports its protocol has an order of its own.
-  const isByTime = whole.facts.isExitViolation === true && signs[0]?.symptom.atMs !== null;
+  const isByTime = whole.facts.isExitViolation === true && signs[0]?.violation.atMs !== null;
   const ordered = isByTime ? signs.toSorted((one, other) => timeOf(one) - timeOf(other)) : signs;
   // Of two violations of one kind, that of the history says more than that of an oracle.
-  return [...new Set(ordered.map(({ symptom }) => symptom.kind))].flatMap(
-    (kind) => (isOfData(kind, signs) ? signs : ordered).find(({ symptom }) => symptom.kind === kind) ?? [],
+  return [...new Set(ordered.map(({ violation }) => violation.kind))].flatMap(
+    (kind) => (isOfData(kind, signs) ? signs : ordered).find(({ violation }) => violation.kind === kind) ?? [],
   );
 }
 
 function isOfData(kind: string, signs: readonly Sign[]): boolean {
-  return signs.some(({ symptom }) => symptom.kind === kind && symptom.family === 'data');
+  return signs.some(({ violation }) => violation.kind === kind && violation.family === 'data');
 }
 
 function sentenceOf({ what, detail, quote = '' }: Trouble, judgement: JudgedViolations): string {

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import type { Place } from '#interfaces';
 import { type FaultStep, familyOf, namesIn, printPlace } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import { withMuted } from './varied-plan.ts';
+import { withMuted } from '../laboratory/edit-plan.ts';
 
 /** What tells a step from others, in any run. Plain data. */
 export type StepTraits = Readonly<{

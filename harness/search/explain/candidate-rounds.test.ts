@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
+import { withReplaced } from '../laboratory/edit-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { candidateRounds } from './candidate-rounds.ts';
 import { densePlan, on, stepsOf } from './testing/model-laboratory.ts';
-import { withReplaced } from './varied-plan.ts';
 
 const place = { kind: 'call', call: 'rename', files: 'data/*', stack: ['truncate'] } as const;
 const call = { place, shown: place, isAfter: true, earlier: null };

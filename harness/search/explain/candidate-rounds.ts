@@ -62,3 +62,11 @@ function pinned(
   };
   return { ...round, steps: round.steps.map((one) => (one.index === index ? { index, step: pin(one.step) } : one)) };
 }
+
+/** The rounds that have such steps before their last one, with those steps muted. */
+export function withoutSteps(rounds: readonly Round[], isUnwanted: (step: FaultStep) => boolean): readonly Round[] {
+  return rounds.flatMap((round) => {
+    const live = round.live.filter((index) => !round.steps.some((one) => one.index === index && isUnwanted(one.step)));
+    return live.length < round.live.length && live.at(-1) === round.live.at(-1) ? { ...round, live } : [];
+  });
+}

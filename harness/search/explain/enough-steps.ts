@@ -1,6 +1,6 @@
 import { inOrder, type Job } from '#foundation';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import type { Experiment, Failed, Laboratory } from './experiments.ts';
+import type { Experiment, Experimenter, Failed } from './experiments.ts';
 import { freshPlan, type Round } from './fresh-plans.ts';
 
 /** `rounds`: the candidates, the smallest first. `last`: the index of the last step that the stored run needs. */
@@ -8,7 +8,7 @@ export type FreshSearch = Readonly<{
   stored: RunPlan;
   rounds: readonly Round[];
   last: number;
-  lab: Laboratory;
+  lab: Experimenter;
   workers: number;
 }>;
 

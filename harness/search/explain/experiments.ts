@@ -1,21 +1,18 @@
-import { join } from 'node:path';
-import { errorLine, OperatingError, StoreFull, UsageError } from '#foundation';
-import { triesFolder } from '../../environments/left-overs/index.ts';
 import { verdictOfShortRun } from '../../judge/proofs.ts';
+import { isSameViolation, type Violation } from '../../judge/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { type SimulationOptions, simulatedWith } from '../../plan/tested-system.ts';
-import type { Symptom } from '../../report/cause/symptoms.ts';
-import type { RunEvent } from '../../run/run-event.ts';
 import type { RunFiles } from '../../run/run-store.ts';
 import type { TestRunner } from '../../runner/test-runner.ts';
-import { fingerprintOf, type RepeatableRun, simulationCost } from '../plan-search.ts';
-import { removeRun } from '../remove-run.ts';
-import { SideFailures } from '../side-failures.ts';
+import { Laboratory } from '../laboratory/laboratory.ts';
+import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
+import { SideFailures } from '../laboratory/side-failures.ts';
+import { simulationCost } from '../run-cost.ts';
 
 /** One run of a varied plan. `open`: it has failed in another way, or proves too little. */
 export type Experiment = Readonly<{ plan: RunPlan; cost: number }> &
   (
-    | Readonly<{ outcome: 'fails'; files: RunFiles; symptom: Symptom }>
+    | Readonly<{ outcome: 'fails'; files: RunFiles; violation: Violation }>
     | Readonly<{ outcome: 'passes'; files: RunFiles }>
     | Readonly<{ outcome: 'open' }>
   );
@@ -24,7 +21,7 @@ export type Failed = Extract<Experiment, { outcome: 'fails' }>;
 export type Passed = Extract<Experiment, { outcome: 'passes' }>;
 
 /** What the search for a cause needs, so that it can be tested without a simulator. */
-export type Laboratory = Readonly<{
+export type Experimenter = Readonly<{
   /** `question`: what it is for, in words. @throws OutOfTime */
   run(plan: RunPlan, question: string, options?: Readonly<{ keepsMessages: boolean }>): Promise<Experiment>;
   /** What is left of the budget, in the unit of `cost`. It does not depend on the machine, so neither does the explanation. */
@@ -40,10 +37,9 @@ export type ExperimentsParts = Readonly<{
   store: string;
   deadline: AbortSignal;
   budget: number;
-  /** The kind of symptom that is explained. */
-  wanted: string;
-  /** The kinds that come in nearly every run. A run that has only those has passed. */
-  ignored: readonly string[];
+  wanted: Violation;
+  /** The violations that come in nearly every run. A run that has only those has passed. */
+  ignored: readonly Violation[];
   /** The options of a run that keeps its messages. */
   capturing: SimulationOptions;
 }>;
@@ -51,20 +47,21 @@ export type ExperimentsParts = Readonly<{
 const whyAside = 'It came up in an experiment that explained another failure, and may be another bug.';
 
 /** Performs the experiments of one explanation. When it is disposed, it removes the runs that were not kept. */
-export class Experiments implements Laboratory, Disposable {
-  /** The runs that began with another kind of failure. */
+export class Experiments implements Experimenter, Disposable {
+  /** The runs that had another kind of failure. */
   readonly others: SideFailures = new SideFailures();
-  /** The symptoms of each run that had the wanted one. */
-  readonly seen: (readonly Symptom[])[] = [];
+  /** The violations of each run that had the wanted one. */
+  readonly seen: (readonly Violation[])[] = [];
   count = 0;
-  /** Whether each node that does not start again counts as the wanted symptom, whatever it says. */
+  /** Whether each node that does not start again counts as the wanted violation, whatever it says. */
   acceptsAnyFailedStart = false;
   readonly #parts: ExperimentsParts;
-  readonly #owned = new Set<string>();
+  readonly #lab: Laboratory;
   #spent = 0;
 
   constructor(parts: ExperimentsParts) {
     this.#parts = parts;
+    this.#lab = new Laboratory(parts);
   }
 
   left(): number {
@@ -82,54 +79,36 @@ export class Experiments implements Laboratory, Disposable {
   }
 
   keep(directory: string | null): void {
-    if (directory !== null) this.#owned.delete(directory);
+    this.#lab.settle(directory, true);
   }
 
   [Symbol.dispose](): void {
-    for (const directory of this.#owned) removeRun(directory, this.#parts.runner.say);
+    this.#lab[Symbol.dispose]();
   }
 
   async #perform(plan: RunPlan, keepsMessages: boolean): Promise<Experiment> {
-    const { open, runner, store, deadline, wanted, ignored, capturing } = this.#parts;
-    const abandon = AbortSignal.any([deadline, runner.stop]);
-    const observe = (event: RunEvent): void => {
-      if (event.kind === 'opened') this.#owned.add(event.directory);
-    };
-    try {
-      abandon.throwIfAborted();
-      const test = simulatedWith(await open(plan), keepsMessages ? capturing : {});
-      const { judgement, cause, files } = await runner.run(test, { store: join(store, triesFolder), abandon, observe });
-      abandon.throwIfAborted();
-      const ended = { plan, cost: simulationCost(files) };
-      const symptoms = cause.symptoms.filter(({ kind }) => kind === wanted || !ignored.includes(kind));
-      const symptom = symptoms.find(
-        ({ kind, isAtStart }) => kind === wanted || (this.acceptsAnyFailedStart && isAtStart === true),
-      );
-      if (symptom !== undefined) {
-        this.seen.push(cause.symptoms);
-        return { ...ended, outcome: 'fails', files, symptom };
-      }
-      const [other] = symptoms;
-      if (other === undefined) {
-        const isValid =
-          verdictOfShortRun(judgement.findings.filter(({ verdict }) => verdict !== 'invalid')) === 'valid';
-        return isValid ? { ...ended, outcome: 'passes', files } : { ...ended, outcome: 'open' };
-      }
-      const { sentence, kind } = other;
-      const failure = {
-        sentence,
-        kind,
-        fingerprint: fingerprintOf(judgement),
-        directory: files.directory,
-        why: whyAside,
-      };
-      this.others.add(failure);
-      return { ...ended, outcome: 'open' };
-    } catch (error) {
-      if (abandon.aborted) throw new OutOfTime();
-      if (error instanceof StoreFull || !(error instanceof OperatingError || error instanceof UsageError)) throw error;
-      (runner.log ?? runner.say)(`  an experiment could not run: ${errorLine(error)}`);
-      return { plan, cost: this.#parts.budget / 10, outcome: 'open' };
+    const { open, runner, ignored, capturing, budget } = this.#parts;
+    const trial = await this.#lab.run(plan, async () =>
+      simulatedWith(await open(plan), keepsMessages ? capturing : {}),
+    );
+    if (trial === null) throw new OutOfTime();
+    const { attempt, judged } = trial;
+    if (judged === null) {
+      (runner.log ?? runner.say)(`  an experiment could not run: ${attempt.sentence}`);
+      return { plan, cost: budget / 10, outcome: 'open' };
     }
+    const { judgement, cause, files } = judged;
+    const ended = { plan, cost: simulationCost(files) };
+    const wanted = { ...this.#parts.wanted, isAnyFailedStart: this.acceptsAnyFailedStart };
+    this.others.addOthers(attempt, [wanted, ...ignored], whyAside);
+    const violation = cause.violations.find((one) => isSameViolation(wanted, one));
+    if (violation !== undefined) {
+      this.seen.push(cause.violations);
+      return { ...ended, outcome: 'fails', files, violation };
+    }
+    const isValid =
+      cause.violations.every((one) => ignored.some((other) => isSameViolation(other, one))) &&
+      verdictOfShortRun(judgement.findings.filter(({ verdict }) => verdict !== 'invalid')) === 'valid';
+    return isValid ? { ...ended, outcome: 'passes', files } : { ...ended, outcome: 'open' };
   }
 }

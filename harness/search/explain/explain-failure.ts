@@ -3,18 +3,22 @@
  * The questions come in this order: Does it fail without faults? Which is the last step that it needs? Does a milder twin of that step
  * suffice? Which steps are enough in a fresh cluster, and how often do they fail? docs/contributing/search.md has the reasons.
  */
+
 import { readHistory } from '#checker';
 import { counted } from '#foundation';
+import { tellingSorts, triggerSorts } from '#nemesis';
 import { SourceLines } from '../../coverage/index.ts';
-import type { Symptom } from '../../report/cause/symptoms.ts';
+import { type Violation } from '../../judge/violation.ts';
 import type { Explained } from '../../report/explained.ts';
 import { readCapture } from '../../report/messages/read-capture.ts';
-import { type RepeatableRun, simulationCost } from '../plan-search.ts';
+import { removeRun } from '../laboratory/remove-run.ts';
+import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
+import type { SideFailure } from '../laboratory/side-failures.ts';
 import { rawCapture, rawName } from '../replay-messages.ts';
-import type { SideFailure } from '../side-failures.ts';
+import { simulationCost } from '../run-cost.ts';
 import { type Avoided, avoidedOf, widened } from './avoidance.ts';
 import { type BegunStep, begunSteps } from './begun-steps.ts';
-import { candidateRounds } from './candidate-rounds.ts';
+import { candidateRounds, withoutSteps } from './candidate-rounds.ts';
 import { EnoughSteps } from './enough-steps.ts';
 import { Experiments, type ExperimentsParts, type Failed, OutOfTime } from './experiments.ts';
 import { performedSteps } from './fresh-plans.ts';
@@ -27,19 +31,30 @@ import { type StruckCall, struckCall } from './struck-call.ts';
 export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
 
 /**
- * `isOwnPage`: whether the symptom is the first of its run, so that the run gets the explanation too. `knowsDamagedStart`: the
+ * `isOwnPage`: whether the violation is the first of its run, so that the run gets the explanation too. `knowsDamagedStart`: the
  * hunt has explained a start that fails after a power failure, so the questions end when this one turns out to be another.
  */
 export type ExplainRequest = Pick<ExperimentsParts, 'runner' | 'store' | 'deadline' | 'ignored'> &
-  Readonly<{ symptom: Symptom; workers: number; isOwnPage: boolean; knowsDamagedStart?: boolean }>;
+  Readonly<{
+    violation: Violation;
+    workers: number;
+    isOwnPage: boolean;
+    knowsDamagedStart?: boolean;
+    /** The sorts of trigger of other bugs with the same violation. Steps without them are tried first, or the experiments would drift to those bugs. */
+    suspected?: readonly string[];
+    /** Whether the questions end as soon as the trigger is shown to be a suspected one (default: false). */
+    endsAtSuspect?: boolean;
+  }>;
 
 /** An explanation, and what else its experiments have shown. `avoided` null: no step is known that a hunt could avoid. */
 export type ExplainedFailure = Readonly<{
   explained: Explained;
   avoided: Avoided | null;
-  /** The symptoms of each experiment that failed in the explained way. */
-  seen: readonly (readonly Symptom[])[];
+  /** The violations of each experiment that failed in the explained way. */
+  seen: readonly (readonly Violation[])[];
   others: readonly SideFailure[];
+  /** Whether `explained.needs` is all that the failure needs. Otherwise an earlier step of another sort may be needed too. */
+  isSettled: boolean;
 }>;
 
 /**
@@ -63,28 +78,34 @@ type Answers = { stored: TriggerAnswers; fresh: EnoughSteps | null; short: Trigg
 /** Stores the explanation in the runs that it names. After an interrupt it has the answers so far. @throws StoreFull */
 export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
   const { files, plan, open } = run;
-  const { symptom, workers } = request;
+  const { violation, workers, suspected = [] } = request;
+  const isSuspected = (sorts: readonly string[]): boolean =>
+    tellingSorts(sorts).every((sort) => suspected.includes(sort));
+  let hasEndedEarly = false;
   const lines = new SourceLines();
   const steps = begunSteps((await readHistory(files.history)).ops, plan);
   const mayEndNodes = steps.some(({ fault }) => ['crash', 'kill', 'power'].includes(fault.kind));
   using lab = new Experiments({
     ...request,
     open,
-    wanted: symptom.kind,
+    wanted: violation,
     budget: Math.max(budget.least, budget.runs * simulationCost(files)),
     capturing: { capture: rawName, ...(mayEndNodes && { coverage: lines.option }) },
   });
   const answers: Answers = { stored: noAnswers(), fresh: null, short: null };
   const ask = async (): Promise<void> => {
     const { stored } = answers;
-    await askForTrigger({ plan, steps, signMs: symptom.atMs }, stored, { lab, lines });
+    await askForTrigger({ plan, steps, signMs: violation.atMs }, stored, { lab, lines });
     const { last, milder, struck } = stored;
     // A list of operations fits only its own run.
     if (last === null || milder === null || plan.operations !== undefined) return;
     // Lost data leaves any garbage, and a node has other words for each kind of it.
-    lab.acceptsAnyFailedStart = symptom.isAtStart === true && milder.needsDataLoss;
+    lab.acceptsAnyFailedStart = violation.isAtStart === true && milder.needsDataLoss;
     if (lab.acceptsAnyFailedStart && request.knowsDamagedStart === true) return;
-    const rounds = candidateRounds(milder.failing.plan, last.kept, struck);
+    hasEndedEarly = request.endsAtSuspect === true && isTelling(stored) && isSuspected(neededSorts(answers) ?? []);
+    if (hasEndedEarly) return;
+    const candidates = candidateRounds(milder.failing.plan, last.kept, struck);
+    const rounds = [...withoutSteps(candidates, (step) => isSuspected(triggerSorts(step.plan))), ...candidates];
     const index = last.kept.at(-1)?.index ?? 0;
     const fresh = new EnoughSteps({ stored: milder.failing.plan, rounds, last: index, lab, workers });
     answers.fresh = fresh;
@@ -93,10 +114,11 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
       const { run: short } = fresh.best;
       const own = begunSteps((await readHistory(short.files.history)).ops, short.plan);
       answers.short = noAnswers();
-      const course = { plan: short.plan, steps: own, signMs: short.symptom.atMs, needsFault: true };
+      const course = { plan: short.plan, steps: own, signMs: short.violation.atMs, needsFault: true };
       await askForTrigger(course, answers.short, { lab, lines });
     }
-    await fresh.measure();
+    hasEndedEarly = request.endsAtSuspect === true && isSuspected(neededSorts(answers) ?? []);
+    if (!hasEndedEarly) await fresh.measure();
   };
   const isCutShort = await ask().then(
     () => false,
@@ -105,11 +127,22 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
       throw error;
     },
   );
-  const { explained, twin } = conclusion(answers, { symptom, steps, isCutShort, runs: lab.count });
+  const { explained, twin } = conclusion(answers, { violation, steps, isCutShort, hasEndedEarly, runs: lab.count });
   for (const directory of [...Object.values(explained.directories), ...lab.others.all.map((other) => other.directory)])
     lab.keep(directory);
   await storeExplained(run, { explained, difference: twin, isOwnPage: request.isOwnPage });
-  return { explained, avoided: avoidedIn(answers, explained), seen: lab.seen, others: lab.others.all };
+  const isSettled = explained.needsNoFault || explained.enough !== null || isTelling(answers.stored);
+  return { explained, avoided: avoidedIn(answers, explained), seen: lab.seen, others: lab.others.all, isSettled };
+}
+
+/** Removes the runs of the other failures that nobody `takes`. One run may have several of them, or belong to the explanation. */
+export function discardOthers(
+  { explained, others }: ExplainedFailure,
+  takes: (other: SideFailure) => boolean,
+  say: (line: string) => void,
+): void {
+  const kept = [...Object.values(explained.directories), ...others.filter(takes).map(({ directory }) => directory)];
+  for (const { directory } of others) if (!kept.includes(directory)) removeRun(directory, say);
 }
 
 function noAnswers(): TriggerAnswers {
@@ -132,6 +165,28 @@ async function askForTrigger(
   if (answers.milder.failing !== failing) answers.struck = await struckIn(answers.milder.failing, index, lines);
 }
 
+/** The sorts of the steps that are enough, or else of the last step that is needed. Null: no experiment has shown them. */
+function neededSorts({ stored, fresh }: Answers): readonly string[] | null {
+  if (stored.last?.kept.length === 0) return [];
+  if (!fresh?.best) return keptSorts(stored).at(-1) ?? null;
+  const live = performedSteps(fresh.best.round).filter(({ isMuted }) => isMuted !== true);
+  return [...new Set(live.flatMap(({ plan }) => triggerSorts(plan)))];
+}
+
+/** The sorts of each step up to the trigger, in the mildest run that fails. */
+function keptSorts({ last, milder }: TriggerAnswers): readonly (readonly string[])[] {
+  const steps = (last?.kept ?? []).flatMap(({ index }) => milder?.failing.plan.schedule[index] ?? []);
+  return steps.map(({ plan }) => triggerSorts(plan));
+}
+
+/** Whether the last step says as much as all earlier ones could. A partition may only bring to light what a wrong clock has done. */
+function isTelling(answers: TriggerAnswers): boolean {
+  const sorts = keptSorts(answers);
+  const own = sorts.at(-1);
+  if (own === undefined) return false;
+  return answers.milder?.needsDataLoss === true || tellingSorts(sorts.flat()).every((sort) => own.includes(sort));
+}
+
 /** If a fresh cluster fails without the last step of the stored run, that step has only shifted the timing. */
 function isCoincidence({ stored, fresh }: Answers): boolean {
   return fresh?.best?.round.live.includes(stored.struck?.step.index ?? -1) === false;
@@ -142,14 +197,20 @@ async function struckIn({ files, plan }: Failed, index: number, lines: SourceLin
   return step === undefined ? null : { step, call: struckCall(step, await readCapture(rawCapture(files)), lines) };
 }
 
-type Circumstances = Readonly<{ symptom: Symptom; steps: readonly BegunStep[]; isCutShort: boolean; runs: number }>;
+type Circumstances = Readonly<{
+  violation: Violation;
+  steps: readonly BegunStep[];
+  isCutShort: boolean;
+  hasEndedEarly: boolean;
+  runs: number;
+}>;
 
 const withoutIt = 'Without this step, and with everything before it unchanged, the run passes.';
 
 /** `twin`: the sentence about the nearest passing twin; null: there is none. Pure. */
 function conclusion(
   answers: Answers,
-  { symptom, steps, isCutShort, runs }: Circumstances,
+  { violation, steps, isCutShort, hasEndedEarly, runs }: Circumstances,
 ): Readonly<{ explained: Explained; twin: string | null }> {
   const { stored, fresh, short } = answers;
   const { last, milder, struck } = shownAnswers(answers);
@@ -165,15 +226,19 @@ function conclusion(
     some.map(({ plan }) => plan.seed);
   const gap = isCutShort
     ? 'A time limit or Ctrl-C has stopped the experiments. "shrink" makes them all.'
-    : last === null
-      ? 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.'
-      : needsNoFault || nearest !== null || isIdle
-        ? null
-        : 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
+    : hasEndedEarly
+      ? 'The experiments ended when the sort of the trigger was clear. "shrink" makes them all.'
+      : last === null
+        ? 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.'
+        : needsNoFault || nearest !== null || isIdle
+          ? null
+          : 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
+  const needs = neededSorts(answers);
   const explained: Explained = {
     version: 1,
-    kind: symptom.kind,
+    kind: violation.kind,
     needsNoFault,
+    ...(needs !== null && { needs }),
     ...(!isIdle && milder?.needsDataLoss === true && { needsDataLoss: true }),
     trigger:
       nearest === null || struck === null

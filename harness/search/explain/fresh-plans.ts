@@ -4,8 +4,8 @@
  */
 import type { FaultStep } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import { withWindows } from '../edit-plan.ts';
-import { isRepeatable, repeatedWindows, rotated } from '../repeated-steps.ts';
+import { withWindows } from '../laboratory/edit-plan.ts';
+import { isRepeatable, repeatedWindows, rotated } from '../laboratory/repeated-steps.ts';
 import type { BegunStep } from './begun-steps.ts';
 
 /** Some steps of a stored plan, with their places in it. `live`: those that are not muted, in the order of their effects. `spanMs`: how long they took. */

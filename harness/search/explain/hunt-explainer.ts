@@ -1,18 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
+import { type Violation } from '../../judge/violation.ts';
 import type { TestedSystem } from '../../plan/tested-system.ts';
 import { explainedLines } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { readPlan } from '../../run/stored-run.ts';
 import type { TestRunner } from '../../runner/test-runner.ts';
-import { fingerprintInSystem } from '../../subcommand/fingerprint.ts';
+import { fingerprintToList } from '../../subcommand/known-findings.ts';
 import type { Combination } from '../combination.ts';
-import { type Finding, fingerprintsOf } from '../findings.ts';
+import { type Finding } from '../findings.ts';
 import type { HuntRecord } from '../hunt-record.ts';
 import type { HuntedPlan } from '../hunt-report.ts';
+import { removeRun } from '../laboratory/remove-run.ts';
+import { type SideFailure } from '../laboratory/side-failures.ts';
 import type { MemoryFolders } from '../memory/hunt-learning.ts';
-import { removeRun } from '../remove-run.ts';
+import { isNew, type Triaged } from '../triage/suspect.ts';
 import { type Avoided, widened } from './avoidance.ts';
-import { explainFailure } from './explain-failure.ts';
+import { discardOthers, type ExplainedFailure, explainFailure } from './explain-failure.ts';
 import { keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
 
 export type ExplainerParts = Readonly<{
@@ -25,9 +28,16 @@ export type ExplainerParts = Readonly<{
   timeLimitMs: number | null;
   /** The fingerprints that a suite lists as known. */
   known: readonly string[];
+  /** The name under which the memory keeps the findings of the baseline; null: there is none. */
+  baselineName: string | null;
+  /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
+  takeOther: (other: SideFailure) => boolean;
   memory: MemoryFolders | undefined;
   say: (line: string) => void;
 }>;
+
+/** `goesOn`: whether the hunt does. `isOwnPage`: whether the report of the run is about this finding. */
+type Circumstances = Readonly<Record<'goesOn' | 'isOwnPage', boolean>>;
 
 /** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
 const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
@@ -49,11 +59,15 @@ export class HuntExplainer {
   #drawn = 0;
 
   constructor(parts: ExplainerParts) {
-    const { system, memory, known, say } = parts;
+    const { system, memory, known, baselineName, say } = parts;
     this.#parts = parts;
     const from = memory?.from ?? null;
     for (const trigger of from === null ? [] : readKnownTriggers(from, system.name)) {
-      if (!trigger.fingerprints.some((fingerprint) => known.includes(fingerprint))) continue;
+      if (!trigger.fingerprints.some((fingerprint) => known.includes(fingerprint) || fingerprint === baselineName))
+        continue;
+      if (trigger.avoided.length === 0) continue;
+      // The first run avoids nothing, because a short hunt would otherwise never try these faults.
+      this.#drawn = -1;
       this.#avoided.set(trigger.kind, trigger);
       say(`most runs avoid the trigger of a known finding: ${trigger.sentence}`);
     }
@@ -74,38 +88,45 @@ export class HuntExplainer {
   async explain(run: HuntedPlan, findings: readonly Finding[], goesOn: boolean): Promise<void> {
     // Experiments prove nothing about a system that does not repeat.
     if (run.directory === null || run.second?.difference) return;
-    for (const [index, finding] of findings.entries()) {
-      const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.symptom.kind);
-      if (finding.first !== run && !hasReturned) continue;
+    for (const finding of findings) {
+      const violation: Triaged | undefined = run.violations?.find(({ kind }) => finding.kinds.has(kind));
+      if (violation === undefined) continue;
+      const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.violation.kind);
       const tries = this.#tries.get(finding) ?? 0;
-      const isKnown = tries === 0 && !hasReturned && this.#avoided.has(finding.symptom.kind);
-      const before = this.#avoided.get(finding.symptom.kind)?.avoided.length ?? 0;
-      if (!isKnown && tries < explanationsMax && (!goesOn || this.#leftMs(tries) > 0))
-        await this.#explain(run, finding, { goesOn, isOwnPage: index === 0 && finding.first === run });
-      if (hasReturned && this.#avoided.get(finding.symptom.kind)?.avoided.length === before) this.#widen(finding, run);
+      const isKnown = tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind);
+      const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
+      const isWanted = (finding.first === run || hasReturned) && !isKnown && tries < explanationsMax;
+      const isOwnPage = violation.kind === run.kind && finding.first === run;
+      const mayExplain = isWanted && (!goesOn || this.#leftMs(tries) > 0);
+      const failure =
+        violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
+      if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage });
+      if (violation.standing?.is === 'baseline' && goesOn)
+        this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
+      const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
+      if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
     }
   }
 
   async #explain(
     run: HuntedPlan,
     finding: Finding,
-    { goesOn, isOwnPage }: Readonly<Record<'goesOn' | 'isOwnPage', boolean>>,
-  ): Promise<void> {
+    { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Violation }>,
+  ): Promise<ExplainedFailure | null> {
     const { system, record, runner, store, workers, deadline, say } = this.#parts;
-    const symptom = run.symptoms?.find(({ kind }) => finding.kinds.has(kind));
-    if (symptom === undefined || run.directory === null || runner.stop.aborted || deadline.aborted) return;
+    if (run.directory === null || runner.stop.aborted || deadline.aborted) return null;
     const tries = this.#tries.get(finding) ?? 0;
     this.#tries.set(finding, tries + 1);
-    say(`${tries === 0 ? 'found' : 'found again, although its trigger was avoided'}: ${symptom.sentence}`);
+    say(`${tries === 0 ? 'found' : 'found again, although its trigger was avoided'}: ${violation.sentence}`);
     if (finding.first === run) say(`  ${run.directory}`);
     say('  experiments now look for its trigger; Ctrl-C ends with what is known');
     const startMs = performance.now();
     const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(Math.ceil(this.#leftMs(0)))] : [];
     const files = runFiles(run.directory);
-    const { explained, avoided, seen, others } = await explainFailure(
+    const failure = await explainFailure(
       { files, plan: readPlan(files), open: async (plan) => system.open(plan) },
       {
-        symptom,
+        violation,
         runner,
         store,
         workers,
@@ -116,12 +137,22 @@ export class HuntExplainer {
       },
     );
     this.#spentMs += performance.now() - startMs;
+    discardOthers(failure, this.#parts.takeOther, runner.say);
+    return failure;
+  }
+
+  #learn(
+    finding: Finding,
+    { explained, avoided, seen, others }: ExplainedFailure,
+    { goesOn, isOwnPage }: Circumstances,
+  ): void {
+    const { record, runner, say } = this.#parts;
     const owner = record.findings.explain(finding, explained, seen);
-    for (const other of others) if (!record.setAside(other)) removeRun(other.directory, runner.say);
     if (!owner.explanations.includes(explained) && !isOwnPage)
-      for (const directory of new Set(Object.values(explained.directories))) removeRun(directory, runner.say);
+      for (const directory of new Set(Object.values(explained.directories)))
+        if (others.every((other) => other.directory !== directory)) removeRun(directory, runner.say);
     const lines =
-      owner === finding ? explainedLines(explained) : [`it is the same finding as: ${owner.symptom.sentence}`];
+      owner === finding ? explainedLines(explained) : [`it is the same finding as: ${owner.violation.sentence}`];
     if (goesOn) for (const line of lines) say(`  ${line}`);
     if (avoided !== null && (owner === finding || owner.explanations.includes(explained)))
       this.#avoid(owner, [avoided], goesOn);
@@ -129,21 +160,33 @@ export class HuntExplainer {
 
   #widen(finding: Finding, { number }: HuntedPlan): void {
     const recent = finding.runs.filter((run) => run > number - frequent.runs);
-    const { avoided = [] } = this.#avoided.get(finding.symptom.kind) ?? {};
-    if (recent.length >= frequent.times) this.#avoid(finding, avoided.map(widened), true);
+    const { avoided = [] } = this.#avoided.get(finding.violation.kind) ?? {};
+    // Each return of an old finding costs experiments, and they tell nothing new.
+    if (recent.length >= frequent.times || !isNew(finding.violation)) this.#avoid(finding, avoided.map(widened), true);
   }
 
   #avoid(finding: Finding, more: readonly Avoided[], goesOn: boolean): void {
-    const { system, memory, say } = this.#parts;
-    const { kind, sentence } = finding.symptom;
+    const { say } = this.#parts;
+    const { kind, sentence } = finding.violation;
     const earlier = this.#avoided.get(kind)?.avoided ?? [];
     const avoided = [...earlier, ...more.filter((one) => !earlier.some((other) => isDeepStrictEqual(one, other)))];
     if (avoided.length === earlier.length) return;
-    const fingerprints = fingerprintsOf(finding).map((one) => fingerprintInSystem(one, system.name));
-    if (memory !== undefined) keepKnownTrigger(memory.folder, system.name, { kind, sentence, fingerprints, avoided });
+    this.#remember(finding, avoided);
     if (!goesOn) return;
     this.#avoided.set(kind, { sentence, avoided });
     say('  most further runs avoid this trigger, so that it hides no other bug');
+  }
+
+  #remember({ violation, explanations: [explained] }: Finding, avoided: readonly Avoided[]): void {
+    const { system, memory, baselineName } = this.#parts;
+    const { kind, sentence, standing } = violation;
+    const names = [
+      fingerprintToList(violation, system.name, explained?.needs),
+      standing?.knownAs,
+      standing?.is === 'baseline' ? baselineName : null,
+    ];
+    const fingerprints = names.flatMap((name) => name ?? []);
+    if (memory !== undefined) keepKnownTrigger(memory.folder, system.name, { kind, sentence, fingerprints, avoided });
   }
 
   /** `tries`: the explanations that a finding has had. Without a time limit, each finding gets its first one. */

@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
 import { type Avoided, avoidedSchema } from './avoidance.ts';
 
-/** What a hunt has learned about a finding. `fingerprints`: those by which a suite may list it as known. */
+/** What a hunt has learned about a finding. `fingerprints`: those by which a suite may list it as known, and the name of a baseline that has it. */
 export type KnownTrigger = Readonly<{
   kind: string;
   sentence: string;

@@ -1,8 +1,8 @@
 import { counted } from '#foundation';
 import type { RunPlan } from '../../plan/run-plan.ts';
+import { endingWith, withMuted } from '../laboratory/edit-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
-import type { Experiment, Failed, Laboratory, Passed } from './experiments.ts';
-import { endingWith, withMuted } from './varied-plan.ts';
+import type { Experiment, Experimenter, Failed, Passed } from './experiments.ts';
 
 /**
  * `failing` has the `kept` steps, and all others are muted. It does not fail without the last of them, and none is kept if it needs no
@@ -24,7 +24,7 @@ export type StoredSteps = Readonly<{
  */
 export async function lastStep(
   { plan, steps, signMs, needsFault }: StoredSteps,
-  lab: Laboratory,
+  lab: Experimenter,
 ): Promise<LastStep | null> {
   const before = steps.filter(({ window }) => window.injectedNs / 1e6 <= (signMs ?? Number.POSITIVE_INFINITY));
   const likely = before.filter(({ isIdle }) => !isIdle);

@@ -1,7 +1,7 @@
 import type { CallRule, Fault } from '#interfaces';
 import { type FaultPlan, placeOutcomes } from '#nemesis';
-import type { Experiment, Failed, Laboratory, Passed } from './experiments.ts';
-import { withReplaced } from './varied-plan.ts';
+import { withReplaced } from '../laboratory/edit-plan.ts';
+import type { Experiment, Experimenter, Failed, Passed } from './experiments.ts';
 
 /**
  * A fault that differs from the trigger in one respect. `instead`: the beginning of a sentence about it. `spares`: what is not needed if it
@@ -29,7 +29,7 @@ const dataLoss = 'the loss of unsynced data';
 export async function milderTwins(
   first: Failed,
   index: number,
-  { lab, mayRun }: Readonly<{ lab: Laboratory; mayRun: () => boolean }>,
+  { lab, mayRun }: Readonly<{ lab: Experimenter; mayRun: () => boolean }>,
 ): Promise<MilderTwins> {
   let failing = first;
   let needsDataLoss = false;

@@ -8,7 +8,7 @@ import { twinsOf } from '../../report/messages/twins.ts';
 import { runRecords } from '../../report/run-records.ts';
 import { type RunResults, writeReport } from '../../report/write-report.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../../run/run-store.ts';
-import type { RepeatableRun } from '../plan-search.ts';
+import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
 import { rawCapture } from '../replay-messages.ts';
 
 /** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */

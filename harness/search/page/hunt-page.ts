@@ -3,7 +3,7 @@ import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanTex
 import { explainedList } from '../../report/page/explained-section.ts';
 import { pageLink } from '../../report/store-index.ts';
 import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
-import { doubtLines, reachedLine, runsLine } from '../hunt-text.ts';
+import { doubtLines, reachedLine, runsLine, standingLabels } from '../hunt-text.ts';
 import { triedLines } from '../tried.ts';
 import type { WatchedHunt } from './hunt-watch.ts';
 import { timelineCharts } from './timeline-svg.ts';
@@ -19,16 +19,19 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
   const linkTo = (run: string | null, text: string): Content =>
     run === null ? text : pageLink(`${relative(directory, resolve(run))}/report.html`, text);
   const link = (run: ReportedRun): Content => linkTo(run.directory, `Run ${run.run}`);
-  const isOpen = running !== null && failures.length === 0;
+  const isOpen = running !== null && verdict !== 'invalid';
   const word = isOpen ? 'RUNNING' : verdict.toUpperCase();
   const doubts = doubtLines(hunt);
   return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt', 'explained') }, [
-    markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${isOpen ? 'No violation so far.' : sentence}</h1>
+    markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${isOpen ? `No ${failures.length === 0 ? 'violation' : 'new finding'} so far.` : sentence}</h1>
 <p class="faint">Hunt of ${title}. ${runsLine(hunt)} <a href="../../index.html">All hunts and runs</a></p></header>`,
     running !== null && runningNote(running),
     failures.length > 0 && [
       markup`<h2>${counted(failures.length, 'finding')}</h2>`,
-      failures.map((failure) => findingSection(failure, link(failure), linkTo)),
+      failures.map((failure) => [
+        hunt.baseline !== undefined && standingHeading(failure),
+        findingSection(failure, link(failure), linkTo),
+      ]),
     ],
     unknown.length > 0 && [
       markup`<h2>Runs that ended unknown</h2>`,
@@ -49,6 +52,10 @@ ${timeline.length > 1 && markup`<p class="faint">What the runs have reached over
   ]);
 }
 
+function standingHeading({ violations: [own] = [] }: ReportedFailure): Markup {
+  return markup`<p><b>${standingLabels[own?.standing ?? 'new']}</b> ${own?.evidence ?? ''}</p>`;
+}
+
 function findingSection(
   failure: ReportedFailure,
   link: Content,
@@ -57,7 +64,7 @@ function findingSection(
   const { sentence, count, shrink, replay, explanations, alsoSeen } = failure;
   return markup`<section class="finding"><p><b>${sentence}</b></p>
 ${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
-${alsoSeen.map((other) => markup`<p>Also seen as: ${other}</p>`)}
+${alsoSeen.map((other) => markup`<p>Also seen: ${other}</p>`)}
 <p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
 ${command('Next, make it small:', shrink)}
 <details><summary>Repeat it</summary>${command('From its files:', replay)}${seededCommands(failure)}</details></section>`;

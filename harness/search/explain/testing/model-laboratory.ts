@@ -5,22 +5,22 @@ import type { FaultStep } from '#nemesis';
 import type { RunPlan } from '../../../plan/run-plan.ts';
 import { runFiles } from '../../../run/run-store.ts';
 import type { BegunStep } from '../begun-steps.ts';
-import type { Experiment, Laboratory } from '../experiments.ts';
+import type { Experiment, Experimenter } from '../experiments.ts';
 
-const symptom = { kind: 'lost', family: 'data', sentence: 'a write is lost', check: '', atMs: null } as const;
+const violation = { kind: 'lost', family: 'data', sentence: 'a write is lost', check: '', atMs: null } as const;
 
 /** Each experiment costs 1. `plans` has those that were made. */
 export function modelLaboratory(
   outcomeOf: (plan: RunPlan) => Experiment['outcome'],
   budget = 100,
-): Laboratory & Readonly<{ plans: readonly RunPlan[] }> {
+): Experimenter & Readonly<{ plans: readonly RunPlan[] }> {
   const plans: RunPlan[] = [];
   return {
     plans,
     left: () => budget - plans.length,
     run: async (plan) => {
       plans.push(plan);
-      return { plan, cost: 1, files: runFiles(`run-${plans.length}`), symptom, outcome: outcomeOf(plan) };
+      return { plan, cost: 1, files: runFiles(`run-${plans.length}`), violation, outcome: outcomeOf(plan) };
     },
   };
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { failedCheck } from '../judge/failed-check.ts';
-import type { RunFacts } from '../judge/run-facts.ts';
-import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
-import { findings } from '../judge/verdict-table.ts';
-import { fingerprintOfRun } from './fingerprint.ts';
+import { failedCheck } from './failed-check.ts';
+import { fingerprintOfCheck } from './fingerprint.ts';
+import type { RunFacts } from './run-facts.ts';
+import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
+import { findings } from './verdict-table.ts';
 
 function rejectedBy(...checkers: readonly string[]): Partial<RunFacts> {
   const verdict = {
@@ -43,5 +43,5 @@ test.each<[string, Partial<RunFacts>, string | null, string]>([
   ],
 ])('the fingerprint of %s keeps its value', (_, changes, system, fingerprint) => {
   const facts = factsOfAGoodRun(changes);
-  expect(fingerprintOfRun(failedCheck({ findings: findings(facts), facts }), system)).toBe(fingerprint);
+  expect(fingerprintOfCheck(failedCheck({ findings: findings(facts), facts }), system)).toBe(fingerprint);
 });

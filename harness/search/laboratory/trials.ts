@@ -1,18 +1,19 @@
-import type { Attempt, Search } from './search.ts';
+import { type WantedViolation } from '../../judge/violation.ts';
+import type { Attempt, Search } from '../search.ts';
 import { attemptText, outcomeOf, type Tally, tallyOf } from './tally.ts';
 
 /** Runs cases, and remembers how each ended. Cases are plain data. */
 export class Trials<Case> {
   readonly #search: Pick<Search<Case>, 'run'>;
-  readonly #fingerprint: string | null;
+  readonly #wanted: WantedViolation | null;
   readonly #say: (line: string) => void;
   readonly #attempts = new Map<string, readonly Attempt[]>();
   #isOver = false;
 
-  /** `fingerprint`: the wanted failure; null: none. */
-  constructor(search: Pick<Search<Case>, 'run'>, fingerprint: string | null, say: (line: string) => void) {
+  /** `wanted` null: no violation is expected. */
+  constructor(search: Pick<Search<Case>, 'run'>, wanted: WantedViolation | null, say: (line: string) => void) {
     this.#search = search;
-    this.#fingerprint = fingerprint;
+    this.#wanted = wanted;
     this.#say = say;
   }
 
@@ -40,7 +41,7 @@ export class Trials<Case> {
 
   /** The latest run of `one` that failed in the wanted way. */
   failureOf(one: Case): Attempt | null {
-    return this.attemptsOf(one).findLast((attempt) => outcomeOf(attempt, this.#fingerprint) === 'same') ?? null;
+    return this.attemptsOf(one).findLast((attempt) => outcomeOf(attempt, this.#wanted) === 'same') ?? null;
   }
 
   /** Runs `one` unless it has run before. Several calls may be under way at the same time. */
@@ -50,7 +51,7 @@ export class Trials<Case> {
     if (attempt === null) this.#isOver ||= !unwanted.aborted;
     else {
       this.#attempts.set(JSON.stringify(one), [attempt]);
-      this.#say(`${label}: ${attemptText(attempt, this.#fingerprint)}`);
+      this.#say(`${label}: ${attemptText(attempt, this.#wanted)}`);
     }
   }
 
@@ -58,14 +59,14 @@ export class Trials<Case> {
   async repeat(one: Case, label: string, isEnough: (tally: Tally) => boolean, skipped = 0): Promise<Tally> {
     for (;;) {
       const attempts = this.attemptsOf(one);
-      const tally = tallyOf(attempts.slice(skipped), this.#fingerprint);
+      const tally = tallyOf(attempts.slice(skipped), this.#wanted);
       if (this.#isOver || isEnough(tally)) return tally;
       this.#say(`${label}, try ${tally.tries + 1}`);
       const attempt = await this.#search.run(one);
       if (attempt === null) this.#isOver = true;
       else {
         this.#attempts.set(JSON.stringify(one), [...attempts, attempt]);
-        this.#say(`  ${attemptText(attempt, this.#fingerprint)}`);
+        this.#say(`  ${attemptText(attempt, this.#wanted)}`);
       }
     }
   }

@@ -1,12 +1,13 @@
 import { counted } from '#foundation';
-import type { Attempt } from './search.ts';
+import { isSameViolation, type WantedViolation } from '../../judge/violation.ts';
+import type { Attempt } from '../search.ts';
 
-/** How the runs of a case ended. `same`: the wanted check failed; `other`: another one failed. */
+/** How the runs of a case ended. `same`: they had the wanted violation; `other`: they had only others. */
 export type Tally = Readonly<{ tries: number; same: number; other: number; valid: number; unknown: number }>;
 
-/** `fingerprint`: the wanted failure; null: none. */
-export function tallyOf(attempts: readonly Attempt[], fingerprint: string | null): Tally {
-  const count = (outcome: Outcome): number => attempts.filter((one) => outcomeOf(one, fingerprint) === outcome).length;
+/** `wanted` null: no violation is expected. */
+export function tallyOf(attempts: readonly Attempt[], wanted: WantedViolation | null): Tally {
+  const count = (outcome: Outcome): number => attempts.filter((one) => outcomeOf(one, wanted) === outcome).length;
   return {
     tries: attempts.length,
     same: count('same'),
@@ -18,9 +19,9 @@ export function tallyOf(attempts: readonly Attempt[], fingerprint: string | null
 
 type Outcome = Exclude<keyof Tally, 'tries'>;
 
-export function outcomeOf(attempt: Attempt, fingerprint: string | null): Outcome {
+export function outcomeOf(attempt: Attempt, wanted: WantedViolation | null): Outcome {
   if (attempt.verdict !== 'invalid') return attempt.verdict;
-  return attempt.fingerprint === fingerprint ? 'same' : 'other';
+  return wanted !== null && attempt.violations?.some((one) => isSameViolation(wanted, one)) === true ? 'same' : 'other';
 }
 
 /** For example "failed 4 of 5 times, in the same way". */
@@ -32,10 +33,10 @@ export function tallyText({ tries, same, other, unknown }: Tally): string {
 }
 
 /** One line about a run. */
-export function attemptText(attempt: Attempt, fingerprint: string | null): string {
-  const outcome = outcomeOf(attempt, fingerprint);
+export function attemptText(attempt: Attempt, wanted: WantedViolation | null): string {
+  const outcome = outcomeOf(attempt, wanted);
   if (outcome === 'valid') return 'did not fail';
   if (outcome === 'same') return 'failed in the same way';
-  const way = fingerprint === null ? 'failed' : 'failed in another way';
+  const way = wanted === null ? 'failed' : 'failed in another way';
   return `${outcome === 'other' ? way : 'unknown'}: ${attempt.sentence}`;
 }

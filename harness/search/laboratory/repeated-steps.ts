@@ -1,5 +1,5 @@
 import { type FaultStep, faultTraits, kindsIn } from '#nemesis';
-import type { RunPlan } from '../plan/run-plan.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from './edit-plan.ts';
 
 export function isRepeatable({ plan }: FaultStep): boolean {

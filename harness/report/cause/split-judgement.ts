@@ -2,38 +2,20 @@
  * One run may show several violations: two leaders, then replicas that differ, then a stale read. The earliest is nearest to the cause, so
  * a report begins with it and a hunt groups by it. This file takes a judgement apart into its violations, and says which are alike.
  */
+
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { firstError } from '../../judge/first-error-line.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
+import { type Violation } from '../../judge/violation.ts';
 import { gistOfLine } from './server-errors.ts';
-
-/**
- * `data`: wrong answers, or replicas that differ. `leaders`: two leaders of one term. `report`: a node shows by itself that something is
- * wrong, with a crash, an alarm or an assertion. `stuck`: the cluster or a node serves nobody.
- */
-export type SymptomFamily = 'data' | 'leaders' | 'report' | 'stuck';
-
-/** One violation of a run. Plain data. */
-export type Symptom = Readonly<{
-  /** Equal in runs that show the same anomaly, or crash at the same place. */
-  kind: string;
-  family: SymptomFamily;
-  sentence: string;
-  /** Its `failedCheck`, as if it were the only violation. */
-  check: string;
-  /** The time from which the run shows it; null: only its end does. */
-  atMs: number | null;
-  /** Whether a node has ended by itself while it started again (default: false). */
-  isAtStart?: boolean;
-}>;
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
 /** A judgement with a single violation. */
-export type Violation = Pick<Symptom, 'kind' | 'family'> & Readonly<{ judgement: JudgedViolations }>;
+export type JudgementPart = Pick<Violation, 'kind' | 'family' | 'place'> & Readonly<{ judgement: JudgedViolations }>;
 
 /** One lost write has each of these names, depending on which operations happen to see it. */
 const ofLostWrites: readonly string[] = [
@@ -46,7 +28,7 @@ const ofLostWrites: readonly string[] = [
 const stuckRows = /^(?:no write|silent node|stall after|an operation fails)/;
 
 /** The violations of an invalid run, in the order of the verdict table. Pure. */
-export function violationsOf(whole: JudgedViolations): readonly Violation[] {
+export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[] {
   const { facts, plan } = whole;
   const invalid = whole.findings.filter(({ verdict }) => verdict === 'invalid');
   const only = (findings: readonly RuleResult[], own: Partial<typeof facts> = {}): JudgedViolations => ({
@@ -62,7 +44,7 @@ export function violationsOf(whole: JudgedViolations): readonly Violation[] {
   const others = invalid.filter(
     (one) => !['a checker objects', 'alarm in a node', 'crash of a node'].includes(one.row) && !stuck.includes(one),
   );
-  const all: readonly Violation[] = [
+  const all: readonly JudgementPart[] = [
     ...facts.verdicts.flatMap(anomaliesOf).map((named) => ({
       ...kindOfVerdict(named),
       judgement: only(
@@ -72,6 +54,7 @@ export function violationsOf(whole: JudgedViolations): readonly Violation[] {
     })),
     ...facts.alarms.map((alarm) => ({
       kind: `alarm ${words(alarm.message)}`,
+      place: words(alarm.message),
       family: 'report' as const,
       judgement: only(
         inRow('alarm in a node', (sentence) => sentence.startsWith(alarm.node) && sentence.endsWith(alarm.message)),
@@ -83,6 +66,7 @@ export function violationsOf(whole: JudgedViolations): readonly Violation[] {
       .filter(({ node, logTail }) => !facts.alarms.some((one) => one.node === node && logTail.includes(one.message)))
       .map((exit) => ({
         kind: `crash ${words(lastWords(exit)) || exit.status}`,
+        place: words(lastWords(exit)) || null,
         family: 'report' as const,
         judgement: only(
           inRow('crash of a node', () => true),
@@ -98,6 +82,7 @@ export function violationsOf(whole: JudgedViolations): readonly Violation[] {
       )
       .map((one) => ({
         kind: `${one.row} ${words(one.sentence.split('of its log: ').at(-1) ?? '')}`,
+        place: one.row,
         family: 'report' as const,
         judgement: only([one]),
       })),
@@ -121,8 +106,8 @@ function anomaliesOf({ checker, verdict }: NamedVerdict): readonly NamedVerdict[
   ];
 }
 
-function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Pick<Symptom, 'kind' | 'family'> {
-  if (checker.startsWith('assertion [')) return { kind: checker, family: 'report' };
+function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Omit<JudgementPart, 'judgement'> {
+  if (checker.startsWith('assertion [')) return { kind: checker, family: 'report', place: checker };
   if (code === 'Two leaders') return { kind: code, family: 'leaders' };
   return { kind: ofLostWrites.includes(code) ? 'Lost or stale data' : code, family: 'data' };
 }

@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { errorLine } from '#foundation';
-import { writeIndex } from '../report/store-index.ts';
+import { writeIndex } from '../../report/store-index.ts';
 
 /** Removes a run, also from the index of its store. */
 export function removeRun(directory: string | null, say: (line: string) => void): void {

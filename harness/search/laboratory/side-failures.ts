@@ -1,9 +1,10 @@
-import type { Attempt } from './search.ts';
+import { isSameViolation, type Violation, type WantedViolation } from '../../judge/violation.ts';
+import type { Attempt } from '../search.ts';
 
 /** A run that failed while a command was doing something else. `why` says why it is not the result of that command. */
 export type SideFailure = Pick<Attempt, 'sentence' | 'fingerprint' | 'kind' | 'directory'> & Readonly<{ why: string }>;
 
-const kindsMax = 10;
+const kindsMax = 100;
 
 /** The failures that a command has met on its way, so that none is thrown away. It keeps the first run of each kind. Pure. */
 export class SideFailures {
@@ -22,6 +23,21 @@ export class SideFailures {
     if (!this.isNew(failure)) return false;
     this.#byKind.set(failureKey(failure), failure);
     return true;
+  }
+
+  /** Adds each violation of a run, apart from the `expected` ones. True: one is the first of its kind, so the files have to stay. */
+  addOthers(attempt: Attempt, expected: readonly WantedViolation[], why: string): boolean {
+    const { violations = [], directory } = attempt;
+    const isExpected = (violation: Violation): boolean => expected.some((one) => isSameViolation(one, violation));
+    // Wrong data has many faces, and several checks see it.
+    const hasWrongData = violations.some((one) => isExpected(one) && ['data', 'leaders'].includes(one.family));
+    return violations
+      .filter((one) => !isExpected(one) && !(hasWrongData && one.family === 'data'))
+      .map(({ sentence, kind }) => {
+        const fingerprint = kind === attempt.kind ? attempt.fingerprint : null;
+        return this.add({ sentence, fingerprint, kind, directory, why });
+      })
+      .includes(true);
   }
 }
 

@@ -1,0 +1,69 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { runCommand } from '#harness/subcommand';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+/** Changes of a correct store. The first two both lose writes: one in a power failure, and one in any restart. */
+const bugs = {
+  neverSyncs: ['is_written && fsync(journal) == 0', 'is_written'],
+  forgets: ['== 2) put(key, value);', '== 2) continue;'],
+  abortsAtRestart: ['journal = fileno(file);', 'journal = fileno(file); if (ftell(file) > 0) abort();'],
+} as const;
+const load = '--environment sim --rate 10 --concurrency 2 --nemesis-interval 1';
+
+function inNewFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-findings-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const built = (...names: readonly (keyof typeof bugs)[]): string => {
+    const cwd = join(folder, names.join('-'));
+    const correct = readFileSync(join(import.meta.dirname, '../testing/compacting-store.c'), 'utf8');
+    const source = names.reduce((text, name) => text.replace(bugs[name][0], bugs[name][1]), correct);
+    mkdirSync(cwd);
+    execFileSync('cc', ['-DFIXED', '-o', 'kv', '-x', 'c', '-'], { cwd, input: source });
+    const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
+    writeFileSync(join(cwd, 'kv.yaml'), `nodes: 1\nprocess: exec ./kv {port} {data}\n${clients}\n`);
+    return join(cwd, 'kv.yaml');
+  };
+  return { store: join(folder, 'store'), built };
+}
+
+describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_000 }, () => {
+  test('fails a hunt only for the bug that its baseline lacks, although both lose writes', async () => {
+    const { store, built } = inNewFolder();
+    const baseline = built('neverSyncs');
+    const hunt = (system: string) => {
+      const words = `hunt --system ${system} --baseline ${baseline} ${load} --nemesis power,kill --seed 1 --seeds 3`;
+      return startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended;
+    };
+    const unchanged = await hunt(baseline);
+    expect(unchanged.stdout).toMatch(/^VALID: no new finding in .*\nAlso on the baseline: /);
+    const changed = await hunt(built('neverSyncs', 'forgets'));
+    expect(changed.stdout).toMatch(
+      /^INVALID: 1 new finding\.\nNew: .*\n +fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
+    );
+    expect([unchanged.status, changed.status]).toEqual([0, 1]);
+  });
+
+  test('tells a night that a lost write with another trigger, or a crash, is not the known one', async ({ signal }) => {
+    const { store, built } = inNewFolder();
+    const run = (system: string, seed: number, known: readonly string[]) => {
+      const command = `run register --system ${system} ${load} --nemesis power --time-limit 4`;
+      return runCommand({ command, seed, store, known, timeLimitMs: 500_000, signal });
+    };
+    const old = built('neverSyncs');
+    const known = [(await run(old, 1, [])).fingerprint ?? ''];
+    expect(known[0]).toMatch(/^[\da-f]{12}-power$/);
+    expect(await run(old, 2, known)).toMatchObject({ standing: 'known', fingerprint: known[0] });
+    expect(await run(built('neverSyncs', 'forgets'), 2, known)).toMatchObject({
+      standing: 'new',
+      evidence: 'its trigger is "restart", and that of the known finding is "power"',
+    });
+    expect(await run(built('neverSyncs', 'abortsAtRestart'), 2, known)).toMatchObject({
+      standing: 'new',
+      sentence: expect.stringContaining('SIGABRT'),
+    });
+  });
+});

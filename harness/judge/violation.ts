@@ -1,0 +1,47 @@
+/** The one identity of a failure. Hunts, nights, `replay`, `shrink` and `retest` all compare violations, and never their sentences. */
+import { fingerprintOfSentence } from './fingerprint.ts';
+
+/**
+ * `data`: wrong answers, or replicas that differ. `leaders`: two leaders of one term. `report`: a node shows by itself that something is
+ * wrong, with a crash, an alarm or an assertion. `stuck`: the cluster or a node serves nobody.
+ */
+export type ViolationFamily = 'data' | 'leaders' | 'report' | 'stuck';
+
+/** One thing that went wrong in a run. A run has a list of them, which `results.json` stores as `symptoms`. Plain data. */
+export type Violation = Readonly<{
+  /**
+   * It is equal in runs that show the same anomaly, or crash at the same place. It has no node, number or line, so a rebuild keeps it.
+   * Fingerprints are made from it, so its words must not follow a change of the report.
+   */
+  kind: string;
+  family: ViolationFamily;
+  sentence: string;
+  /** Its `failedCheck`, as if it were the only violation. */
+  check: string;
+  /** The functions or the message that point to one place in the program. Null: there are none. Absent: an earlier release stored it. */
+  place?: string | null;
+  /** The time from which the run shows it; null: only its end does. */
+  atMs: number | null;
+  /** The node that has failed. Absent: it is not about a single node. */
+  node?: string;
+  /** The indexes in the history at which its operations begin (default: none). */
+  operations?: readonly number[];
+  /** The sorts of the faults that came before it, as `triggerSorts` names them. Absent: an earlier release stored it. */
+  after?: readonly string[];
+  /** Whether a node has ended by itself while it started again (default: false). */
+  isAtStart?: boolean;
+}>;
+
+/** A violation that a command looks for. `isAnyFailedStart`: lost data leaves any garbage, and a node has other words for each kind of it. */
+export type WantedViolation = Pick<Violation, 'kind' | 'check' | 'place'> & Readonly<{ isAnyFailedStart?: boolean }>;
+
+/** Whether a violation of some run is the wanted one. Earlier releases had other kinds, so only the check can be compared with theirs. */
+export function isSameViolation(wanted: WantedViolation, other: Violation): boolean {
+  if (wanted.kind === other.kind || (wanted.isAnyFailedStart === true && other.isAtStart === true)) return true;
+  return wanted.place === undefined && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
+}
+
+/** Whether many bugs look like this one, as with a lost write. Then only its trigger tells it from them. */
+export function saysLittle({ place = null }: Pick<Violation, 'place'>): boolean {
+  return place === null;
+}

@@ -1,0 +1,115 @@
+/** What a hunt does with its failing runs: it finds out what is new in them, explains them, and decides whether to go on. */
+
+import { type RunPlan } from '../plan/run-plan.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import { type PlannedTest } from '../plan/tested-system.ts';
+import { hasTrigger } from '../subcommand/known-findings.ts';
+import type { Combination } from './combination.ts';
+import { HuntExplainer } from './explain/hunt-explainer.ts';
+import { readKnownTriggers } from './explain/known-triggers.ts';
+import type { Finding } from './findings.ts';
+import type { HuntRecord } from './hunt-record.ts';
+import type { HuntedPlan } from './hunt-report.ts';
+import type { HuntContext, OpenedHunt } from './hunt-system.ts';
+import { Laboratory } from './laboratory/laboratory.ts';
+import { type SideFailure } from './laboratory/side-failures.ts';
+import { Baseline } from './triage/baseline.ts';
+import { isNew } from './triage/suspect.ts';
+import { Triage } from './triage/triage.ts';
+
+/** `leftMs`: the time until `deadline`. */
+export type HuntFindingsParts = HuntContext &
+  Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
+  Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
+  Readonly<Record<'say' | 'log', (line: string) => void>>;
+
+/** If experiments have to decide whether a failure is new, no run begins in this last share of the time. */
+const decidingShare = 1 / 5;
+
+export class HuntFindings {
+  readonly #parts: HuntFindingsParts;
+  readonly #baseline: Baseline | null;
+  /** Null: every violation is new. */
+  readonly #triage: Triage | null;
+  readonly #explainer: HuntExplainer | null;
+  /** The run that has ended the hunt. It is explained when the others have stopped. */
+  #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
+
+  /** @throws UsageError if the baseline cannot run */
+  static async open(parts: HuntFindingsParts): Promise<HuntFindings> {
+    const { baseline: old, combinations, memory, system, say } = parts;
+    if (old === undefined) return new HuntFindings(parts, null, null);
+    say(`findings are compared with the baseline ${old.title}`);
+    const baseline = new Baseline({ ...parts, system: old });
+    const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)));
+    for (const { kind, fingerprints } of memory?.from ? readKnownTriggers(memory.from, system.name) : [])
+      if (name !== null && fingerprints.includes(name)) baseline.kinds.add(kind);
+    return new HuntFindings(parts, baseline, name);
+  }
+
+  private constructor(parts: HuntFindingsParts, baseline: Baseline | null, baselineName: string | null) {
+    const { system, record, memory, known = [] } = parts;
+    const explains = parts.isSimulated && parts.explains === true;
+    const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
+    this.#parts = parts;
+    this.#baseline = baseline;
+    this.#triage =
+      baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline });
+    const takeOther = (other: SideFailure): boolean =>
+      [this.#triage?.addStray(other), record.setAside(other)].includes(true);
+    this.#explainer = explains ? new HuntExplainer({ ...parts, memory, known, baselineName, takeOther }) : null;
+  }
+
+  get goesOn(): boolean {
+    return this.#last === null;
+  }
+
+  get hasTimeForRun(): boolean {
+    const { leftMs, timeLimitMs, known = [] } = this.#parts;
+    const needsExperiments = this.#baseline !== null || known.some(hasTrigger);
+    return !needsExperiments || leftMs() > (timeLimitMs ?? 0) * decidingShare;
+  }
+
+  /** The sentences of the findings whose triggers most runs avoid. */
+  get avoided(): readonly string[] {
+    return this.#explainer?.avoidedFindings ?? [];
+  }
+
+  avoiding(one: Combination): Combination {
+    return this.#explainer?.avoiding(one) ?? one;
+  }
+
+  /** The run, in which each violation has its standing. */
+  async triaged(run: HuntedPlan): Promise<HuntedPlan> {
+    const { directory, violations = [] } = run;
+    if (this.#triage === null || directory === null || violations.length === 0) return run;
+    return { ...run, violations: await this.#triage.sort({ directory, violations }) };
+  }
+
+  /** Takes the findings of a run that the record has counted. */
+  async follow(run: HuntedPlan, findings: readonly Finding[]): Promise<void> {
+    const { continues = false, expects, record } = this.#parts;
+    const ends = ({ violation }: Finding): boolean =>
+      isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
+    if (!continues && findings.some(ends)) this.#last ??= { run, findings };
+    else await this.#explainer?.explain(run, findings, true);
+    for (const { violation, explanations } of findings)
+      if (violation.standing?.is === 'baseline') this.#baseline?.learn(explanations[0]?.needs ?? []);
+    // An experiment is a run of the tested program too, so its other violations count.
+    const stray = await this.#triage?.nextStray();
+    if (!stray) return;
+    const { reproduce: _reproduce, ...ofHunt } = run;
+    const other = { ...ofHunt, ...stray, kind: '' };
+    await this.follow(other, record.findings.add(other));
+  }
+
+  /** Explains the finding that has ended the hunt. The others of its run only get the explanations that were already made. */
+  async finish(): Promise<void> {
+    if (this.#last === null) return;
+    const { run, findings } = this.#last;
+    const explained = findings.filter(
+      ({ violation }, at) => (at === 0 && isNew(violation)) || violation.failure !== undefined,
+    );
+    await this.#explainer?.explain(run, explained, false);
+  }
+}

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { fingerprintOfCheck } from '../../judge/fingerprint.ts';
+import { violationOfKind } from '../../judge/testing/violation-of-kind.ts';
+import type { Violation } from '../../judge/violation.ts';
+import { entriesFor, fingerprintToList } from '../../subcommand/known-findings.ts';
+import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts';
+import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
+import { knownStanding } from './known-standing.ts';
+
+const lost = (...after: readonly string[]): Violation => violationOfKind('lost write', 'data', after);
+const knownAs = (...needs: readonly string[]): string => fingerprintToList(lost(), 'kv', needs);
+const afterBoth = lost('power', 'restart', 'network');
+
+/** `needs`: what an explanation shows (default: none can be made). `failsWith`: the fault that brings the violation about. */
+type Truth = Readonly<{ needs?: readonly string[]; failsWith?: string }>;
+
+async function standingOf(violation: Violation, entry: string, { needs, failsWith }: Truth = {}): Promise<string> {
+  const run = { plan: densePlan([on('power', 'n1'), on('pause', 'n2')]) } as FailingRun;
+  const standing = await knownStanding(
+    {
+      violation,
+      run,
+      explain: async () =>
+        needs === undefined ? null : ({ isSettled: true, explained: { needs } } as ExplainedFailure),
+      attempt: async (plan) => {
+        const fails = faultsOf(plan).some(({ kind }) => kind === failsWith);
+        const rest = { sentence: '', fingerprint: null, directory: null, tookMs: 1 };
+        return fails ? { verdict: 'invalid', violations: [violation], ...rest } : { verdict: 'valid', ...rest };
+      },
+    },
+    entriesFor(violation, 'kv', [entry]),
+  );
+  return standing.is;
+}
+
+test('a known crash covers no other crash, unless the entry is from an earlier release', async () => {
+  const [abort, segfault] = [violationOfKind('abort', 'report'), violationOfKind('segfault', 'report')];
+  expect(await standingOf(abort, fingerprintToList(abort, 'kv'))).toBe('known');
+  expect(await standingOf(segfault, fingerprintToList(abort, 'kv'))).toBe('new');
+  expect(await standingOf(segfault, fingerprintOfCheck(abort.check, 'kv'))).toBe('known');
+});
+
+test('a lost write is new if the known trigger did not come before it', async () => {
+  expect(await standingOf(lost('restart'), knownAs('power', 'restart'))).toBe('new');
+  expect(await standingOf(lost(), knownAs('restart'))).toBe('new');
+});
+
+test.each([
+  [['power'], ['power', 'restart', 'network'], 'known'],
+  [['power'], ['restart'], 'new'],
+  [['restart'], ['power', 'restart'], 'new'],
+  [['network'], ['network', 'clock'], 'new'],
+  [['network'], [], 'new'],
+  [[], ['network'], 'new'],
+  [[], [], 'known'],
+])('if the known one needs %j, a lost write that needs %j is %s', async (known, needs, standing) => {
+  expect(await standingOf(afterBoth, knownAs(...known), { needs })).toBe(standing);
+});
+
+test('without an explanation, the run is made again without the known trigger', async () => {
+  expect(await standingOf(afterBoth, knownAs('power'), { failsWith: 'pause' })).toBe('new');
+  expect(await standingOf(afterBoth, knownAs('power'), { failsWith: 'power' })).toBe('undecided');
+  expect(await standingOf(lost('network'), knownAs('network'), { failsWith: 'pause' })).toBe('known');
+});

@@ -1,0 +1,125 @@
+/** Gives each violation of a run its standing. A run needs no attention only if none of its violations does. */
+
+import { visibleText } from '#foundation';
+import { systemOfPlan } from '../../judge/fingerprint.ts';
+import { isSameViolation, saysLittle, type Violation } from '../../judge/violation.ts';
+import { runFiles } from '../../run/run-store.ts';
+import { readPlan } from '../../run/stored-run.ts';
+import { entriesFor } from '../../subcommand/known-findings.ts';
+import { type Standing } from '../../subcommand/sent-finding.ts';
+import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
+import { Laboratory, type LaboratoryContext } from '../laboratory/laboratory.ts';
+import { storedViolations } from '../laboratory/repeatable-run.ts';
+import { type SideFailure, SideFailures } from '../laboratory/side-failures.ts';
+import type { Baseline } from './baseline.ts';
+import { knownStanding } from './known-standing.ts';
+import { isNew, type Suspect, type Triaged } from './suspect.ts';
+
+export type TriageParts = Required<LaboratoryContext> &
+  Readonly<{
+    lab: Laboratory;
+    open: FailingRun['open'];
+    workers: number;
+    /** Whether the runs repeat, and may be explained by experiments. */
+    explains: boolean;
+    /** Whether each violation that says little is explained up to its trigger, which its fingerprint names (default: false). */
+    namesTriggers?: boolean;
+    /** The fingerprints that a suite lists. */
+    known: readonly string[];
+    baseline: Baseline | null;
+  }>;
+
+export type TriagedRun = Readonly<{ directory: string; violations: readonly Triaged[] }>;
+
+export class Triage {
+  readonly #parts: TriageParts;
+  /** The standings that hold for each later violation of a kind. */
+  readonly #decided = new Map<string, Standing>();
+  readonly #seenKinds = new Set<string>();
+  readonly #strays = new SideFailures();
+
+  constructor(parts: TriageParts) {
+    this.#parts = parts;
+  }
+
+  /** The violations of a run with their standings, in their order. Those that are shown to follow from an excused one are left out. */
+  async sort({ directory, violations }: TriagedRun): Promise<readonly Triaged[]> {
+    const { open, known } = this.#parts;
+    const files = runFiles(directory);
+    const run = { files, plan: readPlan(files), open };
+    const isListed = (one: Violation): number => Math.sign(entriesFor(one, systemOfPlan(run.plan), known).length);
+    for (const { kind } of violations) this.#seenKinds.add(kind);
+    const done = new Map<Violation, Triaged>();
+    // The others may follow from a listed one, so that comes first.
+    for (const violation of violations.toSorted((one, other) => isListed(other) - isListed(one))) {
+      const causes = [...done.values()].filter((cause) => mayFollow(violation, cause));
+      if (causes.some(isNew)) done.set(violation, violation);
+      else if (!(await followsFromAny(violation, causes)))
+        done.set(violation, await this.#triaged(violation, run, violations));
+    }
+    return violations.flatMap((violation) => done.get(violation) ?? []);
+  }
+
+  /** Takes a failure that an experiment has met by chance. True: it will get a standing, so its files have to stay. */
+  addStray(failure: SideFailure): boolean {
+    return !this.#seenKinds.has(failure.kind ?? '') && this.#strays.add(failure);
+  }
+
+  /** The next run of an experiment with a kind of violation that has no standing yet; null: there is none. */
+  async nextStray(): Promise<TriagedRun | null> {
+    const { kind = '', directory = null } = this.#strays.all.find((one) => !this.#seenKinds.has(one.kind ?? '')) ?? {};
+    if (directory === null) return null;
+    const violations = (await storedViolations(runFiles(directory))).filter((one) => !this.#seenKinds.has(one.kind));
+    this.#seenKinds.add(kind);
+    return { directory, violations: await this.sort({ directory, violations }) };
+  }
+
+  async #triaged(violation: Violation, run: FailingRun, all: readonly Violation[]): Promise<Triaged> {
+    const { runner, lab, explains, known, baseline, namesTriggers = false } = this.#parts;
+    let failure = null as ExplainedFailure | null;
+    const suspect: Suspect = {
+      violation,
+      run,
+      explain: async (question) => {
+        if (!explains || lab.isOver || failure !== null) return failure;
+        (runner.log ?? runner.say)(visibleText(`  experiments look for the trigger of: ${violation.sentence}`));
+        const isOwnPage = isSameViolation(violation, (await storedViolations(run.files))[0] ?? violation);
+        failure = await explainFailure(run, { ...this.#parts, violation, ignored: [], isOwnPage, ...question });
+        discardOthers(failure, (other) => this.addStray(other), runner.say);
+        return failure;
+      },
+      attempt: async (plan) => {
+        const { attempt = null } = (await lab.run(plan, run.open)) ?? {};
+        if (attempt !== null) lab.settle(attempt.directory, this.#strays.addOthers(attempt, all, ''));
+        return attempt;
+      },
+    };
+    let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
+    if (standing.is !== 'known' && baseline !== null) {
+      standing = this.#decided.get(violation.kind) ?? (await baseline.standingOf(suspect));
+      if (standing.is === 'new' || (standing.is === 'baseline' && !saysLittle(violation)))
+        this.#decided.set(violation.kind, standing);
+    }
+    const mayBeCause =
+      standing.is === 'known' && all.some((other) => other !== violation && mayFollow(other, violation));
+    const { after = [] } = violation;
+    if (saysLittle(violation) && after.length > 0 && (namesTriggers || mayBeCause))
+      await suspect.explain({ suspected: after, endsAtSuspect: true });
+    return { ...violation, standing, ...(failure !== null && { failure }) };
+  }
+}
+
+/** Wrong data is the usual consequence of wrong data, and of two leaders. A crash excuses no wrong answer, and nothing excuses a crash. */
+function mayFollow({ family }: Violation, cause: Violation): boolean {
+  return family === 'data' && ['data', 'leaders'].includes(cause.family);
+}
+
+/** It follows from a cause if the one step that brings the cause about brings it too: the run has both with that step, and passes without it. */
+async function followsFromAny(violation: Violation, causes: readonly Triaged[]): Promise<boolean> {
+  for (const { failure } of causes) {
+    const { failingTwin = null, passingTwin = null } = failure?.explained.directories ?? {};
+    if (failingTwin === null || passingTwin === null) continue;
+    if ((await storedViolations(runFiles(failingTwin))).some((one) => isSameViolation(violation, one))) return true;
+  }
+  return false;
+}

@@ -1,0 +1,29 @@
+/**
+ * One bug can be reached by many faults: a pause and a partition both make a leader lose its place. A *sort* is what such faults
+ * have in common. Fingerprints name sorts, so these words must never change.
+ */
+import type { WindowFault } from '#interfaces';
+import { faultTraits } from './fault-kinds.ts';
+import { type FaultPlan, faultName } from './fault-plan.ts';
+
+/** Each of these can take the place of those before it: a node that restarts is also away for a while. */
+const ladder: readonly string[] = ['network', 'link', 'restart', 'power'];
+
+/** The sorts of a fault. A power failure is a restart too. */
+export function triggerSorts(fault: WindowFault | FaultPlan): readonly string[] {
+  if ('on' in fault) {
+    if (fault.on === 'nodes') return triggerSorts(fault.fault);
+    if (fault.on === 'overlap') return fault.parts.flatMap(triggerSorts);
+    if (fault.on === 'quorums') return ['quorum'];
+  } else if (fault.kind === 'overlap') return fault.faults.flatMap(triggerSorts);
+  const own = faultTraits(fault.kind).trigger ?? faultName(fault);
+  const ending = 'ending' in fault ? fault.ending : null;
+  const losesPower = fault.kind === 'power' || ending === 'power';
+  return [...new Set([own, ...(losesPower ? ['power'] : []), ...(losesPower || ending !== null ? ['restart'] : [])])];
+}
+
+/** The sorts that say most about a bug that needs all of these. Nearly any fault can take the place of a partition, and few that of a wrong clock. */
+export function tellingSorts(needed: readonly string[]): readonly string[] {
+  const special = [...new Set(needed)].filter((sort) => !ladder.includes(sort));
+  return special.length > 0 ? special.toSorted() : ladder.filter((sort) => needed.includes(sort)).slice(-1);
+}
