@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { readShortPlan } from '../report/explained.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
+import { withHarshestFaults } from './laboratory/edit-plan.ts';
 import { isRepeatable, repeatedWindows } from './laboratory/repeated-steps.ts';
 import type { ShrunkPlan } from './shrink-plan.ts';
 
@@ -37,6 +39,15 @@ export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly
     ...wider,
     ...(original === null ? [] : [{ name: 'the plan before shrinking', plan: original }]),
   ].map(({ name, plan }) => ({ name, plan: { ...plan, isEdited: true } }));
+}
+
+/**
+ * The steps that are enough for the failure of an explained run, with the faults that were found, although milder ones fail too. Half a fix
+ * may survive a kill, and not a power failure. `stored`: the run's own plan. Null: no steps are known to be enough. @throws OperatingError
+ */
+export function harshestShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
+  const short = readShortPlan(files, stored);
+  return short && withHarshestFaults(short);
 }
 
 /** Far from the stored seed, because `hunt` and `shrink` have selected among its neighbours. */

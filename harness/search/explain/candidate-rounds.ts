@@ -1,6 +1,6 @@
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
-import { type FaultStep, placeFault } from '#nemesis';
+import { type FaultPlan, type FaultStep, placeFault, triggerSorts } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { lastEpisodes, type Round } from './fresh-plans.ts';
@@ -46,16 +46,17 @@ function pinned(
   { index, place, isAfter }: Readonly<{ index: number; place: Place; isAfter: boolean }>,
   { nodes, nemesisIntervalMs, seed }: RunPlan,
 ): Round {
+  const atCall = (plan: FaultPlan): FaultPlan => {
+    const ending = triggerSorts(plan).includes('power') ? 'power' : 'crash';
+    return placeFault(place, `${ending}-${isAfter ? 'after' : 'before'}`, nodes, seededRng(seed));
+  };
   const pin = ({ cue: _cue, ...step }: FaultStep): FaultStep => {
-    const fault = step.plan.on === 'nodes' ? step.plan.fault : step.plan;
-    const isPower = ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power');
-    const outcome = `${isPower ? 'power' : 'crash'}-${isAfter ? 'after' : 'before'}` as const;
     const withinMs = step.hitWithinMs ?? strikeIntervals * nemesisIntervalMs;
-    const plan = placeFault(place, outcome, nodes, seededRng(seed));
     return {
       ...step,
       ...(step.aim === 'cue' && { aim: 'same' }),
-      plan,
+      plan: atCall(step.plan),
+      ...(step.replaced !== undefined && { replaced: atCall(step.replaced) }),
       hitWithinMs: withinMs,
       strikeWithinMs: withinMs,
     };

@@ -46,11 +46,8 @@ export function performedSteps({ steps, live }: Round): readonly FaultStep[] {
   return [...episodes.values()]
     .filter((own) => own.some(({ index }) => live.includes(index)))
     .flat()
-    .map(
-      ({
-        index,
-        step: { isMuted: _muted, isCut: _cut, isLastTry: _last, isFallback: _fallback, replaced: _replaced, ...step },
-      }) => (live.includes(index) ? step : { ...step, isMuted: true }),
+    .map(({ index, step: { isMuted: _muted, isCut: _cut, isLastTry: _last, isFallback: _fallback, ...step } }) =>
+      live.includes(index) ? step : { ...step, isMuted: true },
     );
 }
 

@@ -49,6 +49,15 @@ export function withReplaced(plan: RunPlan, index: number, fault: FaultPlan): Ru
   return varied(plan, steps);
 }
 
+/** The plan in which each step has the fault again that a milder one has replaced. It is the same object if there is none. */
+export function withHarshestFaults(plan: RunPlan): RunPlan {
+  if (plan.schedule.every(({ replaced }) => replaced === undefined)) return plan;
+  return varied(
+    plan,
+    plan.schedule.map(({ replaced, ...step }) => ({ ...step, plan: replaced ?? step.plan })),
+  );
+}
+
 /** The dense plan that ends with the episode of a step. Other plans are short, and stay as they are. */
 export function endingWith(plan: RunPlan, index: number): RunPlan {
   const cut =

@@ -1,4 +1,4 @@
-import { type FaultStep, faultTraits, kindsIn } from '#nemesis';
+import { type FaultStep, faultTraits, kindsIn, renamedPlan } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from './edit-plan.ts';
 
@@ -30,9 +30,13 @@ export function rotated(step: FaultStep, { nodes, zones, proposers }: RunPlan, p
     (part) => part.on === 'nodes' && part.target?.split(/[^\w.-]+/).some((word) => nodes.includes(word)),
   );
   if (step.aim !== undefined || isChosen || zones !== undefined || proposers !== undefined) return step;
-  const names = nodes.map((node) => JSON.stringify(node));
-  const text = JSON.stringify(step).replaceAll(/"[^"]*"/g, (word) =>
-    names.includes(word) ? (names[(names.indexOf(word) + places) % names.length] ?? word) : word,
-  );
-  return JSON.parse(text) as FaultStep;
+  const later = (node: string): string =>
+    nodes.includes(node) ? (nodes[(nodes.indexOf(node) + places) % nodes.length] ?? node) : node;
+  const { plan, replaced, cue } = step;
+  return {
+    ...step,
+    plan: renamedPlan(plan, later),
+    ...(replaced !== undefined && { replaced: renamedPlan(replaced, later) }),
+    ...(cue?.at !== undefined && { cue: { ...cue, at: later(cue.at) } }),
+  };
 }
