@@ -87,6 +87,7 @@ describe('a renewed sample', () => {
       'n2 … at 12.5 s\n…\n\nPage: a/…/b',
     ],
     ['keeps a line that is still printed', 'row 2', 'row 1\nrow 2\nrow 3', 'row 2'],
+    ['takes the nearest of equal lines', 'sync 1\nkill 2', 'sync 3\nsync 7\nread\nkill 8', 'sync 7\nkill 8'],
     ['keeps neighbours together', 'sync 1\nkill 2', 'sync 1\nread\n sync  7\nkill 8', ' sync  7\nkill 8'],
     [
       'takes new words',

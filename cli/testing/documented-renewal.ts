@@ -25,8 +25,8 @@ export function renewedPage(content: string, printouts: readonly Printout[]): st
 /** The printed lines that were chosen for the lines of a sample so far. `end`: the index of the last one. */
 type Choice = Readonly<{ score: number; end: number; lines: readonly Readonly<{ shownAt: number; text: string }>[] }>;
 
-/** A table or a log has many lines of one form. Lines that follow each other in the sample should do so in the output. */
-const neighbourScore = 3;
+/** A table or a log has many lines of one form. Lines that follow each other in the sample should be close in the output. */
+const neighbourScore = 5;
 
 /** Chooses one printed line for each line of the sample, in their order, so that together they fit best. */
 function bestChoice({ script: { place, output }, printed }: Printout): Choice['lines'] {
@@ -38,8 +38,8 @@ function bestChoice({ script: { place, output }, printed }: Printout): Choice['l
       const scored = earlier
         .filter(({ end }) => end < at)
         .map(({ end, lines, score: soFar }) => {
-          const isNeighbour = end === at - 1 && lines.at(-1)?.shownAt === shownAt - 1;
-          return { end: at, lines, score: soFar + score + (isNeighbour ? neighbourScore : 0) };
+          const isNeighbour = lines.at(-1)?.shownAt === shownAt - 1;
+          return { end: at, lines, score: soFar + score + (isNeighbour ? neighbourScore / (at - end) : 0) };
         });
       const choice = best(scored);
       return choice === undefined ? [] : { ...choice, lines: [...choice.lines, { shownAt, text }] };
