@@ -12,6 +12,7 @@ import {
   type TestedSystem,
   traitsOf,
 } from '#harness/plan';
+import { warnOnce } from '#harness/yaml';
 import type { Capability, HuntOffer } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { nodeNames, type QuorumSystem, systemJson } from '#quorums';
@@ -99,6 +100,8 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       const settings = { ...defaultSettings(definition), ...system.set };
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
+      if (definition.needsFolderSync === true && !isVirtual)
+        warnOnce(name, '"needsFolderSync" has no effect on real nodes; use --environment sim.');
       const unpackedVersion =
         isVirtual && form === 'program' && settings['version'] !== '' ? settings['version'] : undefined;
       // Only a run with an upgrade fetches its version.

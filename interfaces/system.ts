@@ -118,6 +118,8 @@ export interface System {
   readonly memoryBytes?: number;
   /** Where the log of a node is cut (default: nowhere). */
   readonly logBytes?: number;
+  /** Whether a simulated disk saves a new name only with a sync of its folder (default: false). */
+  readonly needsFolderSync?: boolean;
   /** Values to hide in logs, by name (default: none). */
   readonly secrets?: Readonly<Record<string, string>>;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */

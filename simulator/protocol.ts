@@ -42,6 +42,12 @@ export type SimulationRequest = Readonly<{
   hasRealLoaderCache?: boolean;
   /** Whether faults can hit reads at an offset, which otherwise run without a stop (default: false). */
   failsReads?: boolean;
+  /** Whether pages stay dirty after a failed sync, as in runs before the model 7 (default: false). */
+  keepsFailedPages?: boolean;
+  /** Whether a new name survives a power failure only after a sync of its folder (default: false). */
+  needsFolderSync?: boolean | undefined;
+  /** The time that a node needs to read its clock (default: 100 ns, and more in .NET). */
+  clockStepNs?: number | undefined;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;
@@ -178,7 +184,8 @@ export type Gap = Readonly<{ host: string; sentence: string; isNotable: boolean 
 /** `refused`: a program did something that is not simulated, which `sentence` names. `abandoned`: the standard input ended. */
 export type EndReason =
   | Readonly<{ kind: 'exited'; exit: Exit }>
-  | Readonly<{ kind: 'refused'; sentence: string }>
+  /** `timesItself`: a longer `clockStepNs` may help. */
+  | Readonly<{ kind: 'refused'; sentence: string; timesItself?: true }>
   | Readonly<{ kind: 'until' | 'abandoned' }>;
 
 /** A line of the controller's standard input. `crashed`: a server that is not the main process has died. */

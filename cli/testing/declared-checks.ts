@@ -145,6 +145,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'data',
     'memoryMegabytes',
     'logMegabytes',
+    'needsFolderSync',
     'start',
     'startSeconds',
     'ready',

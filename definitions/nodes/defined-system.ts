@@ -158,6 +158,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     readyTimeoutMs: startMs,
     ...(definition.firstSteps !== undefined && { firstSteps }),
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
+    needsFolderSync: definition.needsFolderSync === true,
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
     hidesClocks: true,

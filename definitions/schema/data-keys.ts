@@ -132,6 +132,11 @@ export const dataKeys: is.Shape = {
     'The memory limit of a node. A node that uses more is killed (default: 4096 in the simulator).',
     'It applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.',
   ),
+  needsFolderSync: optional(
+    flag,
+    'Whether a new name survives a power failure only after a sync of its folder. It needs the simulator (default: false).',
+    'Without it the disk acts like ext4, where a sync of any file also saves all earlier names.',
+  ),
   logMegabytes: optional(
     wholeNumber(1, 2000),
     'The size limit for the log of a node. A longer log is cut, and the run cannot be `valid` (default: 256).',

@@ -82,6 +82,11 @@ export type DefinitionData = Readonly<{
    */
   memoryMegabytes?: number;
   /**
+   * Whether a new name survives a power failure only after a sync of its folder. It needs the simulator (default: false). Without it
+   * the disk acts like ext4, where a sync of any file also saves all earlier names.
+   */
+  needsFolderSync?: boolean;
+  /**
    * The size limit for the log of a node. A longer log is cut, and the run cannot be `valid` (default: 256). It applies to simulated
    * nodes and to processes.
    */

@@ -15,6 +15,8 @@ export type SimulationRecord = Omit<
     version: 1;
     /** The `simulationModel` that made the run. Absent: 1. */
     model?: number;
+    /** The time that a reading of the clock took. Absent: the usual one. */
+    clockStepNs?: number;
     /** That of its programs, in Node's naming. Absent: `x64`. */
     architecture?: string;
     /** What programs asked for and did not get, if it may have changed the run. Absent: nothing. */
@@ -46,7 +48,7 @@ type Inputs = Readonly<{
 export const onPath = '$PATH/';
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
-export const simulationModel = 6;
+export const simulationModel = 7;
 
 export async function simulationRecord(
   {

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
@@ -35,6 +35,7 @@ import type { RunEvent } from '../run/run-event.ts';
 import { type RunFiles, readJson, runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
 import {
   architectureOf,
+  modelOf,
   readSimulationRecord,
   type SimulationRecord,
   simulationRecord,
@@ -57,6 +58,12 @@ const probesVariable = 'BALLOTPROOF_JVM_PROBES';
 /** A program did something that the supervisor does not simulate. */
 export class NotSimulated extends UsageError {}
 
+/** Computing takes no simulated time. So a loop that grows until it has taken some time ends only if one reading of the clock takes that long. */
+class TimesItself extends NotSimulated {}
+
+/** A run with such a loop starts again with each of these. They are not the default, because they distort the timing of other programs. */
+const longerClockStepsNs = [25_000, 2_500_000];
+
 /** Whether the nodes are the programs of a definition, in virtual time. */
 export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'profile'>): boolean {
   return traitsOf(plan.environment).isVirtual && profile.controller !== undefined;
@@ -68,9 +75,32 @@ export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'prof
  * @throws NotSimulated; the errors of the controller
  */
 export async function superviseRun(
+  run: StoredRun,
+  execution: Omit<RunExecution, 'environment'>,
+  early: EarlyEnd | null = null,
+): Promise<SimulationEnd> {
+  const { directory, history, nodes } = run.files;
+  const before = readdirSync(directory);
+  for (let stepNs: number | undefined; ; ) {
+    try {
+      return await simulate(run, execution, early, stepNs);
+    } catch (error) {
+      stepNs = longerClockStepsNs.find((ns) => ns > (stepNs ?? 0));
+      if (!(error instanceof TimesItself) || stepNs === undefined) throw error;
+    }
+    const made = readdirSync(directory).filter((name) => !before.includes(name));
+    for (const path of [...made.map((name) => join(directory, name)), nodes])
+      rmSync(path, { recursive: true, force: true });
+    mkdirSync(nodes);
+    writeFileSync(history, '');
+  }
+}
+
+async function simulate(
   { files }: StoredRun,
   { plan, system, profile, simulation = {}, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
-  early: EarlyEnd | null = null,
+  early: EarlyEnd | null,
+  longerStepNs: number | undefined,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const { repeats, earlierFiles, hasNewImages = false, capture, coverage, onPaths, listsPlaces = false } = simulation;
@@ -100,6 +130,8 @@ export async function superviseRun(
     hasUpgraded ||= message.events.some(provesUpgrade);
     for (const event of message.events) observe(event);
   };
+  const isOfModel6 = stored !== null && modelOf(stored) < 7;
+  const clockStepNs = longerStepNs ?? stored?.clockStepNs;
   const end = await runSupervisor(
     {
       seed: plan.seed,
@@ -115,6 +147,9 @@ export async function superviseRun(
       restsIdleMonitors: plan.when !== undefined,
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
       hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,
+      keepsFailedPages: isOfModel6,
+      needsFolderSync: system.needsFolderSync,
+      clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,
@@ -148,7 +183,9 @@ export async function superviseRun(
   const { reason } = end;
   if (reason.kind === 'refused') {
     const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';
-    throw new NotSimulated(`${system.name} cannot be simulated: ${reason.sentence}.${advice}`);
+    throw new (reason.timesItself === true ? TimesItself : NotSimulated)(
+      `${system.name} cannot be simulated: ${reason.sentence}.${advice}`,
+    );
   }
   let refusal: UsageError | null = null;
   for (const { isUsage, sentence } of failures) {
@@ -181,7 +218,7 @@ export async function superviseRun(
   }
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
-  writeJson(files.simulation, record);
+  writeJson(files.simulation, { ...record, clockStepNs, ...(isOfModel6 && { model: 6 }) });
   if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
   if (place !== null && profile.keepsScripts !== false) keepScripts(files, place, { system, seen: end.files, record });
   if (refusal !== null) throw refusal;

@@ -73,8 +73,8 @@ export function isWholeSimulation(files: RunFiles): boolean {
 export function isOfOtherVersion(files: RunFiles): boolean {
   const record = readSimulationRecord(files);
   if (record === null) return false;
-  // Model 5 changed only how dense runs find the leader.
-  const isUnchanged = modelOf(record) === 4 && readPlan(files).when === undefined;
+  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules.
+  const isUnchanged = modelOf(record) === 6 || (modelOf(record) === 4 && readPlan(files).when === undefined);
   return modelOf(record) !== simulationModel && !isUnchanged;
 }
 

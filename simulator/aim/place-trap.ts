@@ -2,12 +2,12 @@ import { maskedText } from '#foundation';
 import type { PlaceRule, Strike } from '#interfaces';
 import { filesPattern, isNamed, printPlace } from '#nemesis';
 import { syncsEachWrite } from '#simulator/tracer';
-import { ERRNO } from '#simulator/tracer/constants';
 import type { BreakpointOwner } from '../code/breakpoints.ts';
 import { MS } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import { failCall } from '../system-calls/syncs.ts';
 import { takesNewChange } from './new-change.ts';
 import { jvmOf, ownCode, unwatchEntries, watchEntries } from './own-code.ts';
 import type { OwnFunction } from './own-functions.ts';
@@ -99,7 +99,7 @@ export class PlaceTrap implements BreakpointOwner {
     this.hits += 1;
     this.#start = host.starts;
     this.#watchOnly(isError && !isOnce ? [host] : []);
-    if (isError) thread.answer(-ERRNO[outcome]);
+    if (isError) failCall(thread, outcome);
     else if (outcome !== 'run') host.isHalted = true;
     else {
       this.#stalled = thread;

@@ -22,7 +22,7 @@ export class HostClock {
   readonly page: NativeBuffer;
   readonly #agenda: Agenda;
   readonly #bootNs: number;
-  readonly #stepNs: number;
+  #stepNs = 0;
   #rate = 1;
   #anchor = { trueNs: 0, ownNs: 0 };
   #offsetNs = 0;
@@ -33,13 +33,12 @@ export class HostClock {
     this.path = path;
     this.#agenda = agenda;
     this.#bootNs = bootNs;
-    this.#stepNs = stepNs;
     const file = openSync(path, 'w+');
     ftruncateSync(file, page.size);
     const address = check(syscall(SYS.mmap, 0, page.size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0), 'mmap');
     closeSync(file);
     this.page = new NativeBuffer(page.size, address);
-    this.page.setWord(page.step, stepNs);
+    this.setStep(stepNs);
     this.setOffset(0);
   }
 
@@ -50,6 +49,11 @@ export class HostClock {
   /** Since `epochSeconds`. */
   get wallNs(): number {
     return this.#elapsedNs() + this.#offsetNs;
+  }
+
+  /** Since `publish`. */
+  get readings(): number {
+    return readingsPerTurn - Math.max(0, this.page.view.getInt32(page.budget, true));
   }
 
   after(durationNs: number): Deadline {
@@ -71,6 +75,11 @@ export class HostClock {
     this.page.view.setBigInt64(page.wallOffset, offset, true);
   }
 
+  setStep(stepNs: number): void {
+    this.#stepNs = stepNs;
+    this.page.setWord(page.step, stepNs);
+  }
+
   setRate(rate: number): void {
     this.#anchor = { trueNs: this.#agenda.nowNs, ownNs: this.#elapsedNs() };
     this.#rate = rate;
@@ -86,8 +95,7 @@ export class HostClock {
   collect(program: string): void {
     const marks = this.page.view.getUint8(page.marks);
     if (marks === 0) return;
-    const readings = readingsPerTurn - Math.max(0, this.page.view.getInt32(page.budget, true));
-    this.#agenda.nowNs += Math.ceil((readings * this.#stepNs) / this.#rate);
+    this.#agenda.nowNs += Math.ceil((this.readings * this.#stepNs) / this.#rate);
     this.noteReading(program, marks > 1);
   }
 

@@ -12,10 +12,11 @@ import { bindDirectory, mountMemory, unmount } from '../sandbox/mounts.ts';
 import { inPages, pageBytes, type Range } from './file-content.ts';
 import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';
-import { PageCache } from './page-cache.ts';
+import { PageCache, type SyncRequest } from './page-cache.ts';
 import { type PowerLoss, powerLosses, totalLoss } from './power-loss.ts';
 import { StoredFile } from './stored-file.ts';
 import type { UnsyncedFile } from './unsynced-file.ts';
+import { UnsyncedNames } from './unsynced-names.ts';
 
 /** As ext4 does. */
 const commitEveryNs = 5 * SECOND;
@@ -36,6 +37,8 @@ export class Disk {
   readonly #host: Host;
   readonly #rng: Rng;
   readonly #own: string;
+  /** Null: new names reach the disk with the journal, as in ext4. */
+  readonly #unsyncedNames: UnsyncedNames | null;
   readonly #commitTimer = new Timer(() => this.#commit());
   /** Null: the power has never failed. */
   #nextLosses: PowerLoss[] | null = null;
@@ -51,13 +54,30 @@ export class Disk {
     this.device = statSync(data).dev;
     const journal = new Journal(() => this.#commitLater());
     this.cache = new PageCache(journal);
-    this.names = new NameJournal(data, this.#own, journal);
+    this.#unsyncedNames = host.world.request.needsFolderSync === true ? new UnsyncedNames() : null;
+    this.names = new NameJournal(data, this.#own, journal, this.#unsyncedNames);
     this.#commit();
   }
 
   /** The error of a write or sync; 0: none. */
   errorOf(needsRoom: boolean): number {
     return this.trouble === 'broken' ? ERRNO.EIO : this.trouble === 'full' && needsRoom ? ERRNO.ENOSPC : 0;
+  }
+
+  /** Returns the function that ends the sync. */
+  beginSync(request: SyncRequest): (isDone: boolean) => void {
+    const end = this.cache.beginSync(request);
+    const saveNames = this.#unsyncedNames?.beginSync(request);
+    return (isDone) => {
+      if (isDone) saveNames?.();
+      end(isDone);
+    };
+  }
+
+  /** Call it when a program is told that its sync has failed. After `syncfs`, Linux would tell it again for each file. */
+  failSync(request: SyncRequest): void {
+    if (request === 'everything' || this.#host.world.request.keepsFailedPages === true) return;
+    for (const { inode, range } of request.parts) this.cache.failSync(inode, range);
   }
 
   drawSyncNs(): number {
@@ -102,8 +122,10 @@ export class Disk {
   /** With `keepsNames` the journal is written first, as it may be at any time. Returns whether an unsynced file was really lost. */
   losePower(keepsNames: boolean): boolean {
     this.powerFailures += 1;
+    if (keepsNames) this.#unsyncedNames?.beginSync('everything')();
     if (keepsNames) this.#commit();
     this.cache.losePower(this.#drawLoss());
+    this.#unsyncedNames?.undoAll();
     // The drawn loss may spare any file, so the proof has a loss of its own.
     const path = `${this.#own}/unsynced`;
     writeFileSync(path, '');
@@ -120,7 +142,7 @@ export class Disk {
   /** Removes all files, so that no power failure brings them back. No program may be left. */
   erase(): void {
     const data = `${this.#own}/data`;
-    this.cache.beginSync('everything')(true);
+    this.beginSync('everything')(true);
     for (const name of readdirSync(data)) rmSync(`${data}/${name}`, { recursive: true });
     this.#commit();
   }

@@ -1,17 +1,21 @@
 import { linkSync, lstatSync, mkdirSync, renameSync, rmSync, type Stats } from 'node:fs';
+import { dirname } from 'node:path';
 import { orElse } from '#foundation';
-import type { Journal } from './journal.ts';
+import type { Journal, JournalEntry } from './journal.ts';
+import type { UnsyncedNames } from './unsynced-names.ts';
 
 /** Puts the changes to names in the journal of a disk, with the means to undo them. */
 export class NameJournal {
   readonly #data: string;
   readonly #own: string;
   readonly #journal: Journal;
+  readonly #unsynced: UnsyncedNames | null;
   /** For each inode, the links that keep it while it may get a lost name back. */
   readonly #keptLinks = new Map<number, number>();
 
-  /** `own`: a directory on the same mount as `own/data`, which programs see as `data`. */
-  constructor(data: string, own: string, journal: Journal) {
+  /** `own`: a directory on the same mount as `own/data`, which programs see as `data`. With `unsynced`, new names wait there. */
+  constructor(data: string, own: string, journal: Journal, unsynced: UnsyncedNames | null) {
+    this.#unsynced = unsynced;
     this.#data = data;
     this.#own = own;
     this.#journal = journal;
@@ -39,12 +43,15 @@ export class NameJournal {
       if (kept !== null) renameSync(kept.path, target);
       kept?.release();
     };
-    this.#journal.add({ commit: () => kept?.release(), undo });
+    this.#add(
+      { commit: () => kept?.release(), undo },
+      from !== null && this.has(from) ? [target, this.#real(from)] : [target],
+    );
   }
 
   /** Call it when `open` has made a file. */
   recordNewFile(path: string, inode: number): void {
-    this.#journal.add({ inode, undo: () => rmSync(this.#real(path), { force: true }) });
+    this.#add({ inode, undo: () => rmSync(this.#real(path), { force: true }) }, [this.#real(path)]);
   }
 
   /** Call it when two names have changed places. */
@@ -57,7 +64,17 @@ export class NameJournal {
       renameSync(two, one);
       renameSync(spare, two);
     };
-    if (path !== other) this.#journal.add({ undo });
+    if (path !== other) this.#add({ undo }, [one, two]);
+  }
+
+  #add(entry: JournalEntry, paths: readonly string[]): void {
+    const unsynced = this.#unsynced;
+    if (unsynced === null) return this.#journal.add(entry);
+    const change = { ...entry, paths, folders: paths.flatMap((path) => statusAt(dirname(path))?.ino ?? []) };
+    unsynced.add(change);
+    // A removal makes no new name, so the journal saves it as usual.
+    if (paths.every((path) => statusAt(path) === undefined))
+      this.#journal.add({ commit: () => unsynced.save([change]) });
   }
 
   #keep(target: string, inode: number): Readonly<{ path: string; release: () => void }> {

@@ -188,3 +188,16 @@ test('a total loss leaves only what a sync has covered', () => {
     { numRuns: 1000 },
   );
 });
+
+test('after a failed sync, the next one saves only the pages that were written again', () => {
+  const cache = new PageCache(new Journal(() => undefined));
+  const file = new MemoryFile();
+  const write = (part: Range) => cache.file(0, () => file).write(part, () => file.write(part, 7));
+  write({ from: 0, to: bytesMax });
+  cache.failSync(0, wholeFile);
+  write({ from: pageBytes + 1, to: pageBytes + 2 });
+  cache.beginSync('everything')(true);
+  expect(pages.map((page) => file.bytes[page])).toEqual([7, 7, 7]);
+  cache.losePower(totalLoss);
+  expect(pages.map((page) => file.bytes[page])).toEqual([255, 7, 0]);
+});

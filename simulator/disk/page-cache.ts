@@ -2,7 +2,7 @@
  * The page cache of a node. Programs read and write real files in memory, which always have the latest content. For each file with changes, an
  * `UnsyncedFile` keeps the older versions that the disk may still have. A sync forgets those from before its beginning, and only at its end. Names,
  * new blocks and set sizes reach the disk in the order of the journal. A power failure keeps a prefix of the journal, and picks among the
- * versions of each page. So what a finished sync has covered is never lost.
+ * versions of each page. So what a finished sync has covered is never lost. It does not cover the pages of an earlier sync that failed.
  */
 import { invariant } from '#foundation';
 import { type FileContent, type Range, wholeFile } from './file-content.ts';
@@ -55,6 +55,11 @@ export class PageCache {
       for (const { end } of syncs) end(isDone);
       this.#putSettledAside();
     };
+  }
+
+  /** Call it when a sync of a file returns an error. */
+  failSync(inode: number, range: Range): void {
+    this.#files.get(inode)?.failSync(range);
   }
 
   /** Call it when no program is left that could have a mapping. */

@@ -20,6 +20,8 @@ export class UnsyncedFile {
   readonly #inode: number;
   readonly #journal: Journal;
   readonly #pages = new Map<number, Version[]>();
+  /** The pages that a failed sync has marked clean, with its moment. Only a new change makes them dirty again. */
+  readonly #dropped = new Map<number, number>();
   #syncedSize: number;
   /** The sizes that writes have given it since. */
   #sizes: Readonly<{ at: number; size: number }>[] = [];
@@ -49,6 +51,7 @@ export class UnsyncedFile {
   map(): void {
     if (this.#seen !== null) return;
     this.#seen = new Map();
+    this.#dropped.clear();
     this.#see(wholeFile);
   }
 
@@ -102,11 +105,23 @@ export class UnsyncedFile {
     };
   }
 
+  /**
+   * Linux marks a page clean before it writes it, and does not undo that after an error. So reads still see the page, but no later sync saves
+   * it. A mapped file is spared, because a program could write the same bytes again without our notice.
+   */
+  failSync(range: Range): void {
+    if (this.#seen !== null) return;
+    const at = this.#journal.tick();
+    for (const [page] of this.#pagesIn(range)) this.#dropped.set(page, this.#dropped.get(page) ?? at);
+  }
+
   /** What the disk may have, if the journal is lost from the moment `lostFrom` on. An overwrite does not wait for the journal. */
   dirtyPages(lostFrom: number): readonly DirtyPage[] {
     this.#noticeChanges(wholeFile);
     return Array.from(this.#pages, ([page, olds]) => {
-      const blocked = olds.findIndex(({ until, needsJournal }) => needsJournal && until >= lostFrom);
+      const blocked = this.#dropped.has(page)
+        ? 0
+        : olds.findIndex(({ until, needsJournal }) => needsJournal && until >= lostFrom);
       const versions = [...olds.map(({ bytes }) => bytes), this.#copyPage(page)];
       const changedAt = olds.at(-1)?.until ?? 0;
       return { page, changedAt, versions: blocked < 0 ? versions : versions.slice(0, blocked + 1) };
@@ -122,6 +137,7 @@ export class UnsyncedFile {
   restore(pages: ReadonlyMap<number, Buffer>, size: number): void {
     this.content.replace(pages, size);
     this.#pages.clear();
+    this.#dropped.clear();
     [this.#syncedSize, this.#sizes] = [size, []];
     this.#seen?.clear();
     this.#see(wholeFile);
@@ -163,6 +179,7 @@ export class UnsyncedFile {
     const versions = this.#pages.get(page) ?? [];
     invariant(until >= (versions.at(-1)?.until ?? 0), 'the versions of a page are in order');
     this.#pages.set(page, versions);
+    this.#dropped.delete(page);
     versions.push({ bytes, until, needsJournal: isFreed || bytes === blankPage });
     if (versions.length <= versionsMax) return;
     const [earlier, spare] = versions.slice(-versionsMax - 1) as [Version, Version];
@@ -174,6 +191,7 @@ export class UnsyncedFile {
 
   #forgetVersions(range: Range, upTo: number): void {
     for (const [page, versions] of this.#pagesIn(range)) {
+      if ((this.#dropped.get(page) ?? upTo) < upTo) continue;
       const first = versions.findIndex(({ until }) => until > upTo);
       if (first < 0) this.#pages.delete(page);
       else versions.splice(0, first);

@@ -26,7 +26,8 @@ import { HostMemory } from './host-memory.ts';
 import type { StandardPipes } from './standard-pipes.ts';
 import { Watchers } from './watchers.ts';
 
-const clockStepNs = 100;
+/** .NET doubles a loop until it takes over a microsecond. Knowing that saves each of its runs a second attempt. */
+const clockStepNs = { usual: 100, dotnet: 2000 } as const;
 
 /**
  * A simulated machine: a node, or the one of the controller and its clients. That one computes in no time and is not in the trace, so
@@ -94,7 +95,7 @@ export class Host {
       path: `${own}/clock`,
       epochSeconds: world.request.epochSeconds,
       bootNs,
-      stepNs: this.isNode ? clockStepNs : 0,
+      stepNs: this.isNode ? (world.request.clockStepNs ?? clockStepNs.usual) : 0,
     });
     this.log = new HostLog(this);
     this.memory = new HostMemory(this);
@@ -114,6 +115,8 @@ export class Host {
 
   /** Notes that a program reads a file, on which the run may depend. */
   noteInput(path: string, list: Set<string> = this.world.files): void {
+    if (this.isNode && list === this.world.files && path.endsWith('/libcoreclr.so'))
+      this.clock.setStep(this.world.request.clockStepNs ?? clockStepNs.dotnet);
     const input = this.root.input(path);
     if (input !== null) list.add(input);
   }

@@ -19,6 +19,9 @@ export class Spin extends Refusal {
   }
 }
 
+/** The thread of a node has read the clock between its long computations, so it may be measuring them. */
+export class TimingSpin extends Spin {}
+
 /** Stops the thread, and returns for example `main.wait of etcd`. */
 function placeOf({ tid, registers }: Thread): string {
   if (!isStopped(tid)) {

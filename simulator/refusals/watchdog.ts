@@ -16,7 +16,7 @@ import { itimerval, timeval } from '#simulator/tracer/structures';
 import { SECOND, SIGNAL } from '../linux.ts';
 import { findClosedLoop, type LoopSearch } from '../processes/closed-loop.ts';
 import type { Thread } from '../processes/thread.ts';
-import { Spin } from './spin.ts';
+import { Spin, TimingSpin } from './spin.ts';
 
 const tickMs = 100;
 /**
@@ -49,6 +49,7 @@ export class Watchdog {
   #sleepingTicks = 0;
   #firstCpuMs = 0;
   #firstUserMs = 0;
+  #firstReadings = 0;
   /** When the next search is due in this step. */
   #searchMs = 0;
   /** How far the search may go for which the thread has been interrupted; 0: it has not been. */
@@ -111,12 +112,14 @@ export class Watchdog {
     const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const userMs = Number(fields[10]) * msPerJiffy;
     const cpuMs = userMs + Number(fields[11]) * msPerJiffy;
+    const { readings } = thread.host.clock;
+    if (this.#ticks === 0) this.#firstReadings = readings;
     if (this.#ticks++ === 0) [this.#firstCpuMs, this.#firstUserMs, this.#sleepingTicks] = [cpuMs, userMs, 0];
     this.#sleepingTicks = state === 'S' || state === 'Z' ? this.#sleepingTicks + 1 : 0;
     if (cpuMs - this.#firstCpuMs >= spinMs) {
       const advice =
         thread.host.stall?.isHolding === true ? '. It may wait for a stalled thread; leave out the fault "stall"' : '';
-      throw new Spin(
+      throw new (thread.host.isNode && readings > this.#firstReadings ? TimingSpin : Spin)(
         thread,
         `has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one${advice}`,
       );

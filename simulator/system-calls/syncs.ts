@@ -1,5 +1,6 @@
 /** Syncs. One of a node's disk takes time, and covers what was written before it began. No sync reaches a real disk. */
 import { fstatSync, readlinkSync } from 'node:fs';
+import { numbersOfKind } from '#simulator/tracer';
 import { ERRNO, MS_SYNC, O_PATH } from '#simulator/tracer/constants';
 import type { Disk } from '../disk/disk.ts';
 import { wholeFile } from '../disk/file-content.ts';
@@ -49,7 +50,7 @@ export function sync(
 ): void {
   if (disk === null) return thread.answer(result);
   thread.host.announce('sync');
-  const endSync = disk.cache.beginSync(request);
+  const endSync = disk.beginSync(request);
   const noteEnd = thread.host.isNode ? thread.world.inspector?.capture?.sync(thread) : undefined;
   const end = (isDone: boolean): void => {
     endSync(isDone);
@@ -62,12 +63,23 @@ export function sync(
       onTimeout: () => {
         const error = disk.errorOf(false);
         end(error === 0);
+        if (error !== 0) disk.failSync(request);
         thread.answer(error === 0 || !reportsError ? result : -error);
       },
       onEnd,
     });
   if (thread.host.stall === null) proceed();
   else thread.host.stall.atSync(thread, proceed, onEnd);
+}
+
+/** Lets the call of a thread fail for a fault. If it is a sync, the pages of its file are not written. */
+export function failCall(thread: Thread, error: 'EIO' | 'ENOSPC'): void {
+  const file = numbersOfKind.sync.includes(thread.registers.call)
+    ? openFile(thread, thread.args.descriptor ?? -1)
+    : null;
+  if (file !== null)
+    diskOf(thread, file)?.failSync({ parts: [{ inode: file.inode, range: wholeFile }], isDataOnly: true });
+  thread.answer(-ERRNO[error]);
 }
 
 /** The disk that has the file. The controller proves a fault by writing and syncing a file of its own, which is handled like those of the node. */
