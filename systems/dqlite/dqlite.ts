@@ -19,7 +19,8 @@ export const dqlite: SystemDefinition = defineSystem({
   // `reads=leader`: a read is a plain query, which a leader answers alone. `confirmed`: it also writes the value again.
   settings: { version: '1.18.7', reads: 'confirmed' },
   choices: { reads: ['confirmed', 'leader'] },
-  hunt: { faults: ['power'] },
+  // The demo server writes info.yaml and cluster.yaml in two steps, and never starts after a crash between them. That would end every hunt.
+  hunt: { faults: ['power'], without: ['first-start'] },
   // It takes only numeric addresses.
   command: ({ name, index, all }) => {
     const address = (node = ''): string => `$(getent ahostsv4 ${node} | sed 's/ .*//; q'):${port}`;
