@@ -16,6 +16,7 @@ import time
 port, behaviour = sys.argv[1:]
 libc = ctypes.CDLL(None)
 never = multiprocessing.Semaphore(0)  # waits with sem_timedwait, on the wall clock
+ended_waits = threading.Semaphore(0)
 
 
 def direct_time():
@@ -29,6 +30,7 @@ def stranded():
     while True:
         seconds, rest = divmod(time.time() + 0.1, 1)
         libc.sem_timedwait(semaphore, (ctypes.c_long * 4)(int(seconds), int(rest * 1e9)))
+        ended_waits.release()
 
 
 def strand():
@@ -59,6 +61,9 @@ answers = {
 
 if behaviour == "stranded":
     strand()
+    # The agent only samples the waits. On a busy machine, the short trial after the start may have no usable sample.
+    for _ in range(40):
+        ended_waits.acquire()
 with socket.create_server(("127.0.0.1", int(port))) as server:
     while True:
         with server.accept()[0] as client:

@@ -45,7 +45,7 @@ export function jump(cluster: Cluster, offsetMs: number): Promise<ActiveFault> {
 }
 
 export async function reaches(aheadS: number): Promise<void> {
-  await expect.poll(() => ask('n1', 'ahead'), { timeout: 20_000 }).toBeCloseTo(aheadS, -2);
+  await expect.poll(() => ask('n1', 'ahead')).toBeCloseTo(aheadS, -2);
 }
 
 export async function ask(node: string, word: string): Promise<number> {
