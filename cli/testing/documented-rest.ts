@@ -5,8 +5,8 @@ import { documentedSteps, type Script, type Step } from './documented-steps.ts';
 /** The reasons after `not run:` that hold even if a test has time. */
 const lastingReason = /not run: (?:it needs (?!the run of)|it installs|the test of|.*acceptance case)/;
 
-/** Commands that need what a test lacks: a second terminal, an image of the reader or of a registry, or a folder without the examples. */
-const impossibleCommand = / quorum change |=my-etcd:| --image | systems new my-kv/;
+/** Commands that need what a test lacks: a second terminal, a fix, an image of the reader or of a registry, or a folder without the examples. */
+const impossibleCommand = / quorum change | retest |=my-etcd:| --image | systems new my-kv/;
 
 /** The acceptance case `findings` runs these. */
 const ofFindings = new Set(
