@@ -18,7 +18,7 @@ import { endings, type OperationTable } from './history/operation-table.ts';
 import { type GivenHistory, tableOfRecords } from './history/table-of-records.ts';
 import { opsOfTable, tableOfOps } from './history/table-rows.ts';
 import { initialStateHint, initialValueHint } from './initial-state-hint.ts';
-import { initialState, registerGroups } from './initial-values.ts';
+import { initialState, registerGroups, withInitialAsNull } from './initial-values.ts';
 import { knownModel } from './known-models.ts';
 import { type CheckOptions, checkLinearizability } from './linearizability/check-linearizability.ts';
 import { registerRules, startingAt } from './linearizability/register/register-rules.ts';
@@ -32,6 +32,7 @@ import { modelNamed } from './models/named-models.ts';
 import { tableAnomaly } from './naming/table-anomaly.ts';
 import { type NilReads, nilReadHint, withoutNilAnswers } from './nil-reads.ts';
 import { observation } from './observation.ts';
+import { refuseLostResults } from './own-reads.ts';
 import { plainCheckerNamed } from './plain/named-plain-checkers.ts';
 import type { PlainChecker } from './plain/plain-checker.ts';
 import { plainVerdict } from './plain/plain-verdict.ts';
@@ -191,6 +192,7 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
     const { model } = verdict;
     const own = typeof options.model === 'object' ? guardedModel(options.model) : null;
     if (verdict.kind === 'unknown' || (own === null && (model === 'log' || plainCheckerNamed(model)))) return verdict;
+    if (own !== null) refuseLostResults(table, own);
     const found = observation(own === null ? withUsualFunctions(table) : table, own ?? model);
     if (found === 'answered') return verdict;
     const weak = 'and writes alone are legal in any order.';
@@ -236,6 +238,12 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
   const name = isNamed ? model : model.name;
   if (initial !== null && !isNamed)
     throw new ModelError(`the ${name} model has its own \`initial\` state; set the values there`);
+  if (initial !== null && model === 'rw-register') {
+    const fromNull = { ...options, model, initial: null, unwrittenReads: unwrittenReads ?? 'garbage-read' };
+    const verdict = checkTable(withInitialAsNull(given, initial), fromNull);
+    const note = 'A read of the initial value is shown as a read of null.';
+    return verdict.kind === 'invalid' ? { ...verdict, evidence: [...verdict.evidence, note] } : verdict;
+  }
   const isRegister = model === 'register' || model === 'etcd-cas';
   const state = initial === null || isRegister ? undefined : initialState(table, name, initial);
   if (delivery !== undefined && model !== 'log')

@@ -34,3 +34,14 @@ test('a failed write is not called the only attempt if another one follows', () 
   const history = inSequence(['write', 7, 7, { type: 'fail' }], read(7), ['write', 7]);
   expect(checkHistory(history, { explain: true }).anomaly).toContain('every attempt to write it until then failed');
 });
+
+test('the registers of transactions have initial values too', () => {
+  const txn = (...micro: unknown[]): Done => ['txn', [micro]];
+  const kindOf = (initial: unknown, ...done: Done[]): string =>
+    checkHistory(inSequence(...done), { initial, explain: true }).kind;
+  expect(kindOf(7, txn('r', 'a', 7), txn('w', 'a', 1), txn('r', 'a', 1))).toBe('valid');
+  expect(kindOf({ a: 7 }, txn('r', 'a', 7), txn('r', 'b', null))).toBe('valid');
+  expect(kindOf(7, txn('w', 'a', 1), txn('r', 'a', 7))).toBe('invalid');
+  for (const other of [8, null]) expect(kindOf(7, txn('r', 'a', other), txn('w', 'a', 1))).toBe('invalid');
+  expect(() => kindOf(7, txn('w', 'a', 7))).toThrow('also written');
+});

@@ -35,11 +35,41 @@ export function registerGroups(table: OperationTable, initial: unknown): readonl
     .map(([value, rows]) => ({ table: onlyRows(table, rows), initial: value }));
 }
 
+/**
+ * A copy of transactions in which each read of an initial value returns null, which the checks take for the first version of a register.
+ * @throws ModelError if `initial` does not fit, or if such a value is also written
+ */
+export function withInitialAsNull(table: OperationTable, initial: unknown): OperationTable {
+  if (!isScalar(initial) && !isState(initial))
+    throw new ModelError(`the initial values are one value or a map such as {"x": 10}, not ${canonicalJson(initial)}`);
+  const byKey = new Map(isScalar(initial) ? [] : Object.entries(initial));
+  const translated = (micro: unknown): unknown => {
+    const [verb, key, value] = itemsOf(micro);
+    const first = isScalar(initial) ? initial : (byKey.get(String(key)) ?? null);
+    if (first === null || (value !== first && value !== null)) return micro;
+    // A register with an initial value is never empty, so a read of null gets a value that nobody wrote.
+    if (verb === 'r') return [verb, key, value === null ? '(nothing)' : null];
+    if (value === null) return micro;
+    throw new ModelError(
+      `every write needs a unique value, but ${canonicalJson(key)} starts at ${canonicalJson(first)}, which is also written to it`,
+    );
+  };
+  const values = [...table.values];
+  const output = table.output.map((place, row) => {
+    const ending = endings[table.type[row] ?? 0];
+    const micros = values[place] ?? values[table.input[row] ?? -1];
+    if (ending === 'fail' || !Array.isArray(micros)) return place;
+    const copy = micros.map(translated);
+    return ending === 'ok' ? values.push(copy) - 1 : place;
+  });
+  return { ...table, values, output };
+}
+
 /** The first state of a `multi-register` or a `bank`. @throws ModelError if `initial` does not fit the model */
 export function initialState(table: OperationTable, model: string, initial: unknown): MultiRegisterState {
   if (model !== 'multi-register' && model !== 'bank')
     throw new ModelError(
-      `initial values can be set for register, etcd-cas, multi-register and bank only, and the model is ${model}`,
+      `initial values can be set for register, etcd-cas, multi-register, rw-register and bank only, and the model is ${model}`,
     );
   if (isState(initial)) return initial;
   if (model === 'bank' || !isScalar(initial))

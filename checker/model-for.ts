@@ -49,8 +49,13 @@ export function modelFor(given: OperationTable, { initial = null, consistency }:
   if (isTransactional) return spokenFor(microVocabularies, microFunctions(table));
   if (hasOnlyTransactions(table)) {
     const model = spokenFor(microVocabularies, microFunctions(table));
-    return model === 'rw-register' && consistency === undefined && fitsLongFork(table) ? 'long-fork' : model;
+    const hasOptions = consistency !== undefined || initial !== null;
+    return model === 'rw-register' && !hasOptions && fitsLongFork(table) ? 'long-fork' : model;
   }
+  if (resemblesTransactions(table))
+    throw new ModelError(
+      'the values look like transactions, but not all are lists such as [["r", key, value], ["w", key, value]]. Record them in that form, or add --model.',
+    );
   const hasRegisters = functions.every((name) => registerFunctions.includes(name));
   if (initial !== null && hasRegisters && modelOfReads(table) !== 'bank') return 'register';
   return modelOfReads(table) ?? modelOfStore(table) ?? spokenFor(vocabularies, functions);
@@ -98,7 +103,8 @@ export function modelOrNull(table: OperationTable): string | null {
 
 function spokenFor(known: typeof vocabularies, words: readonly string[]): string {
   const found = known.find(([, vocabulary]) => words.every((word) => vocabulary.includes(word)));
-  if (found !== undefined) return found[0];
+  // Only `offer` or `poll` shows that `add` is that of a queue.
+  if (found !== undefined && words.join() !== 'add') return found[0];
   const isSetOrCounter = words.every((word) => ['add', 'remove', 'read'].includes(word));
   const meant = isSetOrCounter
     ? ': set, set-full or jepsen-set for elements, counter or jepsen-counter for sums'
@@ -145,6 +151,18 @@ function hasOnlyTransactions({ size, type, input, output, values }: OperationTab
 /** `["r", 1, 7]` */
 function isMicroOperation(value: unknown): boolean {
   return Array.isArray(value) && value.length === 3 && microVocabularies.some(([, names]) => names.includes(value[0]));
+}
+
+/** Whether both reads and writes have micro-operations in another form. A register would take each of those for a value. */
+function resemblesTransactions({ values }: OperationTable): boolean {
+  const verbs = new Set<unknown>();
+  for (const value of values) {
+    if (!Array.isArray(value)) continue;
+    for (const micro of Array.isArray(value[0]) ? value : [value])
+      if (Array.isArray(micro) && micro.length === 3) verbs.add(micro[0]);
+  }
+  const has = (...names: readonly string[]): boolean => names.some((name) => verbs.has(name));
+  return has('r', 'read', 'get') && has('w', 'write', 'put', 'set', 'append', 'a');
 }
 
 /** Whether each `read` only reads, and each `write` writes one key that no other one writes. */

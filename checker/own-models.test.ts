@@ -27,21 +27,32 @@ test.each([{}, { observes: undefined }])('a history in which no read succeeded i
     expect(checkHistory(inSequence(store, ['look', null, null, { type }]), { model }).kind).toBe('unknown');
 });
 
-test('an ignored field is refused only if it may hold the values', () => {
-  const model = shelf();
-  const hidden = inSequence(['store', null, null, { parcel: 4 }], ['look', null, null, { parcel: 5 }]);
-  expect(() => checkHistory(hidden, { model })).toThrow('--fields value=parcel');
-  expect(checkHistory(hidden, { model, ignoreFields: ['parcel'] }).kind).toBe('valid');
-  expect(() => checkHistory(inSequence(store, ['look', null, null, { parcel: 4 }]), { model })).toThrow(
-    '--fields output=parcel',
-  );
-  expect(checkHistory(inSequence(['store', 4, null], ['look', null, 4, { parcel: 5 }]), { model }).kind).toBe('valid');
-});
+test.each([{}, { observes: undefined }])(
+  'an ignored field is refused only if it may hold the values: %#',
+  (changes) => {
+    const model = shelf(changes);
+    const hidden = inSequence(['store', null, null, { parcel: 4 }], ['look', null, null, { parcel: 5 }]);
+    expect(() => checkHistory(hidden, { model })).toThrow('--fields value=parcel');
+    expect(checkHistory(hidden, { model, ignoreFields: ['parcel'] }).kind).toBe('valid');
+    expect(() => checkHistory(inSequence(store, ['look', null, null, { parcel: 4 }]), { model })).toThrow(
+      '--fields output=parcel',
+    );
+    expect(checkHistory(inSequence(['store', 4, null], ['look', null, 4, { parcel: 5 }]), { model }).kind).toBe(
+      'valid',
+    );
+  },
+);
 
 test.each<[object, string]>([
   [{ partition: () => ['a'] }, 'returned ["a"], but must return a string'],
   [{ partition: () => ({ a: 1 }) }, 'returned {"a":1}'],
   [{ partition: ({ f }: { f: string }) => (f === 'store' ? 'a' : undefined) }, 'returned undefined'],
+  [{ partition: ({ f }: { f: string }) => (f === 'store' ? 1 : '1') }, 'returned 1,'],
+  [{ partition: () => Number.NaN }, 'returned NaN'],
+  [{ key: String }, 'differs for different states'],
+  [{ key: JSON.stringify, step: () => ({ held: new Set([4]) }) }, 'differs for different states'],
+  [{ step: () => ({ ok: false }) }, 'it returned {"ok":false}'],
+  [{ parse: ({ f }: { f: string }) => ({ input: { f }, output: undefined }) }, 'no result was checked'],
   [{ partition: 'key' }, 'must be a function'],
   [{ step: async () => null }, 'it returned a promise'],
   [{ step: (state: object) => [false, state] }, 'it returned [false,'],

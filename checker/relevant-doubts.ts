@@ -5,6 +5,7 @@ import type { OperationTable } from './history/operation-table.ts';
 import { attemptOf } from './linearizability/attempt-of.ts';
 import { canonicalJson } from './models/json.ts';
 import type { AnyModel, Attempt } from './models/model.ts';
+import { isOwnRead } from './own-reads.ts';
 
 /** The doubts about a history that could change the verdict of `model`. */
 export function relevantDoubts(
@@ -23,6 +24,7 @@ export function relevantDoubts(
     if (!answered.some((attempt) => usesValues(model, attempt))) return false;
     // The `put` and `take` of a semaphore have no values, but a read needs some.
     if (about === 'values') return table.functions.some((f) => functionKind(f) === 'read');
+    // Reads with a usual name have more exact doubts.
     const reads = answered.filter((attempt) => isOwnRead(model, attempt));
     return (reads.length > 0 ? reads : answered).every(({ output }) => (output ?? null) === null);
   });
@@ -32,11 +34,4 @@ export function relevantDoubts(
 function usesValues(model: AnyModel, attempt: Attempt): boolean {
   const parsed = (value: number): string => canonicalJson(model.parse({ ...attempt, input: value, output: value }));
   return orElse(() => parsed(0) !== parsed(1), true);
-}
-
-/** A read that only the model knows. Reads with a usual name have more exact doubts. */
-function isOwnRead(model: AnyModel, attempt: Attempt): boolean {
-  return (
-    functionKind(attempt.f) === 'other' && orElse(() => model.observes?.(model.parse(attempt).input) === true, false)
-  );
 }

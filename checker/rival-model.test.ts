@@ -6,6 +6,14 @@ const historyOf = (json: string): readonly object[] => inSequence(...(JSON.parse
 
 test.each([
   ['long-fork or --model rw-register', '[["write", [["w", "a", 5]]], ["read", [["r", "a", null]]]]'],
+  [
+    'invalid as long-fork',
+    '[["read", [["r", "a", 0], ["r", "b", 0]]], ["write", [["w", "a", 5]]], ["read", [["r", "a", 5], ["r", "b", 0]]]]',
+  ],
+  ['jepsen-counter for sums', '[["add", 5]]'],
+  ['look like transactions', '[["write", ["w", "a", 5]], ["read", ["r", "a", 5]]]'],
+  ['look like transactions', '[["write", [["put", "a", 5]]], ["read", [["get", "a", 5]]]]'],
+  ['look like transactions', '[["write", [["w", "a", 5]]], ["read", null], ["read", [["r", "a", 5]]]]'],
   ['comments or --model set-full', '[["write", 5], ["read", null, []]]'],
   [
     'register or --model multi-register',
@@ -28,6 +36,8 @@ test.each([
   ['invalid', 'echo', '[["echo", "hi", {"type": "echo_ok", "echo": "ho"}]]'],
   ['invalid', 'echo', '[["echo", "hi", {"type": "echo_ok"}]]'],
   ['invalid', 'echo', '[["echo", "hi", null]]'],
+  ['valid', 'echo', '[["echo", {"type": "echo", "echo": "hi"}, {"type": "echo_ok", "echo": "hi"}]]'],
+  ['unknown', 'echo', '[["echo", null]]'],
   ['unknown', 'echo', '[["echo", "hi", "hi", {"type": "info"}]]'],
 ])('a history is %s as the inferred %s: %s', (kind, model, json) => {
   expect(checkHistory(historyOf(json), { explain: true })).toMatchObject({ kind, model });

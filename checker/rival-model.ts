@@ -3,10 +3,10 @@ import type { OperationTable } from './history/operation-table.ts';
 import { ModelError } from './models/model.ts';
 import type { VerdictKind } from './verdict.ts';
 
-/** Another model with the same operations. `doubts`: the only verdict that it can overturn. `meanings`: of the inferred model, and of this one. */
+/** Another model with the same operations. `doubts`: the verdicts that it can overturn. `meanings`: of the inferred model, and of this one. */
 type Rival = Readonly<{
   model: string;
-  doubts: VerdictKind;
+  doubts: readonly VerdictKind[];
   meanings: readonly [string, string];
   fits?: (table: OperationTable) => boolean;
 }>;
@@ -16,7 +16,7 @@ const rivals: ReadonlyMap<string, Rival> = new Map<string, Rival>([
     'long-fork',
     {
       model: 'rw-register',
-      doubts: 'valid',
+      doubts: ['valid', 'invalid'],
       meanings: ['only compares reads with each other', 'checks whole transactions'],
     },
   ],
@@ -24,7 +24,7 @@ const rivals: ReadonlyMap<string, Rival> = new Map<string, Rival>([
     'comments',
     {
       model: 'set-full',
-      doubts: 'valid',
+      doubts: ['valid'],
       meanings: ['only checks the order in which writes appear', 'also finds lost writes'],
     },
   ],
@@ -32,7 +32,7 @@ const rivals: ReadonlyMap<string, Rival> = new Map<string, Rival>([
     'register',
     {
       model: 'multi-register',
-      doubts: 'invalid',
+      doubts: ['invalid'],
       meanings: ['takes a map for one value', 'takes each field for a register'],
       fits: ({ values }) => values.every((value) => value === null || isObject(value)),
     },
@@ -46,7 +46,7 @@ export function refuseRivalModel(
   checkAs: (model: string) => VerdictKind,
 ): void {
   const rival = rivals.get(model);
-  if (rival?.doubts !== kind || rival.fits?.(table) === false) return;
+  if (!rival?.doubts.includes(kind) || rival.fits?.(table) === false) return;
   let other: VerdictKind;
   try {
     other = checkAs(rival.model);

@@ -21,7 +21,10 @@ const functionNames = ['key', 'parse', 'step', 'describe', 'partition', 'observe
 export function guardedModel(model: AnyModel, path?: string): AnyModel {
   if (trusted.has(checkedModel(model))) return model;
   const checked: Partial<AnyModel> = {
-    key: (state) => `${expected(model.key(state), 'a string', (key) => ['string', 'number'].includes(typeof key))}`,
+    key: (state) => {
+      const key = `${expected(model.key(state), 'a string', (given) => ['string', 'number'].includes(typeof given))}`;
+      return expected(key, 'a string that differs for different states', () => !hidesState(key, state));
+    },
     parse: (operation) =>
       expected(
         model.parse(operation),
@@ -32,7 +35,11 @@ export function guardedModel(model: AnyModel, path?: string): AnyModel {
       const before = model.key(state);
       const next = model.step(state, input, output);
       if (model.key(state) !== before) throw new Error('it changed its state; return a changed copy instead');
-      const isState = typeof next === 'object' && !(next instanceof Error) && !isFlagged(next, model.initial);
+      const isState =
+        typeof next === 'object' &&
+        !(next instanceof Error) &&
+        !isFlagged(next, model.initial) &&
+        !isOutcome(next, model.initial);
       expected(next, 'the next state, or null if the operation is not legal', () => isState);
       if (next !== null && next !== state && model.observes?.(input) === true && model.key(next) !== before)
         throw new Error('it returned another state, although `observes` is true for this operation');
@@ -58,6 +65,26 @@ export function guardedModel(model: AnyModel, path?: string): AnyModel {
   trusted.add(guarded);
   return guarded;
 }
+
+/** `String` gives one text for all objects, and `JSON.stringify` one for all maps and sets. The search would take such states for equal. */
+function hidesState(key: string, state: object): boolean {
+  if (/^\[object \w+\]$/.test(key)) return true;
+  const hasEntries = (part: unknown): boolean => (part instanceof Map || part instanceof Set) && part.size > 0;
+  return (
+    key.includes('{}') &&
+    [state, ...Object.values(state)].some(hasEntries) &&
+    orElse(() => key === JSON.stringify(state), false)
+  );
+}
+
+/** Whether `next` is a result such as `{ ok: false }`, which has no field of a state. */
+function isOutcome(next: object | null, initial: object): boolean {
+  if (next === null || !outcomeFields.some((name) => name in next)) return false;
+  const fields = Object.keys(initial);
+  return Array.isArray(initial) || (fields.length > 0 && !fields.some((name) => name in next));
+}
+
+const outcomeFields = ['ok', 'valid', 'legal', 'error', 'inconsistent'];
 
 /** A `parse` that returns no `output` may have put the result into its `input`. */
 function dropsResult(model: AnyModel, operation: Attempt): boolean {

@@ -41,8 +41,8 @@ export function checkEchoHistory(table: OperationTable): EchoResult {
   const operations = knownOperations(table, { model: 'echo', expected: 'echo', functions: { echo: anyValue } });
   const answered = operations.filter(({ type }) => type === 'ok');
   const errors = answered.flatMap(({ input, output, invokeIndex: index }) => {
-    const answer = isObject(output) && 'echo' in output ? output['echo'] : output;
-    if (areEqual(output, input) || areEqual(answer, input)) return [];
+    const answer = payloadOf(output);
+    if (areEqual(answer, payloadOf(input)) || areEqual(answer, input)) return [];
     return {
       type: 'wrong-echo' as const,
       index,
@@ -50,10 +50,16 @@ export function checkEchoHistory(table: OperationTable): EchoResult {
     };
   });
   const missing = operations.length - answered.length;
+  const hasValues = answered.some(({ input }) => input !== null);
   return {
-    kind: errors.length > 0 ? 'invalid' : answered.length === 0 ? 'unknown' : 'valid',
+    kind: errors.length > 0 ? 'invalid' : hasValues ? 'valid' : 'unknown',
+    ...(!hasValues && { note: 'No request has a value.' }),
     ...(missing > 0 && { note: `${counted(missing, 'request')} did not succeed. Only answers are checked.` }),
     okCount: answered.length,
     errors,
   };
+}
+
+function payloadOf(message: unknown): unknown {
+  return isObject(message) && 'echo' in message ? message['echo'] : message;
 }
