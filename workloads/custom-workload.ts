@@ -1,12 +1,12 @@
 import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
-import { seededRng } from '#foundation';
+import { inTime, returnedInTime, seededRng } from '#foundation';
 import type { HistoryJudge, Operation, WorkloadDefinition } from '#interfaces';
 import { bundledWorkloads } from './bundled-workloads.ts';
 import { numbered } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
 import { guardedWorkload } from './guarded-workload.ts';
 import { cas, read, txn, update, write } from './operation-rules.ts';
-import type { Workload } from './workload.ts';
+import type { HistoryLimits, Workload } from './workload.ts';
 
 /** A data model defines what its operations mean. With a function as the check, their names mean nothing. */
 const operationsOfModels: Workload['operations'] = {
@@ -18,6 +18,8 @@ const operationsOfModels: Workload['operations'] = {
   enqueue: update,
   release: update,
 };
+
+const plantTimeLimitMs = 60_000;
 
 /** The workload that a definition adds under `name`. */
 export function customWorkload(name: string, definition: WorkloadDefinition): Workload {
@@ -35,7 +37,7 @@ export function customWorkload(name: string, definition: WorkloadDefinition): Wo
     hasReads: false,
     isCustom: true,
     finalReads: () => final.map(intentOf),
-    check: typeof check === 'string' ? { model: check } : (ops) => verdictOf(check, ops),
+    check: typeof check === 'string' ? { model: check } : (ops, limits) => verdictOf(check, ops, limits),
     plantings:
       plant === undefined
         ? (ofModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) })
@@ -43,9 +45,11 @@ export function customWorkload(name: string, definition: WorkloadDefinition): Wo
   };
 }
 
-async function verdictOf(judge: HistoryJudge, ops: readonly Op[]): Promise<HistoryVerdict> {
+async function verdictOf(judge: HistoryJudge, ops: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {
   const ofClients = ops.filter(({ process }) => process !== 'nemesis');
-  const wrong = await judge(ofClients);
+  const wrong = await inTime(() => judge(ofClients), limits);
+  // A slow check cannot be told from one that never ends, so this does not count as a mistake.
+  if (wrong === 'late') return { kind: 'unknown', model: 'function', reasons: [lateText('check', limits.timeLimitMs)] };
   return wrong.length === 0
     ? {
         kind: 'valid',
@@ -56,7 +60,8 @@ async function verdictOf(judge: HistoryJudge, ops: readonly Op[]): Promise<Histo
 }
 
 function planted(plant: NonNullable<WorkloadDefinition['plant']>, ops: readonly Op[], choose: Choice): Planting {
-  const wrong = plant(ops, seededRng(choose(2 ** 31)));
+  const wrong = returnedInTime(() => plant(ops, seededRng(choose(2 ** 31))), plantTimeLimitMs);
+  if (wrong === 'late') return { kind: 'no-place', reason: lateText('plant', plantTimeLimitMs) };
   if (wrong === null) return { kind: 'no-place', reason: 'the definition could not plant a violation' };
   return {
     kind: 'planted',
@@ -65,4 +70,8 @@ function planted(plant: NonNullable<WorkloadDefinition['plant']>, ops: readonly 
     key: null,
     changedIndices: [],
   };
+}
+
+function lateText(part: string, timeLimitMs: number): string {
+  return `"${part}" of the workload did not return within ${timeLimitMs / 1000} s`;
 }

@@ -9,13 +9,13 @@ export const rwRegister: Workload = {
   description: 'strict-serializable transactions that read and write several registers',
   operations: { txn },
   generator: ({ append, usesZero = false }) =>
-    // The check accepts any value as the initial one, also 0.
+    // Until a read returns null, the check accepts any value as the initial one, also 0.
     transactionsOn({ prefix: 'x', write: 'w', zero: usesZero ? 'after null' : 'never' }, append),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,
   kept: { kind: 'retired', isBlank: (value) => value === null },
-  check: { model: 'rw-register', consistency: 'strict-serializable' },
+  check: { model: 'rw-register', consistency: 'strict-serializable', unwrittenReads: 'garbage-read' },
   checker: 'transactions',
   plantings: { 'stale read of a register': plantStaleRegisterRead },
   realTimePlantings: ['stale read of a register'],

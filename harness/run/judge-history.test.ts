@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { customWorkload } from '#workloads';
 import { judgeHistory } from './judge-history.ts';
+import { workloadOf } from './workloads.ts';
 
 type Done = readonly [f: string, type: 'ok' | 'fail', input: unknown, output: unknown];
 
@@ -52,4 +54,27 @@ test('a workload may have one object without a key beside others', async () => {
     }),
   );
   expect((await judgeHistory(ops, { check: { model: 'register' } }, limits)).kind).toBe('valid');
+});
+
+function spin(): never {
+  for (;;);
+}
+
+test.each([spin, () => new Promise<never>(() => {})])('a check that never returns is unknown: %#', async (check) => {
+  const workload = customWorkload('own', { next: () => ({ f: 'add' }), check });
+  expect(await judgeHistory([], workload, { ...limits, timeLimitMs: 20 })).toMatchObject({
+    kind: 'unknown',
+    reasons: [expect.stringContaining('did not return within')],
+  });
+});
+
+test.each([
+  ['invalid', '[["r", "a", null], ["w", "b", 1], ["r", "b", 9]]'],
+  ['valid', '[["r", "a", 9], ["w", "a", 1], ["r", "a", 1]]'],
+])('a value that nobody wrote can be the first one only if no register is null: %s', async (kind, json) => {
+  const ops = (JSON.parse(json) as unknown[])
+    .flatMap((micro) => (['invoke', 'ok'] as const).map((type) => ({ type, value: [micro] })))
+    .map((op, index): Op => ({ ...op, index, timeNs: index, process: 0, f: 'txn' }));
+  const verdict = await judgeHistory(ops, workloadOf({ workload: 'rw-register' }), limits);
+  expect(verdict.kind).toBe(kind);
 });

@@ -8,6 +8,7 @@ import {
   pairOps,
   withAnomaly,
 } from '#checker';
+import { itemsOf } from '#foundation';
 import { CheckMistake, type HistoryLimits, type Workload } from '#workloads';
 
 /** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
@@ -24,6 +25,8 @@ export async function judgeHistory(
     // A workload chooses its model, and may return more than that needs. The verdict says so.
     ignoreResults: true,
     ...check,
+    // A store that never answers null may start its registers at another value.
+    ...(check.unwrittenReads === 'garbage-read' && !ops.some(readsNull) && { unwrittenReads: 'initial-state' }),
     ...limits,
   }).catch((error: unknown): HistoryVerdict => {
     if (error instanceof ModelError && isModelFile(check.model))
@@ -40,6 +43,10 @@ export async function judgeHistory(
   const named = withAnomaly(operations, verdict);
   const others = otherAnomalies(operations, named);
   return others.length === 0 ? named : { ...named, otherAnomalies: others };
+}
+
+function readsNull({ type, value }: Op): boolean {
+  return type === 'ok' && itemsOf(value).some((micro) => itemsOf(micro)[2] === null);
 }
 
 /** Why the model has refused the history of a verdict; null: it has not. */
