@@ -52,7 +52,8 @@ export class HuntRecord {
 
   /** The faults that no run has injected, and those of the definition that have not taken effect, because the hunt is not `valid` without them. */
   get wantedFaults(): readonly string[] {
-    return [...this.untried.faults, ...this.#unproved.declared];
+    const { faults } = this.untried;
+    return [...(faults.length > 0 ? faults : this.#unproved.retried), ...this.#unproved.declared];
   }
 
   isNewFailure(ended: Omit<PlanAttempt, 'reached'>): boolean {

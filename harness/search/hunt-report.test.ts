@@ -92,3 +92,10 @@ test('a fault without effect is listed, and makes the hunt unknown if somebody h
   expect(reportOfRuns([idle])).toMatch(/^VALID: [^]*never had an effect: disk\./);
   expect(reportOfRuns([idle], { named: ['disk'] })).toMatch(/^UNKNOWN: .* disk never took effect/);
 });
+
+test('a fault that took effect only in unknown runs makes the hunt unknown', () => {
+  const withFault = (name: string) => ({ faults: [name], injected: [name], proved: [`fault:${name}`] });
+  const runs = [withFault('kill'), { ...withFault('disk'), verdict: 'unknown' as const }];
+  expect(reportOfRuns(runs)).toMatch(/^UNKNOWN: .* "disk" .* ended unknown/);
+  expect(reportOfRuns([...runs, withFault('disk')])).toMatch(/^VALID: /);
+});
