@@ -15,7 +15,7 @@ export type Explained = Readonly<{
   kind: string;
   /** Whether it also fails with all faults muted. */
   needsNoFault: boolean;
-  /** Whether it passes with a kill in place of its power failure (default: false). */
+  /** Whether it passes with kills in place of its power failures (default: false). */
   needsDataLoss?: boolean;
   /** The `triggerSorts` of the steps that are enough, or else of the last step that it needs. Absent: they are not known. */
   needs?: readonly string[];
@@ -56,10 +56,14 @@ export type Enough = Readonly<{
   rounds: number;
   seeds: readonly number[];
   failedSeeds: readonly number[];
+  /** The number of runs with these steps muted. None of them failed. Absent in the files of earlier releases. */
+  passedWithoutFault?: number;
 }>;
 
 /** A label, such as `Trigger`, and its sentences. */
 export type ExplainedPart = Readonly<{ label: string; lines: readonly string[] }>;
+
+export const dataLossSentence = 'So the failure needs the loss of data that was written but not synced.';
 
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
   const { needsNoFault, trigger, enough, freshRunsInVain, notNeeded, gap } = explained;
@@ -75,7 +79,9 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
             ...trigger.twins,
           ),
         ]),
-    ...(enough === null ? [] : [part('Enough', `${enough.steps.join('; then ')}.`, rateSentence(enough))]),
+    ...(enough === null
+      ? []
+      : [part('Enough', `${enough.steps.join('; then ')}.`, rateSentence(enough), ...controlLines(explained, enough))]),
     ...(freshRunsInVain === null
       ? []
       : [
@@ -86,6 +92,21 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
         ]),
     ...(notNeeded.length === 0 ? [] : [part('Not needed', `${notNeeded.join(', and ')}.`)]),
     ...(gap === null ? [] : [part('Not known', gap)]),
+  ];
+}
+
+/** What the steps that are enough were compared with, if the other lines leave a doubt. */
+function controlLines(
+  { needsDataLoss, trigger }: Explained,
+  { seeds, failedSeeds, passedWithoutFault = 0 }: Enough,
+): readonly string[] {
+  const isRare = failedSeeds.length <= seeds.length / 2;
+  const isLossUntold = needsDataLoss === true && trigger?.twins.includes(dataLossSentence) !== true;
+  return [
+    ...(isRare && passedWithoutFault > 0
+      ? [`Without any fault, ${counted(passedWithoutFault, 'such run')} passed.`]
+      : []),
+    ...(isLossUntold ? ['With kills in place of the power failures, the run passes.', dataLossSentence] : []),
   ];
 }
 

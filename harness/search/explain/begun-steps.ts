@@ -1,5 +1,6 @@
 import type { Op } from '#checker';
 import type { WindowFault } from '#interfaces';
+import type { CueOutcome } from '#nemesis';
 import { type FaultWindow, faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 
@@ -12,7 +13,7 @@ export type BegunStep = Readonly<{
   window: FaultWindow;
   /** The node that stands for the first one of the plan; null: the plan names the true nodes. */
   anchor: string | null;
-  /** The node that was found to lead just before; null: the step did not ask. */
+  /** The node that was found to lead just before; null: the step did not ask, or has waited for a call since then. */
   leader: string | null;
   /** Whether it has waited at a call or a place in vain. */
   isIdle: boolean;
@@ -37,11 +38,22 @@ export function begunSteps(ops: readonly Op[], { schedule }: Pick<RunPlan, 'sche
         fault,
         window,
         anchor,
-        leader: leader ?? (schedule[index]?.aim === 'leader' ? anchor : null),
+        leader: 'rules' in fault ? null : (leader ?? (schedule[index]?.aim === 'leader' ? anchor : null)),
         isIdle: 'rules' in fault && outcome === 'idle',
         effectMs: (waits ? startNs : injectedNs) / 1e6,
       },
     ];
   });
   return steps.toSorted((one, other) => one.effectMs - other.effectMs);
+}
+
+/** How the waits for cues ended, by the places of their steps in the schedule. */
+export type Waits = ReadonlyMap<number, CueOutcome>;
+
+/** A muted step waits too, and may choose the node of the next one. Pure. */
+export function waitsIn(ops: readonly Op[]): Waits {
+  const events = ops.map(nemesisEvent).map((event) => (event?.phase === 'muted' ? event.event : event));
+  return new Map(
+    events.flatMap((event) => (event?.phase === 'inject' && event.cue ? [[event.window, event.cue]] : [])),
+  );
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '../../plan/run-plan.ts';
+import { withHarshestFaults } from '../laboratory/edit-plan.ts';
 import { EnoughSteps } from './enough-steps.ts';
 import { lastEpisodes } from './fresh-plans.ts';
 import { roundWords } from './step-words.ts';
@@ -13,10 +14,10 @@ const stored = densePlan(
 const has = (plan: RunPlan, ...kinds: readonly string[]): boolean =>
   kinds.every((kind) => faultsOf(plan).some((fault) => fault.kind === kind));
 
-async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, workers = 1 } = {}) {
+async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, workers = 1, found = stored } = {}) {
   const lab = modelLaboratory((plan) => (fails(plan) ? 'fails' : 'passes'), budget);
-  const rounds = [0, 1].map((earlier) => lastEpisodes(stored, stepsOf(stored), earlier));
-  const search = new EnoughSteps({ stored, rounds, last: 7, lab, workers });
+  const rounds = [0, 1].map((earlier) => lastEpisodes(found, stepsOf(found), earlier));
+  const search = new EnoughSteps({ stored: found, rounds, last: found.schedule.length - 1, lab, workers });
   await search.find();
   await search.measure();
   return { search, plans: lab.plans };
@@ -45,7 +46,8 @@ test('repeats the steps in one run, on other nodes each time', async () => {
 
 test('measures with seeds that played no part in the choice', async () => {
   const { search, plans } = await searched((plan) => has(plan, 'kill') && plan.seed % 2 === 0);
-  expect(new Set(plans.map(({ seed }) => seed)).size).toBe(plans.length);
+  const seeds = plans.filter((plan) => faultsOf(plan).length > 0).map(({ seed }) => seed);
+  expect(new Set(seeds).size).toBe(seeds.length);
   expect(
     search.measured
       .map(({ outcome }) => outcome)
@@ -69,4 +71,37 @@ test('makes the same runs with any number of workers, and keeps near its budget'
   );
   expect(many?.plans).toEqual(one?.plans);
   expect(one?.plans.length).toBeLessThanOrEqual(10);
+});
+
+test('a rare failure that needs no fault is tried without faults more than once', async () => {
+  let calmRuns = 0;
+  const { search } = await searched((plan) => (faultsOf(plan).length === 0 ? ++calmRuns === 3 : plan.seed % 2 === 0));
+  expect([search.withoutFault?.outcome, search.passedWithoutFault]).toEqual(['fails', 2]);
+  expect((await searched((plan) => has(plan, 'kill'))).search).toMatchObject({
+    withoutFault: null,
+    passedWithoutFault: 1,
+  });
+});
+
+test('an earlier power failure stays only if a kill is too little, and the harshest plan always has it', async () => {
+  const found = densePlan([on('power', 'n1'), on('pause', 'n2')]);
+  const needed = await searched((plan) => has(plan, 'power', 'pause'), { found });
+  const { search } = await searched((plan) => has(plan, 'power', 'pause') || has(plan, 'kill', 'pause'), { found });
+  const short = search.best?.run.plan ?? found;
+  expect([needed.search.needsDataLoss, search.needsDataLoss, has(short, 'power')]).toEqual([true, false, false]);
+  expect(faultsOf(withHarshestFaults(short))).toEqual(faultsOf(needed.search.best?.run.plan ?? found));
+});
+
+test.each([
+  { event: 'rename', needsWait: false, words: 'a kill of a node' },
+  { event: 'rename', needsWait: true, words: 'a kill of a node' },
+  { event: 'sync', needsWait: false, words: 'a kill of a node' },
+  { event: 'sync', needsWait: true, words: 'a kill of a node that has just begun a sync' },
+] as const)('names an event only if it came and is needed: $event, $needsWait', async ({ event, needsWait, words }) => {
+  const plain = densePlan([on('kill', 'n1')]);
+  const cued = { cue: { on: event, nth: 1, withinMs: 70, afterMs: 0 }, aim: 'cue' } as const;
+  const found = { ...plain, schedule: plain.schedule.map((step) => ({ ...step, ...cued })) };
+  const waits = ({ schedule }: RunPlan): boolean => schedule.some(({ cue }) => cue?.on === event);
+  const { best } = (await searched((plan) => has(plan, 'kill') && (waits(plan) || !needsWait), { found })).search;
+  expect(best && [roundWords(best.round, found.nodes), waits(best.run.plan)]).toEqual([[words], needsWait]);
 });

@@ -1,3 +1,4 @@
+import { readHistory } from '#checker';
 import { verdictOfShortRun } from '../../judge/proofs.ts';
 import { isSameViolation, type Violation } from '../../judge/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
@@ -8,11 +9,12 @@ import { Laboratory } from '../laboratory/laboratory.ts';
 import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
 import { SideFailures } from '../laboratory/side-failures.ts';
 import { simulationCost } from '../run-cost.ts';
+import { type BegunStep, begunSteps, type Waits, waitsIn } from './begun-steps.ts';
 
 /** One run of a varied plan. `open`: it has failed in another way, or proves too little. */
 export type Experiment = Readonly<{ plan: RunPlan; cost: number }> &
   (
-    | Readonly<{ outcome: 'fails'; files: RunFiles; violation: Violation }>
+    | Readonly<{ outcome: 'fails'; files: RunFiles; violation: Violation; steps: readonly BegunStep[]; waits: Waits }>
     | Readonly<{ outcome: 'passes'; files: RunFiles }>
     | Readonly<{ outcome: 'open' }>
   );
@@ -104,7 +106,8 @@ export class Experiments implements Experimenter, Disposable {
     const violation = cause.violations.find((one) => isSameViolation(wanted, one));
     if (violation !== undefined) {
       this.seen.push(cause.violations);
-      return { ...ended, outcome: 'fails', files, violation };
+      const { ops } = await readHistory(files.history);
+      return { ...ended, outcome: 'fails', files, violation, steps: begunSteps(ops, plan), waits: waitsIn(ops) };
     }
     const isValid =
       cause.violations.every((one) => ignored.some((other) => isSameViolation(other, one))) &&

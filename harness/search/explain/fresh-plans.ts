@@ -2,15 +2,16 @@
  * Removing an early step of a run shifts everything after it, so nearly every step looks needed. These plans avoid that: they take only
  * the last episodes of a run, and repeat them in a fresh cluster, so that the timing of no single round matters.
  */
-import type { FaultStep } from '#nemesis';
+import type { CueOutcome, FaultStep } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from '../laboratory/edit-plan.ts';
 import { isRepeatable, repeatedWindows, rotated } from '../laboratory/repeated-steps.ts';
-import type { BegunStep } from './begun-steps.ts';
+import type { BegunStep, Waits } from './begun-steps.ts';
 
 /** Some steps of a stored plan, with their places in it. `live`: those that are not muted, in the order of their effects. `spanMs`: how long they took. */
 export type Round = Readonly<{
-  steps: readonly Readonly<{ index: number; step: FaultStep }>[];
+  /** `wait`: how the wait for its cue ended in the last run that failed. */
+  steps: readonly Readonly<{ index: number; step: FaultStep; wait?: CueOutcome | undefined }>[];
   live: readonly number[];
   spanMs: number;
 }>;
@@ -39,16 +40,32 @@ export function lastEpisodes({ schedule, when }: RunPlan, kept: readonly BegunSt
   };
 }
 
-/** The steps of a round as they are performed, each with the gap before it as its time. Episodes without a live step are left out. */
-export function performedSteps({ steps, live }: Round): readonly FaultStep[] {
+/** The steps of a round as they are performed, each with the gap before it as its time. */
+export function performedSteps(round: Round): readonly FaultStep[] {
+  return liveEpisodes(round).map(
+    ({ index, step: { isMuted: _muted, isCut: _cut, isLastTry: _last, isFallback: _fallback, ...step } }) =>
+      round.live.includes(index) ? step : { ...step, isMuted: true },
+  );
+}
+
+export function liveSteps(round: Round): readonly FaultStep[] {
+  return performedSteps(round).filter(({ isMuted }) => isMuted !== true);
+}
+
+/** The round with the waits of a run of its `freshPlan`. An event has come if it did in any repetition. */
+export function withFreshWaits(round: Round, waits: Waits): Round {
+  const steps = liveEpisodes(round).map((one, at, all) => {
+    const own = [...waits].flatMap(([index, wait]) => (index % all.length === at ? wait : []));
+    return { ...one, wait: own.findLast(({ node }) => node !== null) ?? own.at(-1) ?? one.wait };
+  });
+  return { ...round, steps };
+}
+
+/** Episodes without a live step are left out. */
+function liveEpisodes({ steps, live }: Round): Round['steps'] {
   let episode = 0;
   const episodes = Map.groupBy(steps, ({ step }) => (step.isOpening === true ? ++episode : episode));
-  return [...episodes.values()]
-    .filter((own) => own.some(({ index }) => live.includes(index)))
-    .flat()
-    .map(({ index, step: { isMuted: _muted, isCut: _cut, isLastTry: _last, isFallback: _fallback, ...step } }) =>
-      live.includes(index) ? step : { ...step, isMuted: true },
-    );
+  return [...episodes.values()].filter((own) => own.some(({ index }) => live.includes(index))).flat();
 }
 
 export function freshPlan(stored: RunPlan, round: Round, seed: number): Readonly<{ plan: RunPlan; rounds: number }> {
@@ -56,9 +73,7 @@ export function freshPlan(stored: RunPlan, round: Round, seed: number): Readonly
   const steps = performedSteps(round);
   if (stored.when === undefined) {
     const { nemesisIntervalMs: intervalMs } = stored;
-    const windows = steps
-      .filter(({ isMuted }) => isMuted !== true)
-      .map((step, at) => ({ ...step, atMs: at * intervalMs }));
+    const windows = liveSteps(round).map((step, at) => ({ ...step, atMs: at * intervalMs }));
     const once = { ...withWindows(base, windows), timeLimitMs: windows.length * intervalMs };
     const rounds = windows.every(isRepeatable) ? repeats.ofWindows : 1;
     return { plan: repeatedWindows(once, rounds), rounds };

@@ -15,7 +15,7 @@ test('a kill of one node takes the place of a power failure of two, if that fail
   expect(await twinsOf(on('power', 'n1', 'n2'), () => true)).toMatchObject({
     mildest: on('kill', 'n1'),
     nearest: null,
-    notNeeded: ['the loss of unsynced data', 'the same fault on the other nodes'],
+    notNeeded: ['the same fault on the other nodes'],
   });
 });
 

@@ -1,5 +1,5 @@
 import type { CallRule, Fault } from '#interfaces';
-import { type FaultPlan, placeOutcomes } from '#nemesis';
+import { type FaultPlan, type FaultStep, placeOutcomes, triggerSorts } from '#nemesis';
 import { withReplaced } from '../laboratory/edit-plan.ts';
 import type { Experiment, Experimenter, Failed, Passed } from './experiments.ts';
 
@@ -23,7 +23,9 @@ export type MilderTwins = Readonly<{
   needsDataLoss: boolean;
 }>;
 
-const dataLoss = 'the loss of unsynced data';
+export const dataLoss = 'the loss of unsynced data';
+const withKill = 'With a kill in place of the power failure';
+export const passesWithKill: string = `${withKill}, the run passes.`;
 
 /** Replaces one step of a failing run by milder faults, one respect after the other, as long as `mayRun`. */
 export async function milderTwins(
@@ -46,8 +48,6 @@ export async function milderTwins(
       if (ended.outcome === 'passes') {
         nearest = { run: ended, sentence: `${instead}, the run passes.` };
         sentences.push(nearest.sentence);
-        if (spares === dataLoss)
-          sentences.push('So the failure needs the loss of data that was written but not synced.');
         needsDataLoss ||= spares === dataLoss;
       }
       if (ended.outcome !== 'fails') continue;
@@ -55,7 +55,8 @@ export async function milderTwins(
       else {
         // The twins so far differ from this run in two respects.
         [failing, nearest] = [ended, null];
-        notNeeded.push(spares);
+        // An earlier step may have lost the data.
+        if (spares !== dataLoss) notNeeded.push(spares);
         break;
       }
     }
@@ -81,19 +82,24 @@ function oneOfOverlap(plan: FaultPlan): readonly Twin[] {
 }
 
 function killForPower(plan: FaultPlan): readonly Twin[] {
+  return losesData({ plan }) ? [{ plan: asKill(plan), instead: withKill, spares: dataLoss }] : [];
+}
+
+export function losesData({ plan, isMuted }: Pick<FaultStep, 'plan' | 'isMuted'>): boolean {
+  return isMuted !== true && triggerSorts(plan).includes('power');
+}
+
+/** The step with a kill in place of its power failure, if it has one. */
+export function withoutDataLoss(step: FaultStep): FaultStep {
+  return losesData(step) ? { ...step, plan: asKill(step.plan), replaced: step.replaced ?? step.plan } : step;
+}
+
+function asKill<Plan extends FaultPlan>(plan: Plan): Plan {
+  if (plan.on === 'overlap') return { ...plan, parts: plan.parts.map(asKill) };
   const { kind, ending, variant = '' } = troubleOf(plan) ?? {};
-  if (kind !== 'power' && ending !== 'power') return [];
-  const kill =
-    kind === 'power'
-      ? { kind: 'kill' }
-      : ({ ending: 'kill', keepsNames: false, variant: variant.replace('power', 'crash') } as const);
-  return [
-    {
-      plan: changed(plan, kill),
-      instead: 'With a kill in place of the power failure',
-      spares: dataLoss,
-    },
-  ];
+  if (kind === 'power') return changed(plan, { kind: 'kill' });
+  if (ending !== 'power') return plan;
+  return changed(plan, { ending: 'kill', keepsNames: false, variant: variant.replace('power', 'crash') });
 }
 
 function oneNode(plan: FaultPlan): readonly Twin[] {
@@ -133,6 +139,6 @@ function troubleOf(plan: FaultPlan): Trouble | null {
 }
 
 /** The callers keep the fields of each kind of fault together. */
-function changed(plan: FaultPlan, fields: Partial<Trouble>): FaultPlan {
-  return (plan.on === 'nodes' ? { ...plan, fault: { ...plan.fault, ...fields } } : { ...plan, ...fields }) as FaultPlan;
+function changed<Plan extends FaultPlan>(plan: Plan, fields: Partial<Trouble>): Plan {
+  return plan.on === 'nodes' ? { ...plan, fault: { ...plan.fault, ...fields } } : { ...plan, ...fields };
 }

@@ -4,6 +4,7 @@ import { faultPhrase, type NodeWords } from '../../report/cause/fault-phrase.ts'
 import type { BegunStep } from './begun-steps.ts';
 import { performedSteps, type Round } from './fresh-plans.ts';
 import type { StruckCall } from './struck-call.ts';
+import { asHappened } from './without-cues.ts';
 
 const and = new Intl.ListFormat('en-GB');
 
@@ -25,7 +26,7 @@ export function triggerWords({ fault, leader, window }: BegunStep, struck: Struc
 /** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. */
 export function roundWords(round: Round, nodes: readonly string[]): readonly string[] {
   const planned = round.live.toSorted((one, other) => one - other);
-  const words = plannedWords(performedSteps(round), nodes);
+  const words = plannedWords(performedSteps(asHappened(round)), nodes);
   return round.live.map((index) => words[planned.indexOf(index)] ?? '');
 }
 
@@ -41,8 +42,10 @@ function plannedWords(steps: readonly FaultStep[], nodes: readonly string[]): re
       ? isNewLeader
         ? 'the new leader'
         : 'the leader'
-      : cue && `a node that has just ${eventWords(cue)}`;
-    const own = isOnLeader || aim === 'cue' ? new Roles(nodes, aimed ?? null) : aim === 'same' ? roles : unaimed;
+      : cue && isMuted !== true
+        ? `a node that has just ${eventWords(cue)}`
+        : null;
+    const own = isOnLeader || aim === 'cue' ? new Roles(nodes, aimed) : aim === 'same' ? roles : unaimed;
     if (aim !== undefined) roles = own;
     if (isMuted === true) return [];
     const fault = withNodes(plan, nodes, top);

@@ -69,7 +69,7 @@ export function endingWith(plan: RunPlan, index: number): RunPlan {
 }
 
 /** The judge demands only the faults that are left. The nodes keep their kind of clock, because that is set at their start. */
-function varied(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
+export function varied(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
   return { ...withWindows(plan, schedule), clock: plan.clock, isEdited: true };
 }
 

@@ -9,7 +9,7 @@ import type { Experiment, Experimenter } from '../experiments.ts';
 
 const violation = { kind: 'lost', family: 'data', sentence: 'a write is lost', check: '', atMs: null } as const;
 
-/** Each experiment costs 1. `plans` has those that were made. */
+/** Each experiment costs 1, and no node renames a file. `plans` has those that were made. */
 export function modelLaboratory(
   outcomeOf: (plan: RunPlan) => Experiment['outcome'],
   budget = 100,
@@ -20,7 +20,20 @@ export function modelLaboratory(
     left: () => budget - plans.length,
     run: async (plan) => {
       plans.push(plan);
-      return { plan, cost: 1, files: runFiles(`run-${plans.length}`), violation, outcome: outcomeOf(plan) };
+      const waits = new Map(
+        plan.schedule.flatMap(({ cue }, index) =>
+          cue === undefined ? [] : [[index, { on: cue.on, node: cue.on === 'rename' ? null : 'n1', waitedMs: 70 }]],
+        ),
+      );
+      return {
+        plan,
+        cost: 1,
+        steps: [],
+        waits,
+        files: runFiles(`run-${plans.length}`),
+        violation,
+        outcome: outcomeOf(plan),
+      };
     },
   };
 }
