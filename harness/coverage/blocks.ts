@@ -14,6 +14,8 @@ export type Blocks = Readonly<{
   blockAt: Int32Array;
   /** The line of each block; empty: they are not known. */
   lines: Int32Array;
+  /** The addresses at which code with lines ends, in ascending order. The code after one may have none (default: they are not known). */
+  ends?: Int32Array;
   files: readonly SourceFile[];
   functions: readonly BlockFunction[];
   /** The path of the file in which it begins (default: that of the function `main`). */
@@ -40,6 +42,7 @@ export class LineRows {
   readonly #paths = new Map<string, number>();
   readonly #addresses: number[] = [];
   readonly #places: number[] = [];
+  readonly #ends: number[] = [];
 
   get isEmpty(): boolean {
     return this.#places.length === 0;
@@ -54,6 +57,11 @@ export class LineRows {
     if (line <= 0 || line >= lowPart) return;
     this.#addresses.push(address);
     this.#places.push(file * lowPart + line);
+  }
+
+  /** The rows before this address say nothing about the code from there on. */
+  endAt(address: number): void {
+    this.#ends.push(address);
   }
 
   /** @throws NotCoverable */
@@ -90,6 +98,7 @@ export class LineRows {
       addresses,
       blockAt,
       lines: new Int32Array(places.map((place) => place % lowPart)),
+      ends: Int32Array.from([...this.#ends, ...functions.map(({ address, size }) => address + size)]).sort(),
       files: files.filter(({ first, end }) => first < end),
       functions: [...byStart.values()],
     };

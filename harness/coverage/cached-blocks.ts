@@ -9,6 +9,8 @@ import { programBlocks } from './program-blocks.ts';
 /** Raise it when a program gets other blocks, or they get other numbers. */
 export const blocksVersion = 4;
 
+/** Raise it when the lists get another field. Saved coverage stays valid then. */
+const fieldsVersion = 2;
 const cachedMax = 40;
 
 /** `programBlocks`, from the user's cache if that has them. `hash`: of the program. @throws NotCoverable; the reason of `signal` */
@@ -23,7 +25,7 @@ export function cachedBlocks(path: string, hash: string, signal: AbortSignal): P
 /** The same for blocks that `list` makes. */
 export async function cachedList(hash: string, list: () => Promise<ProgramBlocks>): Promise<ProgramBlocks> {
   const folder = cachePath('blocks');
-  const name = `${hash}-${blocksVersion}`;
+  const name = `${hash}-${blocksVersion}.${fieldsVersion}`;
   const cached = await readFile(join(folder, name))
     .then((bytes): ProgramBlocks => deserialize(bytes))
     .catch(() => null);

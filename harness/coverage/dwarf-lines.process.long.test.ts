@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { programFunctions } from '#simulator';
 import { programs } from '../environments/simulated/testing/simulate.ts';
 import { programBlocks } from './program-blocks.ts';
+import { SourceLines } from './source-lines.ts';
 import { coveredRun } from './testing/covered-run.ts';
 
 describe('the lines of C and C++', { tags: ['simulator', 'python3', 'cc', 'c++'] }, () => {
@@ -61,6 +63,16 @@ describe('the lines of C and C++', { tags: ['simulator', 'python3', 'cc', 'c++']
     const withPie = await coveredRun(built('cc -g -fPIE -pie -pthread covered.c'));
     expect(withPie.text).toContain('Never ran: never_called');
     expect((await coveredRun(built('cc -g -fno-PIE -no-pie -pthread covered.c'))).lcov).toBe(withPie.lcov);
+  });
+
+  test('give no line to a function without debug information', async () => {
+    const object = built('cc -O0 -c -x c -', 'int replicate(void) { return 0; }');
+    const path = built(`cc -O0 -g -pthread covered.c ${object}`);
+    const lines = new SourceLines();
+    await lines.option({ kind: 'program', name: 'store', path, file: path }, new AbortController().signal);
+    const { functions } = programFunctions(path);
+    const lineOf = (name: string) => lines.at('store', (functions.find((one) => one.name === name)?.address ?? 0) + 4);
+    expect([lineOf('main')?.file, lineOf('replicate')]).toEqual([join(programs, 'covered.c'), null]);
   });
 
   test('name the code that is not counted', async () => {

@@ -42,12 +42,14 @@ export async function dwarfLines(file: CodeFile, tables: readonly LineTable[], l
     const folder = version < 5 ? folders?.get(at) : '';
     const numbers: number[] = [];
     // The linker leaves the rows of code that it has dropped, from the address 0 on.
-    for (const { rows: all, end } of sequences.filter(({ start }) => file.isCode(start)))
+    for (const { rows: all, end } of sequences.filter(({ start }) => file.isCode(start))) {
+      rows.endAt(end - file.entry);
       for (let row = 0; row < all.length; row += 3) {
         const [address = 0, path = 0, line = 0] = all.slice(row, row + 3);
         const number = (numbers[path] ??= numberOf(inFolder(folder, paths[path] ?? '<unknown>')));
         if (number >= 0 && address < end && file.isCode(address)) rows.add(address - file.entry, number, line);
       }
+    }
   }
   return rows;
 }

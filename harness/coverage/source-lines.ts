@@ -25,11 +25,15 @@ export class SourceLines {
     return { id: name, addresses: new Int32Array() };
   };
 
-  /** `address` is counted from the entry point. Null: the program has no lines. */
+  /** `address` is counted from the entry point. Null: the code there has no lines. */
   at(program: string, address: number): Readonly<{ file: string; line: number }> | null {
     const blocks = this.#listed.get(program);
     if (blocks?.unit !== 'line') return null;
-    const block = blocks.blockAt[lastAtMost(blocks.addresses, address)] ?? -1;
+    const { addresses, ends = new Int32Array() } = blocks;
+    const row = lastAtMost(addresses, address);
+    // The nearest row may belong to another function, if this one was built without debug information.
+    if (lastAtMost(ends, address) !== lastAtMost(ends, addresses[row] ?? address)) return null;
+    const block = blocks.blockAt[row] ?? -1;
     const file = blocks.files.find(({ first, end }) => first <= block && block < end);
     const line = blocks.lines[block];
     return file === undefined || line === undefined ? null : { file: file.path, line };
