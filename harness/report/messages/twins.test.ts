@@ -28,3 +28,13 @@ test('a long way to the violation keeps its log lines, and counts what is left o
   expect(failing.find(({ kind }) => kind === 'log')).toMatchObject({ text: 'log is cut', skipped: 420 });
   expect(failing.reduce((sum, { skipped = 0 }) => sum + skipped + 1, 0)).toBe(1000);
 });
+
+test('twins do not part where only the label of a client or an operation differs', () => {
+  const rows = (lane: string, text: string, last: string): readonly Row[] => [
+    { atMs: 1, kind: 'operation', lane: 'client 3', text },
+    { ...message(2), lane },
+    log(900, last),
+  ];
+  const failing = rows('controller', 'op 8: read at n1', 'log is cut');
+  expect(compared(failing, rows('client 3', 'op 7: read at n2', 'term 8'), 1000).partedMs).toBe(900);
+});

@@ -26,7 +26,7 @@ export function twinsOf(
   { difference, signMs, nodes }: Readonly<{ difference: string; signMs: number; nodes: readonly string[] }>,
 ): Twins {
   const { failing, passing } = timelines;
-  const partedMs = Math.min(signMs, partingMs(failing, passing));
+  const partedMs = Math.min(signMs, partingMs(failing, passing, nodes));
   const isShown = ({ kind }: Row): boolean => kind !== 'heartbeat' && kind !== 'routine';
   const kindOf = ({ kind, text }: Row): string | null =>
     kind === 'log' || kind === 'disk' ? maskedText(kind === 'disk' ? text.replace(/: .*/s, '') : text, nodes) : null;
@@ -64,12 +64,15 @@ export function twinsOf(
 }
 
 /** The time of the first thing that the nodes or the clients do differently. The words about the faults differ anyway. */
-export function partingMs(one: readonly Row[], other: readonly Row[]): number {
+function partingMs(one: readonly Row[], other: readonly Row[], nodes: readonly string[]): number {
   const [own = [], others = []] = [one, other].map((rows) =>
     rows.filter(({ kind, lane }) => kind !== 'fault' || lane !== null),
   );
-  const isSame = (row: Row, twin: Row | undefined): boolean =>
-    row.atMs === twin?.atMs && row.lane === twin.lane && row.text === twin.text && row.fate === twin.fate;
+  // Which client has sent a message, and which node has answered it, is inferred from later events. The number of an operation also counts
+  // the lines about faults. So these labels may differ long before the runs do.
+  const deedOf = ({ atMs, kind, lane, text, fate }: Row): string =>
+    JSON.stringify([atMs, nodes.indexOf(lane ?? ''), kind === 'operation' ? null : text, fate]);
+  const isSame = (row: Row, twin: Row | undefined): boolean => twin !== undefined && deedOf(row) === deedOf(twin);
   const place = own.findIndex((row, at) => !isSame(row, others[at]));
   const at = place < 0 ? own.length : place;
   return Math.min(own[at]?.atMs ?? Number.POSITIVE_INFINITY, others[at]?.atMs ?? Number.POSITIVE_INFINITY);
