@@ -9,7 +9,7 @@ import { HuntExplainer } from './explain/hunt-explainer.ts';
 import { readKnownTriggers } from './explain/known-triggers.ts';
 import type { Finding } from './findings.ts';
 import type { HuntRecord } from './hunt-record.ts';
-import type { HuntedPlan } from './hunt-report.ts';
+import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type SideFailure } from './laboratory/side-failures.ts';
@@ -32,6 +32,8 @@ export class HuntFindings {
   /** Null: every violation is new. */
   readonly #triage: Triage | null;
   readonly #explainer: HuntExplainer | null;
+  /** The numbers of the runs that have left out a step. */
+  readonly #avoidingRuns = new Set<number>();
   /** The run that has ended the hunt. It is explained when the others have stopped. */
   #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
 
@@ -70,9 +72,9 @@ export class HuntFindings {
     return !needsExperiments || leftMs() > (timeLimitMs ?? 0) * decidingShare;
   }
 
-  /** The sentences of the findings whose triggers most runs avoid. */
-  get avoided(): readonly string[] {
-    return this.#explainer?.avoidedFindings ?? [];
+  get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidingRuns'> {
+    const avoided = this.#explainer?.avoidedFindings ?? [];
+    return avoided.length === 0 ? {} : { avoided, avoidingRuns: this.#avoidingRuns.size };
   }
 
   avoiding(one: Combination): Combination {
@@ -89,6 +91,7 @@ export class HuntFindings {
   /** Takes the findings of a run that the record has counted. */
   async follow(run: HuntedPlan, findings: readonly Finding[]): Promise<void> {
     const { continues = false, expects, record } = this.#parts;
+    if ((run.muted ?? []).length > 0) this.#avoidingRuns.add(run.number);
     const ends = ({ violation }: Finding): boolean =>
       isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
     if (!continues && findings.some(ends)) this.#last ??= { run, findings };

@@ -80,6 +80,8 @@ export type HuntedSystem = Readonly<{
   failures: readonly ReportedFailure[];
   /** The sentences of the findings whose triggers most runs have avoided. Absent: none. */
   avoided?: readonly string[];
+  /** The number of runs that have left out a step for that (default: 0). */
+  avoidingRuns?: number;
   /** The first run of each reason for `unknown`. */
   unknown: readonly ReportedRun[];
   /** The runs that failed and are no findings, each with the reason. Absent: none. */

@@ -126,8 +126,7 @@ export async function huntSystem(
       isInterrupted: runner.stop.aborted,
       ...(baseline && { baseline: baseline.title }),
     };
-    const { avoided } = findings;
-    return { ...record.report(sum.hunted, ending), ...learning.report(), ...(avoided.length > 0 && { avoided }) };
+    return { ...record.report(sum.hunted, ending), ...learning.report(), ...findings.avoidance };
   };
   using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
   const runsTwice = (number: number, ended: PlanAttempt): boolean => {

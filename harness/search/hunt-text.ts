@@ -109,10 +109,12 @@ function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly
   ];
 }
 
-function avoidedLines({ avoided = [] }: HuntedSystem): readonly string[] {
-  return avoided.length === 0
-    ? []
-    : [`Seven runs in eight avoided the triggers of ${counted(avoided.length, 'finding')}, once those were known.`];
+function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {
+  if (avoidingRuns === 0) return [];
+  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
+  return [
+    `${avoidingRuns} of ${total} left out steps that look like the triggers of ${counted(avoided.length, 'finding')}.`,
+  ];
 }
 
 export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
