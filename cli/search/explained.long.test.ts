@@ -42,6 +42,7 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
     expect((await call(`replay ${result}`)).stdout).toMatch(/^INVALID: the same run/);
     expect((await call(`replay ${passingTwin}`)).stdout).toMatch(/^(VALID|UNKNOWN): the same run/);
     expect(readFileSync(`${failingTwin}/report.html`, 'utf8')).toContain('The failing run beside its passing twin');
+    expect(JSON.parse(readFileSync(`${result}/found-plan.json`, 'utf8')).seed).toBe(failures[0]?.seed);
 
     const archive = join(folder, 'bug.tar.gz');
     await startBallotproof('export', `${failures[0]?.directory}`, '--out', archive).ended;
@@ -61,8 +62,8 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
   test('is avoided by a hunt that goes on, and listed once', async () => {
     const { call, hunt } = inNewFolder();
     const { stdout, stderr } = await call(`${hunt} --seed 1 --seeds 2 --workers 1 --continue --json`);
-    const { failures, avoided, runs }: HuntedSystem = JSON.parse(stdout);
-    expect([failures.length, avoided]).toEqual([1, [failures[0]?.sentence]]);
+    const { failures, avoided, avoidingRuns, runs }: HuntedSystem = JSON.parse(stdout);
+    expect([failures.length, avoided, avoidingRuns]).toEqual([1, [failures[0]?.sentence], 1]);
     expect(stderr).toContain('most further runs avoid this trigger');
     expect([runs.invalid, runs.valid + runs.unknown]).toEqual([1, 1]);
   });

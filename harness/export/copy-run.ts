@@ -60,7 +60,7 @@ export function copyRun(
     else if (!status.isFile()) stage.leaveOut(member, 'it is a link, or no regular file');
     else if (status.size > bytesMax) stage.leaveOut(member, `it has more than ${bytesMax / 2 ** 20} MiB`);
     // Like the plan, it has private text only in its system, which it lacks.
-    else if (name === 'trace.gz' || name === 'short-plan.json') stage.put(member, readFileSync(path));
+    else if (['trace.gz', 'short-plan.json', 'found-plan.json'].includes(name)) stage.put(member, readFileSync(path));
     else if (name === 'explanation.json') putExplained(member);
     else if (data.test(name)) stage.putJson(member, replacedInJson(readJson(path), clean.output, clean.paths));
     else if (/^definition(?:\.\w+)?$|^project\//.test(name))

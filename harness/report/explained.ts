@@ -162,10 +162,14 @@ export function readShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null 
   const explained = readExplained(files);
   // Earlier releases kept the plan only in the short run.
   const path = existsSync(files.shortPlan) ? files.shortPlan : explained && shortRunOf(explained)?.plan;
-  if (!path) return null;
+  return path ? readPlanFor(stored, { ...files, plan: path }) : null;
+}
+
+/** The plan of `files`, with the system and the environment of `stored`. @throws OperatingError */
+export function readPlanFor(stored: RunPlan, files: RunFiles): RunPlan {
   const { environment, system }: RunPlan & Readonly<{ system?: unknown }> = stored;
   const ofRun = { environment, system };
-  return { ...readPlan({ ...files, plan: path }), ...ofRun };
+  return { ...readPlan(files), ...ofRun };
 }
 
 /** Null: no steps are known to be enough, or their run is gone. */

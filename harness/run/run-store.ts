@@ -20,6 +20,8 @@ export type RunFiles = Readonly<{
   twins: string;
   /** Beside an explanation: the plan of the steps that are enough, without its system. */
   shortPlan: string;
+  /** In a twin, a short run or a shrunk run: the plan of the run that was found, without its system. */
+  foundPlan: string;
   /** Only in a simulated run of a definition: its hash and inputs, and its system calls and packets. */
   simulation: string;
   trace: string;
@@ -58,6 +60,7 @@ export function runFiles(directory: string): RunFiles {
     explanation: inside('explanation.json'),
     twins: inside('twins.json'),
     shortPlan: inside('short-plan.json'),
+    foundPlan: inside('found-plan.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
     places: inside('places.json'),

@@ -12,6 +12,8 @@ export type NamedPlan = Readonly<{ name: string; plan: RunPlan }>;
 /** A longer schedule has enough variety of its own. */
 const repeatedStepsMax = 12;
 const roundsMax = 5;
+/** The run that was found is long, so it gets only a few other seeds. */
+const foundSeeds = 3;
 
 /**
  * The plans that may bring the failure of a stored plan back under other seeds. A shrunk plan names nodes, times and operations that suit
@@ -48,6 +50,20 @@ export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly
 export function harshestShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
   const short = readShortPlan(files, stored);
   return short && withHarshestFaults(short);
+}
+
+/** The runs that a fix has to survive, beside the `stored` one. `found`: the plan from which that was made; null: there is none. */
+export function harsherRuns(stored: RunPlan, found: RunPlan | null): readonly NamedPlan[] {
+  const harshest = withHarshestFaults(stored);
+  const own = harshest === stored ? [] : [{ name: 'the stored steps, as harsh as they were found', plan: harshest }];
+  if (found === null) return own;
+  const name = 'the run that was found';
+  const seeds = Array.from({ length: foundSeeds }, (_, count) => laterSeed(found, count));
+  return [
+    ...own,
+    { name, plan: found },
+    ...seeds.map((seed) => ({ name: `${name}, under seed ${seed}`, plan: { ...found, seed, isEdited: true } })),
+  ];
 }
 
 /** Far from the stored seed, because `hunt` and `shrink` have selected among its neighbours. */

@@ -28,11 +28,11 @@ const curedMin = 7;
 const fewSeeds = 20;
 
 /**
- * Decides whether a change has fixed the `wanted` violation. `first`: the stored plan and seed, on the new program. `demands`: the
- * `retestDemands` of the failing run.
+ * Decides whether a change has fixed the `wanted` violation. `first`: the stored plan and seed, on the new program, or a harsher run
+ * that has failed, with its `name`. `demands`: the `retestDemands` of the failing run.
  */
 export function retestVerdict(
-  first: (Attempt & Pick<ServedAttempt, 'met'>) | null,
+  first: (Attempt & Pick<ServedAttempt, 'met'> & Readonly<{ name?: string }>) | null,
   pairs: readonly Pair[],
   wanted: WantedViolation,
   demands: ReadonlyMap<string, string> = new Map(),
@@ -59,7 +59,7 @@ export function retestVerdict(
     return ended(
       'invalid',
       'still-fails',
-      `it still fails, with the stored plan and seed${pairs.length === 0 ? '' : `; other seeds ${counts}`}`,
+      `it still fails, with ${first?.name ?? 'the stored plan and seed'}${pairs.length === 0 ? '' : `; other seeds ${counts}`}`,
     );
   if (now.other > 0 || ofFirst === 'other')
     return ended(

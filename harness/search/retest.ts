@@ -24,12 +24,14 @@ import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
+import { readFoundPlan } from './found-plan.ts';
+import { withHarshestFaults } from './laboratory/edit-plan.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
 import { failureKey, type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
 import { attemptText, outcomeOf } from './laboratory/tally.ts';
 import { retestDemands } from './retest-demands.ts';
-import { laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
+import { harsherRuns, laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
 import { type RetestAttempt, servedAttempt } from './served-attempt.ts';
 
@@ -117,8 +119,8 @@ export async function retest(
   const context: Retest = { ...place, lab, wanted, old, settleOld, say };
 
   // Only a run tells which files and images the new program has.
-  const first = await lab.run(plan, current, { mustStart: true }).then(servedAttempt);
-  const firstDirectory = first?.directory ?? null;
+  const again = await lab.run(plan, current, { mustStart: true }).then(servedAttempt);
+  const firstDirectory = again?.directory ?? null;
   const changed = [
     ...changedSystem.changes,
     ...(firstDirectory === null ? [] : changedPrograms(files, runFiles(firstDirectory))),
@@ -127,7 +129,10 @@ export async function retest(
     throw new UsageError(
       `nothing has changed since ${files.directory}. Rebuild the program, or name the new one with --system, --set or --image.`,
     );
-  if (first !== null) say(`the stored seed on the new program: ${attemptText(first, wanted)}`);
+  if (again !== null) say(`the stored seed on the new program: ${attemptText(again, wanted)}`);
+  const found = readFoundPlan(run) ?? planBeforeShrinking(files);
+  const harsher = again?.verdict === 'invalid' ? [] : harsherRuns(plan, found);
+  const first = (await firstFailure(harsher, current, context)) ?? again;
 
   const pairs: Pair[] = [];
   const hasAnswer = (): boolean => {
@@ -139,7 +144,9 @@ export async function retest(
   const examples = new Map(first === null ? [] : [[outcomeOf(first, wanted), first]]);
   if (first !== null && isNewKind(first, ofNew, whyOfNew)) lab.settle(first.directory, true);
   const chosen =
-    hasAnswer() || lab.isOver ? null : await likeliestPlan(retestPlans(plan, planBeforeShrinking(files)), context);
+    hasAnswer() || lab.isOver
+      ? null
+      : await likeliestPlan(retestPlans(withHarshestFaults(plan), planBeforeShrinking(files)), context);
   function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
       const seeded = { ...one, seed: laterSeed(plan, choice.runsMax + count) };
@@ -185,6 +192,25 @@ export async function retest(
     kept,
     ...(others.length > 0 && { otherFailures: others }),
   };
+}
+
+/** The first of these runs that fails; null: none does. */
+async function firstFailure(
+  plans: readonly NamedPlan[],
+  open: RepeatableRun['open'],
+  { lab, wanted, workers, say }: Retest,
+): Promise<(RetestAttempt & Pick<NamedPlan, 'name'>) | null> {
+  const jobs = plans.map(({ name, plan }) => async (unwanted: AbortSignal) => {
+    const attempt = await lab.run(plan, open, { unwanted }).then(servedAttempt);
+    return attempt && { ...attempt, name };
+  });
+  for await (const attempt of inOrder(jobs.values(), workers)) {
+    if (attempt === null) break;
+    say(`the new program with ${attempt.name}: ${attemptText(attempt, wanted)}`);
+    if (attempt.verdict === 'invalid') return attempt;
+    lab.settle(attempt.directory, false);
+  }
+  return null;
 }
 
 /**

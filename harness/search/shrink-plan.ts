@@ -1,4 +1,4 @@
-import { realpathSync, renameSync, symlinkSync } from 'node:fs';
+import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
 import { isSameViolation } from '../judge/violation.ts';
@@ -11,6 +11,7 @@ import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { explainStored } from './explain/explain-stored.ts';
 import { anomalyName } from './failure-kind.ts';
+import { writeFoundPlan } from './found-plan.ts';
 import { faultText, withoutWindow } from './laboratory/edit-plan.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure, storedViolations } from './laboratory/repeatable-run.ts';
@@ -80,7 +81,7 @@ export async function shrinkPlan(
     ? await explainStored(run, { runner: timedRunner, store, workers, deadline }, aside)
     : null;
   const explanation = asked?.explained ?? null;
-  const start = runFiles(explanation?.directories.result ?? run.files.directory);
+  const start = startOf(run, explanation);
   const wanted = (await storedFailure(start)) ?? stored;
   const trials = new Trials(search, wanted, (line) => log(timed(line)));
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
@@ -143,6 +144,7 @@ export async function shrinkPlan(
   if (directory === null) return result;
   const files = runFiles(directory);
   writeJson(files.shrink, result);
+  if (run.isSupervised) writeFoundPlan(files, run);
   // Its trigger is a step of the original, but what is enough holds here too.
   if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
   // The page and the summary say which faults are needed.
@@ -156,6 +158,14 @@ export async function shrinkPlan(
   }
   const messages = await addMessages({ ...run, files, plan: one }, place);
   return messages === null ? result : { ...result, messages };
+}
+
+/** The short run repeats its steps, so it may have more faults than the run itself. A time limit would then leave a larger result. */
+function startOf({ files, plan }: RepeatableRun, explanation: Explained | null): RunFiles {
+  const { result, failingTwin } = explanation?.directories ?? {};
+  const isNoLarger = (other: RunFiles): boolean =>
+    existsSync(other.results) && faultTexts(readPlan(other), other).size <= faultTexts(plan, files).size;
+  return [result, failingTwin].flatMap((directory) => (directory ? runFiles(directory) : [])).find(isNoLarger) ?? files;
 }
 
 async function keptFaults(

@@ -115,9 +115,10 @@ export function* fewerNodes(plan: RunPlan, resize: Resize): Plans {
   const least = schedule.length === 0 ? 1 : 2;
   for (const count of new Set([least, nodes.length - 2, nodes.length - 1])) {
     if (count < least || count >= nodes.length) continue;
-    const steps = schedule.flatMap((step) => {
+    const steps = schedule.flatMap(({ replaced, ...step }) => {
       const fault = withoutNodes(step.plan, nodes.slice(count));
-      return fault === null ? [] : [{ ...step, plan: fault }];
+      const harsher = replaced && withoutNodes(replaced, nodes.slice(count));
+      return fault === null ? [] : [{ ...step, plan: fault, ...(harsher && { replaced: harsher }) }];
     });
     const one = steps.length === schedule.length ? resize({ ...plan, schedule: steps }, count) : null;
     if (one !== null) yield { change: counted(count, 'node'), one };

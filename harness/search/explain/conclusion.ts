@@ -16,6 +16,7 @@ type Circumstances = Readonly<{
   isCutShort: boolean;
   hasEndedEarly: boolean;
   runs: number;
+  remedy: string;
 }>;
 
 const withoutIt = 'Without this step, and with everything before it unchanged, the run passes.';
@@ -23,7 +24,7 @@ const withoutIt = 'Without this step, and with everything before it unchanged, t
 /** `twin`: the sentence about the nearest passing twin; null: there is none. Pure. */
 export function conclusion(
   answers: Answers,
-  { violation, steps, isCutShort, hasEndedEarly, runs }: Circumstances,
+  { violation, steps, isCutShort, hasEndedEarly, runs, remedy }: Circumstances,
 ): Readonly<{ explained: Explained; twin: string | null }> {
   const { stored, fresh, short } = answers;
   const { last, milder, struck } = shownAnswers(answers);
@@ -38,7 +39,7 @@ export function conclusion(
   const seeds = (some: readonly Readonly<{ plan: Readonly<{ seed: number }> }>[]): readonly number[] =>
     some.map(({ plan }) => plan.seed);
   const gap = isCutShort
-    ? 'A time limit or Ctrl-C has stopped the experiments. "shrink" makes them all.'
+    ? `A time limit or Ctrl-C has stopped the experiments. ${remedy}`
     : hasEndedEarly
       ? 'The experiments ended when the sort of the trigger was clear. "shrink" makes them all.'
       : last === null

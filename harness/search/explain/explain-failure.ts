@@ -52,6 +52,8 @@ export type ExplainRequest = Pick<ExperimentsParts, 'runner' | 'store' | 'deadli
     suspected?: readonly string[];
     /** Whether the questions end as soon as the trigger is shown to be a suspected one (default: false). */
     endsAtSuspect?: boolean;
+    /** What to do if the experiments are cut short, as a sentence (default: use `shrink`). */
+    remedy?: string;
   }>;
 
 /** An explanation, and what else its experiments have shown. `avoided` null: no step is known that a hunt could avoid. */
@@ -75,7 +77,7 @@ const budget = { runs: 12, least: 650_000, freshRuns: 4, shortTwins: 2 } as cons
 /** Stores the explanation in the runs that it names. After an interrupt it has the answers so far. @throws StoreFull */
 export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
   const { files, plan, open } = run;
-  const { violation, workers, suspected = [] } = request;
+  const { violation, workers, suspected = [], remedy = '"shrink" makes them all.' } = request;
   const isSuspected = (sorts: readonly string[]): boolean =>
     tellingSorts(sorts).every((sort) => suspected.includes(sort));
   let hasEndedEarly = false;
@@ -139,7 +141,14 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     answers.stored = { ...noAnswers(), last: { kept: [], failing: calm, passing: null } };
     [answers.fresh, answers.short] = [null, null];
   }
-  const { explained, twin } = conclusion(answers, { violation, steps, isCutShort, hasEndedEarly, runs: lab.count });
+  const { explained, twin } = conclusion(answers, {
+    violation,
+    steps,
+    isCutShort,
+    hasEndedEarly,
+    remedy,
+    runs: lab.count,
+  });
   for (const directory of [...Object.values(explained.directories), ...lab.others.all.map((other) => other.directory)])
     lab.keep(directory);
   await storeExplained(run, { explained, difference: twin, isOwnPage: request.isOwnPage });

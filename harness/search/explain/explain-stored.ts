@@ -22,7 +22,8 @@ export async function explainStored(
   place.runner.say('experiments look for the trigger');
   const isOwnPage = orElse(() => accessSync(run.files.directory, constants.W_OK) === undefined, false);
   const ignored = violations.slice(0, violations.indexOf(violation));
-  const { explained, others } = await explainFailure(run, { ...place, violation, ignored, isOwnPage });
+  const remedy = 'Raise --time-limit to make them all.';
+  const { explained, others } = await explainFailure(run, { ...place, violation, ignored, isOwnPage, remedy });
   for (const other of others) aside.add(other);
   for (const line of [...explainedLines(explained), ...runLines(explained)]) place.runner.say(visibleText(line));
   return { explained, isNew: true };

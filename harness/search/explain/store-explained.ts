@@ -8,6 +8,7 @@ import { twinsOf } from '../../report/messages/twins.ts';
 import { runRecords } from '../../report/run-records.ts';
 import { type RunResults, writeReport } from '../../report/write-report.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../../run/run-store.ts';
+import { writeFoundPlan } from '../found-plan.ts';
 import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
 import { rawCapture } from '../replay-messages.ts';
 
@@ -37,6 +38,7 @@ export async function storeExplained(
     if (directory === null) continue;
     const files = runFiles(directory);
     writeExplained(files, explained);
+    writeFoundPlan(files, { files: original, plan });
     const judged = readJson(files.results) as RunResults;
     await writeReport({ files, profile: (await open(judged.plan)).profile }, judged, judged.commit);
   }
