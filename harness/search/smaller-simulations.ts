@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import type { FaultStep } from '#nemesis';
+import { renamedStep } from '#nemesis';
 import type { ListedOp } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { FailureClues, IssuedOp } from './failure-clues.ts';
@@ -64,11 +64,8 @@ function* withoutMuted(plan: RunPlan): Plans {
 function onlySuspect(plan: RunPlan, { suspect, leaders }: FailureClues): Smaller<RunPlan> | null {
   const step = plan.schedule[suspect];
   if (step === undefined) return null;
-  const [one = '', other = ''] = (leaders ?? []).map((node) => JSON.stringify(node));
-  const swapped = JSON.stringify(step).replaceAll(/"[^"]*"/g, (word) =>
-    word === one ? other : word === other ? one : word,
-  );
-  const moved = JSON.parse(swapped) as FaultStep;
+  const [one = '', other = ''] = leaders ?? [];
+  const moved = renamedStep(step, (node) => (node === one ? other : node === other ? one : node));
   const change = `only window ${suspect + 1} of ${plan.schedule.length}, ${faultText(moved.plan)}`;
   return { change, one: closedUp(plan, [moved]) };
 }

@@ -1,4 +1,4 @@
-import { type FaultStep, faultTraits, kindsIn, renamedPlan } from '#nemesis';
+import { type FaultStep, faultTraits, kindsIn, renamedStep } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from './edit-plan.ts';
 
@@ -32,11 +32,5 @@ export function rotated(step: FaultStep, { nodes, zones, proposers }: RunPlan, p
   if (step.aim !== undefined || isChosen || zones !== undefined || proposers !== undefined) return step;
   const later = (node: string): string =>
     nodes.includes(node) ? (nodes[(nodes.indexOf(node) + places) % nodes.length] ?? node) : node;
-  const { plan, replaced, cue } = step;
-  return {
-    ...step,
-    plan: renamedPlan(plan, later),
-    ...(replaced !== undefined && { replaced: renamedPlan(replaced, later) }),
-    ...(cue?.at !== undefined && { cue: { ...cue, at: later(cue.at) } }),
-  };
+  return renamedStep(step, later);
 }
