@@ -9,7 +9,7 @@ const computing = [
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/{antithesis,ci-job,documented-steps,export,logs,maelstrom,node-limits}',
   'cli/quorum/simulated-paxos',
-  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,explained,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,watching}',
+  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,explained,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',

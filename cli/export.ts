@@ -2,23 +2,40 @@ import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { homedir, hostname, tmpdir, userInfo } from 'node:os';
 import { basename, delimiter, dirname } from 'node:path';
 import type { Command } from 'commander';
-import { orElse, refuseWithoutFolder, UsageError } from '#foundation';
+import { askedWorkers, durationMs, orElse, refuseWithoutFolder, UsageError } from '#foundation';
+import { moveEarlyToSimulate } from '#harness/environments';
 import { exportedText, exportRun } from '#harness/export';
 import { exitStatus } from '#harness/judge';
 import { runFiles } from '#harness/run';
-import { readRun, repeatableRun } from '#systems';
+import type { RepeatableRun } from '#harness/search';
+import { exportedTestText, exportTest } from '#harness/test-files';
+import { loadSystem, readRun, repeatableRun } from '#systems';
 import { type HelpPage, withHelp } from './help-page.ts';
-import { jsonHelp } from './help-texts.ts';
+import { jsonHelp, storeDefault } from './help-texts.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
-type ExportOptions = Readonly<{ out?: string; system?: string; json?: boolean }>;
+type ExportOptions = Readonly<{
+  out?: string;
+  test?: string;
+  timeLimit?: string;
+  workers?: string;
+  store?: string;
+  system?: string;
+  json?: boolean;
+}>;
+
+const usualTimeLimit = '20m';
 
 /** Adds options and the action to the `export` command. */
 export function addExport(command: Command, end: (status: number) => void): void {
   withHelp(command, exportHelp)
     .argument('<run>', 'directory of a run, such as store/latest or a result of "shrink"')
     .option('--out <file>', 'the archive (default: SYSTEM-ANOMALY-SEED.tar.gz)')
+    .option('--test <file>', 'write a test file for "retest" instead, such as faults/lost-write.yaml')
+    .option('--time-limit <time>', `with --test: stop the runs after this time (default: ${usualTimeLimit})`)
+    .option('--workers <n>', 'with --test: simulations at once (default: one for each core)')
+    .option('--store <dir>', `with --test: where its runs are stored (default: ${storeDefault})`)
     .option('--system <file>', 'the definition of the run, if it has moved')
     .option('--json', jsonHelp)
     .action(async (run: string, options: ExportOptions) =>
@@ -27,8 +44,12 @@ export function addExport(command: Command, end: (status: number) => void): void
 }
 
 async function exportCommand(directory: string, options: ExportOptions, version: string): Promise<number> {
-  const { out, system } = options;
-  refuseOut(out);
+  const { out, system, test } = options;
+  if (test !== undefined && out !== undefined) throw new UsageError('--test and --out cannot be combined.');
+  if (test === undefined && (options.timeLimit ?? options.workers ?? options.store) !== undefined)
+    throw new UsageError('--time-limit, --workers and --store work only with --test; leave them out.');
+  if (test === undefined) refuseOut(out);
+  else refuseTest(test);
   if (!existsSync(runFiles(directory).plan))
     throw new UsageError(`${directory} is not the directory of a run; give one such as store/latest.`);
   const run = await repeatableRun(directory, 'replay', system);
@@ -36,6 +57,7 @@ async function exportCommand(directory: string, options: ExportOptions, version:
     throw new UsageError(
       'export works only for runs of a defined system. For the built-in node, pass on the "Reproduce:" command.',
     );
+  if (test !== undefined) return exportTestCommand(run, test, options);
   const { USER, LOGNAME, SUDO_USER, PATH = '' } = process.env;
   const user = orElse(() => userInfo(), null);
   const account = {
@@ -50,6 +72,30 @@ async function exportCommand(directory: string, options: ExportOptions, version:
   if (exported === null) say('interrupted; no archive is written');
   else printResult(options, exported, () => exportedText(exported, directory, run.files.directory));
   return exported === null ? exitStatus.unknown : exitStatus.valid;
+}
+
+async function exportTestCommand(run: RepeatableRun, path: string, options: ExportOptions): Promise<number> {
+  const { store = storeDefault, timeLimit = usualTimeLimit } = options;
+  if (!run.isSupervised)
+    throw new UsageError('--test needs a simulated run. Find the failure with "hunt --environment sim" first.');
+  const deadline = AbortSignal.timeout(Math.ceil(durationMs('--time-limit', timeLimit, { bare: 'seconds' })));
+  const workers = askedWorkers(options.workers);
+  await moveEarlyToSimulate();
+  using runner = terminalRunner(store, { stopping: 'stopping: the finished runs give the rate', isQuiet: true });
+  const exported = await exportTest(run, { path, load: loadSystem, runner, store, deadline, workers });
+  printResult(options, exported, () => exportedTestText(exported));
+  return exported.file === null ? exitStatus.unknown : exitStatus.valid;
+}
+
+/** People edit these files, and a definition has the same ending, so none is replaced. @throws UsageError */
+function refuseTest(path: string): void {
+  if (!/.\.ya?ml$/.test(basename(path)))
+    throw new UsageError(`--test ${path}: give the name of a file such as faults/lost-write.yaml.`);
+  if (existsSync(path)) throw new UsageError(`--test ${path}: the file exists; remove it, or choose another name.`);
+  let folder = dirname(path);
+  while (!existsSync(folder) && folder !== dirname(folder)) folder = dirname(folder);
+  if (!orElse(() => accessSync(`${folder}/`, constants.W_OK) === undefined, false))
+    throw new UsageError(`--test ${path}: ${folder} is not a folder that can be written. Choose another.`);
 }
 
 /** Before the work starts. @throws UsageError */
@@ -69,8 +115,9 @@ const exportHelp: HelpPage = {
   notes: [
     'The archive has a page of Markdown for a tracker, the logs, the diagram, the capture, and the plan and scripts that repeat the run. Binaries are only named, with their hash. Your folders, user name, host name and the "secrets" of the definition are left out. Nothing is sent anywhere.',
     'Shrink the run first. A simulated run is replayed once, to see that its cleaned copy repeats.',
+    'A test file has only the steps that bring the failure about, and is meant to be committed. Write it before you fix the bug: it is run several times, to record how often it fails.',
   ],
-  statuses: '0 the archive is written, 2 interrupted, 254 wrong usage, 255 internal error',
+  statuses: '0 the file is written, 2 interrupted or the test does not fail, 254 wrong usage, 255 internal error',
   condition: 'after a run has failed',
   example: ['export store/latest'],
 };

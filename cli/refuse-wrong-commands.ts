@@ -8,12 +8,13 @@ import { asksForVirtualTime, type PlannedTest, type RunPlan, traitsOf } from '#h
 import { huntTrials, type Trial } from '#harness/remote';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
 import { commandWords } from '#harness/subcommand';
-import { loadSystem, systemNamed } from '#systems';
+import { loadSystem, openTestFiles, systemNamed } from '#systems';
 import { choosesBuiltIn, sayFirst } from './built-in-notice.ts';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
 import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './search/hunt-system.ts';
+import { askedRetest, type RetestOptions } from './search/retest.ts';
 
 /**
  * Parses and plans every command of a suite, as `planRuns` does. `ownTests`: the tests of this shard. `trials`: if workers run
@@ -31,7 +32,7 @@ export async function refuseWrongCommands(
     const objection = await objectionTo(command, async (parsed) => {
       await plan(parsed, own.has(command));
       trials?.set(command, await trialsOf(parsed));
-      if (await choosesBuiltIn(parsed)) builtIn.add(command);
+      if (parsed.name() !== 'retest' && (await choosesBuiltIn(parsed))) builtIn.add(command);
     });
     if (objection !== null) throw new UsageError(`${places.get(command)}: "${command}": ${objection}`);
   }
@@ -60,6 +61,12 @@ async function objectionTo(command: string, check: (parsed: Command) => Promise<
 /** The night gives each command its seed. The machine of another shard may have other secrets, programs and rights. */
 async function plan(command: Command, runsHere: boolean): Promise<void> {
   const [argument] = command.args;
+  if (command.name() === 'retest') {
+    askedRetest(command.opts<RetestOptions>());
+    if (!runsHere) return;
+    await openTestFiles(command.args, command.opts<RetestOptions>());
+    return moveEarlyToSimulate();
+  }
   if (command.name() === 'hunt') {
     if (!isSystemHunt(command, argument)) planHunt(argument, { ...command.opts<HuntOptions>(), seed: '1' });
     else if (runsHere) {
@@ -86,6 +93,7 @@ async function trialsOf(command: Command): Promise<readonly Trial[]> {
   const options = command.opts<RunCommandOptions & SystemHuntOptions>();
   const { environment, system: source } = options;
   const traits = environment === undefined ? null : traitsOf(environment);
+  if (command.name() === 'retest') throw new UsageError('workers cannot run test files; run them without --on.');
   if (options.on !== undefined) throw new UsageError('a worker cannot start workers; leave out --on.');
   if (options.antithesis !== undefined) throw new UsageError('workers cannot run an Antithesis set-up.');
   if (!systemNamed(source).needsThisMachine && traits?.hasContainers !== true) return [];

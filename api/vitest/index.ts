@@ -10,7 +10,7 @@ import { expect } from 'vitest';
 import { type HistoryMatchers, historyMatchers } from './history-matchers.ts';
 
 export type { HistoryMatchers } from './history-matchers.ts';
-export { type TortureOptions, torture } from './torture.ts';
+export { retest, type TortureOptions, torture } from './torture.ts';
 
 // Vitest's `Matchers` has other type parameters in each major version. These two interfaces have none.
 declare global {

@@ -14,7 +14,7 @@ torture('a run of the correct node passes', run);
 
 test('a run of a broken node fails, and reports the violation and how to reproduce it, even if a later run passes', async () => {
   // With so few operations, seed 3 shows the bug and seed 4 does not.
-  const broken = expectValid(`${run} --mutant no-rollback --time-limit 1 --rate 40 --test-count 2`, {
+  const broken = expectValid(`run ${run} --mutant no-rollback --time-limit 1 --rate 40 --test-count 2`, {
     timeLimitMs: 60_000,
     signal: new AbortController().signal,
   });
@@ -24,7 +24,7 @@ test('a run of a broken node fails, and reports the violation and how to reprodu
 });
 
 test('an invalid option fails with its error message', async () => {
-  const wrong = expectValid('regster', { timeLimitMs: 60_000, signal: new AbortController().signal });
+  const wrong = expectValid('run regster', { timeLimitMs: 60_000, signal: new AbortController().signal });
   await expect(wrong).rejects.toThrow('unknown preset "regster"');
 });
 

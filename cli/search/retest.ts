@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
-import { askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
+import { askedWorkers, durationMs, orElse, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { runFiles } from '#harness/run';
 import { retest, retestedText, usualSeeds } from '#harness/search';
@@ -9,14 +9,15 @@ import { type HelpPage, withHelp } from '../help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { type RetestFilesRequest, retestFiles } from './retest-files.ts';
 
-type RetestOptions = SystemChange &
-  Readonly<{ seeds?: string; timeLimit: string; workers?: string; store: string; json?: boolean }>;
+export type RetestOptions = SystemChange &
+  Readonly<{ seeds?: string; seed?: string; timeLimit: string; workers?: string; store: string; json?: boolean }>;
 
 /** Adds options and the action to the `retest` command. */
 export function addRetest(command: Command, end: (status: number) => void): void {
   withHelp(command, retestHelp)
-    .argument('<run>', 'directory of a failing simulated run, such as store/latest or a result of "shrink"')
+    .argument('<run or files...>', 'directory of a failing simulated run, such as store/latest, or test files')
     .option('--system <file>', 'definition of the new program (default: the same file)')
     .option(
       '--set <key=value>',
@@ -25,20 +26,36 @@ export function addRetest(command: Command, end: (status: number) => void): void
     )
     .option('--image <name>', 'image of the new program')
     .option('--seeds <n>', `number of seeds (default: ${usualSeeds}, or as many as a clear answer takes)`)
-    .option('--time-limit <time>', 'stop with the seeds that have ended', '10m')
+    .option('--seed <n>', 'first seed of each test file (default: 1)')
+    .option('--time-limit <time>', 'stop with the seeds that have ended; each test file has this time', '10m')
     .option('--workers <n>', 'simulations at once (default: one for each core)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
-    .action(async (run: string, options: RetestOptions) => end(await retestCommand(run, options)));
+    .action(async (paths: readonly string[], options: RetestOptions) => end(await retestCommand(paths, options)));
 }
 
-async function retestCommand(directory: string, options: RetestOptions): Promise<number> {
+/** @throws UsageError */
+export function askedRetest({ seed = '1', seeds, timeLimit, workers }: RetestOptions): RetestFilesRequest {
+  return {
+    seed: wholeNumber('--seed', seed, 0, 2 ** 52),
+    runs: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, 1_000_000),
+    timeLimitMs: durationMs('--time-limit', timeLimit, { bare: 'seconds' }),
+    workers: askedWorkers(workers),
+  };
+}
+
+async function retestCommand(paths: readonly string[], options: RetestOptions): Promise<number> {
   const { store } = options;
-  const seeds = options.seeds === undefined ? null : wholeNumber('--seeds', options.seeds, 1, 1_000_000);
-  const timeLimitMs = durationMs('--time-limit', options.timeLimit, { bare: 'seconds' });
-  const workers = askedWorkers(options.workers);
+  const request = askedRetest(options);
+  const { runs: seeds, timeLimitMs, workers } = request;
+  const directory = paths.find((path) => !orElse(() => statSync(path).isFile(), /\.ya?ml$/.test(path)));
+  if (directory === undefined) return retestFiles(paths, options, request);
   if (!existsSync(runFiles(directory).plan))
-    throw new UsageError(`${directory} is not the directory of a run; give one such as store/latest.`);
+    throw new UsageError(
+      `${directory} is not the directory of a run; give one such as store/latest, or test files such as faults/*.yaml.`,
+    );
+  if (paths.length > 1) throw new UsageError(`${directory} is a run; give either one run, or test files.`);
+  if (options.seed !== undefined) throw new UsageError('--seed works only for test files; leave it out.');
   const { run, changed } = await retestedSystems(directory, options);
   using runner = terminalRunner(store, {
     stopping: 'stopping: the seeds that have ended are the result',
@@ -52,9 +69,10 @@ async function retestCommand(directory: string, options: RetestOptions): Promise
 const retestHelp: HelpPage = {
   notes: [
     'A replay that passes does not prove a fix, because a changed program behaves differently under the same seed. So this command tries many seeds on the old and the new program. You can overwrite the old program, because Ballotproof has kept a copy. A failing run stays in STORE/tries.',
+    'A test file, which "export --test" writes, needs no old program. It gets as many runs as its recorded rate of failure needs, and any violation fails it.',
   ],
   statuses:
-    '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely or the new one completes far fewer operations, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',
+    '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely, the new one completes far fewer operations or a step takes no effect, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',
   condition: 'after you have fixed the failure of the last run',
   example: ['retest store/latest'],
 };

@@ -6,6 +6,8 @@ import { type Ended, startBallotproof } from './start-ballotproof.ts';
 
 export type CompactingStore = Disposable &
   Readonly<{
+    /** It has the definition compacting.yaml. */
+    folder: string;
     call(...words: readonly string[]): Promise<Ended>;
     /** A short simulated run with these further options. */
     run(options: string): Promise<Ended>;
@@ -30,6 +32,7 @@ export function compactingStore(): CompactingStore {
   const call = (...words: readonly string[]): Promise<Ended> => startBallotproof(...words, '--store', store).ended;
   const usual = 'run register --environment sim --seed 1 --time-limit 1 --nemesis-interval 0.3 --rate 40';
   return {
+    folder,
     call,
     run: (options) => call(...`${usual} ${options}`.split(' '), '--system', definition),
     latest: () => realpathSync(join(store, 'latest')),

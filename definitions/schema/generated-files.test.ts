@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { testFileSchema } from '#harness/test-files';
 import { suiteSchema } from '../../harness/nightly/suite.ts';
 import { yamlSchema } from './definition-schema.ts';
 import { origins } from './key-rules.ts';
@@ -40,6 +41,8 @@ const files: Readonly<Record<string, () => string>> = {
     publishedSchema({ title: 'Ballotproof definition', ...partOf(yamlSchema), ...rules }, { isYaml: true }),
   'schemas/suite.json': () =>
     publishedSchema({ title: 'Ballotproof nightly suite', ...partOf(suiteSchema) }, { isYaml: true }),
+  'schemas/test.json': () =>
+    publishedSchema({ title: 'Ballotproof test file', ...partOf(testFileSchema) }, { isYaml: true }),
   'schemas/quorums.json': () =>
     publishedSchema({ title: 'Ballotproof quorum file', ...partOf(quorumsSchema) }, { isYaml: false }),
   'docs/reference.md': referencePage,

@@ -33,5 +33,5 @@ export function expectedMs(command: string, records: readonly NightRecord[]): nu
   const words = commandWords(command).flatMap((word) => word.split(/(?<=^--time-limit)=/));
   const place = words.lastIndexOf('--time-limit');
   const limitMs = place === -1 ? null : durationIn(words[place + 1] ?? '', 1000);
-  return (limitMs ?? (command.startsWith('hunt') ? huntMs : runDefaultMs)) + overheadMs;
+  return (limitMs ?? (command.startsWith('run') ? runDefaultMs : huntMs)) + overheadMs;
 }

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { oneOf, suggestion, UsageError } from '#foundation';
+import { retestCommands } from '../subcommand/retest-commands.ts';
 import * as is from '../yaml/schema-values.ts';
 import { YamlValue } from '../yaml/yaml-value.ts';
 
@@ -27,10 +28,10 @@ const combinationsMax = 1000;
 const commandLine = is.scalar(
   (given) => {
     const line = given.replace(/^(npx )?ballotproof /, '');
-    oneOf('the command', line.split(/\s+/)[0] ?? '', ['run', 'hunt']);
+    oneOf('the command', line.split(/\s+/)[0] ?? '', ['run', 'hunt', 'retest']);
     return line;
   },
-  { type: 'string', pattern: String.raw`^\s*((npx )?ballotproof )?(run|hunt)(\s|$)` },
+  { type: 'string', pattern: String.raw`^\s*((npx )?ballotproof )?(run|hunt|retest)(\s|$)` },
 );
 
 const testKeys = {
@@ -54,7 +55,10 @@ const knownFinding = is.fields({
 });
 
 const suiteFile = is.fields({
-  tests: is.required(is.items(testEntry, 1), 'Commands of `run` and `hunt`, such as `run register --environment sim`.'),
+  tests: is.required(
+    is.items(testEntry, 1),
+    'Commands of `run`, `hunt` and `retest`, such as `run register --environment sim` or `retest faults/*.yaml`.',
+  ),
   controls: is.optional(is.items(testEntry), 'Tests that must fail, because something in them is broken on purpose.'),
   known: is.optional(is.items(knownFinding), 'Findings that do not fail a night.'),
   'time-limit': is.optional(is.time, 'The total time (default: `15m`).', '`--time-limit` overrides it.'),
@@ -71,7 +75,9 @@ export function readSuite(path: string): Suite {
   const given = file.parsed(suiteFile);
   const testsIn = (key: 'tests' | 'controls'): readonly Readonly<{ test: SuiteTest; place: string }>[] =>
     (given[key] ?? []).flatMap((item, index) =>
-      combinations(item, file.at(key, index)).map((test) => ({ test, place: file.at(key, index).place })),
+      combinations(item, file.at(key, index))
+        .flatMap((test) => byFile(test, file.at(key, index)))
+        .map((test) => ({ test, place: file.at(key, index).place })),
     );
   const tests = testsIn('tests');
   const controls = testsIn('controls');
@@ -83,6 +89,15 @@ export function readSuite(path: string): Suite {
     known: (given.known ?? []).map(({ fingerprint, ticket = '', until = null }) => ({ fingerprint, ticket, until })),
     places: new Map([...controls, ...tests].map(({ test, place }) => [test.command, place])),
   };
+}
+
+function byFile(test: SuiteTest, item: YamlValue): readonly SuiteTest[] {
+  const [, files] = /^retest\b(.*)/s.exec(test.command) ?? [];
+  try {
+    return files === undefined ? [test] : retestCommands(files).map((command) => ({ ...test, command }));
+  } catch (error) {
+    throw error instanceof UsageError ? item.error(error.message) : error;
+  }
 }
 
 /** One test for each combination of the values of the placeholders. */

@@ -4,16 +4,11 @@ import { clusterOptions } from '../environments/kubernetes/pod-api.ts';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 
+type Reproduced = Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>;
+
 /** The command that repeats a run. `commit`: that of Ballotproof; null: unknown. `directory`: where the run is stored. */
-export function reproduceLine(
-  { plan, profile }: Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>,
-  commit: string | null,
-  directory = '.',
-): string {
-  const common = Object.values(runOptions).map(
-    ({ flag, print }): GivenOption => [/[\w-]+/.exec(flag.slice(2))?.[0] ?? '', print(plan)],
-  );
-  const ofRun = { name: ['run', plan.scenario], given: common.toSpliced(1, 0, ...profile.options) };
+export function reproduceLine({ plan, profile }: Reproduced, commit: string | null, directory = '.'): string {
+  const ofRun = { name: ['run', plan.scenario], given: givenOptions({ plan, profile }) };
   const { name, given } =
     plan.isEdited === true ? { name: ['replay', directory], given: [] } : (profile.command ?? ofRun);
   const line = [
@@ -23,6 +18,14 @@ export function reproduceLine(
     ...clusterOptions().map(shellQuoted),
   ].join(' ');
   return `${line}${commit === null ? '' : `   # at Ballotproof commit ${commit}`}`;
+}
+
+/** The options of `run` that give a plan. */
+export function givenOptions({ plan, profile }: Reproduced): readonly GivenOption[] {
+  const common = Object.values(runOptions).map(
+    ({ flag, print }): GivenOption => [/[\w-]+/.exec(flag.slice(2))?.[0] ?? '', print(plan)],
+  );
+  return common.toSpliced(1, 0, ...profile.options);
 }
 
 function optionText([name, value]: GivenOption): readonly string[] {

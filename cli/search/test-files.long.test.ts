@@ -1,0 +1,48 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { runCommand } from '#harness/subcommand';
+import { compactingStore } from '../testing/compacting-store.ts';
+
+// The tutorial exports the finding of a hunt.
+describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
+  const written = (folder: string, place: string): string => {
+    const path = join(folder, 'test.yaml');
+    const step = `{ fault: crash, at: ${place}, strikeWithin: 5s }`;
+    writeFileSync(path, `system: compacting.yaml\noptions: { nemesis-interval: 0.3 }\nrounds: 1\nsteps: [${step}]\n`);
+    return path;
+  };
+
+  test('fails on the bug, passes on the fix, and is unknown if its function has another name', async () => {
+    using store = compactingStore();
+    const path = written(store.folder, 'function=save_values');
+    const on = async (build: string): Promise<string> => {
+      const { status, stdout } = await store.call('retest', path, '--set', `build=${build}`, '--seeds', '1');
+      return `${status} ${stdout}`;
+    };
+    expect(await on('buggy')).toMatch(/^1 INVALID: .*run 1 failed/);
+    expect(await on('fixed')).toMatch(/^0 VALID: /);
+    expect(await on('renamed')).toMatch(/^2 UNKNOWN: .*step 1 \(crash\) took no effect.*function=save_values/);
+    const before = readFileSync(path, 'utf8');
+    expect((await store.call('export', store.folder, '--test', path)).stderr).toContain('the file exists');
+    expect(readFileSync(path, 'utf8')).toBe(before);
+  });
+
+  test('follows a call whose function was inlined', async () => {
+    using store = compactingStore();
+    const path = written(store.folder, 'write of data/journal in put < append < serve < main');
+    const { stdout } = await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1');
+    expect(stdout).toMatch(/^VALID: .*\n.*step 1 waited at "write of data\/journal in append < serve < main/);
+  });
+
+  test('gives a night its finding', async ({ signal }) => {
+    using store = compactingStore();
+    const command = `retest ${written(store.folder, 'function=save_values')}`;
+    const request = { command, seed: 1, store: join(store.folder, 'night'), known: [], timeLimitMs: 240_000, signal };
+    expect(await runCommand(request)).toMatchObject({
+      verdict: 'invalid',
+      standing: 'new',
+      fingerprint: expect.any(String),
+    });
+  });
+});

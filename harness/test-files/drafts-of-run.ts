@@ -1,0 +1,100 @@
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { readHistory } from '#checker';
+import { orElse } from '#foundation';
+import type { Place } from '#interfaces';
+import { isNamed } from '#nemesis';
+import { faultWindows } from '../judge/fault-windows.ts';
+import { prepareRun } from '../plan/prepare-run.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
+import type { Explained } from '../report/explained.ts';
+import { givenOptions } from '../report/reproduce-line.ts';
+import { readPlaces } from '../run/reached-places.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
+import { withHarshestFaults } from '../search/laboratory/edit-plan.ts';
+import type { RepeatableRun } from '../search/laboratory/repeatable-run.ts';
+import { harshestShortPlan, planBeforeShrinking } from '../search/retest-plans.ts';
+import { askedRun } from './open-test-file.ts';
+import { optionNames, type TestFile, usual, type WrittenStep } from './test-file.ts';
+import { readPlace, writtenPlace } from './written-place.ts';
+import { withoutEmptySteps, writtenSteps } from './written-steps.ts';
+
+/** A test file that has not run yet. */
+export type Draft = Omit<TestFile, 'steps'> & Readonly<{ steps: readonly WrittenStep[] }>;
+
+type Parts = Readonly<{ path: string; system: TestedSystem; explained: Explained | null }>;
+
+/** The steps depend on these, so a file has them even if they are today's defaults. */
+const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesis-interval'];
+/** Without a short plan, the steps of the run are repeated until they are about this many. */
+const stepsOfRun = 16;
+
+/** The test files that may show the failure of a run, the simplest first. */
+export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<readonly Draft[]> {
+  const { files, plan } = run;
+  const { explained } = parts;
+  // A shrunk plan has a list of operations instead of a rate.
+  const { ratePerSecond } = planBeforeShrinking(files) ?? plan;
+  const head = headOf(await run.open({ ...plan, ratePerSecond }), parts);
+  const reached = readPlaces(files).map(({ place }) => place);
+  const drafts = (of: RunPlan, count: number, rounds: number): readonly Draft[] => {
+    const steps = writtenSteps(of, count).map((step) => withSparePlace(step, reached));
+    const windows = of.when === undefined || undefined;
+    return [withoutEmptySteps(steps), steps].flatMap((own) =>
+      own.length === 0 ? [] : { ...head, windows, steps: own, rounds },
+    );
+  };
+  const short = harshestShortPlan(files, plan);
+  const rounds = explained?.enough?.rounds ?? 1;
+  const twin = explained?.directories.failingTwin ?? null;
+  const whole =
+    twin !== null && existsSync(runFiles(twin).plan) && explained?.needsNoFault !== true ? runFiles(twin) : files;
+  const begun = new Set(faultWindows((await readHistory(whole.history)).ops).map(({ number }) => number - 1));
+  const harsh = withHarshestFaults(readPlan(whole));
+  const last = Math.max(-1, ...[...begun].filter((index) => harsh.schedule[index]?.isLastTry !== true));
+  const schedule = harsh.schedule.filter(
+    (step, index) => begun.has(index) || (index < last && step.isMuted === true && step.isInFirstStart !== true),
+  );
+  const calm = { ...head, options: { ...head.options, 'time-limit': String(plan.timeLimitMs / 1000) }, steps: [] };
+  const all = [
+    ...(explained?.needsNoFault === true || schedule.length === 0 ? [calm] : []),
+    ...(short === null ? [] : drafts(short, Math.ceil(short.schedule.length / rounds), rounds)),
+    ...drafts({ ...harsh, schedule }, schedule.length, Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length))),
+  ];
+  return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
+}
+
+function headOf(test: PlannedTest, { path, system }: Parts): Omit<Draft, 'steps'> {
+  const { source, isBundled } = test.profile;
+  const given = givenOptions(test).filter(([, value]) => value !== null);
+  const set = given.flatMap(([name, value]) => (name === 'set' ? [String(value).split(/=(.*)/s, 2)] : []));
+  const options = (isKept: (name: string, value: unknown) => boolean): Record<string, string> =>
+    Object.fromEntries(given.flatMap(([name, value]) => (isKept(name, value) ? [[name, String(value)]] : [])));
+  const head = {
+    system: isBundled === true ? source : relative(dirname(resolve(path)), resolve(source)),
+    ...(set.length > 0 && { set: Object.fromEntries(set) }),
+    workload: test.plan.workload,
+    options: options((name) => essentialOptions.includes(name)),
+  };
+  const plain = (): RunPlan => prepareRun(undefined, askedRun(path, { ...head, steps: [] }, {}), system);
+  const defaults = new Map(orElse(() => givenOptions(system.open(plain())), []));
+  const isSpecial = (name: string, value: unknown): boolean =>
+    optionNames.includes(name) && name !== 'time-limit' && defaults.get(name) !== value;
+  return { ...head, options: { ...head.options, ...options(isSpecial) } };
+}
+
+/** Another build may inline a function. Before its first change to the disk, the disk is as it was at its entry. */
+function withSparePlace(step: WrittenStep, reached: readonly Place[]): WrittenStep {
+  const [text] = step.at ?? [];
+  const place = text === undefined ? null : readPlace(text).place;
+  if (text === undefined || place?.kind !== 'entry') return step;
+  const first = reached.find(
+    (one) =>
+      one.kind === 'call' &&
+      !['open', 'read'].includes(one.call) &&
+      one.stack.some((name) => isNamed(name, place.name)),
+  );
+  return first === undefined ? step : { ...step, at: [text, writtenPlace({ place: first, files: null })] };
+}

@@ -1,0 +1,169 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
+import { isDeclared, kindOfWord } from '#nemesis';
+import { isSameViolation, type Violation, type WantedViolation } from '../judge/violation.ts';
+import { readExplained } from '../report/explained.ts';
+import { explainStored } from '../search/explain/explain-stored.ts';
+import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
+import { type RepeatableRun, storedFailure } from '../search/laboratory/repeatable-run.ts';
+import { type SideFailure, SideFailures, sideFailureLines } from '../search/laboratory/side-failures.ts';
+import { attemptText } from '../search/laboratory/tally.ts';
+import type { Rate } from '../search/triage/failure-rates.ts';
+import { type Draft, draftsOfRun } from './drafts-of-run.ts';
+import { type FileRun, fileRun } from './file-run.ts';
+import { neededRuns } from './file-verdict.ts';
+import { openTestFile, type TestFileRequest } from './open-test-file.ts';
+import { noFault, type WrittenStep } from './test-file.ts';
+import { testFileText } from './test-file-text.ts';
+import { withoutEmptySteps } from './written-steps.ts';
+
+export type ExportTestRequest = Required<LaboratoryContext> &
+  Pick<TestFileRequest, 'load'> &
+  Readonly<{ path: string; workers: number }>;
+
+/** The output of `export --test --json`. `file` and `failed` null: no file is written, because none has failed. */
+export type ExportedTest = Readonly<{
+  version: 1;
+  file: string | null;
+  failed: Rate | null;
+  sentence: string;
+  warnings: readonly string[];
+  otherFailures: readonly SideFailure[];
+}>;
+
+/** A draft and its runs so far. `shown`: the wanted violation of a run. */
+type Measured = Readonly<{
+  draft: Draft;
+  runs: Readonly<{ misses: FileRun['misses']; shown: Violation | undefined }>[];
+}>;
+
+/** A stage ends after this many failures or runs. Each draft gets a `glance`, or a `search` if none fails, and the best one gets its `rate`. */
+const stages = {
+  glance: { failed: 2, runs: 4 },
+  search: { failed: 1, runs: 16 },
+  rate: { failed: 5, runs: 20 },
+} as const;
+
+/** Writes the failure of a simulated run as a test file, if that file fails too. Its rate comes from the text as written. @throws UsageError */
+export async function exportTest(run: RepeatableRun, request: ExportTestRequest): Promise<ExportedTest> {
+  const { path, load, runner, workers } = request;
+  const { profile } = await run.open(run.plan);
+  if (profile.command !== undefined)
+    throw new UsageError('--test needs a run of a definition, and this run has none. Keep it with "export" alone.');
+  const first = await storedFailure(run.files);
+  if (first === null) throw new UsageError(`there is nothing to test: ${run.files.directory} did not fail.`);
+  const others = new SideFailures();
+  const stored = readExplained(run.files);
+  const explained = stored?.enough ? stored : ((await explainStored(run, request, others))?.explained ?? null);
+  const wanted = (await storedFailure(run.files)) ?? first;
+  using lab = new Laboratory(request);
+  const tried: Measured[] = [];
+  const measure = async (one: Measured, enough: Rate): Promise<Measured> => {
+    const { draft, runs } = one;
+    if (!tried.includes(one)) tried.push(one);
+    const file = await openTestFile(path, { load, text: testFileText(draft, '') });
+    const length = rateOf(one).failed >= enough.failed ? 0 : Math.max(0, enough.runs - runs.length);
+    const jobs = Array.from({ length }, (_, at): Job<FileRun | null> => {
+      const seed = runs.length + at + 1;
+      return (unwanted) => fileRun(file, lab, { seed, unwanted });
+    });
+    for await (const ended of inOrder(jobs.values(), workers)) {
+      if (ended === null) break;
+      const { attempt, misses } = ended;
+      const shown = shownViolation(attempt.violations ?? [], wanted);
+      runs.push({ misses, shown });
+      lab.settle(attempt.directory, others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the test file.'));
+      const label = `a file with ${counted(draft.steps.length, 'step')}, run ${runs.length}`;
+      runner.say(visibleText(`${label}: ${attemptText(attempt, shown ?? wanted)}`));
+      if (rateOf(one).failed >= enough.failed) break;
+    }
+    return one;
+  };
+  const glance = async (drafts: readonly Draft[]): Promise<Measured | undefined> => {
+    const own: Measured[] = [];
+    for (const draft of drafts) {
+      // A long file is the last resort.
+      if (own.some((one) => hasFailed(one) && draft.steps.length > 2 * one.draft.steps.length + 4)) break;
+      const one = await measure({ draft, runs: [] }, stages.glance);
+      if (rateOf(one).failed >= stages.glance.failed) return one;
+      own.push(one);
+    }
+    for (const one of own) if (!own.some(hasFailed)) await measure(one, stages.search);
+    return own.find(hasFailed);
+  };
+
+  let best = await glance(await draftsOfRun(run, { path, system: await load(profile.source), explained }));
+  if (best === undefined) {
+    const count = counted(tried.flatMap(({ runs }) => runs).length, 'run');
+    const advice = lab.isOver
+      ? 'The time limit or Ctrl-C has stopped the search.'
+      : 'If the program has changed, restore the one with the bug. Otherwise the bug is too rare for a test file.';
+    const sentence = `No file is written: the steps did not bring the failure back in ${count}. ${advice}`;
+    return { version: 1, file: null, failed: null, sentence, warnings: [], otherFailures: others.all };
+  }
+  best = (await glance(prunedDrafts(best))) ?? best;
+  const failed = rateOf(await measure(best, stages.rate));
+  const violations = best.runs.flatMap(({ shown }) => shown ?? []);
+  const { kind, sentence } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, testFileText({ ...best.draft, failure: kind, failed }, sentence));
+  return {
+    version: 1,
+    file: path,
+    failed,
+    sentence: `Wrote ${path}. It failed ${failed.failed} of ${counted(failed.runs, 'run')}, so a fix has to pass ${neededRuns(failed)}.`,
+    warnings: idleParts(best).flatMap((part, index) =>
+      part === null ? [] : `Step ${index + 1} took no effect in those runs. Edit it, or a fix will end unknown.`,
+    ),
+    otherFailures: others.all,
+  };
+}
+
+export function exportedTestText({ file, sentence, warnings, otherFailures }: ExportedTest): string {
+  const next = file === null ? [] : [`Run it: npx ballotproof retest ${shellQuoted(file)}`];
+  return visibleText(`${[sentence, ...warnings, ...sideFailureLines(otherFailures), ...next].join('\n')}\n`);
+}
+
+/** The same lost write is a stale read under one seed, and a lost update under another. */
+function shownViolation(all: readonly Violation[], wanted: Violation & WantedViolation): Violation | undefined {
+  const isWrongData = ({ family }: Violation): boolean => family === 'data' && wanted.family === 'data';
+  return all.find((one) => isSameViolation(wanted, one)) ?? all.find(isWrongData);
+}
+
+function rateOf({ runs }: Measured): Rate {
+  return { failed: runs.filter(({ shown }) => shown !== undefined).length, runs: runs.length };
+}
+
+function hasFailed(one: Measured): boolean {
+  return rateOf(one).failed > 0;
+}
+
+/** For each step, the part that was in vain in every run; null: there is none. An action gets no answer from a node that it crashes. */
+function idleParts({ draft, runs }: Measured): readonly ('event' | 'fault' | null)[] {
+  return draft.steps.map(({ fault, at }, index) => {
+    const parts = runs.map(({ misses }) => misses[index]?.of);
+    if (parts.includes(undefined)) return null;
+    if (parts.includes('event')) return 'event';
+    const isAction = at === undefined && isDeclared(kindOfWord(fault.split(/[:@=]/)[0] ?? '') ?? 'action');
+    return parts.includes('fault') && !isAction ? 'fault' : null;
+  });
+}
+
+/** The draft without the events and faults that never came, because no fix could pass with them. None: it has no such parts. */
+function prunedDrafts(measured: Measured): readonly Draft[] {
+  const { draft } = measured;
+  const idle = idleParts(measured);
+  if (idle.every((part) => part === null)) return [];
+  const steps = draft.steps.map((step, index): WrittenStep => {
+    const { when, by, times, within, after, ...uncued } = step;
+    const { aim, afterHeal, wait, writes } = step;
+    if (idle[index] === 'fault')
+      return { fault: noFault, aim, afterHeal, wait, when, by, times, within, after, writes };
+    if (idle[index] !== 'event') return step;
+    const fault = step.fault.replaceAll(/(?<=[@ >])that\b/g, 'same');
+    return { ...uncued, fault, aim: aim === 'that' ? undefined : aim, wait: (wait ?? 0) + (within ?? 0) || undefined };
+  });
+  const tidy = withoutEmptySteps(steps);
+  return (tidy.length === steps.length ? [steps] : [tidy, steps]).map((own) => ({ ...draft, steps: own }));
+}

@@ -1,0 +1,43 @@
+import { readHistory } from '#checker';
+import type { Place } from '#interfaces';
+import { isCheck } from '../judge/proofs.ts';
+import { simulatedWith } from '../plan/tested-system.ts';
+import { readPlaces } from '../run/reached-places.ts';
+import type { Laboratory, Trial } from '../search/laboratory/laboratory.ts';
+import type { OpenTestFile } from './open-test-file.ts';
+import { type Miss, stepMisses } from './step-effects.ts';
+
+/** `misses`: one for each step. `blind`: the sentences of the checks that saw nothing, by their subjects. `reached`: its calls to the disk. */
+export type FileRun = Trial &
+  Readonly<{ misses: readonly (Miss | null)[]; blind: ReadonlyMap<string, string>; reached: readonly Place[] }>;
+
+export type FileRunRequest = Readonly<{
+  seed: number;
+  places?: ReadonlyMap<number, readonly string[]>;
+  unwanted?: AbortSignal;
+}>;
+
+/** One run of a test file. Null: it was interrupted. @throws UsageError if the system cannot start; StoreFull */
+export async function fileRun(
+  { system, steps, plan }: OpenTestFile,
+  lab: Laboratory,
+  { seed, places, unwanted }: FileRunRequest,
+): Promise<FileRun | null> {
+  const planned = plan(seed, places);
+  const listsPlaces = steps.some(({ at }) => at !== undefined) && 'calls';
+  const trial = await lab.run(planned.plan, (one) => simulatedWith(system.open(one), { listsPlaces }), {
+    unwanted,
+    mustStart: true,
+  });
+  if (trial === null) return null;
+  if (trial.judged === null) return { ...trial, misses: stepMisses(steps, planned, []), blind: new Map(), reached: [] };
+  const { files, judgement } = trial.judged;
+  return {
+    ...trial,
+    misses: stepMisses(steps, planned, (await readHistory(files.history)).ops),
+    blind: new Map(
+      judgement.findings.flatMap(({ subject = '', sentence }) => (isCheck(subject) ? [[subject, sentence]] : [])),
+    ),
+    reached: readPlaces(files).map(({ place }) => place),
+  };
+}

@@ -1,0 +1,12 @@
+/**
+ * Test files: the steps of a finding as a short YAML file, which outlives the seed, the store and the build. docs/test-files.md explains them.
+ *
+ * Entry point: `exportTest` writes one, and `openTestFile` and `runTestFile` run one.
+ *
+ * Invariant: a file passes only if no run has a violation, and each of its steps was seen to take effect.
+ */
+
+export { exportedTestText, exportTest } from './export-test.ts';
+export { type OpenTestFile, openTestFile } from './open-test-file.ts';
+export { runTestFile, type TestedFile, testedFilesSummary, testedFileText } from './run-test-file.ts';
+export { testFileSchema } from './test-file.ts';

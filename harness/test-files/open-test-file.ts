@@ -1,0 +1,157 @@
+import { existsSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join } from 'node:path';
+import { orElse, seededRng, UsageError } from '#foundation';
+import { FaultPlanError, type FaultStep, isDeclared, kindsIn, namesIn } from '#nemesis';
+import { prepareRun } from '../plan/prepare-run.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import { withWindows } from '../search/laboratory/edit-plan.ts';
+import type { Rate } from '../search/triage/failure-rates.ts';
+import { YamlValue } from '../yaml/yaml-value.ts';
+import { plannedStep } from './planned-step.ts';
+import { type TestFile, testFileSchema, usual, type WrittenStep } from './test-file.ts';
+
+/** `system`, `set` and `image` override the file. `text`: its content (default: it is read). */
+export type TestFileRequest = Readonly<{
+  load(source: string): Promise<TestedSystem>;
+  system?: string;
+  set?: readonly string[];
+  image?: string;
+  text?: string;
+}>;
+
+/** `owners`: for each step of the schedule, the index of its written step. */
+export type FilePlan = Readonly<{ plan: RunPlan; owners: readonly number[] }>;
+
+/** A test file that was checked against its definition. */
+export type OpenTestFile = Readonly<{
+  path: string;
+  system: TestedSystem;
+  steps: readonly WrittenStep[];
+  failure: string | null;
+  failed: Rate | null;
+  /** `places`: by the index of a step, the places that take turns instead of its own (default: none). */
+  plan(seed: number, places?: ReadonlyMap<number, readonly string[]>): FilePlan;
+}>;
+
+/** The time limit is only a guard, so it leaves each step this many intervals beyond its own times. */
+const spareIntervals = 20;
+
+/** Starts nothing. @throws UsageError with the file and the line */
+export async function openTestFile(path: string, request: TestFileRequest): Promise<OpenTestFile> {
+  const yaml = YamlValue.read(path, request.text);
+  if (yaml.at('system') === yaml && yaml.at('steps') === yaml)
+    throw yaml.error('this is no test file, because it has neither "system" nor "steps". "export --test" writes one.');
+  const file = yaml.parsed(testFileSchema);
+  const source = request.system ?? besideFile(path, file.system);
+  const system = await request.load(source).catch((error: unknown) => {
+    throw request.system === undefined && !existsSync(source) ? located(yaml.at('system'), error) : error;
+  });
+  const steps = file.steps.map((step) => (typeof step === 'string' ? { fault: step } : step));
+  const { rounds = usual.rounds, windows: hasWindows = false } = file;
+  if (steps.length > 0 && file.options?.['time-limit'] !== undefined)
+    throw yaml.at('options', 'time-limit').error('the steps decide how long a run takes; remove "time-limit".');
+  const opening = steps.findIndex(({ firstStart }) => firstStart !== true);
+  const late = steps.findLastIndex(({ firstStart }) => firstStart === true);
+  if (opening >= 0 && late > opening) throw yaml.at('steps', late).error('steps with "firstStart" have to come first.');
+  const asked = askedRun(path, file, request);
+  const base = at(yaml, () => prepareRun(undefined, asked, system));
+  const planned = system.plan(asked, base.scenario);
+  const { nodes, nemesisIntervalMs: intervalMs } = base;
+  const shared = {
+    system: planned,
+    nodes,
+    intervalMs,
+    hasWindows,
+    zones: file.options?.['zones'],
+    count: steps.length,
+  };
+
+  const plan: OpenTestFile['plan'] = (seed, places) => {
+    const rng = seededRng(seed).fork('test file');
+    const schedule: FaultStep[] = [];
+    const owners: number[] = [];
+    let { clock } = base;
+    let [atMs, limitMs] = [0, 0];
+    for (let round = 0; round < rounds; round++)
+      for (const [index, written] of steps.entries()) {
+        if (written.firstStart === true && round > 0) continue;
+        const local = places?.get(index) ?? [];
+        const own = local.length === 0 ? written : { ...written, at: local.slice((seed + round) % local.length) };
+        const setting = { ...shared, round, rng, number: index + 1, opensRound: index === opening };
+        const { step, clock: mode } = at(yaml.at('steps', index), () => plannedStep(own, setting));
+        if (clock !== null && mode !== null && mode !== clock)
+          throw yaml.at('steps', index).error('clock:rate cannot be combined with other clock faults; remove one.');
+        clock ??= mode;
+        atMs = hasWindows ? limitMs : atMs + step.atMs;
+        limitMs += hasWindows ? step.healAfterMs + intervalMs / 2 : longestMs(step) + spareIntervals * intervalMs;
+        schedule.push({ ...step, atMs });
+        owners.push(index);
+      }
+    const declared = schedule.flatMap((step) =>
+      namesIn(step.plan).filter((_, part) => isDeclared(kindsIn(step.plan)[part] ?? 'kill')),
+    );
+    const nemesis = steps.map(({ fault }) => fault).join();
+    const whole: RunPlan = {
+      ...withWindows({ ...base, nemesis, clock, declaredFaults: [...new Set(declared)] }, schedule),
+      ...(steps.length > 0 && { timeLimitMs: Math.ceil(limitMs), ...(!hasWindows && { when: 'any' }) }),
+      seed,
+      isEdited: true,
+    };
+    return { plan: at(yaml, () => planned.revised?.(whole) ?? whole), owners };
+  };
+  const { plan: first } = plan(0, new Map(steps.map((step, index) => [index, step.at ?? []])));
+  at(yaml, () => system.open(first));
+  return { path, system, steps, failure: file.failure ?? null, failed: file.failed ?? null, plan };
+}
+
+/** The options of `run` that give the plan of a file, apart from its faults. */
+export function askedRun(
+  path: string,
+  { set = {}, workload = 'register', options = {}, windows, steps }: TestFile,
+  request: Pick<TestFileRequest, 'set' | 'image'>,
+): Readonly<{ environment: string; seed: string; [option: string]: unknown }> {
+  const given = Object.entries(options).map(([name, text = '']) => [
+    name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
+    name === 'unsafe-quorums' ? text === 'true' : isFile(join(dirname(path), text)) ? besideFile(path, text) : text,
+  ]);
+  const settings = [...Object.entries(set).map(([key, value]) => `${key}=${value}`), ...(request.set ?? [])];
+  return {
+    rate: usual.rate,
+    ...(windows !== true && { nemesisInterval: '1' }),
+    ...Object.fromEntries(given),
+    ...(settings.length > 0 && { set: settings }),
+    ...(request.image !== undefined && { image: request.image }),
+    workload,
+    // The system plans the new quorums only if it sees this fault.
+    nemesis: JSON.stringify(steps).includes('"quorum-change') ? 'quorum-change' : 'none',
+    environment: 'sim',
+    seed: '0',
+  };
+}
+
+/** A plain word is the name of a bundled system. */
+function besideFile(path: string, name: string): string {
+  return isAbsolute(name) || /^[\w-]+$/.test(name) ? name : join(dirname(path), name);
+}
+
+function isFile(path: string): boolean {
+  return orElse(() => statSync(path).isFile(), false);
+}
+
+function longestMs({ atMs, cue, strikeWithinMs = 0, healAfterMs, burst }: FaultStep): number {
+  return atMs + (cue?.withinMs ?? 0) + (cue?.afterMs ?? 0) + (burst?.leadMs ?? 0) + strikeWithinMs + healAfterMs;
+}
+
+function at<Value>(where: YamlValue, read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    throw located(where, error);
+  }
+}
+
+function located(where: YamlValue, error: unknown): unknown {
+  const isOfFile = error instanceof UsageError || error instanceof FaultPlanError;
+  return isOfFile ? where.error(error.message.replace(/^--(nemesis:?|system) /, '')) : error;
+}

@@ -1,0 +1,97 @@
+import { UsageError } from '#foundation';
+import type { ClockMode } from '#interfaces';
+import { type FaultStep, faultTraits, parseWhen, plannedKind } from '#nemesis';
+import { requireCapabilities } from '../plan/capabilities.ts';
+import { aimOf, nodeOf } from './roles.ts';
+import { type FaultSetting, stepFault } from './step-fault.ts';
+import { noFault, usual, type WrittenStep } from './test-file.ts';
+
+/** `number`: of the step, from 1. `count`: of all steps. `opensRound`: it is the first step after the first start. */
+export type StepSetting = FaultSetting &
+  Readonly<{ number: number; count: number; opensRound: boolean; intervalMs: number }>;
+
+const keysOfWindows: readonly string[] = ['fault', 'for', 'nth', 'delay', 'offset', 'other'];
+const neededKeys: Readonly<Record<string, keyof WrittenStep>> = {
+  by: 'when',
+  times: 'when',
+  within: 'when',
+  after: 'when',
+  writesBefore: 'writes',
+  outlastsNext: 'untilWrites',
+  firstStart: 'at',
+};
+
+/** A written step as the nemesis performs it, with the pause before it as its time. Pure. @throws UsageError; FaultPlanError */
+export function plannedStep(
+  written: WrittenStep,
+  setting: StepSetting,
+): Readonly<{ step: FaultStep; clock: ClockMode | null }> {
+  const { system, nodes, number, opensRound, intervalMs, hasWindows } = setting;
+  refuseKeys(written, setting);
+  const isMuted = written.fault === noFault;
+  // A fault of links ends no other fault, so the muted step does not either.
+  const {
+    plan,
+    clock,
+    aim: implied,
+  } = stepFault(isMuted ? { ...written, fault: `partition:clients@${nodes[0]}` } : written, setting);
+  const aim = written.aim === undefined ? implied : aimOf([written.aim]);
+  const base = { plan, atMs: written.wait ?? 0, ...(isMuted && { isMuted }) };
+  if (hasWindows) {
+    if (aim !== undefined) throw new UsageError('with "windows", the only roles are leader, node1, node2 and so on.');
+    return { step: { ...base, healAfterMs: written.for ?? intervalMs / 2 }, clock };
+  }
+  if (plan.on === 'overlap') throw new UsageError(`"${written.fault}": steps overlap anyway; give each fault its own.`);
+  if (faultTraits(plannedKind(plan)).isDense !== true)
+    throw new UsageError(`"${written.fault}" needs a window of its own; add "windows: true" to the file.`);
+  if (aim === 'leader' || written.when === 'leader-change') requireCapabilities(system, ['leader'], 'this step');
+  const healAfterMs = written.for ?? usual.for * intervalMs;
+  if (written.firstStart === true) {
+    if (aim !== undefined) throw new UsageError('nodes have no roles in their first start; write node1 or all.');
+    return { step: { ...base, healAfterMs, isInFirstStart: true }, clock };
+  }
+  const cue = cueOf(written, setting);
+  if (aim === 'cue' && cue === null) throw new UsageError('"that" is the node of an event; add "when".');
+  const fault = plan.on === 'nodes' ? plan.fault : plan;
+  const strikes = written.at !== undefined || ('rules' in fault && fault.ending !== null);
+  if (!strikes && (written.strikeWithin ?? written.background) !== undefined)
+    throw new UsageError('"strikeWithin" and "background" need a crash at a call, or "at"; remove them.');
+  const { strikeWithin = usual.strikeWithin * intervalMs, writes, writesBefore, untilStep, untilWrites } = written;
+  const step: FaultStep = {
+    ...base,
+    healAfterMs,
+    ...(aim !== undefined && { aim }),
+    ...(cue !== null && { cue }),
+    ...((opensRound || written.afterHeal === true) && { isOpening: true, episode: 'test file' }),
+    ...(strikes && { strikeWithinMs: strikeWithin, ...(written.background !== true && { hitWithinMs: strikeWithin }) }),
+    ...(writes !== undefined && { burst: { writes, ...(writesBefore !== undefined && { leadMs: writesBefore }) } }),
+    ...(untilStep !== undefined && { untilStep: untilStep - number }),
+    ...(untilWrites !== undefined && { untilWrites }),
+    ...(written.outlastsNext === true && { outlastsNext: true }),
+  };
+  return { step, clock };
+}
+
+/** A round begins with a write, which shows that the cluster has recovered from the one before. */
+function cueOf(written: WrittenStep, setting: StepSetting): NonNullable<FaultStep['cue']> | null {
+  const { when = setting.opensRound ? 'write' : null, by, times = 1, within, after = 0 } = written;
+  if (when === null) return null;
+  const [event, ...more] = parseWhen(when, {}).events;
+  if (event === undefined || more.length > 0) throw new UsageError(`"when" takes one event, not "${when}".`);
+  if (by !== undefined && aimOf([by]) !== 'same')
+    throw new UsageError(`"by" takes same, other1 and so on, not "${by}".`);
+  const withinMs = within ?? usual.within * setting.intervalMs;
+  return { ...event, ...(by !== undefined && { at: nodeOf(by, setting) }), nth: times, withinMs, afterMs: after };
+}
+
+function refuseKeys(written: WrittenStep, { hasWindows, number, count }: StepSetting): void {
+  for (const key of Object.keys(written)) {
+    if (hasWindows && !keysOfWindows.includes(key))
+      throw new UsageError(`"${key}" does not work with "windows"; remove one of them.`);
+    const needed = neededKeys[key];
+    if (needed !== undefined && !(needed in written)) throw new UsageError(`"${key}" needs "${needed}"; add it.`);
+  }
+  const { untilStep } = written;
+  if (untilStep !== undefined && (untilStep <= number || untilStep > count))
+    throw new UsageError(`"untilStep" takes the number of a later step, and this is step ${number} of ${count}.`);
+}

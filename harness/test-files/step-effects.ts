@@ -1,0 +1,46 @@
+import type { Op } from '#checker';
+import { isDeclared } from '#nemesis';
+import { faultWindows, nemesisEvent } from '../judge/fault-windows.ts';
+import type { FilePlan } from './open-test-file.ts';
+import { noFault, type WrittenStep } from './test-file.ts';
+
+/** What kept a step from taking effect in a run, with the reason as a part of a sentence. `start`: it never began. */
+export type Miss = Readonly<{ of: 'start' | 'event' | 'role' | 'fault'; why: string }>;
+
+/** For each written step, why it took effect in no round of a run; null: it did in one. Pure. */
+export function stepMisses(
+  steps: readonly WrittenStep[],
+  { plan, owners }: FilePlan,
+  ops: readonly Op[],
+): readonly (Miss | null)[] {
+  const injections = new Map(
+    ops
+      .map(nemesisEvent)
+      .map((event) => (event?.phase === 'muted' ? event.event : event))
+      .flatMap((event) => (event?.phase === 'inject' ? [[event.window, event] as const] : [])),
+  );
+  const windows = new Map(faultWindows(ops).map((window) => [window.number - 1, window]));
+  const missOf = ({ fault, when, at }: WrittenStep, place: number): Miss | null | undefined => {
+    const [injection, window] = [injections.get(place), windows.get(place)];
+    if (injection === undefined) return window && { of: 'role', why: window.evidence };
+    if (when !== undefined && injection.cue?.node === null)
+      return { of: 'event', why: `its event "${when}" did not come` };
+    if (fault === noFault || window === undefined) return null;
+    if (plan.schedule[place]?.aim === 'leader' && (injection.anchor ?? injection.leader) === undefined)
+      return { of: 'role', why: 'there was no leader' };
+    // A kill or a cut may be too short for a probe. Only a fault that waits for the program can miss it.
+    const isCertain = window.isUnprobed === true && !('rules' in injection.fault) && !isDeclared(window.kind);
+    if (window.outcome === 'effective' || isCertain) return null;
+    return { of: 'fault', why: at !== undefined && window.outcome === 'idle' ? unreached(at) : window.evidence };
+  };
+  return steps.map((step, index) => {
+    const rounds = owners.flatMap((owner, place) => (owner === index ? [missOf(step, place)] : []));
+    if (rounds.includes(null)) return null;
+    const why = step.firstStart === true ? unreached(step.at ?? []) : 'the run ended before it';
+    return rounds.find((miss) => miss !== undefined) ?? { of: 'start', why };
+  });
+}
+
+function unreached([place]: readonly string[]): string {
+  return `no node reached "${place}"`;
+}

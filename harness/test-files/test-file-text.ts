@@ -1,0 +1,37 @@
+import { Document, isCollection, isSeq } from 'yaml';
+import { visibleText } from '#foundation';
+import { type TestFile, timeKeys, type WrittenStep } from './test-file.ts';
+
+/** Up to this many lines, each key of a step has its own. Beyond that, each step has one. */
+const linesWanted = 25;
+
+/** The content of a test file. `comment`: its first line. Pure. */
+export function testFileText({ steps, rounds, failure, failed, ...head }: TestFile, comment: string): string {
+  const numeric = (text = ''): string | number => (String(Number(text)) === text ? Number(text) : text);
+  const document = new Document({
+    ...head,
+    options: Object.fromEntries(Object.entries(head.options ?? {}).map(([name, text]) => [name, numeric(text)])),
+    steps: steps.map((step) => (typeof step === 'string' ? step : withUnits(step))),
+    rounds,
+    failure,
+    failed: failed && `${failed.failed} of ${failed.runs} runs`,
+  });
+  const inOneLine = (node: unknown): void => {
+    if (isCollection(node)) node.flow = true;
+  };
+  const text = (): string =>
+    `# ${visibleText(comment).replaceAll(/\s+/g, ' ')}\n${document.toString({ lineWidth: 0 })}`;
+  for (const key of ['set', 'options']) inOneLine(document.get(key));
+  const list = document.get('steps');
+  if (text().trimEnd().split('\n').length > linesWanted && isSeq(list)) list.items.forEach(inOneLine);
+  return text();
+}
+
+function withUnits(step: WrittenStep): object {
+  const written = (key: string, value: unknown): unknown => {
+    if (Array.isArray(value) && value.length === 1) return value[0];
+    if (typeof value !== 'number' || !timeKeys.some((one) => one === key)) return value;
+    return value < 1000 ? `${Math.round(value)}ms` : `${Math.round(value) / 1000}s`;
+  };
+  return Object.fromEntries(Object.entries(step).map(([key, value]) => [key, written(key, value)]));
+}

@@ -1,0 +1,112 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { prepareRun, type RunPlan } from '#harness/plan';
+import { retestCommands } from '#harness/subcommand';
+import { type OpenTestFile, openTestFile } from '#harness/test-files';
+import { faultOnLeader, grudgeLinks } from '#nemesis';
+import { testFileText } from '../harness/test-files/test-file-text.ts';
+import { withoutEmptySteps, writtenSteps } from '../harness/test-files/written-steps.ts';
+import { loadSystem } from './load-system.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'ballotproof-test-files-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const definition = join(folder, 'kv.yaml');
+writeFileSync(
+  definition,
+  `process: exec ./kv {port} {data} {nodes}
+nodes: 5
+needs: majority
+leader: GET /status -> role == leader
+register: { read: "GET /{key}", write: "PUT /{key} {value}" }
+actions: { compact: POST /compact, transfer: "POST /transfer/{other}" }
+`,
+);
+const opened = (text: string): Promise<OpenTestFile> =>
+  openTestFile(join(folder, 't.yaml'), { load: loadSystem, text });
+
+/** Everything about the faults that a file has to keep. */
+function essence({ schedule, nodes, when }: RunPlan, count: number): unknown {
+  return schedule
+    .slice(0, count)
+    .map(({ plan, aim, cue, atMs, healAfterMs, burst, hitWithinMs, untilWrites }, index) => ({
+      ...{ atMs, healAfterMs, burst, hitWithinMs, untilWrites },
+      cue: index > schedule.findIndex(({ isOpening }) => isOpening) && cue,
+      aim: plan.on === 'leader' ? 'leader' : aim,
+      faults: (plan.on === 'overlap' ? plan.parts : [plan]).map((part) => {
+        if (part.on === 'quorums') return part.choice.variant;
+        const fault = part.on === 'leader' ? faultOnLeader(part, nodes, 'n1') : part.fault;
+        const links = 'grudge' in fault ? fault.grudge : 'links' in fault && when !== undefined ? fault.links : {};
+        return [
+          fault.kind,
+          'variant' in fault && !('grudge' in fault) && fault.variant,
+          new Set(grudgeLinks(links).map(({ from, to }) => `${from}>${to}`)),
+          new Set('nodes' in fault ? fault.nodes : Object.keys('skews' in fault ? fault.skews : {})),
+          'rules' in fault && [fault.rules[0], fault.ending],
+          'other' in fault && fault.other,
+        ];
+      }),
+    }));
+}
+
+const nemesis =
+  'partition,kill,pause,power,crash,crash+power,error,delay,delay+kill,stall,link,connection,clock,transfer';
+
+test.each([
+  { nemesis, when: 'any', timeLimit: '100' },
+  { nemesis, when: 'any', episodes: 'first-start:2,chase@power-after+eio@sync|data/wal|save|main', timeLimit: '5' },
+  { nemesis: 'crash,error:sync,pause', when: 'function=save,log-line=saved: 1', timeLimit: '10' },
+  { nemesis: `${nemesis},restart,disk,kill@n1+crash@n2`, timeLimit: '600' },
+])('the written steps of $nemesis, $when give the same faults again', async (options) => {
+  const plan = prepareRun('register', { ...options, environment: 'sim', seed: '3' }, await loadSystem(definition));
+  const { length } = plan.schedule;
+  const file = { system: 'kv.yaml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
+  const again = (await opened(testFileText(file, ''))).plan(9).plan;
+  expect(essence(again, length)).toEqual(essence(plan, length));
+});
+
+test('roles follow the leader, node1 changes with the round, and a name stays', async () => {
+  const file = await opened('system: kv.yaml\nrounds: 2\nsteps: [kill@follower2, pause@node1, power@n3]');
+  const on = (node: string) => ({ plan: { fault: { nodes: [node] } } });
+  const first = { ...on('n3'), aim: 'leader', isOpening: true, cue: { on: 'write' } };
+  expect(file.plan(1).plan.schedule).toMatchObject([first, on('n1'), on('n3'), first, on('n2'), on('n3')]);
+});
+
+test('a step takes over the aim of an empty step before it', () => {
+  const steps = [
+    { fault: 'none', aim: 'leader' },
+    { fault: 'kill@other1', untilStep: 3 },
+    { fault: 'none' },
+    { fault: 'pause@same' },
+  ] as const;
+  expect(withoutEmptySteps(steps)).toEqual([{ fault: 'kill@follower1', untilStep: 2 }, { fault: 'pause@same' }]);
+});
+
+test.each([
+  ['kil', 'did you mean "kill"'],
+  ['kill@follower5', 'none of the nodes'],
+  ['kill@that', 'add "when"'],
+  ['kill@leader n2', 'mixes roles'],
+  ['kill,pause', 'remove the comma'],
+  ['restart', 'windows: true'],
+  ['{ fault: kill, nth: 2 }', 'does not apply'],
+  ['{ fault: kill, after: 1s }', 'needs "when"'],
+  ['{ fault: kill, when: any }', 'one event'],
+  ['{ fault: kill, untilStep: 1 }', 'a later step'],
+  ['{ fault: kill, fro: 1s }', 'unknown key'],
+  ['{ fault: crash, at: save }', 'not a place'],
+  ['{ fault: eio, at: function=save }', 'cannot happen'],
+])('the step %s is refused with its line', async (step, why) => {
+  await expect(opened(`system: kv.yaml\nsteps:\n  - pause\n  - ${step}`)).rejects.toThrow(
+    new RegExp(`t.yaml:4.*${why}`),
+  );
+});
+
+test('a pattern gives one command for each file, and has to match one', () => {
+  expect(retestCommands(`${folder}/*.yaml b.yaml --seeds 2`)).toEqual([
+    `retest ${definition} --seeds 2`,
+    'retest b.yaml --seeds 2',
+  ]);
+  expect(() => retestCommands(`${folder}/*.yml`)).toThrow('no file matches');
+});
