@@ -5,7 +5,6 @@ import { runFiles } from '#harness/run';
 import { sourceCommit } from '#harness/runner';
 import { readRun } from '#systems';
 import { type HistoryCommandOptions, historyFlags } from './check-history-file.ts';
-import { stdoutReader } from './print.ts';
 
 const judgingMs = 600_000;
 
@@ -16,7 +15,7 @@ export async function checkRun(
   { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
 ): Promise<number> {
   const { results, summaryFor } = await recheckedRun(directory, options, signal);
-  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summaryFor(stdoutReader()));
+  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summaryFor('log'));
   return results.exitStatus;
 }
 

@@ -15,7 +15,3 @@ export function printResult({ json }: Readonly<{ json?: boolean }>, result: obje
 
 /** Empties the current line of a terminal. */
 export const clearLine = '\r\u001b[K';
-
-export function stdoutReader(): 'terminal' | 'log' {
-  return process.stdout.isTTY ? 'terminal' : 'log';
-}

@@ -7,7 +7,7 @@ import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestR
 import { findingsOfRun } from '#harness/search';
 import { knownFindings, sendResult } from '#harness/subcommand';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
-import { printResult, say, stdoutReader } from './print.ts';
+import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
@@ -67,7 +67,7 @@ async function runOnce(
     const run = await runner.run(test);
     const { judgement, files, results, summaryFor } = run;
     await afterRun?.(test, run, runner);
-    printResult({ json: isJson }, results, () => summaryFor(stdoutReader()));
+    printResult({ json: isJson }, results, () => summaryFor('log'));
     await sendResult({ kind: 'run', results });
     if (isJson) for (const line of briefLines(results, files)) say(line);
     return judgement.verdict;

@@ -58,7 +58,7 @@ test('a hunt without options finds a stale read in a dense run, which repeats', 
   const { store, call } = inNewStore();
   const options = '--environment sim --seed 3 --seeds 5 --workers 1 --no-explain'.split(' ');
   const hunt = await call('hunt', '--system', join(examples, 'cached-kv.yaml'), ...options);
-  expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringMatching(/^Reproduce: .* --when any /m)]);
+  expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringMatching(/^Reproduce: npx ballotproof .{1,590}$/m)]);
   const replay = await call('replay', join(store, 'latest'));
   expect(replay.stdout).toMatch(/^INVALID: the same run: /);
   expect(readPlan(runFiles(join(store, 'latest'))).when).toBe('any');

@@ -18,7 +18,7 @@ import { expectedFinding, isWorker, knownFindings, memoryFolder, memoryStart, se
 import { baselineSystem, knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
-import { printResult, stdoutReader } from '../print.ts';
+import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { workersCluster } from '../workers-cluster.ts';
 
@@ -144,7 +144,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
-  printResult(options, report, () => huntedSystemText(report, stdoutReader()));
+  printResult(options, report, () => huntedSystemText(report));
   const { verdict, sentence, failures } = report;
   const directory = verdict === 'invalid' ? (failures[0]?.directory ?? null) : null;
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });

@@ -3,7 +3,7 @@ import { firstErrorLine } from '../judge/first-error-line.ts';
 import type { Cause } from '../report/cause/cause.ts';
 import { quoted } from '../report/cause/server-errors.ts';
 import { explainedParts } from '../report/explained.ts';
-import { isTooLongForTerminal } from '../report/reproduce-line.ts';
+import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { architectureOf, onPath, type SimulationRecord } from '../run/simulation-record.ts';
 import { archived } from './cleaners.ts';
@@ -144,7 +144,7 @@ function repetition(parts: PageParts): readonly string[] {
   const named = Object.keys(record?.variables ?? {}).filter((one) => record?.variables[one]?.length === 3);
   const variables = [...secrets, ...named];
   const again = results.verdict === 'invalid' ? ', and exits with 1' : '';
-  const isShort = results.plan.isEdited !== true && !isTooLongForTerminal(results.reproduce);
+  const isShort = results.plan.isEdited !== true && !isTooLongToPrint(results.reproduce);
   return [
     '## Repeat it',
     `You need ${record === null ? '' : `Linux on ${architectureText(architectureOf(record))}, `}Node 20 or newer, and the package file of Ballotproof, which the reporter has.`,

@@ -34,6 +34,12 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
   return summaryText(judgement, { directory: '/runs/7', reproduce, cause }, reader);
 }
 
+test('only the file has a very long command', () => {
+  const asked = { nemesis: Array.from({ length: 100 }, () => 'kill').join(), timeLimit: '1000' };
+  expect(text({}, asked, 'log')).toMatch(/^Reproduce: npx ballotproof replay \/runs\/7$/m);
+  expect(text({}, asked, 'file')).toContain(asked.nemesis);
+});
+
 test('a valid run opens with its verdict, shows its evidence and ends with the reproduce command', () => {
   const lines = text().trimEnd().split('\n');
   expect(lines[0]).toBe('VALID: all guarantees held, and the faults took effect.');

@@ -2,7 +2,7 @@ import { counted, spanText, visibleText } from '#foundation';
 import { coverageHead, coverageLines } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { explainedLines, labelled, runLines } from '../report/explained.ts';
-import { isTooLongForTerminal } from '../report/reproduce-line.ts';
+import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import type { Reader } from '../report/summary.ts';
 import { differenceLines } from '../run/run-difference.ts';
 import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
@@ -61,9 +61,9 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
         '',
         ...(isAlone ? [] : heading),
         `Files: ${directory}`,
-        ...(reproduce === undefined || (reader === 'terminal' && isTooLongForTerminal(reproduce))
+        ...(reproduce === undefined
           ? []
-          : [`Reproduce: ${reproduce}`]),
+          : [`Reproduce: ${reader !== 'file' && isTooLongToPrint(reproduce) ? replay : reproduce}`]),
         `Replay: ${replay}`,
         `Shrink: ${shrink}`,
         ...laterLines(failure, reader),
@@ -77,7 +77,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
 function laterLines({ later }: ReportedFailure, reader: Reader): readonly string[] {
   return later.flatMap(({ run, reproduce }) => {
     if (reproduce === undefined) return [];
-    const isOnPage = reader === 'terminal' && isTooLongForTerminal(reproduce);
+    const isOnPage = reader !== 'file' && isTooLongToPrint(reproduce);
     return [`Run ${run} has it too: ${isOnPage ? 'its command is on the page' : reproduce}`];
   });
 }
