@@ -31,7 +31,11 @@ function essence({ schedule, nodes, when }: RunPlan, count: number): unknown {
   return schedule
     .slice(0, count)
     .map(({ plan, aim, cue, atMs, healAfterMs, burst, hitWithinMs, untilWrites }, index) => ({
-      ...{ atMs, healAfterMs, burst, hitWithinMs, untilWrites },
+      atMs,
+      healAfterMs,
+      burst,
+      hitWithinMs,
+      untilWrites,
       cue: index > schedule.findIndex(({ isOpening }) => isOpening) && cue,
       aim: plan.on === 'leader' ? 'leader' : aim,
       faults: (plan.on === 'overlap' ? plan.parts : [plan]).map((part) => {
@@ -59,7 +63,11 @@ test.each([
   { nemesis: 'crash,error:sync,pause', when: 'function=save,log-line=saved: 1', timeLimit: '10' },
   { nemesis: `${nemesis},restart,disk,kill@n1+crash@n2`, timeLimit: '600' },
 ])('the written steps of $nemesis, $when give the same faults again', async (options) => {
-  const plan = prepareRun('register', { ...options, environment: 'sim', seed: '3' }, await loadSystem(definition));
+  const plan = prepareRun<object, object>(
+    'register',
+    { ...options, environment: 'sim', seed: '3' },
+    await loadSystem(definition),
+  );
   const { length } = plan.schedule;
   const file = { system: 'kv.yaml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
   const again = (await opened(testFileText(file, ''))).plan(9).plan;

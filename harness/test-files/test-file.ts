@@ -35,9 +35,26 @@ export const noFault = 'none';
 
 /** The options of `run` that neither choose the faults nor have a key of their own. */
 export const optionNames: readonly string[] = [
-  ...['nodes', 'quorums', 'unsafe-quorums', 'change-to', 'zones', 'link-delay', 'image', 'start-date'],
-  ...['rate', 'concurrency', 'pipeline', 'op-timeout', 'resend', 'values', 'value-size', 'keys', 'omit', 'consistency'],
-  ...['nemesis-interval', 'time-limit'],
+  'nodes',
+  'quorums',
+  'unsafe-quorums',
+  'change-to',
+  'zones',
+  'link-delay',
+  'image',
+  'start-date',
+  'rate',
+  'concurrency',
+  'pipeline',
+  'op-timeout',
+  'resend',
+  'values',
+  'value-size',
+  'keys',
+  'omit',
+  'consistency',
+  'nemesis-interval',
+  'time-limit',
 ];
 
 const time = is.scalar((given) => Math.round(durationMs(keyName, given, { minMs: 0, maxMs: 3_600_000 })), {
