@@ -98,6 +98,7 @@ export class Findings {
         violation.standing?.is !== 'undecided' || !decided.some((one) => isSameViolation(violation, one)),
     );
     for (const { runs, later: kept, first: firstRun } of findings) {
+      if (runs.at(-1) === ended.number) continue; // an experiment about that run
       runs.push(ended.number);
       if (firstRun !== ended && kept.length < laterMax) kept.push(ended);
     }

@@ -50,15 +50,14 @@ export class HuntFindings {
   }
 
   private constructor(parts: HuntFindingsParts, baseline: Baseline | null, baselineName: string | null) {
-    const { system, record, memory, known = [] } = parts;
+    const { system, memory, known = [] } = parts;
     const explains = parts.isSimulated && parts.explains === true;
     const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
     this.#parts = parts;
     this.#baseline = baseline;
     this.#triage =
       baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline });
-    const takeOther = (other: SideFailure): boolean =>
-      [this.#triage?.addStray(other), record.setAside(other)].includes(true);
+    const takeOther = (other: SideFailure): boolean => this.setAside(other);
     this.#explainer = explains ? new HuntExplainer({ ...parts, memory, known, baselineName, takeOther }) : null;
   }
 
@@ -79,6 +78,11 @@ export class HuntFindings {
 
   avoiding(one: Combination): Combination {
     return this.#explainer?.avoiding(one) ?? one;
+  }
+
+  /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */
+  setAside(failure: SideFailure): boolean {
+    return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
   }
 
   /** The run, in which each violation has its standing. */
@@ -114,5 +118,7 @@ export class HuntFindings {
       ({ violation }, at) => (at === 0 && isNew(violation)) || violation.failure !== undefined,
     );
     await this.#explainer?.explain(run, explained, false);
+    // The hunt may have ended at the known finding that it expected. What it has set aside must not pass for known too.
+    if (!findings.some(({ violation }) => isNew(violation))) await this.follow(run, []);
   }
 }

@@ -20,7 +20,7 @@ import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
-import { sideFailure } from './laboratory/side-failures.ts';
+import { SideFailures } from './laboratory/side-failures.ts';
 import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './memory/hunt-learning.ts';
 import { MergedRuns } from './merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
@@ -205,12 +205,11 @@ export async function huntSystem(
     },
   );
   for (const ended of uncounted.values()) {
-    const own = sideFailure(
-      ended,
-      'It is not counted, because it ended when the hunt had stopped at its first finding.',
-    );
-    for (const failure of [...(record.isNewFailure(ended) ? [own] : []), ...(ended.aside ?? [])])
-      lab.settle(failure.directory, record.setAside(failure));
+    const own = new SideFailures();
+    own.addOthers(ended, [], 'It is not counted, because it ended when the hunt had stopped at its first finding.');
+    const isNamed = record.isNewFailure(ended) && own.all.map((failure) => findings.setAside(failure)).includes(true);
+    if (isNamed) lab.settle(ended.directory, true);
+    for (const failure of ended.aside ?? []) lab.settle(failure.directory, record.setAside(failure));
   }
   await findings.finish();
   const report = reportNow();

@@ -11,10 +11,10 @@ const lost = (...after: readonly string[]): Violation => violationOfKind('lost w
 const knownAs = (...needs: readonly string[]): string => fingerprintToList(lost(), 'kv', needs);
 const afterBoth = lost('power', 'restart', 'network');
 
-/** `needs`: what an explanation shows (default: none can be made). `failsWith`: the fault that brings the violation about. */
-type Truth = Readonly<{ needs?: readonly string[]; failsWith?: string }>;
+/** `needs`: what an explanation shows (default: none can be made). `tested` gets the faults of each further test. */
+type Truth = Readonly<{ needs?: readonly string[]; tested?: string[] }>;
 
-async function standingOf(violation: Violation, entry: string, { needs, failsWith }: Truth = {}): Promise<string> {
+async function standingOf(violation: Violation, entry: string, { needs, tested }: Truth = {}): Promise<string> {
   const run = { plan: densePlan([on('power', 'n1'), on('pause', 'n2')]) } as FailingRun;
   const standing = await knownStanding(
     {
@@ -22,11 +22,8 @@ async function standingOf(violation: Violation, entry: string, { needs, failsWit
       run,
       explain: async () =>
         needs === undefined ? null : ({ isSettled: true, explained: { needs } } as ExplainedFailure),
-      attempt: async (plan) => {
-        const fails = faultsOf(plan).some(({ kind }) => kind === failsWith);
-        const rest = { sentence: '', fingerprint: null, directory: null, tookMs: 1 };
-        return fails ? { verdict: 'invalid', violations: [violation], ...rest } : { verdict: 'valid', ...rest };
-      },
+      attempt: async () => null,
+      alsoTest: async (plan) => void tested?.push(...faultsOf(plan).map(({ kind }) => kind)),
     },
     entriesFor(violation, 'kv', [entry]),
   );
@@ -57,8 +54,14 @@ test.each([
   expect(await standingOf(afterBoth, knownAs(...known), { needs })).toBe(standing);
 });
 
-test('without an explanation, the run is made again without the known trigger', async () => {
-  expect(await standingOf(afterBoth, knownAs('power'), { failsWith: 'pause' })).toBe('new');
-  expect(await standingOf(afterBoth, knownAs('power'), { failsWith: 'power' })).toBe('undecided');
-  expect(await standingOf(lost('network'), knownAs('network'), { failsWith: 'pause' })).toBe('known');
+test('a run with the known violation is made again without its trigger', async () => {
+  const tested: string[] = [];
+  await standingOf(afterBoth, knownAs('power'), { needs: ['power'], tested });
+  expect(tested).toEqual(['pause']);
+});
+
+test('without an explanation, a lost write is known only if no other sort of fault came before it', async () => {
+  expect(await standingOf(afterBoth, knownAs('power'))).toBe('undecided');
+  expect(await standingOf(lost('network'), knownAs('no-fault'))).toBe('undecided');
+  expect(await standingOf(lost('network'), knownAs('network'))).toBe('known');
 });

@@ -14,6 +14,8 @@ export type Suspect = Readonly<{
   ): Promise<ExplainedFailure | null>;
   /** Runs another plan, whose other violations get a standing too. Null: the time is over. */
   attempt(plan: RunPlan): Promise<Attempt | null>;
+  /** Runs another plan as a test of its own: if it has this violation too, that gets a new standing. */
+  alsoTest(plan: RunPlan): Promise<void>;
 }>;
 
 /** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. */

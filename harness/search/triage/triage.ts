@@ -3,6 +3,7 @@
 import { visibleText } from '#foundation';
 import { systemOfPlan } from '../../judge/fingerprint.ts';
 import { isSameViolation, saysLittle, type Violation } from '../../judge/violation.ts';
+import { type RunPlan } from '../../plan/run-plan.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { readPlan } from '../../run/stored-run.ts';
 import { entriesFor } from '../../subcommand/known-findings.ts';
@@ -11,6 +12,7 @@ import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun }
 import { Laboratory, type LaboratoryContext } from '../laboratory/laboratory.ts';
 import { storedViolations } from '../laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../laboratory/side-failures.ts';
+import { type Attempt } from '../search.ts';
 import type { Baseline } from './baseline.ts';
 import { knownStanding } from './known-standing.ts';
 import { isNew, type Suspect, type Triaged } from './suspect.ts';
@@ -37,6 +39,7 @@ export class Triage {
   readonly #decided = new Map<string, Standing>();
   readonly #seenKinds = new Set<string>();
   readonly #strays = new SideFailures();
+  readonly #returned: TriagedRun[] = [];
 
   constructor(parts: TriageParts) {
     this.#parts = parts;
@@ -65,8 +68,10 @@ export class Triage {
     return !this.#seenKinds.has(failure.kind ?? '') && this.#strays.add(failure);
   }
 
-  /** The next run of an experiment with a kind of violation that has no standing yet; null: there is none. */
+  /** The next run of an experiment with a violation that has no standing yet; null: there is none. */
   async nextStray(): Promise<TriagedRun | null> {
+    const returned = this.#returned.shift();
+    if (returned !== undefined) return { ...returned, violations: await this.sort(returned) };
     const { kind = '', directory = null } = this.#strays.all.find((one) => !this.#seenKinds.has(one.kind ?? '')) ?? {};
     if (directory === null) return null;
     const violations = (await storedViolations(runFiles(directory))).filter((one) => !this.#seenKinds.has(one.kind));
@@ -88,11 +93,8 @@ export class Triage {
         discardOthers(failure, (other) => this.addStray(other), runner.say);
         return failure;
       },
-      attempt: async (plan) => {
-        const { attempt = null } = (await lab.run(plan, run.open)) ?? {};
-        if (attempt !== null) lab.settle(attempt.directory, this.#strays.addOthers(attempt, all, ''));
-        return attempt;
-      },
+      attempt: (plan) => this.#attempt(plan, all, null),
+      alsoTest: async (plan) => void (await this.#attempt(plan, all, violation)),
     };
     let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
     if (standing.is !== 'known' && baseline !== null) {
@@ -106,6 +108,17 @@ export class Triage {
     if (saysLittle(violation) && after.length > 0 && (namesTriggers || mayBeCause))
       await suspect.explain({ suspected: after, endsAtSuspect: true });
     return { ...violation, standing, ...(failure !== null && { failure }) };
+  }
+
+  /** `expected`: the violations that are no strays. `watched`: the one of them that gets a new standing if it returns. */
+  async #attempt(plan: RunPlan, expected: readonly Violation[], watched: Violation | null): Promise<Attempt | null> {
+    const { lab, open } = this.#parts;
+    const { attempt = null } = (await lab.run(plan, open)) ?? {};
+    if (!attempt?.directory) return attempt;
+    const violations = (attempt.violations ?? []).filter((one) => watched !== null && isSameViolation(watched, one));
+    if (violations.length > 0) this.#returned.push({ directory: attempt.directory, violations });
+    lab.settle(attempt.directory, this.#strays.addOthers(attempt, expected, '') || violations.length > 0);
+    return attempt;
   }
 }
 
