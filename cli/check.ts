@@ -71,7 +71,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .option(
       '--unwritten-reads <how>',
       'register reads of a value that was never written: initial-state (one such value may be the initial one of its key), ' +
-        'garbage-read (an anomaly) or ignored (as in Elle) (default: initial-state)',
+        'garbage-read (an anomaly) or ignored (as in Elle) (default: initial-state, but garbage-read with --initial or without real-time order)',
     )
     .option('--linearizable-keys', 'assume that each register is linearizable, to order its versions')
     .option('--sequential-keys', 'assume that the versions of each register follow the order of each process')

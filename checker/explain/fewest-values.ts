@@ -9,7 +9,7 @@ import { ddmin } from './ddmin.ts';
 import { type ExplainLimits, isIllegal, type PartAtFault } from './part-at-fault.ts';
 import { valuesOfRow } from './values-seen.ts';
 
-/** Models whose histories stay legal when all operations on one value are removed (docs/contributing/checker.md, «Why they are exact»). */
+/** Models whose histories stay legal when all operations on one value are removed (docs/contributing/checker.md, «Why the deciders are exact»). */
 const dividedByValue: ReadonlySet<AnyModel> = new Set<AnyModel>([
   fifoQueueModel,
   stackModel,
