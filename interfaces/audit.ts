@@ -6,7 +6,12 @@ import type { Demand } from './demand.ts';
 export type NamedVerdict = Readonly<{
   checker: string;
   verdict: Verdict &
-    Readonly<{ explanations?: readonly Explanation[]; anomaly?: string; spanMs?: readonly [number, number] }> &
+    Readonly<{
+      explanations?: readonly Explanation[];
+      anomaly?: string;
+      spanMs?: readonly [number, number];
+      leaders?: readonly SeenLeader[];
+    }> &
     Pick<HistoryVerdict, 'otherAnomalies'>;
 }>;
 
@@ -22,6 +27,8 @@ export type AuditFinding = Readonly<{
   subject?: string;
   /** The node that it is about. */
   node?: string;
+  /** The lines of that node's log that report a crash, counted from 1. */
+  lines?: readonly number[];
 }>;
 
 /** The harness's record of a run. `digests`: the state digests of the nodes at the end; null: not requested. */
@@ -94,8 +101,8 @@ export type SystemAudit = Readonly<{
   quorumText: string;
   /** Verdicts on the system's internal guarantees, in addition to the checks of the client history. */
   verdicts: readonly NamedVerdict[];
-  /** The alarms from the record and from the nodes' files, as readable text. */
-  alarms: readonly Readonly<{ node: string; message: string }>[];
+  /** The alarms from the record and from the nodes' files, as readable text. `atMs`: its time, if the node tells it. */
+  alarms: readonly Readonly<{ node: string; message: string; atMs?: number }>[];
   findings: readonly AuditFinding[];
   /** The terms that nodes have led, as their logs say (default: none). */
   leaders?: readonly SeenLeader[];

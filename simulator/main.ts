@@ -54,6 +54,7 @@ for (const host of world.hosts) host.log.save();
 for (const { disk } of world.nodes) disk?.save();
 world.reached?.save();
 const offDisk = world.nodes.flatMap(({ uses }) => uses.offDisk);
+const threads = world.threadStacks.named();
 tellCommand({
   kind: 'ended',
   reason,
@@ -68,6 +69,8 @@ tellCommand({
   ...(request.listsSeen === true && { seen: [...world.seen] }),
   ...(request.listsPlaces !== undefined && { places: world.aim.reached }),
   ...(inspected !== undefined && { inspected }),
+  ...(world.wantsCrashStacks && { crashes: world.crashStacks.named() }),
+  ...(threads.length > 0 && { threads }),
   ...(offDisk.length > 0 && { offDisk }),
   ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
   machine: { processor: processor.seen(), lowLimits },

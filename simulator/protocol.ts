@@ -168,8 +168,36 @@ export type SimulationEnd = Readonly<{
   gaps: readonly Gap[];
   /** Absent: none. */
   offDisk?: readonly OffDiskFile[];
+  /** Only after `Control.wantCrashStacks`. */
+  crashes?: readonly CrashStack[];
+  /** Only after `Control.readThreadStacks`. */
+  threads?: readonly ThreadStack[];
   /** Only with an inspection. Its times are those of the history. */
   inspected?: Readonly<{ endNs: number; cores: readonly Core[] }>;
+}>;
+
+/** A function on a stack. `name` null: the code has no symbols, and `file` is its program or library. */
+export type StackFrame = Readonly<{ name: string | null; file?: string; line?: number }>;
+
+/** The end of a process, at a time of the history. `status`: as a shell reports it. `signal`: the first one, also if a handler took it. */
+export type CrashStack = Readonly<{
+  node: string;
+  atNs: number;
+  status: number;
+  signal: string | null;
+  frames: readonly StackFrame[];
+}>;
+
+/** `count` threads that stand at the same place. */
+export type ThreadStack = Readonly<{
+  node: string;
+  program: string;
+  count: number;
+  /** The system call in which they wait; null: they run. */
+  call: string | null;
+  /** `holds`: others wait for their mutex. `deadlock`: they wait for a mutex whose owner waits for them, or that they hold themselves. */
+  lock: 'waits' | 'holds' | 'deadlock' | null;
+  frames: readonly StackFrame[];
 }>;
 
 /** A file that a node has written where no fault of its disk reaches. Without `isState` it may be a log, in a volume. */
@@ -257,6 +285,10 @@ export interface Control {
   beginHistory(): void;
   /** All nodes have become ready for the first time. Returns the first of `namedFunctions` that they lack. */
   beginServing(): UnknownFunction | null;
+  /** Asks for `SimulationEnd.crashes`. Naming their functions takes real time, so only a run with a crash does. */
+  wantCrashStacks(): void;
+  /** Notes where all threads of the nodes stand now. Only the first call counts. */
+  readThreadStacks(): void;
   /** Passes a message to the command. */
   tell(message: unknown): void;
   /** From now on the controller gets these events of the nodes, and no others. */

@@ -20,6 +20,9 @@ import { Gaps } from './refusals/gaps.ts';
 import { Spins } from './refusals/spins.ts';
 import type { Watchdog } from './refusals/watchdog.ts';
 import { FileTree } from './roots/file-tree.ts';
+import { CrashStacks } from './stacks/crash-stacks.ts';
+import { StackReader } from './stacks/stack-reader.ts';
+import { ThreadStacks } from './stacks/thread-stacks.ts';
 import { Trace } from './trace-file/trace.ts';
 
 /** How the simulation reaches its controller. */
@@ -46,6 +49,9 @@ export class World {
   readonly spins: Spins = new Spins();
   readonly gaps: Gaps = new Gaps();
   readonly aim: Aim = new Aim(this);
+  readonly #stackReader = new StackReader();
+  readonly crashStacks: CrashStacks = new CrashStacks(this.#stackReader);
+  readonly threadStacks: ThreadStacks = new ThreadStacks(this.#stackReader);
   readonly chatter: Chatter;
   readonly turns: Turns;
   readonly trace: Trace;
@@ -70,6 +76,10 @@ export class World {
   end: EndReason | null = null;
   /** The most memory that a node has touched during its first start. */
   startBytes = 0;
+  /** The time 0 of the history. */
+  beganNs = 0;
+  /** Whether the controller has seen an exit that no fault explains. */
+  wantsCrashStacks = false;
 
   constructor(request: SimulationRequest, watchdog: Watchdog, controlOf: (world: World) => ControlChannel) {
     this.request = request;
@@ -84,6 +94,11 @@ export class World {
     this.network = new Network(this);
     this.inspector = request.inspection === undefined ? null : new Inspector(this, request.inspection);
     this.control = controlOf(this);
+  }
+
+  /** The time as the history has it. */
+  get historyNs(): number {
+    return this.agenda.nowNs - this.beganNs;
   }
 
   get hosts(): readonly Host[] {

@@ -22,7 +22,7 @@ export function oneLeaderATerm({ leaders, leaderLog, probes }: RunRecords): read
     first.set(seen.term, earlier);
     if (earlier.node === seen.node) continue;
     const sentence = `both ${earlier.node} (${earlier.source}) and ${seen.node} (${seen.source}) led the term ${seen.term}.`;
-    return [violated(checker, 'Two leaders', sentence)];
+    return [{ checker, verdict: { ...violated(checker, 'Two leaders', sentence).verdict, leaders: [earlier, seen] } }];
   }
   const gap = probes && ((leaders && termGap(probes)) ?? (leaderLog && logGap(leaderLog, probes)));
   if (typeof gap === 'string') return [untested(checker, gap)];

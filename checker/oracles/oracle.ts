@@ -10,6 +10,9 @@ export type SeenLeader = Readonly<{
   node: string;
   term: ExactCount | null;
   source: string;
+  /** The time of its answer, or the line of its log. Earlier releases stored no time. */
+  atMs?: number;
+  line?: number;
   /** The term that earlier releases read in this line of a log, by which their runs are still judged. Absent: none. */
   earlierTerm?: ExactCount;
 }>;
@@ -103,7 +106,8 @@ export type RunRecords = NodeRecords &
 /** Fingerprints are computed from `checker`, so it must never change. `anomaly` begins a report. `spanMs`: the time in which the violation came about. */
 export type OracleVerdict = Readonly<{
   checker: string;
-  verdict: Verdict & Readonly<{ anomaly?: string; spanMs?: readonly [number, number] }>;
+  verdict: Verdict &
+    Readonly<{ anomaly?: string; spanMs?: readonly [number, number]; leaders?: readonly SeenLeader[] }>;
 }>;
 
 /** Judges the records of a run. It has no verdict if its records are absent. */

@@ -15,9 +15,10 @@ export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'le
 type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
 
 const quotedLengthMax = 300;
+const reportsMax = 1000;
 const alarmLengthMax = 10_000;
 
-/** Searches the logs for the alarms of the definition, for elections, and for the first report of each kind of crash. */
+/** Searches the logs for the alarms of the definition, for elections, and for the reports of crashes. */
 export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun): Promise<LogAudit> {
   const audits = await Promise.all(files.map((file) => auditLog(file, run)));
   return {
@@ -40,27 +41,33 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   const reportIn = crashReader();
   const isEcho = echoTest(ops);
   const messages = new Set<string>();
-  const crashes = new Map<string, string>();
+  const crashes = new Map<string, Readonly<{ quoted: string; lines: number[] }>>();
   const allowedLines = [] as string[];
   const leaders: SeenLeader[] = [];
   let number = 0;
   const isSearched = await forEachLine(log, timeoutMs, (line, place) => {
     ({ number } = place);
     const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
-    if (term !== null) leaders.push({ node, ...term, source: `in line ${number} of its log` });
+    if (term !== null) leaders.push({ node, ...term, line: number, source: `in line ${number} of its log` });
     const report = isEarlier || !place.isStart ? null : reportIn(line);
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return;
     const quoted = `in line ${number} of its log: ${line.trim().slice(0, quotedLengthMax)}`;
     if (allowed.some((matches) => matches(line))) allowedLines.push(quoted);
     else if (isAlarm) messages.add(line.trim().slice(0, alarmLengthMax));
-    else if (report !== null && !crashes.has(report.what)) crashes.set(report.what, quoted);
+    else if (report !== null) {
+      const crash = crashes.get(report.what) ?? { quoted, lines: [] };
+      if (crash.lines.length < reportsMax) crash.lines.push(number);
+      crashes.set(report.what, crash);
+    }
   });
   const findings = [...crashes].map(
-    ([what, quoted]): AuditFinding => ({
+    ([what, { quoted, lines }]): AuditFinding => ({
       row: `${what} in a log`,
       verdict: 'invalid',
       sentence: `${node} has ${what} ${quoted}`,
+      node,
+      lines,
     }),
   );
   if (!isSearched) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstError } from './first-error-line.ts';
+import { firstErrorLine, messageAt } from './first-error-line.ts';
 
 test.each([
   ['a panic comes before an earlier error', 'error: no route\npanic: short log\ngoroutine 1', 'panic: short log'],
@@ -9,7 +9,8 @@ test.each([
     'panicked at src/log.rs:4:9: no key file',
   ],
   ['the log may end after the colon', 'fatal:', 'fatal:'],
-  ['a stack frame is no error', 'started\n    at assert (log.js:1)', undefined],
+  ['a stack frame is no error', 'started\n    at assert (log.js:1)', ''],
 ])('%s', (_what, log, line) => {
-  expect(firstError(log.split('\n'))).toBe(line);
+  const lines = log.split('\n');
+  expect(messageAt(lines, firstErrorLine(lines))).toBe(line);
 });

@@ -17,6 +17,7 @@ import { gatherFacts } from './gather-facts.ts';
 import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
 import { provedSubjects } from './proofs.ts';
+import { withCrashes } from './read-crashes.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
@@ -57,7 +58,9 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     setUp: observations?.setUp,
     writesInTurn: observations?.records?.probes?.writesInTurn,
   };
-  const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
+  const ofNodes = nodeFiles(files, plan.nodes, observations);
+  const simulation = readSimulationRecord(files);
+  const audit = await profile.audit(ofNodes, record);
   const workload = await workloadOfRun(plan, profile);
   const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
   const seeksLoss = plan.readsBack === true && byModel.kind !== 'invalid';
@@ -75,18 +78,19 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     contradictions: checkRecord({ plan, profile, ops, observations }),
     deviations: loss === null ? (observations?.mishaps ?? []) : [loss],
   });
-  const { facts, summary } = gatherFacts({
+  const { facts: gathered, summary } = gatherFacts({
     plan,
     profile,
     workload,
     ops,
     observations,
-    simulation: readSimulationRecord(files),
+    simulation,
     audit,
     selfTests,
     omittedReads: omittedReads({ plan, profile, ops, observations }),
     ...supported,
   });
+  const facts = withCrashes(gathered, ofNodes, simulation?.crashes ?? []);
   // All other findings may follow from the loss.
   const found: readonly RuleResult[] =
     loss === null

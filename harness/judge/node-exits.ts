@@ -1,6 +1,7 @@
 import type { Op } from '#checker';
+import { crashOf, crashText } from './crash.ts';
 import { nemesisEvent } from './fault-windows.ts';
-import { firstError } from './first-error-line.ts';
+import { firstErrorLine } from './first-error-line.ts';
 import type { RunFacts } from './run-facts.ts';
 
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
@@ -49,13 +50,11 @@ function isStart(op: Op, node: string): boolean {
   return event?.phase === 'healing' && 'nodes' in event.fault && event.fault.nodes.includes(node);
 }
 
-export function exitSentence({ node, status, logTail, startsAfter, hasFailedRead }: UnexpectedExit): string {
-  const error = firstError(logTail.split('\n'));
-  const quoted = error === undefined ? `last log line: ${lastLine(logTail)}` : `first error line: ${error}`;
+export function exitSentence(exit: UnexpectedExit): string {
+  const { node, status, startsAfter, hasFailedRead, crash = crashOf(exit) } = exit;
+  const { message } = crash;
+  const quoted =
+    message === '' ? '' : `; ${firstErrorLine([message]) < 0 ? 'last log' : 'first error'} line: ${message}`;
   const excuse = hasFailedRead === true ? ', perhaps because it gave up a file that it could not read earlier' : '';
-  return `${node} ${startsAfter === undefined ? 'ended by itself' : `cannot start after ${startsAfter}`} (${status})${excuse}; ${quoted}`;
-}
-
-function lastLine(text: string): string {
-  return text.trim().split('\n').at(-1) || 'none';
+  return `${node} ${startsAfter === undefined ? 'ended by itself' : `cannot start after ${startsAfter}`} (${crashText(crash, status)})${excuse}${quoted}`;
 }

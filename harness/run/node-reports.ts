@@ -97,7 +97,8 @@ export class NodeReports {
     if (earlier !== undefined && earlier.lastMs > this.#faultMs && earlier.lastMs < (this.#writesMs.at(-1) ?? 0))
       this.#terms[earlier.term === term ? 'kept' : 'changed'] += 1;
     const source = `at ${(this.nowMs() / 1000).toFixed(1)} s`;
-    if (!this.#leaders.has(`${node} ${term}`)) this.#leaders.set(`${node} ${term}`, { node, term, source });
+    if (!this.#leaders.has(`${node} ${term}`))
+      this.#leaders.set(`${node} ${term}`, { node, term, source, atMs: this.nowMs() });
   }
 
   #takeDigest(node: string, { applied: rounded, exactApplied, digest }: StateDigest): void {

@@ -1,11 +1,11 @@
-import { errorLine, seededRng, UsageError } from '#foundation';
+import { errorLine, orElse, seededRng, UsageError } from '#foundation';
 import { ask, places } from '#simulator';
 import { ControllerEvents, SupervisedEnvironment } from '../environments/simulated/index.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { runFiles } from '../run/run-store.ts';
-import { readPlan } from '../run/stored-run.ts';
+import { readObservations, readPlan } from '../run/stored-run.ts';
 import type { ControllerMessage } from './supervise-run.ts';
 import { testCluster } from './test-cluster.ts';
 
@@ -45,6 +45,7 @@ export async function controlSimulation(
     const isUsage = error instanceof UsageError;
     tell({ kind: 'failed', isUsage, sentence: isUsage ? error.message : errorLine(error) });
   }
+  if (orElse(() => readObservations(files)?.unexpectedExits.length ?? 0, 0) > 0) ask('wantCrashStacks');
 }
 
 function tell(message: ControllerMessage): void {

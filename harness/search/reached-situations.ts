@@ -1,7 +1,7 @@
 import { assertionGoals, type Op } from '#checker';
 import { logMessage, maskedText } from '#foundation';
 import { faultWindows } from '../judge/fault-windows.ts';
-import { LogLines } from '../report/page/log-lines.ts';
+import { LogLines } from '../run/log-lines.ts';
 import { nodeFiles, type RunObservations } from '../run/run-observations.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 

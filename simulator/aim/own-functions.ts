@@ -3,7 +3,7 @@ import { type ProgramFunction, type ProgramFunctions, programOf } from '../code/
 import type { AddressSpace, Process } from '../processes/process.ts';
 
 /** Their functions say nothing about the program that they run. */
-const interpreters =
+export const interpreters: RegExp =
   /^(?:java|node|nodejs|bun|deno|python|pypy|ruby|perl|php|lua|luajit|beam\.smp|dotnet|mono|sh|bash|dash|busybox)[\d.]*$/;
 /** The standard libraries of C++ and Rust, and the usual runtimes. */
 const libraries =
@@ -71,7 +71,7 @@ export class OwnFunctions {
     const known = this.#named.get(found);
     if (known !== undefined) return known;
     const name = functionName(found.name, this.isGo).replaceAll(/\p{Cc}/gu, '?');
-    const isForeign = this.isGo ? goLibraries.test(name) : libraries.test(name) || cLibrary.test(name);
+    const isForeign = isOfLibrary(name, this.isGo) || (!this.isGo && cLibrary.test(name));
     const own = isForeign ? null : { name, address: found.address, size: found.size };
     this.#named.set(found, own);
     return own;
@@ -83,7 +83,11 @@ export function isMinor(own: OwnFunction): boolean {
   return own.isMinor ?? (generated.test(own.name) || isWrapper(own));
 }
 
-export function isWrapper({ name }: OwnFunction): boolean {
+export function isOfLibrary(name: string, isGo: boolean): boolean {
+  return (isGo ? goLibraries : libraries).test(name);
+}
+
+export function isWrapper({ name }: Pick<OwnFunction, 'name'>): boolean {
   return wrappers.test(name);
 }
 

@@ -88,6 +88,12 @@ export function functionAt(path: string, offset: number): string | null {
   });
 }
 
+/** The functions whose names a file tells. A stripped one still has those that it exports. */
+export function namedFunctions(sections: Sections): readonly ProgramFunction[] {
+  if (sections.has('.symtab') || sections.has('.go.buildinfo')) return allFunctions(sections);
+  return symbols(sections, '.dynsym', '.dynstr') ?? [];
+}
+
 function allFunctions(sections: Sections): readonly ProgramFunction[] {
   const named = symbols(sections, '.symtab', '.strtab');
   return named ?? (sections.has('.go.buildinfo') ? goFunctions(sections) : unwoundFunctions(sections));

@@ -99,6 +99,7 @@ function controlOf(world: World): Control {
       }
     },
     beginHistory: () => {
+      world.beganNs = agenda.nowNs;
       world.inspector?.beginHistory();
       world.aim.beginHistory();
       world.reached?.beginHistory();
@@ -108,6 +109,8 @@ function controlOf(world: World): Control {
       world.startBytes = Math.max(0, ...world.nodes.map(({ memory }) => memory.touchedBytes));
       return world.aim.beginServing();
     },
+    wantCrashStacks: () => void (world.wantsCrashStacks = true),
+    readThreadStacks: () => world.threadStacks.look(world.nodes),
     realign: () => {
       world.clients.beginLife();
       world.ids.skipClients();

@@ -22,7 +22,6 @@ const crashesMax = 3;
 export class Inspector {
   readonly capture: Capture | null;
   readonly #cores: Core[] = [];
-  #beganNs = 0;
   readonly #world: World;
   readonly #wanted: Inspection;
   readonly #lastWrites = new WeakMap<object, Write>();
@@ -38,7 +37,6 @@ export class Inspector {
   }
 
   beginHistory(): void {
-    this.#beganNs = this.#world.agenda.nowNs;
     this.capture?.beginHistory();
   }
 
@@ -86,7 +84,7 @@ export class Inspector {
   close(): NonNullable<SimulationEnd['inspected']> {
     if (this.#world.end?.kind === 'until') this.#stop(null);
     this.capture?.flush();
-    return { endNs: this.#world.agenda.nowNs - this.#beganNs, cores: this.#cores };
+    return { endNs: this.#world.historyNs, cores: this.#cores };
   }
 
   #wantsCrashOf({ host }: Thread): boolean {
@@ -121,7 +119,7 @@ export class Inspector {
     const threads = [...new Set([...first, ...process.threads])];
     const { program, isGo } = copyLoadedFiles(threads[0] as Thread, `${places.run}/${folder}/root`);
     writeCore(`${places.run}/${folder}/core`, { threads, signal });
-    const atNs = this.#world.agenda.nowNs - this.#beganNs;
+    const atNs = this.#world.historyNs;
     this.#cores.push({ node: host.name, folder, program, isGo, atNs, crash });
   }
 

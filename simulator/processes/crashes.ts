@@ -2,7 +2,7 @@ import type { Exit } from '#interfaces';
 import { MS, SIGNAL } from '../linux.ts';
 import type { Process } from './process.ts';
 
-const crashSignals = ['SIGSEGV', 'SIGABRT', 'SIGBUS', 'SIGILL', 'SIGFPE', 'SIGTRAP', 'SIGSYS'] as const;
+export const crashSignals = ['SIGSEGV', 'SIGABRT', 'SIGBUS', 'SIGILL', 'SIGFPE', 'SIGTRAP', 'SIGSYS'] as const;
 /** Computing takes no time. So a program that only tries something, such as an instruction, ends much sooner. */
 const probeNs = 100 * MS;
 
@@ -15,6 +15,10 @@ export class Crashes {
 
   noteSocket({ commandLine, isBeside }: Process): void {
     if (!isBeside) this.#servers.add(commandLine);
+  }
+
+  isServer({ commandLine }: Process): boolean {
+    return this.#servers.has(commandLine);
   }
 
   noteSignal(sender: Process, target: Process, signal: number): void {

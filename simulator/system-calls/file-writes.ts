@@ -59,6 +59,7 @@ export function writeFile(
   { offset, length, mayBeShort = false }: Readonly<{ offset: number | null; length: number; mayBeShort?: boolean }>,
 ): void {
   thread.host.log.noteWrite(file);
+  if (thread.host.log.isOutput(file)) thread.world.crashStacks.atLogWrite(thread, length);
   thread.host.uses.noteWrite(file);
   thread.world.inspector?.atWrite(thread, file, length);
   const disk = diskOf(thread, file);

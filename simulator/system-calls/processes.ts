@@ -47,6 +47,7 @@ export const processCalls: Handlers = handlers({
     registers.store();
   },
   exit_group: (thread, { status }) => {
+    thread.world.crashStacks.atExit(thread, status & 255);
     thread.world.inspector?.atExit(thread, status & 255);
     thread.mayEndOthers = true;
   },

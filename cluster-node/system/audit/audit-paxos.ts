@@ -55,7 +55,7 @@ export async function auditPaxos(
     quorums,
     quorumText,
     verdicts,
-    alarms,
+    alarms: alarms.map(withTime),
     findings: paxosFindings(facts),
     evidence: paxosEvidence(facts),
     table: { heading: 'Protocol', rows: paxosRows(facts) },
@@ -116,4 +116,10 @@ function claimedRun(
   if (journals.every(({ state }) => state === 'missing')) return null;
   const family = familyOf(noRound);
   return { nodes, family, familyOf, journals, traces, roundText: (round) => roundWords(round, nodes) };
+}
+
+/** A node sends its alarms as texts, and a simulated one ends them with their time. */
+function withTime(alarm: SystemAudit['alarms'][number]): SystemAudit['alarms'][number] {
+  const seconds = /\(at ([\d.]+) s\)/.exec(alarm.message)?.[1];
+  return seconds === undefined ? alarm : { ...alarm, atMs: Number(seconds) * 1000 };
 }

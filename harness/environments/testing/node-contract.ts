@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { definedSystem } from '#definitions';
 import type { Environment } from '#interfaces';
 import { loadDefinition } from '#systems';
-import { LogLines } from '../../report/page/log-lines.ts';
+import { LogLines } from '../../run/log-lines.ts';
 
 export const contractServer: string = join(import.meta.dirname, 'contract-server.mjs');
 export const secretName = 'BALLOTPROOF_CONTRACT_SECRET';

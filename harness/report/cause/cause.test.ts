@@ -54,7 +54,7 @@ function causeIn({ faults = [], answers = [], log = [], notReady, ...changes }: 
   const facts = factsOfAGoodRun({ windows, faultKinds: [], isExitViolation: true, ...changes });
   const found = findings(facts);
   const rows = log.map(([second, text], line): LogRow => [second * 1000, 0, line + 1, text]);
-  const logs = { nodes: ['n1'], rows, events: [], openAtMs: null, notes: [], crashes: [] };
+  const logs = { nodes: ['n1'], rows, events: [], openAtMs: null, notes: [] };
   const plan = preparePaxosRun('register', { seed: '7', nodes: '3' });
   return causeOf(
     { verdict: combinedVerdict(found), findings: found, facts, plan },
@@ -101,7 +101,7 @@ test('a node that has served a client since its last fault is not said to have f
 test('a crash at a start is told as that, and quotes the message of a log in JSON', () => {
   const line = JSON.stringify({ level: 'panic', ts: 1, msg: 'bad snapshot', error: 'short file' });
   expect(causeIn({ faults: [[1, power]], unexpectedExits: exitAt(2.2, line) }).sentence).toBe(
-    'n1 did not start again, but ended by itself (exited with status 2): bad snapshot: short file',
+    'n1 ended by itself (exited with status 2) within 1 s after a restart: bad snapshot: short file',
   );
 });
 
@@ -180,7 +180,11 @@ test('the earliest violation comes first, and the others are listed after it', (
     spanMs: [1000, 8000],
   } as const;
   const anomaly = 'Two leaders: both n2 (at 2.0 s) and n1 (in line 1 of its log) led the term 3.';
-  const leaders = { kind: 'invalid', code: 'Two leaders', evidence: ['y'], anomaly } as const;
+  const seen = [
+    { node: 'n2', term: 3, source: '', atMs: 2000 },
+    { node: 'n1', term: 3, source: '', line: 1 },
+  ];
+  const leaders = { leaders: seen, kind: 'invalid', code: 'Two leaders', evidence: ['y'], anomaly } as const;
   const { sentence, violations } = causeIn({
     log: [[3, 'leads term 3']],
     unexpectedExits: exitAt(9, 'panic: gap'),
@@ -219,17 +223,30 @@ test('a wrong record comes before anything that a node has done', () => {
   expect(cause.sentence).toMatch(/^the record of this run is wrong/);
 });
 
-test('a crash names the function of its stack', () => {
-  const log = [
-    [2.2, 'panic: nil map'],
-    [2.2, 'log.Panicf({0x1, 0x2})'],
-    [2.2, 'internal/sync.(*Mutex).Lock(...)'],
-    [2.2, 'example.org/kv/store.(*Disk).reload(0xc0, {0x0})'],
-    [2.2, 'main.main()'],
-  ] as const;
-  const cause = causeIn({ log, unexpectedExits: exitAt(2.2, 'panic: nil map') });
-  expect(cause.violations[0]?.kind).toBe('crash panic nil map in example.org/kv/store.(*Disk).reload');
-  expect(cause.errors.at(-1)).toBe('The innermost function in the stack of n1 is example.org/kv/store.(*Disk).reload.');
+test('a violation without a time hides no crash, and each crash is listed with its stack', () => {
+  const crashIn = (name: string, second: number): RunFacts['unexpectedExits'] =>
+    exitAt(second, '').map((exit) => ({
+      ...exit,
+      crash: {
+        signal: 'SIGSEGV',
+        message: '',
+        frames: [{ name, file: 'a.c', line: second }, { name: 'serve' }, { name: 'main' }],
+      },
+    }));
+  const { sentence, violations, crashes } = causeIn({
+    verdicts: [{ checker: 'orders', verdict: { kind: 'invalid', evidence: ['7 was not shipped'] } }],
+    unexpectedExits: [...crashIn('load', 2), ...crashIn('save', 3), ...crashIn('load', 4)],
+  });
+  expect(sentence).toBe('n1 ended by itself (SIGSEGV in load (a.c:2) < serve)');
+  expect(violations.map(({ kind }) => kind)).toEqual([
+    'crash SIGSEGV in load < serve',
+    'crash SIGSEGV in save < serve',
+    'orders',
+  ]);
+  expect(crashes).toEqual([
+    'n1 at 2.00 s (and 1 more on n1): SIGSEGV, in load (a.c:2) < serve < main',
+    'n1 at 3.00 s: SIGSEGV, in save (a.c:3) < serve < main',
+  ]);
 });
 
 test('an element that never came out may have been lost by any later fault', () => {

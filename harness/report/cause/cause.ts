@@ -8,10 +8,19 @@ import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import { type Violation } from '../../judge/violation.ts';
 import type { PageLogs } from '../page/page-logs.ts';
+import { crashList } from './crash-list.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
-import { loggedMoment, violationMoment } from './moment.ts';
-import { type Course, exitTrouble, silenceTrouble, startTrouble, type Trouble, writeTrouble } from './node-causes.ts';
-import { crashFunction, serverErrors, serverWords } from './server-errors.ts';
+import { violationMoment } from './moment.ts';
+import {
+  type Course,
+  exitTrouble,
+  loggedTrouble,
+  silenceTrouble,
+  startTrouble,
+  type Trouble,
+  writeTrouble,
+} from './node-causes.ts';
+import { serverErrors, serverWords } from './server-errors.ts';
 import { type JudgedViolations, splitJudgement } from './split-judgement.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
@@ -24,6 +33,8 @@ export type Cause = Readonly<{
   /** The faults at that time, and what the servers said, in sentences. */
   faults: readonly string[];
   errors: readonly string[];
+  /** Each crash with its stack, in sentences. */
+  crashes: readonly string[];
   /** When it went wrong; absent: the run does not tell. */
   atMs?: number;
   /** The node that has failed, and when; absent: the cause is no single node, or has no time. */
@@ -60,8 +71,9 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const signs = verdict === 'invalid' ? signsOf(judgement, course, sources) : [];
   const trouble = signs[0]?.trouble ?? (isOfNodes ? troubleOf(judgement, course, sources) : null);
   const violations = signs.map(({ violation }) => violation);
+  const crashes = crashList(judgement);
   if (trouble === null)
-    return { sentence: verdictSentence(judgement), faults: [], errors: [], consequences: [], violations };
+    return { sentence: verdictSentence(judgement), faults: [], errors: [], crashes, consequences: [], violations };
   const { moment, isLasting = false } = trouble;
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
@@ -69,6 +81,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   return {
     sentence: violations[0]?.sentence ?? sentenceOf(trouble, judgement),
     violations,
+    crashes,
     faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
     ...(moment !== null && { atMs: moment.toMs }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
@@ -85,22 +98,22 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
 
 type Sign = Readonly<{ trouble: Trouble; violation: Violation }>;
 
-/** The first violation of each kind. The earliest comes first, if its time and that of the usual first one are known. */
+/** The first violation of each kind. The earliest comes first. One without a time shows only at the end of the run. */
 function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources): readonly Sign[] {
-  const signs = splitJudgement(whole).flatMap(({ kind, family, judgement, place: message = null }): readonly Sign[] => {
+  const signs = splitJudgement(whole).flatMap(({ kind, family, judgement, place = null }): readonly Sign[] => {
     const trouble = troubleOf(judgement, course, sources);
     if (trouble === null) return [];
     const { moment } = trouble;
-    const place = moment !== null && family === 'report' ? crashFunction(moment, sources.logs) : null;
-    const words = trouble.isTypical === true ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
+    const words =
+      trouble.isTypical === true && place === null ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
     const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
     const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
     const violation: Violation = {
-      kind: place === null ? `${kind}${words}` : `${kind} in ${place}`,
+      kind: `${kind}${words}`,
       family,
       sentence: sentenceOf(trouble, judgement),
       check: failedCheck(judgement),
-      place: place ?? message,
+      place,
       atMs,
       ...(moment?.node !== undefined && { node: moment.node }),
       operations: moment?.operations.map(({ invokeIndex }) => invokeIndex) ?? [],
@@ -111,7 +124,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
   });
   const timeOf = ({ violation }: Sign): number => violation.atMs ?? Number.MAX_VALUE;
   // The audit of a system that reports its protocol has an order of its own.
-  const isByTime = whole.facts.isExitViolation === true && signs[0]?.violation.atMs !== null;
+  const isByTime = whole.facts.isExitViolation === true;
   const ordered = isByTime ? signs.toSorted((one, other) => timeOf(one) - timeOf(other)) : signs;
   // Of two violations of one kind, that of the history says more than that of an oracle.
   return [...new Set(ordered.map(({ violation }) => violation.kind))].flatMap(
@@ -140,9 +153,11 @@ function troubleOf(judgement: JudgedViolations, course: Course, { notReady, logs
     findings.some((one) => one.verdict === verdict && one.row.startsWith(start));
   const asItIs = {
     what: verdictSentence(judgement).replace(/\.$/, ''),
-    moment: violationMoment(facts, course.ops, logs) ?? loggedMoment(first, logs),
+    moment: violationMoment(facts, course.ops, logs),
   };
   if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
+  const [report] = first?.lines === undefined ? [] : (facts.loggedCrashes ?? []);
+  if (report !== undefined) return loggedTrouble(report, first?.lines?.[0] === report.line ? first.sentence : null);
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
   if (exit !== undefined) return { ...exitTrouble(exit, course), row: 'unexpected exit of a node' };
   const isStuck = hasRow('no write') || hasRow('silent node') || hasRow('an operation fails');

@@ -1,7 +1,6 @@
-import type { Explanation, Op, Operation } from '#checker';
-import type { AuditFinding } from '#interfaces';
+import type { Explanation, Op, Operation, SeenLeader } from '#checker';
 import type { RunFacts } from '../../judge/run-facts.ts';
-import type { PageLogs } from '../page/page-logs.ts';
+import type { LogRow, PageLogs } from '../page/page-logs.ts';
 
 export type Span = Readonly<{ fromMs: number; toMs: number }>;
 
@@ -22,7 +21,7 @@ export function violationMoment(
     explanations: [explanation] = [],
     spanMs,
     code,
-    anomaly = '',
+    leaders,
   } = verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict ?? {};
   const blamed = explanation === undefined ? [] : blamedIn(explanation);
   if (explanation !== undefined && blamed.length > 0) {
@@ -43,38 +42,25 @@ export function violationMoment(
     return { fromMs: starts[0] ?? 0, toMs, operations, shownMs: ends.reduce((last, ms) => Math.max(last, ms), toMs) };
   }
   if (spanMs !== undefined) return { fromMs: spanMs[0], toMs: spanMs[1], operations: [] };
-  if (code === 'Two leaders') return secondElection(anomaly, logs);
-  // Alarms of simulated nodes end with their time.
-  const alarmsMs = alarms
-    .flatMap(({ message }) => /\(at ([\d.]+) s\)/.exec(message)?.[1] ?? [])
-    .map((text) => Number(text) * 1000);
-  return momentAt(alarmsMs.length === 0 ? undefined : Math.min(...alarmsMs));
+  if (leaders !== undefined) return secondElection(leaders, logs);
+  const [alarm] = alarms;
+  if (alarm === undefined) return null;
+  if (alarm.atMs !== undefined) return momentAt(alarm.atMs);
+  return momentAt(
+    loggedMs(logs, alarm.node, ([, , , text]) => text.trim() === alarm.message),
+    alarm.node,
+  );
 }
 
-/** The sentence about two leaders says how each was seen: by an answer at some time, or in a line of its log. */
-function secondElection(sentence: string, logs: PageLogs | null): Moment | null {
-  const { rows = [], nodes = [] } = logs ?? {};
-  const timesMs = [...sentence.matchAll(/(\S+) \((?:at ([\d.]+) s|in line (\d+) of its log)\)/g)].flatMap(
-    ([, node, seconds, number]) =>
-      seconds === undefined
-        ? (rows.find(([, place, line]) => nodes[place] === node && line === Number(number))?.[0] ?? [])
-        : Number(seconds) * 1000 + 50, // the time is rounded to a tenth
+function secondElection(leaders: readonly SeenLeader[], logs: PageLogs | null): Moment | null {
+  const timesMs = leaders.flatMap(
+    ({ node, atMs, line }) => atMs ?? loggedMs(logs, node, ([, , number]) => number === line) ?? [],
   );
   return timesMs.length < 2 ? null : { fromMs: Math.min(...timesMs), toMs: Math.max(...timesMs), operations: [] };
 }
 
-/** The time of the log line that a finding quotes; null: it quotes none. */
-export function loggedMoment(
-  finding: Pick<AuditFinding, 'sentence'> | undefined,
-  logs: PageLogs | null,
-): Moment | null {
-  const { sentence = '' } = finding ?? {};
-  const { rows = [], nodes = [] } = logs ?? {};
-  const [atMs, place = -1] =
-    rows.find(
-      ([, at, , text]) => text.length > 8 && sentence.startsWith(`${nodes[at]} `) && sentence.endsWith(text.trim()),
-    ) ?? [];
-  return momentAt(atMs ?? undefined, nodes[place]);
+function loggedMs(logs: PageLogs | null, node: string, isMeant: (row: LogRow) => boolean): number | undefined {
+  return logs?.rows.find((row) => logs.nodes[row[1]] === node && isMeant(row))?.[0] ?? undefined;
 }
 
 export function momentAt(atMs: number | undefined, node?: string): Moment | null {

@@ -2,11 +2,12 @@
 
 import type { Op } from '#checker';
 import { faultTraits } from '#nemesis';
+import { crashOf, crashText } from '../../judge/crash.ts';
 import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
-import { firstError } from '../../judge/first-error-line.ts';
+import { gistOfLine } from '../../judge/first-error-line.ts';
+import type { LoggedCrash } from '../../judge/read-crashes.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
 import { type Moment, momentAt } from './moment.ts';
-import { gistOfLine } from './server-errors.ts';
 
 /** `what` happened, with a `detail`, and the server said `quote`. `isLasting`: the moment is its start. */
 export type Trouble = Readonly<{
@@ -34,9 +35,8 @@ const isUsualError =
   /time.?out|timed out|connect|ECONN|socket|closed|does not answer|leader\b|primary|master|redirect/i;
 
 export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: Course): Trouble {
-  const { node, status, logTail, atNs, startsAfter } = exit;
-  const lines = logTail.trim().split('\n');
-  const quote = gistOfLine(firstError(lines) ?? lines.at(-1) ?? '');
+  const { node, atNs, startsAfter, crash = crashOf(exit) } = exit;
+  const [status, quote] = [crashText(crash, exit.status), gistOfLine(crash.message)];
   const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
   if (startsAfter !== undefined)
     return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment };
@@ -45,11 +45,17 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
   const [first] = ends;
   if (first === undefined || !(sinceMs >= 0 && sinceMs < restartMs))
     return { what: `${node} ended by itself`, detail: status, quote, moment };
-  const what =
-    sinceMs < 1000
-      ? `${node} did not start again, but ended by itself (${status})`
-      : `${node} ended by itself (${status}) ${Math.round(sinceMs / 1000)} s into a restart`;
+  // It has served no client since, but it may well have started and worked with its peers.
+  const what = `${node} ended by itself (${status}) ${sinceMs < 1000 ? 'within 1' : Math.round(sinceMs / 1000)} s after a restart`;
   return { what, quote, moment: moment && { ...moment, fromMs: first.startNs / 1e6 }, isAtStart: sinceMs < 1000 };
+}
+
+/** A report in a log. `sentence`: that of its finding, which quotes only the first report of a node. */
+export function loggedTrouble(report: LoggedCrash, sentence: string | null): Trouble {
+  const { node, line, atMs, message, frames } = report;
+  const moment = momentAt(atMs ?? undefined, node);
+  if (sentence !== null && frames.length === 0) return { what: sentence.replace(/\.$/, ''), moment };
+  return { what: `${node} reports ${crashText(report, 'a bug')}, in line ${line} of its log`, quote: message, moment };
 }
 
 /** A node that is not ready at the end; null: it has served a client since the last fault that ended it. */

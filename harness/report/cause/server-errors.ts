@@ -1,4 +1,5 @@
-import { isObject, jsonOrNull, maskedText } from '#foundation';
+import { maskedText } from '#foundation';
+import { gistOfLine, isLowLevel } from '../../judge/first-error-line.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import type { Moment } from './moment.ts';
 
@@ -7,11 +8,7 @@ const isError =
 /** Every fault of the network or of another node causes these. */
 const isOfNetwork =
   /connect|time.?out|timed out|deadline|\bEOF\b|broken pipe|unreachable|no route|\bdial\b|socket|closed|cancel|heartbeat/i;
-const isLowLevel = /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DEBUG|INF|DBG)\]|\s(INFO|DEBUG)\s/;
-/** The packages that only report a crash, or that crash for their caller. */
-const isForeignFrame = /^(runtime|sync|atomic|reflect|bytes|strings|slices|maps|java|jdk|sun)\.|log|zap|panic/i;
 const linesMax = 3;
-const quoteMax = 160;
 const messageMax = 600;
 /** A cause may be logged a little before its effect, and the report of an error after it. */
 const marginMs = { before: 2000, after: 1000 } as const;
@@ -25,18 +22,13 @@ export function serverErrors(moment: Moment, logs: PageLogs | null): readonly st
           `${f}${input === null ? '' : ` ${quoted(JSON.stringify(input), 40)}`}${answeredBy === null ? '' : ` on ${answeredBy}`} ended with: ${serverWords(error)}`,
         ],
   );
-  const crashedIn = crashFunction(moment, logs);
-  const stack =
-    crashedIn === null
-      ? []
-      : [`The innermost function in the stack of ${moment.node} is ${quoted(crashedIn, quoteMax)}.`];
-  return [...answers, ...(logs === null ? [] : loggedErrors(moment, logs)), ...stack];
+  return [...answers, ...(logs === null ? [] : loggedErrors(moment, logs))];
 }
 
 function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs): readonly string[] {
   const own = rows.filter(([, place, line]) => line > 0 && (node === undefined || nodes[place] === node));
   const errors = own.filter(
-    ([, , , text]) => isError.test(text) && !isOfNetwork.test(text) && !isLowLevel.test(text) && !/^\s/.test(text),
+    ([, , , text]) => isError.test(text) && !isOfNetwork.test(text) && !isLowLevel(text) && !/^\s/.test(text),
   );
   const kinds = [...Map.groupBy(errors, ([, , , text]) => maskedText(gistOfLine(text), nodes)).values()];
   const isNear = ([atMs]: (typeof rows)[number]): boolean =>
@@ -54,30 +46,6 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
       const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
       return `${nodes[place]} logged${near.length === 0 ? ' last' : ''}${when}, in line ${line}: ${serverWords(gistOfLine(text))}`;
     });
-}
-
-/** The innermost function of a stack trace in Go or Java that the node has logged at that moment, apart from foreign ones. */
-export function crashFunction({ toMs, node }: Moment, logs: PageLogs | null): string | null {
-  const { nodes = [], rows = [] } = logs ?? {};
-  const frames = rows
-    .filter(([atMs, place]) => nodes[place] === node && atMs !== null && Math.abs(atMs - toMs) <= marginMs.after)
-    .flatMap(
-      ([, , , text]) => /^(?:\s+at )?([\w.$/-]+\.(?:\(\*?\w+\)\.)?[\w.$]+)\(.*\)$/.exec(text.trimEnd())?.[1] ?? [],
-    );
-  const own = frames.find((frame) => !isForeignFrame.test(frame.replace(/^.*\//, '').replace(/\.[^.]*$/, '.')));
-  return own ?? null;
-}
-
-/** A log line without its time stamp; of a line in JSON, the message and the error. */
-export function gistOfLine(line: string): string {
-  const fields = line.startsWith('{') ? jsonOrNull(line) : null;
-  const words = isObject(fields)
-    ? ['msg', 'message', 'error', 'err'].map((name) => fields[name]).filter((one) => typeof one === 'string')
-    : [];
-  if (words.length > 0) return words.join(': ');
-  return line
-    .replace(/^(?:ts=|time="?|\[)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[\d.,]*(?:Z|[+-]\d\d:?\d\d)?["\]]?\s*/, '')
-    .trim();
 }
 
 /** A message of a server, in one line. Its reason is often at its end, so only the middle of a very long one is left out. */

@@ -5,12 +5,13 @@
 
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
-import { firstError } from '../../judge/first-error-line.ts';
+import { type Crash, crashKey, crashOf } from '../../judge/crash.ts';
+import { gistOfLine } from '../../judge/first-error-line.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
-import type { RuleResult } from '../../judge/verdict-table.ts';
+import type { LoggedCrash } from '../../judge/read-crashes.ts';
+import { findingsOfRow, type RuleResult } from '../../judge/verdict-table.ts';
 import { type Violation } from '../../judge/violation.ts';
-import { gistOfLine } from './server-errors.ts';
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
@@ -25,7 +26,15 @@ const ofLostWrites: readonly string[] = [
   'Not linearizable',
   'Revision went back',
 ];
-const stuckRows = /^(?:no write|silent node|stall after|an operation fails)/;
+const stuckRows: readonly string[] = [
+  'stall after the final heal',
+  'no write after all faults',
+  'an operation fails after all faults',
+  'silent node after all faults',
+  'no write during faults',
+];
+/** A runtime prints its report at most this long before the exit. */
+const reportMs = 2000;
 
 /** The violations of an invalid run, in the order of the verdict table. Pure. */
 export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[] {
@@ -34,66 +43,85 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
   const only = (findings: readonly RuleResult[], own: Partial<typeof facts> = {}): JudgedViolations => ({
     ...whole,
     findings,
-    facts: { ...facts, verdicts: [], alarms: [], unexpectedExits: [], ...own },
+    facts: { ...facts, verdicts: [], alarms: [], unexpectedExits: [], loggedCrashes: [], ...own },
   });
-  const inRow = (row: string, isMeant: (sentence: string) => boolean): readonly RuleResult[] =>
-    invalid.filter((one) => one.row === row && isMeant(one.sentence));
-  const words = (line: string): string => maskedText(gistOfLine(line), plan.nodes);
-  const crashes = facts.unexpectedExits.filter((exit) => isCrash(exit, facts));
-  const stuck = invalid.filter(({ row }) => stuckRows.test(row));
+  const inRow = (row: string, own: Partial<typeof facts>): JudgedViolations =>
+    only(invalid.some((one) => one.row === row) ? findingsOfRow(row, { ...facts, ...own }) : [], own);
+  const exits = facts.unexpectedExits
+    .filter((exit) => isCrash(exit, facts))
+    .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
+  const stuck = invalid.filter(({ row }) => stuckRows.includes(row));
   const others = invalid.filter(
-    (one) => !['a checker objects', 'alarm in a node', 'crash of a node'].includes(one.row) && !stuck.includes(one),
+    ({ row }) => !['a checker objects', 'alarm in a node', 'crash of a node', ...stuckRows].includes(row),
   );
   const all: readonly JudgementPart[] = [
-    ...facts.verdicts.flatMap(anomaliesOf).map((named) => ({
-      ...kindOfVerdict(named),
-      judgement: only(
-        inRow('a checker objects', (sentence) => sentence.startsWith(`${named.checker}: `)),
-        { verdicts: [named] },
-      ),
-    })),
-    ...facts.alarms.map((alarm) => ({
-      kind: `alarm ${words(alarm.message)}`,
-      place: words(alarm.message),
-      family: 'report' as const,
-      judgement: only(
-        inRow('alarm in a node', (sentence) => sentence.startsWith(alarm.node) && sentence.endsWith(alarm.message)),
-        { alarms: [alarm] },
-      ),
-    })),
-    ...crashes
-      // The alarm of a node that stops is the reason for its exit.
-      .filter(({ node, logTail }) => !facts.alarms.some((one) => one.node === node && logTail.includes(one.message)))
-      .map((exit) => ({
-        kind: `crash ${words(lastWords(exit)) || exit.status}`,
-        place: words(lastWords(exit)) || null,
-        family: 'report' as const,
-        judgement: only(
-          inRow('crash of a node', () => true),
-          { unexpectedExits: [exit] },
-        ),
-      })),
+    ...facts.verdicts
+      .flatMap(anomaliesOf)
+      .map((named) => ({ ...kindOfVerdict(named), judgement: inRow('a checker objects', { verdicts: [named] }) })),
+    ...facts.alarms.flatMap((alarm) => {
+      const words = maskedText(gistOfLine(alarm.message), plan.nodes);
+      const keys = exits
+        .filter((exit) => isReasonOf(exit, alarm))
+        .map(({ crash }) => crashKey(crash, plan.nodes).functions);
+      const judgement = inRow('alarm in a node', { alarms: [alarm] });
+      return (keys.length === 0 ? [null] : keys).map((functions) => ({
+        ...kindOfReport('alarm', { words, functions }),
+        judgement,
+      }));
+    }),
+    ...exits
+      .filter((exit) => !facts.alarms.some((alarm) => isReasonOf(exit, alarm)))
+      .map((one) => {
+        const key = crashKey(one.crash, plan.nodes);
+        const status = one.exit !== undefined && 'code' in one.exit ? `status ${one.exit.code}` : 'without an exit';
+        const sort = key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash';
+        return { ...kindOfReport(sort, key), judgement: inRow('crash of a node', { unexpectedExits: [one] }) };
+      }),
     ...(stuck.length === 0 ? [] : [{ kind: 'stuck', family: 'stuck' as const, judgement: only(stuck) }]),
-    ...others
-      // A crash that is seen in the log and by the exit is one violation.
-      .filter(
-        ({ row, sentence }) =>
-          !row.endsWith(' in a log') || !crashes.some(({ node }) => sentence.startsWith(`${node} `)),
-      )
-      .map((one) => ({
-        kind: `${one.row} ${words(one.sentence.split('of its log: ').at(-1) ?? '')}`,
-        place: one.row,
-        family: 'report' as const,
-        judgement: only([one]),
-      })),
+    ...others.flatMap((one): readonly JudgementPart[] => {
+      const logged = facts.loggedCrashes?.filter(({ row, node }) => row === one.row && node === one.node) ?? [];
+      if (logged.length === 0) return [{ kind: one.row, family: 'report', judgement: only([one]) }];
+      return logged
+        .filter((report) => !exits.some((exit) => isReportOf(exit, report)))
+        .map((report) => {
+          const key = crashKey(report, plan.nodes);
+          // A runtime has the same words for many bugs.
+          return {
+            ...kindOfReport(one.row, key),
+            place: key.functions,
+            judgement: only([one], { loggedCrashes: [report] }),
+          };
+        });
+    }),
   ];
   return all.filter(({ judgement }) => judgement.findings.length > 0);
 }
 
-/** A program that exits by itself mostly says why in its last line. The last line before a signal may be any. */
-function lastWords({ logTail, exit }: Judgement['facts']['unexpectedExits'][number]): string {
-  const lines = logTail.trim().split('\n');
-  return firstError(lines) ?? (exit !== undefined && 'code' in exit ? (lines.at(-1) ?? '') : '');
+type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;
+
+/** A node that stops with an alarm shows one violation. */
+function isReasonOf({ node, crash }: CrashedNode, alarm: Readonly<{ node: string; message: string }>): boolean {
+  return node === alarm.node && crash.message.includes(alarm.message);
+}
+
+/** A crash that is seen in the log and by the exit is one violation. */
+export function isReportOf({ node, atNs, crash }: CrashedNode, report: LoggedCrash): boolean {
+  const [own, reported] = [crash, report].map(({ frames }) => frames[0]?.name);
+  if (node !== report.node) return false;
+  if (own !== undefined && reported !== undefined) return own === reported;
+  return atNs === undefined || report.atMs === null || Math.abs(atNs / 1e6 - report.atMs) <= reportMs;
+}
+
+function kindOfReport(
+  sort: string,
+  { words, functions }: ReturnType<typeof crashKey>,
+): Omit<JudgementPart, 'judgement'> {
+  const kind = `${sort} ${words}`.trimEnd();
+  return {
+    kind: functions === null ? kind : `${kind} in ${functions}`,
+    family: 'report',
+    place: functions ?? (words || null),
+  };
 }
 
 /** An invalid verdict, and one for each other anomaly that its checker has found in another object. */

@@ -90,18 +90,25 @@ test('a crash shows its first error line, and not an earlier error or one of the
   ]);
   const logs = pageLogs([node], {
     events: [],
-    exits: [{ node: 'n1', atNs: 5e9, status: 'exited with status 2', logTail: '' }],
+    exits: [{ node: 'n1', atNs: 5e9, status: 'exited with status 2', logTail: 'error: no peer\npanic: lost entry' }],
   });
-  expect(logs?.crashes).toEqual([
-    'n1 ended by itself at 5.00 s (exited with status 2). First error line: panic: lost entry',
+  expect(logs?.events.map(({ text }) => text)).toEqual([
+    'n1 ended by itself at 5.00 s (exited with status 2): panic: lost entry',
   ]);
   expect(logs?.openAtMs).toBe(5000);
 });
 
 test('a panic in Rust is quoted with its message, which is on the next line', () => {
   const node = logged('n1', [[5010, "thread 'main' panicked at src/log.rs:7:9:\nthe index is behind\n"]]);
-  const exits = [{ node: 'n1', atNs: 5e9, status: 'exited with status 101', logTail: '' }];
-  expect(pageLogs([node], { events: [], exits })?.crashes[0]).toMatch(/src\/log.rs:7:9: the index is behind$/);
+  const exits = [
+    {
+      node: 'n1',
+      atNs: 5e9,
+      status: 'exited with status 101',
+      logTail: "thread 'main' panicked at src/log.rs:7:9:\nthe index is behind",
+    },
+  ];
+  expect(pageLogs([node], { events: [], exits })?.events[0]?.text).toMatch(/src\/log.rs:7:9: the index is behind$/);
 });
 
 test.each([

@@ -1,8 +1,9 @@
 import { orElse } from '#foundation';
-import type { CollectedNode, UnexpectedExit } from '#interfaces';
-import { firstError, firstErrorLine } from '../../judge/first-error-line.ts';
+import type { CollectedNode } from '#interfaces';
+import { crashOf, crashText } from '../../judge/crash.ts';
+import type { RunFacts } from '../../judge/run-facts.ts';
+import { LogLines, lineBytesMax } from '../../run/log-lines.ts';
 import type { LogEvent } from './log-events.ts';
-import { LogLines, lineBytesMax } from './log-lines.ts';
 
 /** A line of a log, or a gap in it. */
 export type LogRow = readonly [
@@ -25,12 +26,9 @@ export type PageLogs = Readonly<{
   openAtMs: number | null;
   /** Where the times come from, and what is left out. */
   notes: readonly string[];
-  /** One sentence for each node that ended by itself. */
-  crashes: readonly string[];
 }>;
 
-/** Older runs may lack the time. */
-type Crash = Omit<UnexpectedExit, 'atNs'> & Readonly<{ atNs?: number }>;
+type Crash = RunFacts['unexpectedExits'][number];
 
 /** `isVirtual`: the run was simulated, so the times of its lines are exact (default: false). */
 export type PageLogsParts = Readonly<{
@@ -74,7 +72,6 @@ export function pageLogs(
     events: sorted,
     openAtMs: opening?.atMs ?? null,
     notes: [...(isVirtual ? [] : timeNotes(logs)), ...logs.flatMap(({ notes }) => notes)],
-    crashes: crashes.map(({ text }) => text),
   };
 }
 
@@ -94,7 +91,7 @@ function nodeLog(
   { place, events, exits, budgetBytes }: Required<Omit<PageLogsParts, 'isVirtual'>> & Readonly<{ place: number }>,
 ): NodeLog {
   using log = openedLog(path);
-  const crashes = exits.map((exit) => crashOf(exit, log));
+  const crashes = exits.map((exit) => placedCrash(exit, log));
   if (log === null) return { rows: [], crashes, notes: [`${node} has no log that can be read.`] };
   const kept = keptLines(log, fociOf(log, events, crashes), budgetBytes);
   const rows = kept.flatMap((line, at): LogRow[] => {
@@ -136,21 +133,20 @@ function fociOf(log: LogLines, events: readonly LogEvent[], crashes: readonly No
   return [...weighted([0, log.count], 1), ...weighted(main, others.size + 2), ...weighted(others, 1)];
 }
 
-function crashOf({ node, status, atNs, logTail }: Crash, log: LogLines | null): NodeCrash {
+function placedCrash(exit: Crash, log: LogLines | null): NodeCrash {
+  const { node, status, atNs, crash = crashOf(exit) } = exit;
   const atMs = atNs === undefined ? null : Math.round(atNs / 1e6);
-  const what = `${node} ended by itself${atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`} (${status}).`;
+  const what = `${node} ended by itself${atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`} (${crashText(crash, status)})`;
   const isTimed = log !== null && log.times !== null && atMs !== null;
   // The last lines may have been sampled after the exit.
   const end = isTimed ? log.firstAfter(atMs + (log.times.lateMs ?? 0)) : (log?.count ?? 0);
   const from = isTimed ? Math.max(log.firstAfter(atMs - crashMs), end - crashLinesMax) : end;
-  const lines = isTimed
-    ? Array.from({ length: end - from }, (_, at) => log.text(from + at))
-    : logTail.trimEnd().split('\n');
-  const error = firstErrorLine(lines);
-  if (error >= 0)
-    return { atMs, line: isTimed ? from + error : end, text: `${what} First error line: ${firstError(lines)}` };
-  const last = logTail.trimEnd().split('\n').at(-1) ?? '';
-  return { atMs, line: end, text: `${what} ${last === '' ? 'It logged nothing.' : `Last log line: ${last}`}` };
+  const at = log?.texts(from, end).findLastIndex((line) => line !== '' && crash.message.startsWith(line)) ?? -1;
+  return {
+    atMs,
+    line: at < 0 ? end : from + at,
+    text: crash.message === '' ? `${what}.` : `${what}: ${crash.message}`,
+  };
 }
 
 function timeNotes(logs: readonly NodeLog[]): readonly string[] {

@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { firstWhere, visibleText } from '#foundation';
-import { type LogTimes, readLogTimes } from '../../environments/log-times.ts';
+import { type LogTimes, readLogTimes } from '../environments/log-times.ts';
 
 /** A longer line is cut. */
 export const lineBytesMax = 2000;
@@ -47,6 +47,10 @@ export class LogLines implements Disposable {
         .replaceAll(colourCode, ''),
     );
     return sizeBytes > lineBytesMax + 1 ? `${text}… (${sizeBytes - lineBytesMax} more bytes)` : text;
+  }
+
+  texts(from: number, to: number): readonly string[] {
+    return Array.from({ length: Math.min(to, this.count) - from }, (_, at) => this.text(from + at));
   }
 
   /** Null: not known. */

@@ -1,0 +1,62 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
+import type { RunResults } from '../harness/report/write-report.ts';
+
+const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');
+const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
+const server = `${python()} -S ${join(programs, 'wasteful_server.py')} {port} none`;
+
+/** Simulates a definition. `builds`: the flags of programs that are built from crashing.cpp, by their names. */
+function simulated(
+  keys: object,
+  builds: Readonly<Record<string, string>> = {},
+): RunResults & Readonly<{ stdout: string }> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-stacks-'));
+  const cwd = folder.path;
+  for (const [name, flags] of Object.entries(builds))
+    execFileSync('c++', [...flags.split(' '), '-pthread', '-o', name, join(programs, 'crashing.cpp')], { cwd });
+  writeFileSync(join(cwd, 'kv.yaml'), JSON.stringify({ nodes: 1, register, promisesRecovery: true, ...keys }));
+  const words =
+    'run register --system ./kv.yaml --store store --environment sim --seed 1 --nemesis none --rate 10 --concurrency 1 --time-limit 3';
+  const { stdout, stderr } = spawnSync(process.execPath, [bin, ...words.split(' ')], {
+    cwd,
+    encoding: 'utf8',
+    timeout: 280_000,
+  });
+  expect(stdout, stderr).toMatch(/^[A-Z]+: /);
+  return { ...JSON.parse(readFileSync(join(cwd, 'store/latest/results.json'), 'utf8')), stdout };
+}
+
+describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 300_000 }, () => {
+  test('has its crashes named by their own frames, in every build that has symbols', () => {
+    const ways = [
+      'plain null',
+      'fast handled',
+      'fast assert',
+      'plain throw',
+      'fast exit',
+      'plain call',
+      'plain recursion',
+      'bare null',
+    ];
+    const cases = ways.map((way, place) => `n${place + 1}) exec ./${way};;`).join(' ');
+    const { symptoms = [], stdout } = simulated(
+      { nodes: ways.length, process: `${server} & echo ERROR harmless; sleep 2; case {node} in ${cases} esac` },
+      { plain: '-g', fast: '-g -O2', bare: '-s' },
+    );
+    expect(symptoms.flatMap(({ family, kind }) => (family === 'report' ? [kind] : [])).toSorted()).toEqual([
+      'crash Assertion missing failed in verify < serve',
+      'crash SIGSEGV',
+      'crash SIGSEGV in descend',
+      'crash SIGSEGV in notify < serve',
+      'crash SIGSEGV in store < serve',
+      'crash status 3 in give_up < serve',
+      'crash terminate called after throwing an instance of std runtime_error what no header in parse < serve',
+    ]);
+    expect(stdout).toMatch(/\(and 1 more on n[12]\): SIGSEGV, in store \(crashing.cpp:19\) < serve /);
+  });
+});

@@ -1,0 +1,125 @@
+/** What a crash says about itself, and the words that stand for it in reports and in fingerprints. */
+
+import { constants } from 'node:os';
+import { stripVTControlCharacters } from 'node:util';
+import { maskedText } from '#foundation';
+import type { Exit, UnexpectedExit } from '#interfaces';
+import { shortName } from '#nemesis';
+import type { CrashStack, StackFrame } from '#simulator';
+import { firstErrorLine, gistOfLine, isFatalLine, isLowLevel, messageAt } from './first-error-line.ts';
+import { loggedTrace } from './logged-trace.ts';
+
+/** `signal`: the one that began it, whatever a handler did next. `message`: the program's own words about it; empty: it has none. */
+export type Crash = Readonly<{ signal: string | null; frames: readonly StackFrame[]; message: string }>;
+
+/** `lines`: the log up to the exit. Those from `recentFrom` on were written just before it. */
+export type CrashSources = Readonly<{ stack?: CrashStack | undefined; lines?: readonly string[]; recentFrom?: number }>;
+
+/** They come without a warning, so no earlier line of the log is about them. */
+const faultSignals = ['SIGSEGV', 'SIGBUS', 'SIGFPE', 'SIGILL'] as const;
+/** The functions that only end a program for their caller. */
+const isHelper =
+  /(?:(?:^|[_.:])(?:die|fatal|panic|abort|assert|bail)|Die|Fatal|Panic|Abort|Assert)(?:f|ln|ion)?(?![a-z])[^.:]*$|LogMessage/;
+/** One function would not tell the callers of a helper apart, and three would split a bug by the ways that lead to it. */
+const namingFrames = 2;
+const wordsMax = 16;
+
+/** The crash behind an exit. Without `sources` only the last lines of the log are known. Pure. */
+export function crashOf(
+  { exit, logTail }: Pick<UnexpectedExit, 'exit' | 'logTail'>,
+  sources: CrashSources = {},
+): Crash {
+  const tail = logTail.trim().split('\n');
+  const { stack, lines = tail, recentFrom = 0 } = sources;
+  const { frames = [], signal = signalOf(exit) } = stack ?? {};
+  const isFault = (name: string | null): boolean => faultSignals.some((one) => one === name);
+  if (isFault(signalOf(exit))) return { signal, frames, message: '' };
+  const placeOf = (line: string): number => lines.lastIndexOf(stripVTControlCharacters(line));
+  // A program that returns from `main` may have taken its time to shut down after its error.
+  const isSudden = signal !== null || framesKey(frames) !== null;
+  const isRecent = (line: string): boolean => placeOf(line) < 0 || placeOf(line) >= recentFrom;
+  const own = isSudden ? tail.filter(isRecent) : tail;
+  const [error, last] = [
+    firstErrorLine(own),
+    own.findLastIndex((line) => /^\S/.test(line) && !/^Aborted\b/.test(line)),
+  ];
+  for (const at of [last, error]) {
+    const place = placeOf(own[at] ?? '\n');
+    const logged = place < 0 ? [] : loggedTrace(lines, place);
+    const isRust = own[error]?.includes('panicked at ') === true;
+    if (logged.length > 0)
+      return { signal: signalOf(exit), frames: logged, message: messageAt(own, isRust ? error : at) };
+  }
+  if (isFault(signal)) return { signal, frames, message: '' };
+  const [errorLine = '', lastLine = ''] = [own[error], own[last]];
+  const saysWhy = last >= 0 && isRecent(lastLine) && !isLowLevel(lastLine);
+  const isError = error >= 0 && (isFatalLine(errorLine) || (signal === null && isRecent(errorLine)));
+  return { signal, frames, message: isError ? messageAt(own, error) : saysWhy ? messageAt(own, last) : '' };
+}
+
+/** The status that a shell would report. */
+export function shellStatus(exit: Exit): number {
+  return 'code' in exit ? exit.code : 128 + constants.signals[exit.signal as NodeJS.Signals];
+}
+
+function signalOf(exit: Exit | undefined): string | null {
+  if (exit === undefined || 'signal' in exit) return exit?.signal ?? null;
+  return [...faultSignals, 'SIGABRT'].find((signal) => shellStatus({ signal }) === exit.code) ?? null;
+}
+
+/** Such as `SIGSEGV in post_send (peer.cc:212) < on_reply`. Without a function it is `status`. */
+export function crashText(crash: Crash, status: string): string {
+  const frames = blamedFrames(crash);
+  if (frames.every(({ name }) => name === null)) return status;
+  return `${crash.signal ?? status} in ${stackText(frames, 1)}`;
+}
+
+/** The innermost frame comes first, and the first `withLines` have their lines. */
+export function stackText(frames: readonly StackFrame[], withLines: number = frames.length): string {
+  const textOf = ({ name, file, line }: StackFrame, depth: number): string =>
+    name === null
+      ? `unnamed code of ${file}`
+      : `${shortName(name)}${line === undefined || depth >= withLines ? '' : ` (${file}:${line})`}`;
+  return frames.map(textOf).join(' < ');
+}
+
+/** The parts of a crash that another run, node or build keeps. Fingerprints are made from them. */
+export function crashKey(
+  crash: Crash,
+  nodes: readonly string[],
+): Readonly<{ words: string; functions: string | null }> {
+  const functions = framesKey(blamedFrames(crash));
+  const gist = gistOfLine(crash.message)
+    .replace(/^.*thread '.*?' .*?(?=panicked at )|^Exception in thread ".*?"/, '')
+    // C begins a failed assertion with the name of the program.
+    .replace(/^\S+: \S+:\d+: (.*): (Assertion .*)/, functions === null ? '$2 $1' : '$2');
+  // Quotes mostly hold the keys and values of one run.
+  const text =
+    functions === null || /assert|panicked|terminate/i.test(gist)
+      ? gist
+      : gist.replaceAll(/(?<![\w=])(["']).*?\1/g, '');
+  const words = text.split(/\s+/).flatMap((part) => maskedText(part, nodes) || []);
+  return { words: words.slice(0, wordsMax).join(' '), functions };
+}
+
+/** The names of the innermost functions, without the numbers of closures. Null: they point to no place. */
+export function framesKey(frames: readonly StackFrame[]): string | null {
+  const names = frames
+    .slice(0, namingFrames)
+    .map(({ name }) => name && shortName(name).replaceAll(/(\$|\.func|closure#)[\d.]*\d/g, '$1'));
+  const [first = null] = names;
+  return first === null || /^(?:\w+(?:\.|::))?main$/.test(first)
+    ? null
+    : names.filter((name) => name !== null).join(' < ');
+}
+
+function blamedFrames({ frames, signal }: Crash): readonly StackFrame[] {
+  const first =
+    signal === 'SIGSEGV'
+      ? 0
+      : Math.max(
+          0,
+          frames.findIndex(({ name }) => !isHelper.test(name ?? '')),
+        );
+  return frames.slice(first, first + namingFrames);
+}

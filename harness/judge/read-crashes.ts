@@ -1,0 +1,91 @@
+import { orElse } from '#foundation';
+import type { CollectedNode } from '#interfaces';
+import type { CrashStack } from '#simulator';
+import { LogLines } from '../run/log-lines.ts';
+import { type Crash, crashKey, crashOf, shellStatus } from './crash.ts';
+import { loggedTrace, traceLinesMax } from './logged-trace.ts';
+import type { RunFacts } from './run-facts.ts';
+
+/** The report of a runtime or a sanitizer in a log. `row`: that of its finding. `line` counts from 1. */
+export type LoggedCrash = Crash & Readonly<{ row: string; node: string; line: number; atMs: number | null }>;
+
+type NodeExit = RunFacts['unexpectedExits'][number];
+
+/** The crash of a child is reported after a wait for the end of its wrapper. */
+const reportedWithinNs = 150e6;
+/** A message counts as written just before a crash within this time. Real nodes also take time to die. */
+const recentMs = { simulated: 50, real: 2000 } as const;
+/** A Go program that dies may print the stacks of all its goroutines. */
+const linesMax = 20_000;
+
+/** Adds what the logs and the simulator's stacks say about each crash. The log of a node without a crash is not read. */
+export function withCrashes(
+  facts: RunFacts,
+  files: readonly Pick<CollectedNode, 'node' | 'log'>[],
+  stacks: readonly CrashStack[],
+): RunFacts {
+  const crashes = new Map<NodeExit, Crash>();
+  const logged = new Map<string, LoggedCrash>();
+  const nodes = files.map(({ node }) => node);
+  for (const node of new Set([...nodes, ...facts.unexpectedExits.map((one) => one.node)])) {
+    const exits = facts.unexpectedExits.filter((one) => one.node === node);
+    const reports = facts.system.findings.flatMap(({ row, lines = [], ...one }) =>
+      one.node === node ? lines.map((line) => ({ row, line })) : [],
+    );
+    if (exits.length + reports.length === 0) continue;
+    using log = orElse(() => new LogLines(files.find((one) => one.node === node)?.log ?? ''), null);
+    for (const [place, exit] of exits.entries()) {
+      const stack = stackOf(
+        exit,
+        stacks.filter(({ atNs }) => atNs > (exits[place - 1]?.atNs ?? Number.NEGATIVE_INFINITY)),
+      );
+      const atNs = stack?.atNs ?? exit.atNs;
+      const withinMs = facts.simulation === undefined ? recentMs.real : recentMs.simulated;
+      crashes.set(exit, crashOf(exit, { stack, ...(log && linesUntil(log, atNs, withinMs)) }));
+    }
+    for (const { row, line } of reports) {
+      if (log === null) break;
+      const crash = reportedIn(log, line - 1);
+      const key = JSON.stringify([node, row, crashKey(crash, nodes)]);
+      if (!logged.has(key)) logged.set(key, { ...crash, row, node, line, atMs: log.atMs(line - 1) });
+    }
+  }
+  return {
+    ...facts,
+    unexpectedExits: facts.unexpectedExits.map((exit) => ({ ...exit, crash: crashes.get(exit) ?? crashOf(exit) })),
+    ...(logged.size > 0 && { loggedCrashes: [...logged.values()] }),
+  };
+}
+
+/** A wrapper ends after its server, and may do so with another status. */
+function stackOf({ node, exit, atNs }: NodeExit, stacks: readonly CrashStack[]): CrashStack | undefined {
+  if (exit === undefined || atNs === undefined) return undefined;
+  const near = stacks.filter(
+    (one) => one.node === node && one.atNs <= atNs + 1e6 && one.atNs >= atNs - reportedWithinNs,
+  );
+  return (
+    near.find(({ status }) => status === shellStatus(exit)) ??
+    near.find(({ signal }) => signal !== null && 'code' in exit)
+  );
+}
+
+function linesUntil(
+  log: LogLines,
+  atNs: number | undefined,
+  withinMs: number,
+): Readonly<{ lines: readonly string[]; recentFrom: number }> {
+  const isTimed = log.times !== null && atNs !== undefined;
+  // The last lines may have been sampled after the exit.
+  const end = isTimed ? log.firstAfter(atNs / 1e6 + 1 + (log.times.lateMs ?? 0)) : log.count;
+  const from = Math.max(0, end - linesMax);
+  return { lines: log.texts(from, end), recentFrom: isTimed ? log.firstAfter(atNs / 1e6 - withinMs) - from : 0 };
+}
+
+function reportedIn(log: LogLines, line: number): Crash {
+  const from = Math.max(0, line - traceLinesMax);
+  return {
+    signal: null,
+    frames: loggedTrace(log.texts(from, line + traceLinesMax), line - from),
+    message: log.text(line).trim(),
+  };
+}

@@ -1,0 +1,32 @@
+import { crashKey, crashOf, stackText } from '../../judge/crash.ts';
+import { gistOfLine } from '../../judge/first-error-line.ts';
+import { serverWords } from './server-errors.ts';
+import { isReportOf, type JudgedViolations } from './split-judgement.ts';
+
+/** A sentence for each different crash of a run, with its stack. No report shortens this list. Pure. */
+export function crashList({ facts, plan }: JudgedViolations): readonly string[] {
+  const exits = facts.unexpectedExits
+    .filter(({ isStuck }) => isStuck !== true)
+    .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
+  const all = [
+    ...exits.map(({ node, atNs, status, crash }) => ({
+      ...crash,
+      node,
+      atMs: atNs === undefined ? null : atNs / 1e6,
+      how: crash.signal ?? status,
+    })),
+    ...(facts.loggedCrashes ?? [])
+      .filter((report) => !exits.some((exit) => isReportOf(exit, report)))
+      .map((report) => ({ ...report, how: 'a report in its log' })),
+  ];
+  const groups = Map.groupBy(all, (crash) => JSON.stringify([crash.how, crashKey(crash, plan.nodes)]));
+  return [...groups.values()].flatMap(([first, ...more]) => {
+    if (first === undefined) return [];
+    const { node, atMs, how, frames, message } = first;
+    const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
+    const again =
+      more.length === 0 ? '' : ` (and ${more.length} more on ${[...new Set(more.map((one) => one.node))].join(', ')})`;
+    const where = frames.length === 0 ? '' : `, in ${stackText(frames)}`;
+    return `${node}${when}${again}: ${how}${where}${message === '' ? '' : `: ${serverWords(gistOfLine(message))}`}`;
+  });
+}
