@@ -59,4 +59,18 @@ describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 3
     ]);
     expect(stdout).toMatch(/\(and 1 more on n[12]\): SIGSEGV, in store \(crashing.cpp:19\) < serve /);
   });
+
+  test('that is stuck shows its deadlock, to which a thread that only waits does not belong', () => {
+    const { symptoms, stdout } = simulated(
+      { process: `${server} & sleep 2; kill $!; exec ./plain deadlock` },
+      { plain: '-g' },
+    );
+    expect(symptoms).toMatchObject([{ kind: 'deadlock in append and greet' }]);
+    expect(stdout).toContain('n1: 1 thread of plain is waiting for a lock, in inspect (crashing.cpp:26)');
+  });
+
+  test('is started again after an exit that its definition allows, and after no other', () => {
+    const process = `${server} & sleep 1; kill $!; [ -e {data}/seen ] && exit 8; touch {data}/seen; exit 7`;
+    expect(simulated({ process, allowedExits: [7] }).facts.unexpectedExits).toMatchObject([{ exit: { code: 8 } }]);
+  });
 });

@@ -101,8 +101,8 @@ export type SystemAudit = Readonly<{
   quorumText: string;
   /** Verdicts on the system's internal guarantees, in addition to the checks of the client history. */
   verdicts: readonly NamedVerdict[];
-  /** The alarms from the record and from the nodes' files, as readable text. `atMs`: its time, if the node tells it. */
-  alarms: readonly Readonly<{ node: string; message: string; atMs?: number }>[];
+  /** The alarms from the record and from the nodes' files, as readable text. `atMs`: its time, if the node tells it. `isGeneric`: any bug gives these words. */
+  alarms: readonly Readonly<{ node: string; message: string; atMs?: number; isGeneric?: boolean }>[];
   findings: readonly AuditFinding[];
   /** The terms that nodes have led, as their logs say (default: none). */
   leaders?: readonly SeenLeader[];

@@ -124,6 +124,8 @@ export interface System {
   readonly secrets?: Readonly<Record<string, string>>;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */
   readonly stopCodes?: readonly number[];
+  /** The statuses with which a node may end by itself. It is then started again (default: none). */
+  readonly allowedExits?: readonly number[];
   /** Whether a node never has more than one process, which then gets all signals (default: false). */
   readonly isOneProcess?: boolean;
   /** Whether its nodes do not report their clocks, so that clock faults patch their processes (default: false). */

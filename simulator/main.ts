@@ -71,6 +71,7 @@ tellCommand({
   ...(inspected !== undefined && { inspected }),
   ...(world.wantsCrashStacks && { crashes: world.crashStacks.named() }),
   ...(threads.length > 0 && { threads }),
+  ...(world.chatter.loop !== null && { messageLoop: world.chatter.loop }),
   ...(offDisk.length > 0 && { offDisk }),
   ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
   machine: { processor: processor.seen(), lowLimits },

@@ -172,8 +172,18 @@ export type SimulationEnd = Readonly<{
   crashes?: readonly CrashStack[];
   /** Only after `Control.readThreadStacks`. */
   threads?: readonly ThreadStack[];
+  messageLoop?: MessageLoop;
   /** Only with an inspection. Its times are those of the history. */
   inspected?: Readonly<{ endNs: number; cores: readonly Core[] }>;
+}>;
+
+/** Nodes that have passed messages on without end, at these times of the history. Their links were slowed then, or cut if that did not help. */
+export type MessageLoop = Readonly<{
+  nodes: readonly string[];
+  packets: number;
+  fromMs: number;
+  toMs: number;
+  isCut: boolean;
 }>;
 
 /** A function on a stack. `name` null: the code has no symbols, and `file` is its program or library. */

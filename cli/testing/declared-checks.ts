@@ -145,6 +145,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'data',
     'memoryMegabytes',
     'logMegabytes',
+    'allowedExits',
     'needsFolderSync',
     'start',
     'startSeconds',

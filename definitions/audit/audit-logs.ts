@@ -82,7 +82,15 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;
     findings.push({ row: 'an allowed alarm', verdict: 'valid', sentence });
   }
-  return { alarms: [...messages].map((message) => ({ node, message })), findings, leaders };
+  return {
+    alarms: [...messages].map((message) => ({
+      node,
+      message,
+      ...(message.includes(processEndAlarm) && { isGeneric: true }),
+    })),
+    findings,
+    leaders,
+  };
 }
 
 /** Whether a client has sent a text, which a node may then print. */

@@ -159,6 +159,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(definition.firstSteps !== undefined && { firstSteps }),
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
     needsFolderSync: definition.needsFolderSync === true,
+    allowedExits: definition.allowedExits ?? [],
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
     hidesClocks: true,

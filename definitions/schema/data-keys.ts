@@ -204,6 +204,10 @@ export const dataKeys: is.Shape = {
     logPatterns,
     'Log lines that are no violation, although they match `alarms` or look like a crash.',
   ),
+  allowedExits: optional(
+    list(wholeNumber(0, 255)),
+    'Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again.',
+  ),
   allowedAssertions: optional(list(text), 'The messages of Antithesis assertions that may fail.'),
   leaderLog: optional(
     textLike(/\S/, 'a text, such as "became leader at term"'),

@@ -145,6 +145,8 @@ export type DefinitionData = Readonly<{
   alarms?: readonly (string | RegExp)[];
   /** Log lines that are no violation, although they match `alarms` or look like a crash. */
   allowedAlarms?: readonly (string | RegExp)[];
+  /** Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again. */
+  allowedExits?: readonly number[];
   /** The messages of Antithesis assertions that may fail. */
   allowedAssertions?: readonly string[];
   /** The text that a node logs before the term when it wins an election, such as `became leader at term`. */

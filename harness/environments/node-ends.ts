@@ -20,6 +20,7 @@ export type EndsParts = Readonly<{
   node: string;
   log: NodeLog;
   stopCodes: readonly number[] | undefined;
+  allowedExits: readonly number[];
   /** The faults under which the node may stop with an error. */
   excuses(): readonly Fault[];
   isClosed(): boolean;
@@ -35,6 +36,17 @@ export class NodeEnds {
 
   constructor(parts: EndsParts) {
     this.#parts = parts;
+  }
+
+  /** Whether the node has ended by itself in a way that its definition allows. A fault that excuses the exit restarts the node itself. */
+  isIntended({ askedEnd }: Incarnation, exit: Exit | undefined): boolean {
+    return (
+      askedEnd === 'none' &&
+      exit !== undefined &&
+      'code' in exit &&
+      this.#parts.allowedExits.includes(exit.code) &&
+      this.#parts.excuses().length === 0
+    );
   }
 
   async isExpected({ askedEnd }: Incarnation, exit: Exit | undefined): Promise<boolean> {

@@ -23,6 +23,7 @@ import type { NodeDriver, Started } from './drivers.ts';
 import { exitText, isMissingProgram } from './exit.ts';
 import { type End, type Incarnation, NodeEnds } from './node-ends.ts';
 import { NodeLog } from './node-log.ts';
+import { NodeNotReady } from './node-not-ready.ts';
 import { OffDiskState } from './off-disk-state.ts';
 
 export type NodeParts = Readonly<{
@@ -45,6 +46,8 @@ export type NodeParts = Readonly<{
 const endTimeoutMs = 2_000;
 const replaceTimeoutMs = 10_000;
 const statusTimeoutMs = 1_000;
+/** As in systemd. */
+const restartPauseMs = 100;
 const readyAsksPerInterval = 10;
 
 /** The life cycle of a node, for every driver: starts, readiness, kills, stops and unexpected exits. */
@@ -94,6 +97,7 @@ export class Node implements FaultyNode, StatedNode {
       node: this.node,
       log: this.#log,
       stopCodes: parts.system.stopCodes,
+      allowedExits: parts.system.allowedExits ?? [],
       excuses: () => [...this.#excuses, ...this.upkeep.excuses],
       isClosed: () => this.#isClosed,
       onUnexpectedExit: (end) => parts.onUnexpectedExit(end),
@@ -270,7 +274,7 @@ export class Node implements FaultyNode, StatedNode {
     const advice = existsSync(log)
       ? `Read ${log}.`
       : `It wrote no log, so its container may be unable to write to ${directory}: use another --store, or --environment process.`;
-    throw new OperatingError('NODE_NOT_READY', `${this.node} ${what}. ${advice}`);
+    throw new NodeNotReady(this.node, `${what}. ${advice}`);
   }
 
   /** The facts about a first start that failed. */
@@ -383,6 +387,10 @@ export class Node implements FaultyNode, StatedNode {
     );
     current.end = end;
     this.#parts.onEvent('exit');
+    if (this.#ends.isIntended(current, end.exit))
+      return this.upkeep
+        .restartAfter(new SystemClock().sleep(restartPauseMs, new AbortController().signal))
+        .catch(() => undefined);
     if (await this.#ends.isExpected(current, end.exit))
       return current === this.#current ? this.upkeep.noteExit().catch(() => undefined) : undefined; // the cluster may be closed
     current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;

@@ -65,6 +65,13 @@ export class Upkeep {
     await this.release(this);
   }
 
+  /** The node has ended on purpose, and expects a supervisor to start it again. @throws OperatingError */
+  async restartAfter(pause: Promise<void>): Promise<void> {
+    this.#holders.add(pause);
+    await pause;
+    await this.release(pause);
+  }
+
   noteStart(): void {
     this.#errors = [];
     this.wanted &&= 'restart';

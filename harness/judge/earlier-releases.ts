@@ -2,6 +2,7 @@
 
 import type { UnexpectedExit } from '#interfaces';
 import type { LeaderSpan } from '../run/leader-spans.ts';
+import type { RunObservations } from '../run/run-observations.ts';
 
 /** Adds `exit` from the sentence `status`. */
 export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): Omit<UnexpectedExit, 'atNs'> {
@@ -18,4 +19,12 @@ export function wasUnready(sentence: string): boolean {
 /** The node that led. Its name begins the text. */
 export function leaderOfSpan({ node, text }: LeaderSpan): string | undefined {
   return node ?? text.split(' ')[0];
+}
+
+/** The node that was not ready at the end. Its name begins the reason. */
+export function unreadyNodeOf(
+  { unreadyNode, notReady }: RunObservations,
+  nodes: readonly string[],
+): string | undefined {
+  return unreadyNode ?? nodes.find((node) => notReady?.startsWith(`${node} `));
 }

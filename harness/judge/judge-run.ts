@@ -71,12 +71,15 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     clientsView.kind === 'invalid'
       ? []
       : await runSelfTests(ops, { workload, rng: seededRng(plan.seed).fork('self-tests'), limits });
+  // Replicas that may lag cannot be blamed if they had no way to catch up.
+  const isKeptApart = simulation?.messageLoop?.isCut === true && profile.agreeMs !== undefined;
+  const cuts = isKeptApart ? ['the simulator cut the links between the nodes to end a flood of messages'] : [];
   const supported = discountUnsupported({
     history: { checker: workload.checker, verdict: clientsView },
     audit,
     oracles: judgeRecords({ nodes: clientNodes(plan), ops, records: observations?.records ?? {}, profile, audit }),
     contradictions: checkRecord({ plan, profile, ops, observations }),
-    deviations: loss === null ? (observations?.mishaps ?? []) : [loss],
+    deviations: loss === null ? [...(observations?.mishaps ?? []), ...cuts] : [loss],
   });
   const { facts: gathered, summary } = gatherFacts({
     plan,

@@ -97,13 +97,14 @@ test('it is no stop if a write succeeded, or met a limit that the definition dec
   expect(stopOf([...tries, ...write('n2', 30, 'fail', { error: 'full' })])).toBeNull();
 });
 
-test('after a change of members, each node of the quorum must have been needed for a later write', () => {
+test('a change of members excuses a stop only if a node of the quorum had no time to hear of it', () => {
   const changed = [...tries, ...window(0, replacement, 1, 2)];
   const writeWithout = (node: string): readonly Line[] => [
     ...window(1, { kind: 'pause', nodes: [node] }, 5, 9),
     ...write('n3', 6, 'ok'),
   ];
-  expect(stopOf([...changed, ...write('n3', 6, 'ok')])?.doubt).toBe('members');
+  expect(stopOf([...changed, ...write('n3', 6, 'ok')])?.doubt).toBeNull();
+  expect(stopOf([...changed, ...write('n3', 2.1, 'ok')])?.doubt).toBe('members');
   expect(stopOf([...changed, ...writeWithout('n2')])?.doubt).toBe('members');
   expect(stopOf([...changed, ...writeWithout('n1')])?.doubt).toBeNull();
 });

@@ -5,7 +5,7 @@ import type { Outage } from '../run/failure-streak.ts';
 import { keysWritten } from '../run/object-access.ts';
 import { isJudged } from '../run/outages.ts';
 import type { RunWorkload } from '../run/workloads.ts';
-import { type FaultWindow, faultWindows, nemesisEvent } from './fault-windows.ts';
+import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
 
 /**
  * A connected quorum, the `nodes`, that took no write while the `faults` stayed as they were. `doubt`: `few-writes`, the clients did not try
@@ -21,6 +21,9 @@ export type StopSources = Readonly<{
   workload: Pick<RunWorkload, 'partOf'>;
   limitErrors: readonly string[];
 }>;
+
+/** A node that no fault hits for so long, in a cluster that takes writes, has heard of a change of members. */
+const catchUpNs = 2e9;
 
 /** The stop that has ended a dense schedule; null: there is none, or the history shows that a write was served. Pure. */
 export function stopFacts(sources: StopSources): Stop | null {
@@ -69,7 +72,10 @@ function isRepeated(failed: readonly Operation[]): boolean {
   return failed.some(({ invokeNs }) => invokeNs > firstEndNs);
 }
 
-/** The nodes that may have missed the last change of members. A node has it if a later write could not have succeeded without that node. */
+/**
+ * The nodes that faults may have kept from the last change of members. A node has it if a later write could not have succeeded without
+ * that node, or if no fault had hit it for a while before such a write.
+ */
 function unawareNodes(
   windows: readonly FaultWindow[],
   writes: readonly Operation[],
@@ -84,7 +90,17 @@ function unawareNodes(
         const isInForce = outcome === 'effective' && startNs <= invokeNs && endNs >= (completeNs ?? endNs);
         return !isInForce || fault === null || fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : [fault];
       });
-      return neededNodes({ nodes, faults }, quorums);
+      const untilNs = completeNs ?? invokeNs;
+      const fromNs = Math.max(change.injectedNs, untilNs - catchUpNs);
+      const recent = windows
+        .filter(
+          ({ outcome, injectedNs, healedNs }) =>
+            outcome !== 'idle' && injectedNs <= untilNs && (healedNs ?? untilNs) >= fromNs,
+        )
+        .flatMap(partsOfWindow);
+      // A fault of links has no nodes, and may hit any.
+      const spared = nodes.filter((node) => recent.every((fault) => 'nodes' in fault && !fault.nodes.includes(node)));
+      return [...neededNodes({ nodes, faults }, quorums), ...spared];
     });
   return nodes.filter((node) => !aware.includes(node));
 }

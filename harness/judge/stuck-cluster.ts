@@ -68,6 +68,17 @@ export function silentNodesIn(facts: RunFacts): readonly string[] {
   );
 }
 
+/** The sentence about nodes that pass messages on without end, if they do and it gives the run this verdict. */
+export function messageLoopIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): readonly string[] {
+  if (facts.messageLoop === undefined) return [];
+  const { nodes, packets, fromMs, toMs, isCut } = facts.messageLoop;
+  // No fault excuses it, so it does not matter whether one is left.
+  const doubt = recoveryDoubt({ ...facts, isFaultLeft: false });
+  if ((doubt === null) !== (verdict === 'invalid')) return [];
+  const sentence = `${nodes.join(', ')} kept passing messages to each other, far more than their clients asked for: ${packets} packets within ${((toMs - fromMs) / 1000).toFixed(1)} s. The simulator then ${isCut ? 'cut' : 'slowed'} their links, so that the run could end`;
+  return [doubt === null ? sentence : `${sentence}. ${doubt}`];
+}
+
 /** The rule for runs that have no facts about outages. */
 export function stallIn({ final, alarms, notHealed, outages }: RunFacts): readonly string[] {
   if (outages !== undefined) return [];

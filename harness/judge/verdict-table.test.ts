@@ -42,7 +42,19 @@ const silentText =
 const noProof = 'Despite "promisesRecovery", this is no proof, because';
 
 /** One case per row, and a second one where a row has two sentences. */
+const messageLoop = { nodes: ['n1', 'n2'], packets: 90_000, fromMs: 1000, toMs: 3000, isCut: false };
+const loopSentence =
+  'n1, n2 kept passing messages to each other, far more than their clients asked for: 90000 packets within 2.0 s. The simulator then slowed their links, so that the run could end';
+
 const cases: readonly Case[] = [
+  ['endless messages', { messageLoop }, 'invalid', 1, loopSentence],
+  [
+    'endless messages, which may be no violation',
+    { messageLoop, system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+    'unknown',
+    2,
+    `${loopSentence}. With "promisesRecovery: true" in the definition, this is a violation`,
+  ],
   [
     'a dense run that proves too little',
     {

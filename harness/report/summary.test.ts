@@ -29,7 +29,7 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
     facts,
     summary,
   };
-  const cause = causeOf(judgement, { ops: [], logs: null, notReady: null, needed: null });
+  const cause = causeOf(judgement, { ops: [], logs: null, needed: null });
   const reproduce = reproduceLine(paxosTest(judgement.plan), '3f2c1aa');
   return summaryText(judgement, { directory: '/runs/7', reproduce, cause }, reader);
 }

@@ -55,13 +55,12 @@ export async function writeReport(
   const named = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
   const explanation = explanationForms(explanations, named?.verdict.anomaly);
   const violation = writeViolation(files, explanation);
-  const { ops, observations, blamed, data, logs } = await runRecords(files, judgement);
+  const { ops, blamed, data, logs } = await runRecords(files, judgement);
   const explained = readExplained(files);
   const twins = (readJson(files.twins) ?? null) as Twins | null;
   const cause = causeOf(judgement, {
     ops,
     logs,
-    notReady: observations?.notReady ?? null,
     needed: neededWindows(files),
   });
   const messages = await writeMessages(files, {

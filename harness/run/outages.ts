@@ -58,6 +58,11 @@ export class Outages {
     return longOutage(this.#ofWrites) ?? this.#earlier;
   }
 
+  /** Whether writes, a node or a kind of operation have stopped working. */
+  get hasAny(): boolean {
+    return this.withoutWrites !== null || this.#silent.size > 0 || this.kinds.lost.length > 0;
+  }
+
   /** The nodes that answered nothing for 20 s. */
   get silentNodes(): ReadonlyMap<string, Outage> {
     return this.#silent;

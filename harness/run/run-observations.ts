@@ -23,6 +23,8 @@ export type RunObservations = Readonly<{
   final: Readonly<{ wanted: number; waitedMs: number }> | null;
   /** Why a node did not answer after the final heal; null if all answered. */
   notReady: string | null;
+  /** That node. Earlier releases and the built-in simulator name it only in `notReady`. */
+  unreadyNode?: string;
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   alarms: readonly Readonly<{ node: string; message: string }>[];

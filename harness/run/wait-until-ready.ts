@@ -1,20 +1,23 @@
 import { OperatingError } from '#foundation';
 import type { Cluster } from '#interfaces';
+import { NodeNotReady } from '../environments/node-not-ready.ts';
+import type { RunObservations } from './run-observations.ts';
 
 /**
- * Waits until every node is ready. Returns null, or the reason why a node is not ready. This is not an error: a node that stays
+ * Waits until every node is ready. Returns the node that is not, and why. This is not an error: a node that stays
  * down is a finding, and the run continues.
  */
 export async function waitUntilReady(
   cluster: Pick<Cluster, 'ready'>,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<string | null> {
+): Promise<Pick<RunObservations, 'notReady' | 'unreadyNode'>> {
   try {
     await cluster.ready(timeoutMs, signal);
-    return null;
+    return { notReady: null };
   } catch (error) {
-    if (error instanceof OperatingError) return error.message;
+    if (error instanceof NodeNotReady) return { notReady: error.message, unreadyNode: error.node };
+    if (error instanceof OperatingError) return { notReady: error.message };
     throw error;
   }
 }

@@ -39,7 +39,14 @@ export async function controlSimulation(
     const { stop } = controllerEvents;
     await (workOf(test.plan) ?? testCluster)(
       { id: 'simulated', files },
-      { ...test, environment, stop, abandon: new AbortController().signal, observe },
+      {
+        ...test,
+        environment,
+        stop,
+        abandon: new AbortController().signal,
+        observe,
+        onStuck: () => ask('readThreadStacks'),
+      },
     );
   } catch (error) {
     const isUsage = error instanceof UsageError;

@@ -5,6 +5,7 @@ import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
+import { nemesisEvent } from '../judge/fault-windows.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { DigestSamples } from '../run/digest-samples.ts';
@@ -31,9 +32,15 @@ import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
 import { isConvicted } from './is-convicted.ts';
 
-/** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. */
+/** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
 export type RunExecution = PlannedTest &
-  Readonly<{ environment: Environment; stop: AbortSignal; abandon: AbortSignal; observe: RunObserver }>;
+  Readonly<{
+    environment: Environment;
+    stop: AbortSignal;
+    abandon: AbortSignal;
+    observe: RunObserver;
+    onStuck?: () => void;
+  }>;
 
 /** Time limits for the end of a run. An interrupted run ends within half a minute. */
 const timeouts = {
@@ -116,6 +123,7 @@ async function observeCluster(
   const used = oracles?.hasLocalReads === true ? new UsedKeys(workload) : null;
   const observeAll: RunObserver = (event) => {
     if (event.kind === 'op') for (const taker of [reports, samples, used]) taker?.take(event.op);
+    if (event.kind === 'op' && nemesisEvent(event.op)?.phase === 'stop') execution.onStuck?.();
     observe(event);
   };
   const { quorums } = system;
@@ -156,7 +164,11 @@ async function observeCluster(
 
   observe({ kind: 'phase', phase: 'heal' });
   const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
-  const notReady = await waitUntilReady(cluster, hasLostNode ? timeouts.convicted.readyMs : readyMs, abandon);
+  const { notReady, unreadyNode } = await waitUntilReady(
+    cluster,
+    hasLostNode ? timeouts.convicted.readyMs : readyMs,
+    abandon,
+  );
 
   observe({ kind: 'phase', phase: 'final reads' });
   const { processes: idle, isCutShort } = isDecided()
@@ -182,6 +194,8 @@ async function observeCluster(
     signal: abandon,
   });
   load.look();
+  const hasExit = cluster.unexpectedExits().some(({ isStuck }) => isStuck !== true);
+  if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);
   await watch.look();
@@ -205,6 +219,7 @@ async function observeCluster(
     steps,
     final,
     notReady,
+    ...(unreadyNode !== undefined && { unreadyNode }),
     digests: reports === null ? digests : null,
     ...(Object.keys(records).length > 0 && { records }),
     alarms: watch.alarms(),

@@ -107,6 +107,7 @@ function controlOf(world: World): Control {
     },
     beginServing: () => {
       world.startBytes = Math.max(0, ...world.nodes.map(({ memory }) => memory.touchedBytes));
+      world.chatter.beginServing(agenda.nowNs);
       return world.aim.beginServing();
     },
     wantCrashStacks: () => void (world.wantsCrashStacks = true),

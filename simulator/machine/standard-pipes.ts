@@ -39,7 +39,7 @@ export class StandardPipes {
     const { agenda, trace, clients, chatter } = this.#host.world;
     const bytes = Buffer.from(text);
     trace.addPacket(clients, this.#host, 'DATA', bytes);
-    chatter.notePacket(clients, bytes.length);
+    chatter.notePacket(clients, this.#host, bytes.length);
     this.#coming.push(bytes);
     agenda.after(this.#rng.int(wakeNs.min, wakeNs.max), () => {
       this.#unwritten.push(this.#coming.shift() as Buffer);

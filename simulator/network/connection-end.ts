@@ -204,7 +204,7 @@ export class ConnectionEnd implements TimedConnection {
     const { agenda, network, trace, inspector } = host.world;
     const atNs = agenda.nowNs + network.route(host, peer.host).delayNs(data.length, agenda.nowNs);
     trace.addPacket(host, peer.host, kind, data);
-    if (kind === 'DATA') host.world.chatter.notePacket(host, data.length);
+    if (kind === 'DATA') host.world.chatter.notePacket(host, peer.host, data.length);
     const captured = inspector?.capture?.packet(kind, [this, peer], data, {
       write: inspector.lastWriteOf(this),
       continues,

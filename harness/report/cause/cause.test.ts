@@ -15,11 +15,10 @@ type Story = Readonly<{
   faults?: readonly (readonly [second: number, Fault])[];
   answers?: readonly (readonly [second: number, node: string, error?: string])[];
   log?: readonly (readonly [second: number, text: string])[];
-  notReady?: string;
 }> &
   Partial<RunFacts>;
 
-function causeIn({ faults = [], answers = [], log = [], notReady, ...changes }: Story): Cause {
+function causeIn({ faults = [], answers = [], log = [], ...changes }: Story): Cause {
   const nemesis = faults.flatMap(([second, fault], window) =>
     (['inject', 'probe', 'healing'] as const).map((phase) => ({
       process: 'nemesis' as const,
@@ -56,10 +55,7 @@ function causeIn({ faults = [], answers = [], log = [], notReady, ...changes }: 
   const rows = log.map(([second, text], line): LogRow => [second * 1000, 0, line + 1, text]);
   const logs = { nodes: ['n1'], rows, events: [], openAtMs: null, notes: [] };
   const plan = preparePaxosRun('register', { seed: '7', nodes: '3' });
-  return causeOf(
-    { verdict: combinedVerdict(found), findings: found, facts, plan },
-    { ops, logs, notReady: notReady ?? null, needed: null },
-  );
+  return causeOf({ verdict: combinedVerdict(found), findings: found, facts, plan }, { ops, logs, needed: null });
 }
 
 const power: Fault = { kind: 'power', nodes: ['n1'] };
@@ -81,7 +77,7 @@ test('a node that does not start again is the cause of an unknown run, and the r
       [5, 'n1', 'refused'],
     ],
     log: [[4.1, '2027-01-01T00:00:04Z opening the store']],
-    notReady: 'n1 was not ready within 60000 ms',
+    unreadyNode: 'n1',
     notHealed: ['n1 was not ready within 60000 ms'],
     final: { wanted: 9, ok: 6, waitedMs: 1 },
   });
@@ -92,7 +88,7 @@ test('a node that does not start again is the cause of an unknown run, and the r
 
 test('a node that has served a client since its last fault is not said to have failed its start', () => {
   const story = { faults: [[1, power]], answers: [[2.5, 'n1']], notHealed: ['n1 is not ready'] } as const;
-  expect(causeIn({ ...story, notReady: 'n1 was not ready' }).sentence).toMatch(/^not everything was healed/);
+  expect(causeIn({ ...story, unreadyNode: 'n1' }).sentence).toMatch(/^not everything was healed/);
   expect(causeIn({ ...story, unexpectedExits: exitAt(2.6, 'panic: x') }).sentence).toBe(
     'n1 ended by itself (exited with status 2): panic: x',
   );
@@ -129,6 +125,24 @@ test('a cluster that takes no write is placed at its last one, with the error th
   });
   expect(sentence).toBe('the cluster took no write for 20 s after all faults had ended: 500: read-only');
   expect(violations.map(({ kind }) => kind)).toEqual(['stuck: read-only']);
+});
+
+test('a stuck cluster shows the lines that repeat, and a wait for a lock is no place', () => {
+  const { stuck, violations } = causeIn({
+    answers: [[1, 'n1']],
+    log: [[2, 'lost the lead'], ...[3, 4, 5, 6, 7].map((second) => [second, `snapshot ${second} is too old`] as const)],
+    threads: [{ node: 'n1', program: 'kv', count: 2, call: 'futex', lock: 'waits', frames: [{ name: 'put' }] }],
+    outages: {
+      withoutWrites: { forMs: 20_000, attempts: 30, nodes: ['n1'], lastError: '' },
+      silentNodes: [],
+      isSimulated: true,
+    },
+  });
+  expect(stuck).toEqual([
+    'n1: 2 threads of kv are waiting for a lock, in put',
+    'n1 has logged this 5 times or more: snapshot 7 is too old',
+  ]);
+  expect(violations).toMatchObject([{ kind: 'stuck', place: null }]);
 });
 
 test('a quorum that takes no write is quoted with its own error, not with that of a node that is cut off', () => {

@@ -10,7 +10,7 @@ import { type Violation } from '../../judge/violation.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { crashList } from './crash-list.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
-import { violationMoment } from './moment.ts';
+import { momentAt, violationMoment } from './moment.ts';
 import {
   type Course,
   exitTrouble,
@@ -21,7 +21,8 @@ import {
   writeTrouble,
 } from './node-causes.ts';
 import { serverErrors, serverWords } from './server-errors.ts';
-import { type JudgedViolations, splitJudgement } from './split-judgement.ts';
+import { type JudgedViolations, splitJudgement, stuckRows } from './split-judgement.ts';
+import { stuckNodes } from './stuck-nodes.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
 /** Why a run has its verdict, for the first screen of its report. */
@@ -35,6 +36,8 @@ export type Cause = Readonly<{
   errors: readonly string[];
   /** Each crash with its stack, in sentences. */
   crashes: readonly string[];
+  /** What stuck nodes are doing, in sentences. */
+  stuck: readonly string[];
   /** When it went wrong; absent: the run does not tell. */
   atMs?: number;
   /** The node that has failed, and when; absent: the cause is no single node, or has no time. */
@@ -43,11 +46,10 @@ export type Cause = Readonly<{
   consequences: readonly RuleResult[];
 }>;
 
-/** `notReady`: as in the observations. `needed`: as for `faultContext`. */
+/** `needed`: as for `faultContext`. */
 export type CauseSources = Readonly<{
   ops: readonly Op[];
   logs: PageLogs | null;
-  notReady: string | null;
   needed: readonly number[] | null;
 }>;
 
@@ -71,9 +73,23 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const signs = verdict === 'invalid' ? signsOf(judgement, course, sources) : [];
   const trouble = signs[0]?.trouble ?? (isOfNodes ? troubleOf(judgement, course, sources) : null);
   const violations = signs.map(({ violation }) => violation);
+  const stop = signs.find(({ violation }) => violation.family === 'stuck')?.trouble ?? trouble;
+  const isStuck = findings.some(({ row }) => stuckRows.some((one) => row.startsWith(one)));
+  const stuck =
+    isStuck || (verdict !== 'valid' && facts.threads !== undefined)
+      ? stuckNodes(facts.threads ?? [], logs, stop?.moment ?? {})
+      : [];
   const crashes = crashList(judgement);
   if (trouble === null)
-    return { sentence: verdictSentence(judgement), faults: [], errors: [], crashes, consequences: [], violations };
+    return {
+      sentence: verdictSentence(judgement),
+      faults: [],
+      errors: [],
+      crashes,
+      stuck,
+      consequences: [],
+      violations,
+    };
   const { moment, isLasting = false } = trouble;
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
@@ -82,6 +98,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
     sentence: violations[0]?.sentence ?? sentenceOf(trouble, judgement),
     violations,
     crashes,
+    stuck,
     faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
     ...(moment !== null && { atMs: moment.toMs }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
@@ -111,7 +128,10 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     const violation: Violation = {
       kind: `${kind}${words}`,
       family,
-      sentence: sentenceOf(trouble, judgement),
+      sentence: sentenceOf(
+        family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock on a mutex in ${place}` } : trouble,
+        judgement,
+      ),
       check: failedCheck(judgement),
       place,
       atMs,
@@ -144,8 +164,8 @@ function sentenceOf({ what, detail, quote = '' }: Trouble, judgement: JudgedViol
 }
 
 /** Null: nothing went wrong in the system, and the run only proves too little. */
-function troubleOf(judgement: JudgedViolations, course: Course, { notReady, logs }: CauseSources): Trouble | null {
-  const { verdict, findings, facts, plan } = judgement;
+function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseSources): Trouble | null {
+  const { verdict, findings, facts } = judgement;
   const { outages, unexpectedExits, isFaultLeft = false } = facts;
   const first = findings.find((finding) => finding.verdict === verdict);
   const row = first?.row ?? '';
@@ -157,11 +177,11 @@ function troubleOf(judgement: JudgedViolations, course: Course, { notReady, logs
   };
   if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
   const [report] = first?.lines === undefined ? [] : (facts.loggedCrashes ?? []);
-  if (report !== undefined) return loggedTrouble(report, first?.lines?.[0] === report.line ? first.sentence : null);
+  if (report !== undefined) return loggedTrouble(report);
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
   if (exit !== undefined) return { ...exitTrouble(exit, course), row: 'unexpected exit of a node' };
   const isStuck = hasRow('no write') || hasRow('silent node') || hasRow('an operation fails');
-  const unready = plan.nodes.find((node) => !isFaultLeft && notReady?.split(' ')[0] === node);
+  const unready = isFaultLeft ? undefined : facts.unreadyNode;
   const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
   if (unstarted !== null) return unstarted;
   // The names are enough to find the time, because the judge has already decided that writes failed.
@@ -192,5 +212,7 @@ function troubleOf(judgement: JudgedViolations, course: Course, { notReady, logs
       moment: { fromMs: Math.min(trouble.moment?.fromMs ?? toMs, toMs - stop.forMs), toMs, operations: [] },
     };
   }
+  if (row.startsWith('endless messages'))
+    return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
   return verdict === 'invalid' ? asItIs : null;
 }

@@ -50,12 +50,14 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
   return { what, quote, moment: moment && { ...moment, fromMs: first.startNs / 1e6 }, isAtStart: sinceMs < 1000 };
 }
 
-/** A report in a log. `sentence`: that of its finding, which quotes only the first report of a node. */
-export function loggedTrouble(report: LoggedCrash, sentence: string | null): Trouble {
-  const { node, line, atMs, message, frames } = report;
-  const moment = momentAt(atMs ?? undefined, node);
-  if (sentence !== null && frames.length === 0) return { what: sentence.replace(/\.$/, ''), moment };
-  return { what: `${node} reports ${crashText(report, 'a bug')}, in line ${line} of its log`, quote: message, moment };
+/** The report of a runtime or a sanitizer in a log. */
+export function loggedTrouble(report: LoggedCrash): Trouble {
+  const { row, node, line, atMs, message } = report;
+  return {
+    what: `${node} has ${row.replace(/ in a log$/, '')} in line ${line} of its log`,
+    quote: crashText(report, message),
+    moment: momentAt(atMs ?? undefined, node),
+  };
 }
 
 /** A node that is not ready at the end; null: it has served a client since the last fault that ended it. */

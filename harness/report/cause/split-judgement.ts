@@ -12,6 +12,7 @@ import { isCrash } from '../../judge/node-exits.ts';
 import type { LoggedCrash } from '../../judge/read-crashes.ts';
 import { findingsOfRow, type RuleResult } from '../../judge/verdict-table.ts';
 import { type Violation } from '../../judge/violation.ts';
+import { deadlockPlace } from './stuck-nodes.ts';
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
@@ -26,12 +27,13 @@ const ofLostWrites: readonly string[] = [
   'Not linearizable',
   'Revision went back',
 ];
-const stuckRows: readonly string[] = [
+export const stuckRows: readonly string[] = [
   'stall after the final heal',
   'no write after all faults',
   'an operation fails after all faults',
   'silent node after all faults',
   'no write during faults',
+  'endless messages',
 ];
 /** A runtime prints its report at most this long before the exit. */
 const reportMs = 2000;
@@ -51,6 +53,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
     .filter((exit) => isCrash(exit, facts))
     .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
   const stuck = invalid.filter(({ row }) => stuckRows.includes(row));
+  const place = deadlockPlace(facts.threads);
   const others = invalid.filter(
     ({ row }) => !['a checker objects', 'alarm in a node', 'crash of a node', ...stuckRows].includes(row),
   );
@@ -66,6 +69,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
       const judgement = inRow('alarm in a node', { alarms: [alarm] });
       return (keys.length === 0 ? [null] : keys).map((functions) => ({
         ...kindOfReport('alarm', { words, functions }),
+        ...(alarm.isGeneric === true && { place: functions }),
         judgement,
       }));
     }),
@@ -77,7 +81,16 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         const sort = key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash';
         return { ...kindOfReport(sort, key), judgement: inRow('crash of a node', { unexpectedExits: [one] }) };
       }),
-    ...(stuck.length === 0 ? [] : [{ kind: 'stuck', family: 'stuck' as const, judgement: only(stuck) }]),
+    ...(stuck.length === 0
+      ? []
+      : [
+          {
+            kind: place === null ? 'stuck' : `deadlock in ${place}`,
+            place,
+            family: 'stuck' as const,
+            judgement: only(stuck),
+          },
+        ]),
     ...others.flatMap((one): readonly JudgementPart[] => {
       const logged = facts.loggedCrashes?.filter(({ row, node }) => row === one.row && node === one.node) ?? [];
       if (logged.length === 0) return [{ kind: one.row, family: 'report', judgement: only([one]) }];

@@ -75,6 +75,7 @@ export function reportPage(parts: ReportPageParts): string {
     explained !== null && [markup`<h2>What the experiments show</h2>`, explained],
     inShort.length > 0 && foldedSection('In short', inShort, inShortShown),
     cause.crashes.length > 0 && listSection('Crashes', cause.crashes),
+    cause.stuck.length > 0 && foldedSection('While it was stuck', cause.stuck, inShortShown),
     cause.errors.length > 0 && listSection('The servers said', cause.errors),
     logs !== null && markup`<p><a href="#logs">Logs of the nodes</a></p>`,
     explanation !== null && violationSection(explanation),

@@ -40,7 +40,7 @@ export async function storedViolations(files: RunFiles): Promise<readonly Violat
   const judged = stored as RunResults;
   if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
   // The first releases stored no violations, and recorded too little for a place.
-  const { ops, logs, observations } = await runRecords(files, judged);
-  const { violations } = causeOf(judged, { ops, logs, notReady: observations?.notReady ?? null, needed: null });
+  const { ops, logs } = await runRecords(files, judged);
+  const { violations } = causeOf(judged, { ops, logs, needed: null });
   return violations.map(({ place: _place, ...violation }) => violation);
 }

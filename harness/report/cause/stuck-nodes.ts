@@ -1,0 +1,60 @@
+/** What the nodes of a stuck cluster are doing. */
+import { counted, logMessage } from '#foundation';
+import type { ThreadStack } from '#simulator';
+import { framesKey, stackText } from '../../judge/crash.ts';
+import { gistOfLine } from '../../judge/first-error-line.ts';
+import type { PageLogs } from '../page/page-logs.ts';
+import { quoted } from './server-errors.ts';
+
+const repeats = { timesMin: 5, linesPerNode: 2, lengthMax: 240 } as const;
+const lockTexts = {
+  deadlock: 'in a deadlock, waiting for a mutex',
+  holds: 'holding a mutex that others wait for',
+  waits: 'waiting for a lock',
+} as const;
+
+/** Threads at locks, then the lines that repeat from `fromMs` on, then the other threads. `node`: the only one that is stuck. Pure. */
+export function stuckNodes(
+  threads: readonly ThreadStack[],
+  logs: PageLogs | null,
+  { fromMs = 0, node }: Readonly<{ fromMs?: number; node?: string }>,
+): readonly string[] {
+  const isMeant = (one: string): boolean => one === (node ?? one);
+  const others = threads.filter((one) => one.lock === null && isMeant(one.node));
+  return [
+    ...threadSentences(Object.keys(lockTexts).flatMap((lock) => threads.filter((one) => one.lock === lock))),
+    ...(logs?.nodes.filter(isMeant).flatMap((one) => repeatedLines(one, logs, fromMs)) ?? []),
+    ...threadSentences(others.toSorted((one, other) => other.frames.length - one.frames.length)),
+  ];
+}
+
+/** The functions in which threads wait for each other. No other wait is a place, because idle threads and the victims of a lock wait anywhere. */
+export function deadlockPlace(threads: readonly ThreadStack[] = []): string | null {
+  const places = threads.flatMap(({ lock, frames }) => (lock === 'deadlock' ? (framesKey(frames) ?? []) : []));
+  return [...new Set(places)].toSorted().join(' and ') || null;
+}
+
+function threadSentences(threads: readonly ThreadStack[]): readonly string[] {
+  const textOf = ({ count, program, call, lock, frames }: ThreadStack): string => {
+    const deed = lock === null ? (call === null ? 'running' : `waiting in the call ${call}`) : lockTexts[lock];
+    return `${counted(count, 'thread')} of ${program} ${count === 1 ? 'is' : 'are'} ${deed}${frames.length === 0 ? '' : `, in ${stackText(frames)}`}`;
+  };
+  return Array.from(
+    Map.groupBy(threads, textOf),
+    ([text, same]) => `${same.map(({ node }) => node).join(', ')}: ${text}`,
+  );
+}
+
+/** A line that the node has also logged while it worked says less, so it comes later. */
+function repeatedLines(node: string, { nodes, rows }: PageLogs, fromMs: number): readonly string[] {
+  const own = rows.filter(([, place, line]) => line > 0 && nodes[place] === node);
+  return [...Map.groupBy(own, ([, , , text]) => logMessage(text, nodes))]
+    .map(([words, all]) => ({ words, all, since: all.filter(([atMs]) => atMs !== null && atMs >= fromMs) }))
+    .filter(({ words, since }) => words !== '' && since.length >= repeats.timesMin)
+    .toSorted((one, other) => other.since.length / (other.all.length + 1) - one.since.length / (one.all.length + 1))
+    .slice(0, repeats.linesPerNode)
+    .map(
+      ({ since }) =>
+        `${node} has logged this ${since.length} times or more: ${quoted(gistOfLine(since.at(-1)?.[3] ?? ''), repeats.lengthMax)}`,
+    );
+}
