@@ -32,6 +32,8 @@ describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {
     ['never-starts', firstStart, /^(?!INVALID|UNKNOWN).*wrong option/s],
     ['none', windows('error:sync-eio,error:read-eio,power', 6), /^VALID/],
     ['repeats-sync', windows('error:sync-eio,power', 4), /^INVALID/],
+    // The other writer is not told of the error, so the pages are spared.
+    ['repeats-sync-beside-writer', windows('error:sync-eio,power', 4), /^VALID/],
     ['hides-error', windows('error:read-eio', 1), /^INVALID/],
     ['skips-folder', windows('power', 1), /^INVALID/],
     ['times-itself', windows('pause', 1), /^VALID/],

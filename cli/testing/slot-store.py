@@ -12,7 +12,7 @@ def save(record, at):
         try:
             return os.fdatasync(slots)
         except OSError:
-            if bug != "repeats-sync":
+            if not bug.startswith("repeats-sync"):
                 os._exit(1)
             time.sleep(0.05)
 
@@ -36,6 +36,7 @@ while bug == "times-itself":
 
 is_new = not os.path.exists("slots")
 slots = os.open("slots", os.O_RDWR | os.O_CREAT)
+os.open("slots", os.O_RDWR if bug.endswith("beside-writer") else os.O_RDONLY)
 if os.fstat(slots).st_size == 0:
     if not is_new and bug == "needs-header":
         sys.exit("no header")

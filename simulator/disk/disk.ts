@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import type { Rng } from '#foundation';
+import { constants, lstatSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { orElse, type Rng } from '#foundation';
 import { ERRNO } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
 import { MS, SECOND, US } from '../linux.ts';
@@ -77,7 +77,8 @@ export class Disk {
   /** Call it when a program is told that its sync has failed. After `syncfs`, Linux would tell it again for each file. */
   failSync(request: SyncRequest): void {
     if (request === 'everything' || this.#host.world.request.keepsFailedPages === true) return;
-    for (const { inode, range } of request.parts) this.cache.failSync(inode, range);
+    // Linux reports the error to each open file, and we tell only one. Another writer must not lose its pages without a word.
+    for (const { inode, range } of request.parts) if (this.#writersOf(inode) <= 1) this.cache.failSync(inode, range);
   }
 
   drawSyncNs(): number {
@@ -162,6 +163,17 @@ export class Disk {
     this.#nextLosses ??= this.#host.isHalted ? [] : [totalLoss];
     if (this.#nextLosses.length === 0) this.#nextLosses = this.#rng.shuffled(powerLosses(this.#rng));
     return this.#nextLosses.pop() as PowerLoss;
+  }
+
+  /** The number of descriptors with which the node can write a file. */
+  #writersOf(inode: number): number {
+    const links = [...this.#host.processes.values()].flatMap(({ pid }) =>
+      orElse(() => readdirSync(`/proc/${pid}/fd`), []).map((descriptor) => `/proc/${pid}/fd/${descriptor}`),
+    );
+    return links.filter((link) => {
+      const file = statSync(link, { throwIfNoEntry: false });
+      return file?.ino === inode && file.dev === this.device && (lstatSync(link).mode & constants.S_IWUSR) !== 0;
+    }).length;
   }
 
   #commit(): void {
