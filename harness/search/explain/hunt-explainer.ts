@@ -173,6 +173,8 @@ export class HuntExplainer {
     if (avoided.length === earlier.length) return;
     this.#remember(finding, avoided);
     if (!goesOn) return;
+    // Another bug may need the same faults, and the first runs are short. So already the second run from now avoids nothing.
+    if (this.#avoided.size === 0 && isNew(finding.violation)) this.#drawn = checkingEvery - 2;
     this.#avoided.set(kind, { sentence, avoided });
     say('  most further runs avoid this trigger, so that it hides no other bug');
   }
