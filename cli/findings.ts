@@ -84,7 +84,7 @@ export async function findingsCommand(name: string | undefined, options: Finding
   const refused: string[] = [];
   for (const finding of chosen) {
     try {
-      const report = await tryFinding(finding, { count, secondsMax, environment }, runner);
+      const report = await tryFinding(finding, { count, secondsMax, environment, store }, runner);
       reports.push(report);
       printResult(options, report, () => findingText(finding, report));
     } catch (error) {

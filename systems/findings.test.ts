@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
-import { findingArguments, findings } from './findings.ts';
+import { findingArguments, findingFile, findings } from './findings.ts';
 import { knownSystems } from './known-systems.ts';
+import { openTestFiles } from './open-test-files.ts';
 import type { PublishedBug } from './published-bug.ts';
 
 const page = ['../docs/track-record.md', 'README.md']
@@ -29,6 +30,16 @@ test.each(findings.map((finding) => [finding.name, finding] as const))(
     const ownPage = readFileSync(join(import.meta.dirname, String(finding.options['system']), 'README.md'), 'utf8');
     expect(ownPage).toContain(`${command(finding, false)}\n${command(finding, true)}`);
     expect(ownPage).toContain(finding.controlSentence);
+  },
+);
+
+test.each(findings.filter((finding) => findingFile(finding) !== null))(
+  'the test file of $name has its system, settings and workload',
+  async (finding) => {
+    const [file] = await openTestFiles([findingFile(finding) ?? ''], {});
+    const { system: name, set = [], environment } = finding.options;
+    const system = { name, set: Object.fromEntries([set].flat().map((setting) => setting.split('='))) };
+    expect(file?.plan(1).plan).toMatchObject({ environment, workload: finding.workload, system });
   },
 );
 

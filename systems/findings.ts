@@ -1,3 +1,5 @@
+import { fileURLToPath } from 'node:url';
+import { packageRoot } from '#foundation';
 import { newBugs } from './new-bugs.ts';
 import type { FindingOptions, PublishedBug } from './published-bug.ts';
 import { realBugs } from './real-bugs.ts';
@@ -5,6 +7,11 @@ import { weaknesses } from './weaknesses.ts';
 
 /** All findings, in the order of `ballotproof findings`. */
 export const findings: readonly PublishedBug[] = [...newBugs, ...realBugs, ...weaknesses];
+
+/** The test file of a finding that is shown in the simulator; null: it is shown on real nodes. */
+export function findingFile({ name, options }: PublishedBug): string | null {
+  return 'environment' in options ? fileURLToPath(new URL(`examples/findings/${name}.yaml`, packageRoot)) : null;
+}
 
 /** The options that reproduce a finding, or those of its control. */
 export function findingOptions({ options, control }: PublishedBug, isControl: boolean): FindingOptions {

@@ -1,13 +1,22 @@
+import { randomInt } from 'node:crypto';
+import { relative } from 'node:path';
 import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
 import { type PlannedTest, traitsOf } from '#harness/plan';
-import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
+import { NotSimulated, planTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
 import type { ImageSource } from '#interfaces';
 import { outcomeText } from './finding-report.ts';
-import { findingArguments, findingOptions } from './findings.ts';
+import { findingArguments, findingFile, findingOptions } from './findings.ts';
 import { loadSystem } from './load-system.ts';
+import { openTestFiles } from './open-test-files.ts';
 import type { PublishedBug } from './published-bug.ts';
 import { type FindingReport, type Reproduction, reproduceFinding, type Try } from './reproduce-finding.ts';
 import { symptomSentence } from './symptom-sentence.ts';
+
+type FindingTest = Readonly<{ path: string; set: readonly string[] }>;
+
+/** `results` null: the run has no violation. */
+type Ended = Pick<Try, 'verdict' | 'sentence' | 'directory' | 'reproduce'> &
+  Readonly<{ results: ReportedRun['results'] | null }>;
 
 /** A finding that cannot be tried in the environment that was asked for. */
 export class FindingUnavailable extends UsageError {}
@@ -20,8 +29,9 @@ export async function tryFinding(
   published: PublishedBug,
   {
     environment,
+    store,
     ...limits
-  }: Pick<Reproduction, 'count' | 'secondsMax'> & Readonly<{ environment?: string | undefined }>,
+  }: Pick<Reproduction, 'count' | 'secondsMax'> & Readonly<{ environment?: string | undefined; store: string }>,
   runner: TestRunner,
 ): Promise<FindingReport> {
   const finding = {
@@ -30,12 +40,26 @@ export async function tryFinding(
   };
   if (environment !== undefined && !traitsOf(environment).hasContainers)
     await refuseOutsideDocker(finding, environment);
+  const file = environment === undefined || traitsOf(environment).isVirtual ? findingFile(published) : null;
+  const fileOf = (isControl: boolean): FindingTest | null => {
+    // A control that avoids the trigger has other steps.
+    if (file === null || (isControl && Object.keys(finding.control).join() !== 'set')) return null;
+    return { path: relative('.', file), set: isControl ? [finding.control['set'] ?? []].flat() : [] };
+  };
   return reproduceFinding(finding.name, {
     ...limits,
     signal: runner.stop,
-    say: (attempt, isControl) => runner.say(`${finding.name}, ${attempt}: ${commandText(finding, isControl)}`),
+    say: (attempt, isControl) => {
+      const test = fileOf(isControl);
+      runner.say(
+        `${finding.name}, ${attempt}: ${commandText(test === null ? findingArguments(finding, isControl) : retestArguments(test))}`,
+      );
+    },
     tryOnce: async (isControl) => {
-      const tried = await tryOnce(finding, isControl, runner);
+      const test = fileOf(isControl);
+      const run = (): Promise<Ended> =>
+        test === null ? runOptions(finding, isControl, runner) : runFile(test, { runner, store });
+      const tried = await tryOnce(finding, isControl, run);
       runner.say(outcomeText(finding, tried));
       return tried;
     },
@@ -68,27 +92,46 @@ async function testOf(finding: PublishedBug, isControl: boolean): Promise<Planne
   return test;
 }
 
-async function tryOnce(finding: PublishedBug, isControl: boolean, runner: TestRunner): Promise<Try> {
+async function tryOnce(finding: PublishedBug, isControl: boolean, run: () => Promise<Ended>): Promise<Try> {
   const startedMs = performance.now();
   const sinceStart = (): number => Math.round((performance.now() - startedMs) / 100) / 10;
   try {
-    const test = await testOf(finding, isControl);
-    const { judgement, files, results } = await runner.run(test);
-    const isSuspect = !isControl && judgement.verdict === 'invalid';
-    const symptom = isSuspect ? symptomSentence(finding, results) : null;
+    const { results, ...ended } = await run();
+    const isSuspect = !isControl && ended.verdict === 'invalid';
+    const symptom = isSuspect && results !== null ? symptomSentence(finding, results) : null;
     return {
-      verdict: judgement.verdict,
-      sentence: symptom ?? results.sentence,
+      ...ended,
+      sentence: symptom ?? results?.sentence ?? ended.sentence,
       ...(isSuspect && symptom === null && { isOtherFailure: true }),
       seconds: sinceStart(),
-      directory: files.directory,
-      ...(traitsOf(test.plan.environment).isVirtual && { reproduce: results.reproduce }),
     };
   } catch (error) {
     if (error instanceof NotSimulated) throw new FindingUnavailable(error.message);
     if (!(error instanceof OperatingError) || error instanceof VersionUnavailable) throw error;
     return { verdict: 'failed', sentence: errorLine(error), seconds: sinceStart(), directory: null };
   }
+}
+
+async function runFile(test: FindingTest, context: Readonly<{ runner: TestRunner; store: string }>): Promise<Ended> {
+  const { runTestFile } = await import('#harness/test-files'); // few commands need it
+  const [file] = await openTestFiles([test.path], { set: test.set });
+  invariant(file !== undefined, 'a finding has its file');
+  const seed = randomInt(2 ** 31);
+  let results: Ended['results'] = null;
+  const onFailure = async (run: ReportedRun): Promise<void> => {
+    ({ results } = run);
+  };
+  const once = { ...context, seed, runs: 1, workers: 1, keepsPass: true, onFailure };
+  const { verdict, sentence, directory } = await runTestFile(file, once);
+  const reproduce = `npx ${commandText(retestArguments(test))} --seed ${seed}`;
+  return { verdict, sentence, directory, reproduce, results };
+}
+
+async function runOptions(finding: PublishedBug, isControl: boolean, runner: TestRunner): Promise<Ended> {
+  const test = await testOf(finding, isControl);
+  const { results } = await runner.run(test);
+  const { verdict, sentence, directory, reproduce } = results;
+  return { verdict, sentence, directory, results, ...(traitsOf(test.plan.environment).isVirtual && { reproduce }) };
 }
 
 /** The options of the finding's command line, by their names in camel case. */
@@ -103,6 +146,10 @@ function optionsOf(
   return Object.fromEntries(named) as TestRequest;
 }
 
-function commandText(finding: PublishedBug, isControl: boolean): string {
-  return ['ballotproof', ...findingArguments(finding, isControl)].map(shellQuoted).join(' ');
+function retestArguments({ path, set }: FindingTest): readonly string[] {
+  return ['retest', path, ...set.flatMap((setting) => ['--set', setting]), '--seeds', '1'];
+}
+
+function commandText(words: readonly string[]): string {
+  return ['ballotproof', ...words].map(shellQuoted).join(' ');
 }

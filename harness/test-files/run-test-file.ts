@@ -11,7 +11,14 @@ import { rebuiltPlaces } from './written-place.ts';
 
 /** `seed`: that of the first run. `runs` null: as many as the recorded rate needs. `onFailure` gets the run that fails the test. */
 export type TestFileContext = LaboratoryContext &
-  Readonly<{ seed: number; runs: number | null; workers: number; onFailure?(run: ReportedRun): Promise<void> }>;
+  Readonly<{
+    seed: number;
+    runs: number | null;
+    workers: number;
+    /** Whether the last run of a test that passes is kept (default: false). */
+    keepsPass?: boolean;
+    onFailure?(run: ReportedRun): Promise<void>;
+  }>;
 
 /** One file in the output of `retest --json`. */
 export type TestedFile = Readonly<{
@@ -30,7 +37,7 @@ export type TestedFile = Readonly<{
 
 /** Runs a test file until a run has a violation, or enough have passed. @throws UsageError if the system cannot start; StoreFull */
 export async function runTestFile(file: OpenTestFile, context: TestFileContext): Promise<TestedFile> {
-  const { runner, workers } = context;
+  const { runner, workers, keepsPass = false } = context;
   using lab = new Laboratory(context);
   const places = new Map<number, readonly string[]>();
   const all: FileRun[] = [];
@@ -61,7 +68,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
       const { attempt, misses } = run;
       for (const list of [all, counting]) list.push({ ...run, judged: null });
       (runner.log ?? runner.say)(visibleText(`${file.path}, run ${all.length}: ${attemptText(attempt, null)}`));
-      const isTelling = attempt.verdict !== 'valid' || misses.some((miss) => miss !== null);
+      const isTelling = keepsPass || attempt.verdict !== 'valid' || misses.some((miss) => miss !== null);
       lab.settle((isTelling ? shown : run)?.attempt.directory ?? null, false);
       if (isTelling) shown = run;
       if (attempt.verdict === 'invalid') break;
@@ -79,15 +86,16 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const notes = [...places].map(
     ([index, local]) => `In this build, step ${index + 1} waited at ${local.map((text) => `"${text}"`).join(' or ')}.`,
   );
-  const result = { file: file.path, runs: all.length, step: null, violations: [], notes, directory: null };
   const doubt = doubtAbout(file, counting, needed());
-  if (shown?.attempt.verdict !== 'invalid' && doubt === null) {
+  const hasPassed = shown?.attempt.verdict !== 'invalid' && doubt === null;
+  const directory = hasPassed && !keepsPass ? null : (shown?.attempt.directory ?? null);
+  lab.settle(directory, true);
+  const result = { file: file.path, runs: all.length, step: null, violations: [], notes, directory };
+  if (hasPassed) {
     const before = file.failed === null ? '' : `; with the bug, ${file.failed.failed} of ${file.failed.runs} failed`;
     return { ...result, verdict: 'valid', sentence: `no violation in ${counted(counting.length, 'run')}${before}` };
   }
-  const directory = shown?.attempt.directory ?? null;
-  lab.settle(directory, true);
-  if (shown?.attempt.verdict !== 'invalid') return { ...result, verdict: 'unknown', sentence: '', ...doubt, directory };
+  if (shown?.attempt.verdict !== 'invalid') return { ...result, verdict: 'unknown', sentence: '', ...doubt };
   if (shown.judged !== null) await context.onFailure?.(shown.judged);
   const violations = (shown.attempt.violations ?? []).map(({ kind, sentence }) => ({
     kind,
@@ -96,7 +104,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   }));
   const isRecorded = violations.some((one) => one.isRecorded);
   const how = file.failure === null ? '' : isRecorded ? ' in the recorded way' : ', but not in the recorded way';
-  return { ...result, verdict: 'invalid', sentence: `run ${all.length} failed${how}`, violations, directory };
+  return { ...result, verdict: 'invalid', sentence: `run ${all.length} failed${how}`, violations };
 }
 
 export function testedFileText({ file, verdict, sentence, violations, notes, step, directory }: TestedFile): string {

@@ -1,0 +1,11 @@
+# A node that is killed while it truncates its log never starts again.
+system: dqlite
+set: { version: 1.18.7 }
+workload: register
+options: { nemesis-interval: 5, link-delay: 30, rate: 1, op-timeout: 12 }
+steps:
+  # A leader that was cut off has entries which its successor replaces.
+  - { fault: partition:isolate@leader, writes: 2, for: 35s, untilWrites: 1 }
+  # It dies before it removes the old segment.
+  - { fault: crash-before@same, at: "unlink of data/*:*/*", strikeWithin: 40s, for: 1s }
+rounds: 4
