@@ -26,7 +26,7 @@ export const manual: ReadonlyMap<string, string> = new Map(
     .map((page) => [page, readFileSync(join(root, page), 'utf8')]),
 );
 
-/** The definitions on a page. Each YAML block is one, except suites, Compose files and the jobs of a CI. */
+/** The definitions on a page. Each YAML block is one, except suites, test files, Compose files and the jobs of a CI. */
 export function documentedDefinitions(page: string, content: string): readonly DocumentedDefinition[] {
   const parts = Array.from(content.matchAll(/^( *)```(?<language>\w*)\n(?<code>[^]*?)^\1```$|^#+ /gm));
   return parts.flatMap(({ index, groups = {}, 1: indent = '' }, at) => {
@@ -57,7 +57,7 @@ export function definitionKind(
   const hasKey = (key: string): boolean => new RegExp(`^(?:${key}|[{ ]*"${key}"):`, 'm').test(text);
   const isComplete = nodeKeys.some(hasKey) && clientKeys.some(hasKey);
   if (isComplete) return { format: 'data', isComplete };
-  if (language === 'json' || hasKey('tests') || text.includes('OWNER/ballotproof')) return null;
+  if (language === 'json' || ['tests', 'steps'].some(hasKey) || text.includes('OWNER/ballotproof')) return null;
   const { services = [] } = parse(text) as Readonly<{ services?: unknown }>;
   return Array.isArray(services) ? { format: 'data', isComplete } : null;
 }
