@@ -170,6 +170,14 @@ async function withInstalledCompose(command: string, terminal: Terminal): Promis
   return installed;
 }
 
+/** The tutorial makes a commit, which must not depend on the settings of this machine. */
+const gitUser = {
+  GIT_CONFIG_GLOBAL: '/dev/null',
+  GIT_AUTHOR_NAME: 'Reader',
+  GIT_COMMITTER_NAME: 'Reader',
+  EMAIL: 'reader@example.com',
+};
+
 async function expectRun(run: ShownCommand, terminal: Terminal, isRepeated: boolean): Promise<string> {
   const { expect } = terminal.context;
   const plan = (): unknown => JSON.parse(readFileSync(join(terminal.cwd, 'store/latest/plan.json'), 'utf8'));
@@ -209,7 +217,7 @@ async function shell(
 ): Promise<Readonly<{ exitCode: number | undefined; printed: string }>> {
   const { exitCode, stdout } = await execa('sh', ['-c', `exec 2>&1\n${exports}exec env ${command}`], {
     cwd,
-    env: { ...(await localBase()), npm_config_yes: 'false', npm_config_offline: 'true' }, // npm and npx download nothing
+    env: { ...(await localBase()), ...gitUser, npm_config_yes: 'false', npm_config_offline: 'true' }, // npm and npx download nothing
     stdin: 'ignore',
     timeout: timeoutMs,
     reject: false,
