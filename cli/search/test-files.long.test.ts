@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommand } from '#harness/subcommand';
@@ -23,6 +23,8 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     expect(await on('buggy')).toMatch(/^1 INVALID: .*run 1 failed/);
     expect(await on('fixed')).toMatch(/^0 VALID: /);
     expect(await on('renamed')).toMatch(/^2 UNKNOWN: .*step 1 \(crash\) took no effect.*function=save_values/);
+    appendFileSync(path, 'checks: assertion the journal is sorted\n');
+    expect(await on('fixed')).toMatch(/^2 UNKNOWN: .*no run made the check "assertion the journal is sorted"/);
     const before = readFileSync(path, 'utf8');
     expect((await store.call('export', store.folder, '--test', path)).stderr).toContain('the file exists');
     expect(readFileSync(path, 'utf8')).toBe(before);

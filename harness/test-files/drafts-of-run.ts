@@ -2,15 +2,12 @@ import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { readHistory } from '#checker';
 import { orElse } from '#foundation';
-import type { Place } from '#interfaces';
-import { isNamed } from '#nemesis';
 import { faultWindows } from '../judge/fault-windows.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import type { Explained } from '../report/explained.ts';
 import { givenOptions } from '../report/reproduce-line.ts';
-import { readPlaces } from '../run/reached-places.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { withHarshestFaults } from '../search/laboratory/edit-plan.ts';
@@ -18,7 +15,6 @@ import type { RepeatableRun } from '../search/laboratory/repeatable-run.ts';
 import { harshestShortPlan, planBeforeShrinking } from '../search/retest-plans.ts';
 import { askedRun } from './open-test-file.ts';
 import { optionNames, type TestFile, usual, type WrittenStep } from './test-file.ts';
-import { readPlace, writtenPlace } from './written-place.ts';
 import { withoutEmptySteps, writtenSteps } from './written-steps.ts';
 
 /** A test file that has not run yet. */
@@ -38,9 +34,8 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
   // A shrunk plan has a list of operations instead of a rate.
   const { ratePerSecond } = planBeforeShrinking(files) ?? plan;
   const head = headOf(await run.open({ ...plan, ratePerSecond }), parts);
-  const reached = readPlaces(files).map(({ place }) => place);
   const drafts = (of: RunPlan, count: number, rounds: number): readonly Draft[] => {
-    const steps = writtenSteps(of, count).map((step) => withSparePlace(step, reached));
+    const steps = writtenSteps(of, count);
     const windows = of.when === undefined || undefined;
     return [withoutEmptySteps(steps), steps].flatMap((own) =>
       own.length === 0 ? [] : { ...head, windows, steps: own, rounds },
@@ -83,18 +78,4 @@ function headOf(test: PlannedTest, { path, system }: Parts): Omit<Draft, 'steps'
   const isSpecial = (name: string, value: unknown): boolean =>
     optionNames.includes(name) && name !== 'time-limit' && defaults.get(name) !== value;
   return { ...head, options: { ...head.options, ...options(isSpecial) } };
-}
-
-/** Another build may inline a function. Before its first change to the disk, the disk is as it was at its entry. */
-function withSparePlace(step: WrittenStep, reached: readonly Place[]): WrittenStep {
-  const [text] = step.at ?? [];
-  const place = text === undefined ? null : readPlace(text).place;
-  if (text === undefined || place?.kind !== 'entry') return step;
-  const first = reached.find(
-    (one) =>
-      one.kind === 'call' &&
-      !['open', 'read'].includes(one.call) &&
-      one.stack.some((name) => isNamed(name, place.name)),
-  );
-  return first === undefined ? step : { ...step, at: [text, writtenPlace({ place: first, files: null })] };
 }

@@ -2,13 +2,19 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
 import { isDeclared, kindOfWord } from '#nemesis';
+import { checkSubject } from '../judge/proofs.ts';
 import { isSameViolation, type Violation, type WantedViolation } from '../judge/violation.ts';
 import { readExplained } from '../report/explained.ts';
+import type { RunResults } from '../report/write-report.ts';
+import { readPlaces } from '../run/reached-places.ts';
+import { type RunFiles, readJson } from '../run/run-store.ts';
+import { readObservations } from '../run/stored-run.ts';
 import { explainStored } from '../search/explain/explain-stored.ts';
 import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure } from '../search/laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures, sideFailureLines } from '../search/laboratory/side-failures.ts';
 import { attemptText } from '../search/laboratory/tally.ts';
+import { retestDemands } from '../search/retest-demands.ts';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import { type Draft, draftsOfRun } from './drafts-of-run.ts';
 import { type FileRun, fileRun } from './file-run.ts';
@@ -16,6 +22,7 @@ import { neededRuns } from './file-verdict.ts';
 import { openTestFile, type TestFileRequest } from './open-test-file.ts';
 import { noFault, type WrittenStep } from './test-file.ts';
 import { testFileText } from './test-file-text.ts';
+import { withSparePlace } from './written-place.ts';
 import { withoutEmptySteps } from './written-steps.ts';
 
 export type ExportTestRequest = Required<LaboratoryContext> &
@@ -58,6 +65,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   const explained = stored?.enough ? stored : ((await explainStored(run, request, others))?.explained ?? null);
   const wanted = (await storedFailure(run.files)) ?? first;
   using lab = new Laboratory(request);
+  const reached = readPlaces(run.files).map(({ place }) => place);
   const tried: Measured[] = [];
   const measure = async (one: Measured, enough: Rate): Promise<Measured> => {
     const { draft, runs } = one;
@@ -72,6 +80,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
       if (ended === null) break;
       const { attempt, misses } = ended;
       const shown = shownViolation(attempt.violations ?? [], wanted);
+      reached.push(...ended.reached);
       runs.push({ misses, shown });
       lab.settle(attempt.directory, others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the test file.'));
       const label = `a file with ${counted(draft.steps.length, 'step')}, run ${runs.length}`;
@@ -106,8 +115,17 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   const failed = rateOf(await measure(best, stages.rate));
   const violations = best.runs.flatMap(({ shown }) => shown ?? []);
   const { kind, sentence } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
+  // Neither addition changes a run of this build.
+  const steps = best.draft.steps.map((step) => ({
+    ...step,
+    at: step.at?.flatMap((text) => withSparePlace(text, reached)),
+  }));
+  const checks = failedChecks(run.files, profile.oracles?.allowedAssertions ?? []);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, testFileText({ ...best.draft, failure: kind, failed }, sentence));
+  writeFileSync(
+    path,
+    testFileText({ ...best.draft, steps, ...(checks.length > 0 && { checks }), failure: kind, failed }, sentence),
+  );
   return {
     version: 1,
     file: path,
@@ -123,6 +141,17 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
 export function exportedTestText({ file, sentence, warnings, otherFailures }: ExportedTest): string {
   const next = file === null ? [] : [`Run it: npx ballotproof retest ${shellQuoted(file)}`];
   return visibleText(`${[sentence, ...warnings, ...sideFailureLines(otherFailures), ...next].join('\n')}\n`);
+}
+
+/** The checks that have failed in a run, and that a change could remove. The first check is that of the workload, which stays. */
+function failedChecks(files: RunFiles, allowedAssertions: readonly string[]): readonly string[] {
+  const { facts, proved = [] } = readJson(files.results) as Partial<RunResults>;
+  const failed = (facts?.verdicts ?? []).slice(1).filter(({ verdict }) => verdict.kind === 'invalid');
+  const assertions = readObservations(files)?.records?.assertions ?? [];
+  return [
+    ...failed.map(({ checker }) => checker).filter((checker) => proved.includes(checkSubject(checker))),
+    ...retestDemands({ ops: [], assertions, allowed: allowedAssertions }).keys(),
+  ];
 }
 
 /** The same lost write is a stale read under one seed, and a lost update under another. */

@@ -1,9 +1,11 @@
 import { readHistory } from '#checker';
 import type { Place } from '#interfaces';
-import { isCheck } from '../judge/proofs.ts';
+import { checkSubject, isCheck } from '../judge/proofs.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { readPlaces } from '../run/reached-places.ts';
+import { readObservations } from '../run/stored-run.ts';
 import type { Laboratory, Trial } from '../search/laboratory/laboratory.ts';
+import { metDemands } from '../search/retest-demands.ts';
 import type { OpenTestFile } from './open-test-file.ts';
 import { type Miss, stepMisses } from './step-effects.ts';
 
@@ -19,7 +21,7 @@ export type FileRunRequest = Readonly<{
 
 /** One run of a test file. Null: it was interrupted. @throws UsageError if the system cannot start; StoreFull */
 export async function fileRun(
-  { system, steps, plan }: OpenTestFile,
+  { system, steps, checks, plan }: OpenTestFile,
   lab: Laboratory,
   { seed, places, unwanted }: FileRunRequest,
 ): Promise<FileRun | null> {
@@ -32,12 +34,17 @@ export async function fileRun(
   if (trial === null) return null;
   if (trial.judged === null) return { ...trial, misses: stepMisses(steps, planned, []), blind: new Map(), reached: [] };
   const { files, judgement } = trial.judged;
+  const reached = metDemands({ ops: [], assertions: readObservations(files)?.records?.assertions ?? [] });
+  const blind = new Map(
+    judgement.findings.flatMap(({ subject = '', sentence }) => (isCheck(subject) ? [[subject, sentence]] : [])),
+  );
+  for (const check of checks)
+    if (!reached.includes(check) && !judgement.proved.includes(checkSubject(check)))
+      blind.set(check, `no run made the check "${check}", which the file lists under "checks"`);
   return {
     ...trial,
     misses: stepMisses(steps, planned, (await readHistory(files.history)).ops),
-    blind: new Map(
-      judgement.findings.flatMap(({ subject = '', sentence }) => (isCheck(subject) ? [[subject, sentence]] : [])),
-    ),
+    blind,
     reached: readPlaces(files).map(({ place }) => place),
   };
 }

@@ -28,6 +28,7 @@ export type OpenTestFile = Readonly<{
   path: string;
   system: TestedSystem;
   steps: readonly WrittenStep[];
+  checks: readonly string[];
   failure: string | null;
   failed: Rate | null;
   /** `places`: by the index of a step, the places that take turns instead of its own (default: none). */
@@ -102,7 +103,15 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   };
   const { plan: first } = plan(0, new Map(steps.map((step, index) => [index, step.at ?? []])));
   at(yaml, () => system.open(first));
-  return { path, system, steps, failure: file.failure ?? null, failed: file.failed ?? null, plan };
+  return {
+    path,
+    system,
+    steps,
+    checks: file.checks ?? [],
+    failure: file.failure ?? null,
+    failed: file.failed ?? null,
+    plan,
+  };
 }
 
 /** The options of `run` that give the plan of a file, apart from its faults. */

@@ -6,13 +6,14 @@ import { type TestFile, timeKeys, type WrittenStep } from './test-file.ts';
 const linesWanted = 25;
 
 /** The content of a test file. `comment`: its first line. Pure. */
-export function testFileText({ steps, rounds, failure, failed, ...head }: TestFile, comment: string): string {
+export function testFileText({ steps, rounds, failure, failed, checks, ...head }: TestFile, comment: string): string {
   const numeric = (text = ''): string | number => (String(Number(text)) === text ? Number(text) : text);
   const document = new Document({
     ...head,
     options: Object.fromEntries(Object.entries(head.options ?? {}).map(([name, text]) => [name, numeric(text)])),
     steps: steps.map((step) => (typeof step === 'string' ? step : withUnits(step))),
     rounds,
+    checks,
     failure,
     failed: failed && `${failed.failed} of ${failed.runs} runs`,
   });
@@ -21,7 +22,7 @@ export function testFileText({ steps, rounds, failure, failed, ...head }: TestFi
   };
   const text = (): string =>
     `# ${visibleText(comment).replaceAll(/\s+/g, ' ')}\n${document.toString({ lineWidth: 0 })}`;
-  for (const key of ['set', 'options']) inOneLine(document.get(key));
+  for (const key of ['set', 'options', 'checks']) inOneLine(document.get(key));
   const list = document.get('steps');
   if (text().trimEnd().split('\n').length > linesWanted && isSeq(list)) list.items.forEach(inOneLine);
   return text();

@@ -13,6 +13,7 @@ export type TestFile = Readonly<{ system: string; steps: readonly (string | Writ
     rounds: number;
     failure: string;
     failed: Rate;
+    checks: readonly string[];
   }>;
 
 export type WrittenStep = Readonly<{ fault: string }> &
@@ -111,5 +112,6 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
   rounds: is.optional(is.wholeNumber(1, 100), 'How often each run performs the steps (default: 8).'),
   failure: is.optional(is.text, 'The kind of violation that the bug caused. Any other fails the test too.'),
   failed: is.optional(rate, 'How often the bug showed, such as `7 of 8 runs`. It decides the number of runs.'),
+  checks: is.optional(is.list(is.text), 'The checks that a pass has to make, such as `terms` or `assertion MESSAGE`.'),
   $schema: is.schemaKey,
 });

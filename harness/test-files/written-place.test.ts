@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { rebuiltPlaces } from './written-place.ts';
+import { rebuiltPlaces, withSparePlace } from './written-place.ts';
+
+test('the first change to the disk stands in for the entry of an inlined function', () => {
+  const calls = ['read', 'write', 'sync'] as const;
+  const reached = calls.map((call) => ({ kind: 'call', call, files: 'log', stack: ['save', 'main'] }) as const);
+  expect(withSparePlace('function=save', reached)).toEqual(['function=save', 'write of log in save < main']);
+  expect(withSparePlace('function=load', reached)).toEqual(['function=load']);
+});
 
 test.each([
   ['the same build', ['flush < save < main', 'flush < main'], ['flush < save < main']],

@@ -1,6 +1,6 @@
 import { UsageError } from '#foundation';
 import type { CallRule, Place } from '#interfaces';
-import { diskCalls } from '#nemesis';
+import { diskCalls, filesPattern, isNamed } from '#nemesis';
 
 export type WrittenPlace = Required<Pick<CallRule, 'place' | 'files'>>;
 
@@ -46,6 +46,23 @@ export function readPlace(text: string): WrittenPlace {
   throw new UsageError(
     `"${text}" is not a place; write one such as "function=save", "sync within save", "sync of data/log in save < main" or "log-line=saved".`,
   );
+}
+
+/** A place that names a function, and a call for builds that inline it. Before its first change to the disk, the disk is as it was at its entry. */
+export function withSparePlace(text: string, reached: readonly Place[]): readonly string[] {
+  const { place, files } = readPlace(text);
+  if (place.kind !== 'entry' && place.kind !== 'within') return [text];
+  const call = place.kind === 'within' ? place.call : undefined;
+  const first = reached.find(
+    (one) =>
+      one.kind === 'call' &&
+      (call === undefined ? one.call !== 'open' && one.call !== 'read' : one.call === call) &&
+      (files === null || filesPattern(files).test(one.files)) &&
+      one.stack.some((name) => isNamed(name, place.name)),
+  );
+  // Without a kind of call, each call in the function counts, and no single one can stand for them.
+  if (first === undefined || (place.kind === 'within' && call === undefined)) return [text];
+  return [text, writtenPlace({ place: first, files: null })];
 }
 
 /**
