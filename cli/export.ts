@@ -78,11 +78,11 @@ async function exportTestCommand(run: RepeatableRun, path: string, options: Expo
   const { store = storeDefault, timeLimit = usualTimeLimit } = options;
   if (!run.isSupervised)
     throw new UsageError('--test needs a simulated run. Find the failure with "hunt --environment sim" first.');
-  const deadline = AbortSignal.timeout(Math.ceil(durationMs('--time-limit', timeLimit, { bare: 'seconds' })));
+  const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
   const workers = askedWorkers(options.workers);
   await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the finished runs give the rate', isQuiet: true });
-  const exported = await exportTest(run, { path, load: loadSystem, runner, store, deadline, workers });
+  const exported = await exportTest(run, { path, load: loadSystem, runner, store, timeLimitMs, workers });
   printResult(options, exported, () => exportedTestText(exported));
   return exported.file === null ? exitStatus.unknown : exitStatus.valid;
 }

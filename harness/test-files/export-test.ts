@@ -20,14 +20,14 @@ import { type Draft, draftsOfRun } from './drafts-of-run.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { neededRuns } from './file-verdict.ts';
 import { openTestFile, type TestFileRequest } from './open-test-file.ts';
-import { noFault, type WrittenStep } from './test-file.ts';
+import { noFault, usual, type WrittenStep } from './test-file.ts';
 import { testFileText } from './test-file-text.ts';
 import { withSparePlace } from './written-place.ts';
 import { withoutEmptySteps } from './written-steps.ts';
 
-export type ExportTestRequest = Required<LaboratoryContext> &
+export type ExportTestRequest = Omit<LaboratoryContext, 'deadline'> &
   Pick<TestFileRequest, 'load'> &
-  Readonly<{ path: string; workers: number }>;
+  Readonly<{ path: string; workers: number; timeLimitMs: number }>;
 
 /** The output of `export --test --json`. `file` and `failed` null: no file is written, because none has failed. */
 export type ExportedTest = Readonly<{
@@ -54,7 +54,9 @@ const stages = {
 
 /** Writes the failure of a simulated run as a test file, if that file fails too. Its rate comes from the text as written. @throws UsageError */
 export async function exportTest(run: RepeatableRun, request: ExportTestRequest): Promise<ExportedTest> {
-  const { path, load, runner, workers } = request;
+  const { path, load, runner, workers, timeLimitMs } = request;
+  const within = (share: number) => ({ ...request, deadline: AbortSignal.timeout(Math.ceil(share * timeLimitMs)) });
+  using lab = new Laboratory(within(1));
   const { profile } = await run.open(run.plan);
   if (profile.command !== undefined)
     throw new UsageError('--test needs a run of a definition, and this run has none. Keep it with "export" alone.');
@@ -62,9 +64,8 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   if (first === null) throw new UsageError(`there is nothing to test: ${run.files.directory} did not fail.`);
   const others = new SideFailures();
   const stored = readExplained(run.files);
-  const explained = stored?.enough ? stored : ((await explainStored(run, request, others))?.explained ?? null);
+  const explained = stored?.enough ? stored : ((await explainStored(run, within(1 / 2), others))?.explained ?? null);
   const wanted = (await storedFailure(run.files)) ?? first;
-  using lab = new Laboratory(request);
   const reached = readPlaces(run.files).map(({ place }) => place);
   const tried: Measured[] = [];
   const measure = async (one: Measured, enough: Rate): Promise<Measured> => {
@@ -111,7 +112,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     const sentence = `No file is written: the steps did not bring the failure back in ${count}. ${advice}`;
     return { version: 1, file: null, failed: null, sentence, warnings: [], otherFailures: others.all };
   }
-  best = (await glance(prunedDrafts(best))) ?? best;
+  best = (await glance(prunedDrafts(best, run.plan.nemesisIntervalMs))) ?? best;
   const failed = rateOf(await measure(best, stages.rate));
   const violations = best.runs.flatMap(({ shown }) => shown ?? []);
   const { kind, sentence } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
@@ -180,7 +181,7 @@ function idleParts({ draft, runs }: Measured): readonly ('event' | 'fault' | nul
 }
 
 /** The draft without the events and faults that never came, because no fix could pass with them. None: it has no such parts. */
-function prunedDrafts(measured: Measured): readonly Draft[] {
+function prunedDrafts(measured: Measured, intervalMs: number): readonly Draft[] {
   const { draft } = measured;
   const idle = idleParts(measured);
   if (idle.every((part) => part === null)) return [];
@@ -191,7 +192,12 @@ function prunedDrafts(measured: Measured): readonly Draft[] {
       return { fault: noFault, aim, afterHeal, wait, when, by, times, within, after, writes };
     if (idle[index] !== 'event') return step;
     const fault = step.fault.replaceAll(/(?<=[@ >])that\b/g, 'same');
-    return { ...uncued, fault, aim: aim === 'that' ? undefined : aim, wait: (wait ?? 0) + (within ?? 0) || undefined };
+    return {
+      ...uncued,
+      fault,
+      aim: aim === 'that' ? undefined : aim,
+      wait: (wait ?? 0) + (within ?? usual.within * intervalMs),
+    };
   });
   const tidy = withoutEmptySteps(steps);
   return (tidy.length === steps.length ? [steps] : [tidy, steps]).map((own) => ({ ...draft, steps: own }));
