@@ -53,6 +53,14 @@ test('the example suite is accepted, whatever this machine can run', async () =>
   await expect(refuseWrongCommands(suite, suite.tests)).resolves.toBeUndefined();
 });
 
+test('a suite has one test for each test file, and reads them before the night', { tags: ['simulator'] }, async () => {
+  const files = join(import.meta.dirname, '../examples/findings/dqlite-*.yaml');
+  writeFileSync(join(folder, 'files.yaml'), `tests:\n  - retest ${files}\n  - retest gone.yaml\n`);
+  const suite = readSuite(join(folder, 'files.yaml'));
+  expect(suite.tests).toHaveLength(3);
+  await expect(refuseWrongCommands(suite, suite.tests)).rejects.toThrow(/files.yaml:3: .*there is no such file/);
+});
+
 test('the example suite for CI is accepted with the example systems', { tags: ['simulator'] }, async () => {
   const examples = join(import.meta.dirname, '../examples');
   const text = readFileSync(join(examples, 'ci/nightly.yaml'), 'utf8');

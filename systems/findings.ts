@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '#foundation';
 import { newBugs } from './new-bugs.ts';
@@ -8,9 +9,10 @@ import { weaknesses } from './weaknesses.ts';
 /** All findings, in the order of `ballotproof findings`. */
 export const findings: readonly PublishedBug[] = [...newBugs, ...realBugs, ...weaknesses];
 
-/** The test file of a finding that is shown in the simulator; null: it is shown on real nodes. */
-export function findingFile({ name, options }: PublishedBug): string | null {
-  return 'environment' in options ? fileURLToPath(new URL(`examples/findings/${name}.yaml`, packageRoot)) : null;
+/** The test file that shows a finding in the simulator; null: it has only its options. */
+export function findingFile({ name }: PublishedBug): string | null {
+  const path = fileURLToPath(new URL(`examples/findings/${name}.yaml`, packageRoot));
+  return existsSync(path) ? path : null;
 }
 
 /** The options that reproduce a finding, or those of its control. */
