@@ -6,7 +6,7 @@ import { faultWindows } from '../judge/fault-windows.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
-import type { Explained } from '../report/explained.ts';
+import { type Explained, readShortPlan } from '../report/explained.ts';
 import { givenOptions } from '../report/reproduce-line.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
@@ -41,8 +41,10 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
       own.length === 0 ? [] : { ...head, windows, steps: own, rounds },
     );
   };
-  const short = harshestShortPlan(files, plan);
   const rounds = explained?.enough?.rounds ?? 1;
+  const [harshest = [], [mildest] = []] = [harshestShortPlan(files, plan), readShortPlan(files, plan)].map((short) =>
+    short === null ? [] : drafts(short, Math.ceil(short.schedule.length / rounds), rounds),
+  );
   const twin = explained?.directories.failingTwin ?? null;
   const whole =
     twin !== null && existsSync(runFiles(twin).plan) && explained?.needsNoFault !== true ? runFiles(twin) : files;
@@ -55,10 +57,23 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
   const calm = { ...head, options: { ...head.options, 'time-limit': String(plan.timeLimitMs / 1000) }, steps: [] };
   const all = [
     ...(explained?.needsNoFault === true || schedule.length === 0 ? [calm] : []),
-    ...(short === null ? [] : drafts(short, Math.ceil(short.schedule.length / rounds), rounds)),
+    ...harshest,
+    ...withBoth(harshest[0], mildest),
     ...drafts({ ...harsh, schedule }, schedule.length, Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length))),
   ];
   return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
+}
+
+/** A power failure may also hide a bug, because it undoes what a kill leaves behind. So this draft has both forms. None: they are the same. */
+function withBoth(harsh: Draft | undefined, mild: Draft | undefined): readonly Draft[] {
+  if (harsh === undefined || mild === undefined || JSON.stringify(harsh) === JSON.stringify(mild)) return [];
+  if (mild.steps.some(({ firstStart }) => firstStart)) return [];
+  const later = mild.steps.map((step, index) => ({
+    ...step,
+    ...(index === 0 && harsh.windows !== true && { afterHeal: true, when: step.when ?? 'write' }),
+    untilStep: step.untilStep && step.untilStep + harsh.steps.length,
+  }));
+  return [{ ...harsh, steps: [...harsh.steps, ...later] }];
 }
 
 function headOf(test: PlannedTest, { path, system }: Parts): Omit<Draft, 'steps'> {
