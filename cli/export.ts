@@ -79,10 +79,12 @@ async function exportTestCommand(run: RepeatableRun, path: string, options: Expo
   if (!run.isSupervised)
     throw new UsageError('--test needs a simulated run. Find the failure with "hunt --environment sim" first.');
   const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
+  const deadline = AbortSignal.timeout(Math.ceil(timeLimitMs));
+  const halfTime = AbortSignal.timeout(Math.ceil(timeLimitMs / 2));
   const workers = askedWorkers(options.workers);
   await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the finished runs give the rate', isQuiet: true });
-  const exported = await exportTest(run, { path, load: loadSystem, runner, store, timeLimitMs, workers });
+  const exported = await exportTest(run, { path, load: loadSystem, runner, store, deadline, halfTime, workers });
   printResult(options, exported, () => exportedTestText(exported));
   return exported.file === null ? exitStatus.unknown : exitStatus.valid;
 }

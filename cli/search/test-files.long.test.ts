@@ -23,6 +23,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     expect(await on('buggy')).toMatch(/^1 INVALID: .*run 1 failed/);
     expect(await on('fixed')).toMatch(/^0 VALID: /);
     expect(await on('renamed')).toMatch(/^2 UNKNOWN: .*step 1 \(crash\) took no effect.*function=save_values/);
+    expect(await on('missing')).toMatch(/^2 UNKNOWN: .*step 1 .* 1 of 1 run ended unknown/);
     appendFileSync(path, 'checks: assertion the journal is sorted\n');
     expect(await on('fixed')).toMatch(/^2 UNKNOWN: .*no run made the check "assertion the journal is sorted"/);
     const before = readFileSync(path, 'utf8');

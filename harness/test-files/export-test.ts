@@ -25,9 +25,10 @@ import { testFileText } from './test-file-text.ts';
 import { withSparePlace } from './written-place.ts';
 import { withoutEmptySteps } from './written-steps.ts';
 
-export type ExportTestRequest = Omit<LaboratoryContext, 'deadline'> &
+/** `halfTime` ends the explanation, so that time is left to run the file. */
+export type ExportTestRequest = LaboratoryContext &
   Pick<TestFileRequest, 'load'> &
-  Readonly<{ path: string; workers: number; timeLimitMs: number }>;
+  Readonly<{ path: string; workers: number; halfTime: AbortSignal }>;
 
 /** The output of `export --test --json`. `file` and `failed` null: no file is written, because none has failed. */
 export type ExportedTest = Readonly<{
@@ -54,9 +55,8 @@ const stages = {
 
 /** Writes the failure of a simulated run as a test file, if that file fails too. Its rate comes from the text as written. @throws UsageError */
 export async function exportTest(run: RepeatableRun, request: ExportTestRequest): Promise<ExportedTest> {
-  const { path, load, runner, workers, timeLimitMs } = request;
-  const within = (share: number) => ({ ...request, deadline: AbortSignal.timeout(Math.ceil(share * timeLimitMs)) });
-  using lab = new Laboratory(within(1));
+  const { path, load, runner, workers, halfTime } = request;
+  using lab = new Laboratory(request);
   const { profile } = await run.open(run.plan);
   if (profile.command !== undefined)
     throw new UsageError('--test needs a run of a definition, and this run has none. Keep it with "export" alone.');
@@ -64,7 +64,9 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   if (first === null) throw new UsageError(`there is nothing to test: ${run.files.directory} did not fail.`);
   const others = new SideFailures();
   const stored = readExplained(run.files);
-  const explained = stored?.enough ? stored : ((await explainStored(run, within(1 / 2), others))?.explained ?? null);
+  const explained = stored?.enough
+    ? stored
+    : ((await explainStored(run, { ...request, deadline: halfTime }, others))?.explained ?? null);
   const wanted = (await storedFailure(run.files)) ?? first;
   const reached = readPlaces(run.files).map(({ place }) => place);
   const tried: Measured[] = [];
@@ -79,6 +81,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     });
     for await (const ended of inOrder(jobs.values(), workers)) {
       if (ended === null) break;
+      if (ended.error instanceof UsageError) throw ended.error;
       const { attempt, misses } = ended;
       const shown = shownViolation(attempt.violations ?? [], wanted);
       reached.push(...ended.reached);

@@ -1,9 +1,11 @@
 import { readHistory } from '#checker';
+import { VersionUnavailable } from '#foundation';
 import type { Place } from '#interfaces';
 import { checkSubject, isCheck } from '../judge/proofs.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { readObservations } from '../run/stored-run.ts';
+import { NotSimulated } from '../runner/supervise-run.ts';
 import type { Laboratory, Trial } from '../search/laboratory/laboratory.ts';
 import { metDemands } from '../search/retest-demands.ts';
 import type { OpenTestFile } from './open-test-file.ts';
@@ -19,7 +21,7 @@ export type FileRunRequest = Readonly<{
   unwanted?: AbortSignal;
 }>;
 
-/** One run of a test file. Null: it was interrupted. @throws UsageError if the system cannot start; StoreFull */
+/** One run of a test file. Null: it was interrupted. @throws UsageError if the system cannot run here; StoreFull */
 export async function fileRun(
   { system, steps, checks, plan }: OpenTestFile,
   lab: Laboratory,
@@ -27,11 +29,9 @@ export async function fileRun(
 ): Promise<FileRun | null> {
   const planned = plan(seed, places);
   const listsPlaces = steps.some(({ at }) => at !== undefined) && 'calls';
-  const trial = await lab.run(planned.plan, (one) => simulatedWith(system.open(one), { listsPlaces }), {
-    unwanted,
-    mustStart: true,
-  });
+  const trial = await lab.run(planned.plan, (one) => simulatedWith(system.open(one), { listsPlaces }), { unwanted });
   if (trial === null) return null;
+  if (trial.error instanceof NotSimulated || trial.error instanceof VersionUnavailable) throw trial.error;
   if (trial.judged === null) return { ...trial, misses: stepMisses(steps, planned, []), blind: new Map(), reached: [] };
   const { files, judgement } = trial.judged;
   const reached = metDemands({ ops: [], assertions: readObservations(files)?.records?.assertions ?? [] });

@@ -1,5 +1,5 @@
 import { strongestVerdict, type VerdictKind } from '#checker';
-import { counted, inOrder, type Job, shellQuoted, visibleText } from '#foundation';
+import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { Violation } from '../judge/violation.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
@@ -35,7 +35,7 @@ export type TestedFile = Readonly<{
   directory: string | null;
 }>;
 
-/** Runs a test file until a run has a violation, or enough have passed. @throws UsageError if the system cannot start; StoreFull */
+/** Runs a test file until a run has a violation, or enough have passed. @throws UsageError if the system cannot run here; StoreFull */
 export async function runTestFile(file: OpenTestFile, context: TestFileContext): Promise<TestedFile> {
   const { runner, workers, keepsPass = false } = context;
   using lab = new Laboratory(context);
@@ -53,6 +53,8 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     context.runs ?? neededRuns(file.failed) * Math.max(1, ...[...places.values()].map(({ length }) => length));
   const isDone = (): boolean =>
     shown?.attempt.verdict === 'invalid' ||
+    // Nodes that do not start, or refuse the first request, do that under any seed.
+    shown?.error instanceof UsageError ||
     counting.length >= 2 * needed() ||
     doubtAbout(file, counting, needed()) === null;
   while (!lab.isOver && !isDone()) {
@@ -71,7 +73,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
       const isTelling = keepsPass || attempt.verdict !== 'valid' || misses.some((miss) => miss !== null);
       lab.settle((isTelling ? shown : run)?.attempt.directory ?? null, false);
       if (isTelling) shown = run;
-      if (attempt.verdict === 'invalid') break;
+      if (isDone()) break;
     }
     for (const index of shown?.attempt.verdict === 'invalid' ? [] : unstruck()) {
       const { at = [] } = file.steps[index] ?? {};
@@ -111,7 +113,7 @@ export function testedFileText({ file, verdict, sentence, violations, notes, ste
   const details = [
     ...violations.map((violation) => violation.sentence),
     ...notes,
-    ...(step === null ? [] : ['If the code has changed, edit the step.']),
+    ...(step === null || directory === null ? [] : ['If the code has changed, edit the step.']),
     ...(directory === null ? [] : [`Repeat: npx ballotproof replay ${shellQuoted(directory)}`]),
   ];
   return visibleText(`${[`${verdict.toUpperCase()}: ${file}: ${sentence}.`, ...details].join('\n  ')}\n`);
