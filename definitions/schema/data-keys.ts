@@ -108,7 +108,7 @@ export const dataKeys: is.Shape = {
       without: optional(list(text), 'Workloads and faults that a hunt leaves out.'),
       nodes: optional(
         list(wholeNumber(1, 31), 1),
-        'The cluster sizes for the simulated runs with many short faults (default: `nodes` if it is set, otherwise 3, 3, 5, 3).',
+        'The cluster sizes for the simulated runs with many short faults (default: 3, 3, 5, 3, unless the definition fixes the number of nodes).',
       ),
     }),
     'Changes the settings, faults and workloads from which a hunt chooses its runs.',
@@ -120,7 +120,7 @@ export const dataKeys: is.Shape = {
   ),
   data: optional(
     list(text),
-    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and without them a hunt kills no node.',
+    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node that has no place for its data.',
   ),
   start: optional(
     word('together', 'first-alone'),
@@ -129,7 +129,7 @@ export const dataKeys: is.Shape = {
   startSeconds: optional(seconds(1, 3600), 'The time that a node may take to become ready (default: 60).'),
   memoryMegabytes: optional(
     wholeNumber(16, 1_048_576),
-    'The memory limit of a node. A node that uses more is killed (default: 4096 in the simulator).',
+    'The memory limit of a node, except in real containers. A node that uses more is killed (default: 4096 in the simulator).',
     'It applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.',
   ),
   needsFolderSync: optional(
@@ -139,7 +139,7 @@ export const dataKeys: is.Shape = {
   ),
   logMegabytes: optional(
     wholeNumber(1, 2000),
-    'The size limit for the log of a node. A longer log is cut, and the run cannot be `valid` (default: 256).',
+    'The size limit for the log of a node, except in real containers. A longer log is cut, and the run cannot be `valid` (default: 256).',
     'It applies to simulated nodes and to processes.',
   ),
   needs: optional(

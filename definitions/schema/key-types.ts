@@ -65,20 +65,26 @@ export type DefinitionData = Readonly<{
     onlyWith?: Readonly<Record<string, readonly string[]>>;
     /** Workloads and faults that a hunt leaves out. */
     without?: readonly string[];
-    /** The cluster sizes for the simulated runs with many short faults (default: `nodes` if it is set, otherwise 3, 3, 5, 3). */
+    /**
+     * The cluster sizes for the simulated runs with many short faults (default: 3, 3, 5, 3, unless the definition fixes the number of
+     * nodes).
+     */
     nodes?: readonly number[];
   }>;
   /** Environment variables that nodes and clients get, and that are never stored. Their values are also among the settings. */
   secrets?: readonly string[];
-  /** The folders in which a container keeps its state. The faults `power` and `disk` hit them, and without them a hunt kills no node. */
+  /**
+   * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node that has no
+   * place for its data.
+   */
   data?: readonly string[];
   /** How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready. */
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
   /**
-   * The memory limit of a node. A node that uses more is killed (default: 4096 in the simulator). It applies to simulated nodes and to
-   * processes, and replaces `mem_limit` of a Compose file.
+   * The memory limit of a node, except in real containers. A node that uses more is killed (default: 4096 in the simulator). It
+   * applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.
    */
   memoryMegabytes?: number;
   /**
@@ -87,8 +93,8 @@ export type DefinitionData = Readonly<{
    */
   needsFolderSync?: boolean;
   /**
-   * The size limit for the log of a node. A longer log is cut, and the run cannot be `valid` (default: 256). It applies to simulated
-   * nodes and to processes.
+   * The size limit for the log of a node, except in real containers. A longer log is cut, and the run cannot be `valid` (default:
+   * 256). It applies to simulated nodes and to processes.
    */
   logMegabytes?: number;
   /**

@@ -123,7 +123,7 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
   ),
   promises: optional(
     code('(settings) => model'),
-    'Returns the consistency model that the system promises for the workload `append` (default: `strict-serializable`).',
+    'Returns the consistency model that the system promises for transactions (default: `strict-serializable`).',
   ),
   workloads: required(
     byName(code('(node, settings) => session'), '{ register: openSession }'),
