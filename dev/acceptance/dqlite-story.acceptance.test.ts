@@ -13,7 +13,7 @@ const ballotproof = `"${process.execPath}" "${join(projectDirectory, 'bin/ballot
 
 // It needs the packages that `make packages` installs.
 test('the commands of the story find the bug of dqlite, explain it, and confirm the patch', async ({ shell }) => {
-  for (const file of ['Makefile', 'truncation.patch'])
+  for (const file of ['Makefile', 'truncation.patch', '../findings/dqlite-truncation.yaml'])
     cpSync(join(projectDirectory, example, file), join(shell.directory, example, file));
   const steps = documentedSteps(page, readFileSync(join(projectDirectory, page), 'utf8'));
   const scripts = steps.filter((step) => step.kind === 'script');

@@ -9,3 +9,5 @@ steps:
   # It dies before it removes the old segment.
   - { fault: crash-before@same, at: "unlink of data/*:*/*", strikeWithin: 40s, for: 1s }
 rounds: 4
+failure: crash Error start node raft_start io unexpected closed segment first index should have been
+failed: 5 of 5 runs
