@@ -88,7 +88,7 @@ export type HistoryVerdict = Verdict &
     anomaly?: string;
     /** When the violation came about, if there are no `explanations` to tell. */
     spanMs?: readonly [number, number];
-    /** Only in a run: the first anomaly of each other name, in other objects than that of `anomaly`. */
+    /** Only in a run: the first anomaly of each other name than that of `anomaly`. */
     otherAnomalies?: readonly Readonly<{ code: string; anomaly: string; spanMs: readonly [number, number] }>[];
   }>;
 

@@ -27,12 +27,20 @@ export function ownVerdict(
     Math.max(...ops.map(({ invokeNs, completeNs }) => completeNs ?? invokeNs));
   const violations = found.toSorted((one, other) => shownNs(one) - shownNs(other));
   const sentences = violations.slice(0, shownMax).map(({ code, how }) => `${code}: ${how}.`);
-  const [first] = violations;
-  if (first !== undefined) {
-    const timesMs = first.ops.flatMap(({ invokeNs, completeNs }) => [invokeNs / 1e6, (completeNs ?? invokeNs) / 1e6]);
-    const spanMs = [Math.min(...timesMs), Math.max(...timesMs)] as const;
-    return { kind: 'invalid', model, code: first.code, anomaly: sentences[0] ?? '', evidence: sentences, spanMs };
-  }
+  const [first, ...otherAnomalies] = [...Map.groupBy(violations, ({ code }) => code).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ code, how, ops }) => {
+      const timesMs = ops.flatMap(({ invokeNs, completeNs }) => [invokeNs / 1e6, (completeNs ?? invokeNs) / 1e6]);
+      return { code, anomaly: `${code}: ${how}.`, spanMs: [Math.min(...timesMs), Math.max(...timesMs)] as const };
+    }),
+  );
+  if (first !== undefined)
+    return {
+      kind: 'invalid',
+      model,
+      ...first,
+      evidence: sentences,
+      ...(otherAnomalies.length > 0 && { otherAnomalies }),
+    };
   if (unseen.length > 0) return { kind: 'unknown', model, code: 'saw-nothing', reasons: unseen };
   return { kind: 'valid', model, evidence: [evidence] };
 }

@@ -1,6 +1,6 @@
 import { counted } from '#foundation';
 import type { Outage } from '../run/failure-streak.ts';
-import type { LostKind } from '../run/operation-kinds.ts';
+import { isTimeout, type LostKind } from '../run/operation-kinds.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /** Time without a successful operation after the final heal that counts as a stall when every node answers. */
@@ -12,8 +12,8 @@ export const hostLoadUsual = 3;
 
 /** The sentence about a cluster that takes no write after all faults have ended, if it does not. */
 export function noWriteIn(facts: RunFacts): readonly string[] {
-  const outage = isExplained(facts) || hasWrongData(facts) ? null : (facts.outages?.withoutWrites ?? null);
-  if (outage === null) return [];
+  const outage = facts.outages?.withoutWrites ?? null;
+  if (outage === null || isExplained(facts) || mayBeOfWrongData(outage, facts)) return [];
   return [
     `the cluster took no write ${during(outage)}: ${failures(outage, 'write')} through ${outage.nodes.join(', ')}${lastError(outage)}`,
   ];
@@ -28,8 +28,10 @@ const kindDoubts: Readonly<Record<NonNullable<LostKind['doubt']>, string>> = {
 /** The kinds of operation that do not work again while others do, and that give the run this verdict. */
 export function lostKindsIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): readonly LostKind[] {
   const { lostKinds = [], withoutWrites = null } = facts.outages ?? {};
-  if (withoutWrites !== null || isExplained(facts) || hasWrongData(facts)) return [];
-  return lostKinds.filter(({ doubt }) => (doubt === null && recoveryDoubt(facts) === null) === (verdict === 'invalid'));
+  if (withoutWrites !== null || isExplained(facts)) return [];
+  return lostKinds
+    .filter((kind) => !mayBeOfWrongData(kind, facts))
+    .filter(({ doubt }) => (doubt === null && recoveryDoubt(facts) === null) === (verdict === 'invalid'));
 }
 
 /** Such as `no send succeeded for 20 s after all faults had ended`. */
@@ -46,7 +48,7 @@ export function lostKindSentence(kind: LostKind, facts: RunFacts): string {
 /** The sentence about a connected quorum that took no write while the faults stayed as they were, if there is one. */
 export function stopIn(facts: RunFacts): readonly string[] {
   const stop = facts.outages?.stop;
-  if (stop === undefined || isExplained(facts) || hasWrongData(facts)) return [];
+  if (stop === undefined || isExplained(facts) || mayBeOfWrongData(stop, facts)) return [];
   const under = stop.faults.length === 0 ? 'between two faults' : `during ${stop.faults.join(' and ')}`;
   return [
     `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s ${under}, although they were up, connected and enough for a write: ${failures(stop, 'write')}${lastError(stop)}`,
@@ -111,14 +113,14 @@ export function withRecoveryDoubt(sentences: readonly string[], facts: RunFacts)
   return doubt === null ? [] : sentences.map((sentence) => `${sentence}. ${doubt}`);
 }
 
-/** A node that has stopped is a finding of its own. */
-function isExplained({ alarms, unexpectedExits }: RunFacts): boolean {
-  return alarms.length > 0 || unexpectedExits.length > 0;
+/** A node that has stopped is a finding of its own. The built-in node stops at an alarm, but a defined one may only log it and go on. */
+function isExplained({ alarms, unexpectedExits, isExitViolation = false }: RunFacts): boolean {
+  return alarms.some(({ isGeneric = false }) => isGeneric || !isExitViolation) || unexpectedExits.length > 0;
 }
 
-/** Wrong data can be the reason why writes are refused, as in a bank that has lost its money. */
-function hasWrongData({ verdicts }: RunFacts): boolean {
-  return verdicts.some(({ verdict }) => verdict.kind === 'invalid');
+/** Wrong data can be the reason why writes are refused, as in a bank that has lost its money. It is no reason to give no answer. */
+function mayBeOfWrongData(outage: Outage, { verdicts }: RunFacts): boolean {
+  return !isTimeout.test(outage.lastError) && verdicts.some(({ verdict }) => verdict.kind === 'invalid');
 }
 
 function during({ forMs }: Outage): string {

@@ -30,6 +30,8 @@ export type Violation = Readonly<{
   after?: readonly string[];
   /** Whether a node has ended by itself while it started again (default: false). */
   isAtStart?: boolean;
+  /** Whether it is a message of a check that the user wrote. Each is a rule of its own, so no other violation excuses it (default: false). */
+  isCustom?: boolean;
 }>;
 
 /** A violation that a command looks for. `isAnyFailedStart`: lost data leaves any garbage, and a node has other words for each kind of it. */
@@ -44,4 +46,9 @@ export function isSameViolation(wanted: WantedViolation, other: Violation): bool
 /** Whether many bugs look like this one, as with a lost write. Then only its trigger tells it from them. */
 export function saysLittle({ place = null }: Pick<Violation, 'place'>): boolean {
   return place === null;
+}
+
+/** Wrong data is the usual consequence of wrong data, and of two leaders. A crash excuses no wrong answer, and nothing excuses a crash. */
+export function mayFollow({ family, isCustom = false }: Violation, cause: Violation): boolean {
+  return family === 'data' && !isCustom && ['data', 'leaders'].includes(cause.family);
 }

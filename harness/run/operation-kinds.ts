@@ -27,7 +27,7 @@ type Kind = {
 
 /** The words for a lost comparison, an empty queue and a lock that is held. The time before the faults may be too short to show them. */
 const isUsualAnswer = /another value|no value|mismatch|empty|held/i;
-const isTimeout = /time.?out|timed out/i;
+export const isTimeout: RegExp = /time.?out|timed out/i;
 
 /**
  * Follows each kind of operation of a run, such as `send` and `commit`, and finds those that do not work again after the final heal. Only a

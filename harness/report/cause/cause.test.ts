@@ -271,3 +271,36 @@ test('an element that never came out may have been lost by any later fault', () 
   const story = { faults: [[1, power]], answers: [[9, 'n1']], verdicts: [{ checker: 'queue', verdict }] } as const;
   expect(causeIn(story).faults.join()).toMatch(/^It happened between 0.50 s and 9.00 s.*window 1 /);
 });
+
+const kindsIn = (story: Story): readonly string[] => causeIn(story).violations.map(({ kind }) => kind);
+
+test('each message of a custom check is a violation, whatever its keys and values are', () => {
+  const evidence = ['order 7 of "ann" was lost', 'order 9 of "bob" was lost: [null,true]', 'order 8 was paid twice'];
+  const verdict = { kind: 'invalid', model: 'function', evidence } as const;
+  expect(causeIn({ verdicts: [{ checker: 'orders', verdict }] }).violations).toMatchObject([
+    { kind: 'orders: order of was lost', check: 'orders', isCustom: true },
+    { kind: 'orders: order was paid twice', sentence: 'orders: order 8 was paid twice' },
+  ]);
+});
+
+test('alarms differ although they begin with the same long name of a logger', () => {
+  const logger = 'ERROR [sync:follower] org.example.store.server.quorum.log.disk.segment.Writer -';
+  const alarms = ['bad checksum', 'a gap in the log'].map((text) => ({ node: 'n1', message: `${logger} ${text}` }));
+  expect(kindsIn({ alarms })).toHaveLength(2);
+});
+
+test('neither a logged alarm nor a wrong answer hides a cluster that hangs', () => {
+  const failingWith = (lastError: string): Story => ({
+    outages: {
+      withoutWrites: { forMs: 20_000, attempts: 30, nodes: ['n1'], lastError },
+      silentNodes: [],
+      isSimulated: true,
+    },
+  });
+  const verdicts = [{ checker: 'bank', verdict: { kind: 'invalid', evidence: ['money is lost'] } }] as const;
+  expect([
+    kindsIn({ ...failingWith('timeout'), alarms: [{ node: 'n1', message: 'slow disk' }] }),
+    kindsIn({ ...failingWith('timeout'), verdicts }),
+    kindsIn({ ...failingWith('too little money'), verdicts }),
+  ]).toEqual([['alarm slow disk', 'stuck'], ['bank', 'stuck'], ['bank']]);
+});

@@ -17,7 +17,8 @@ import { deadlockPlace } from './stuck-nodes.ts';
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
 /** A judgement with a single violation. */
-export type JudgementPart = Pick<Violation, 'kind' | 'family' | 'place'> & Readonly<{ judgement: JudgedViolations }>;
+export type JudgementPart = Pick<Violation, 'kind' | 'family' | 'place' | 'isCustom'> &
+  Readonly<{ judgement: JudgedViolations }>;
 
 /** One lost write has each of these names, depending on which operations happen to see it. */
 const ofLostWrites: readonly string[] = [
@@ -37,6 +38,8 @@ export const stuckRows: readonly string[] = [
 ];
 /** A runtime prints its report at most this long before the exit. */
 const reportMs = 2000;
+const wordsMax = 24;
+const customKindsMax = 20;
 
 /** The violations of an invalid run, in the order of the verdict table. Pure. */
 export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[] {
@@ -59,10 +62,14 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
   );
   const all: readonly JudgementPart[] = [
     ...facts.verdicts
-      .flatMap(anomaliesOf)
-      .map((named) => ({ ...kindOfVerdict(named), judgement: inRow('a checker objects', { verdicts: [named] }) })),
+      .flatMap((named) => (isCustom(named) ? messagesOf(named, plan.nodes) : anomaliesOf(named)))
+      .map((named) => ({
+        ...kindOfVerdict(named),
+        isCustom: isCustom(named),
+        judgement: inRow('a checker objects', { verdicts: [named] }),
+      })),
     ...facts.alarms.flatMap((alarm) => {
-      const words = maskedText(gistOfLine(alarm.message), plan.nodes);
+      const words = stableWords(gistOfLine(alarm.message), plan.nodes);
       const keys = exits
         .filter((exit) => isReasonOf(exit, alarm))
         .map(({ crash }) => crashKey(crash, plan.nodes).functions);
@@ -137,7 +144,7 @@ function kindOfReport(
   };
 }
 
-/** An invalid verdict, and one for each other anomaly that its checker has found in another object. */
+/** An invalid verdict, and one for each other anomaly that its checker has found. */
 function anomaliesOf({ checker, verdict }: NamedVerdict): readonly NamedVerdict[] {
   if (verdict.kind !== 'invalid') return [];
   const { evidence, otherAnomalies = [] } = verdict;
@@ -145,6 +152,30 @@ function anomaliesOf({ checker, verdict }: NamedVerdict): readonly NamedVerdict[
     { checker, verdict },
     ...otherAnomalies.map((other): NamedVerdict => ({ checker, verdict: { kind: 'invalid', evidence, ...other } })),
   ];
+}
+
+function isCustom({ verdict }: NamedVerdict): boolean {
+  return 'model' in verdict && verdict.model === 'function';
+}
+
+/** A verdict for each sort of message of a custom check. Quotes, lists and objects mostly hold the keys and values of one run. */
+function messagesOf({ checker, verdict }: NamedVerdict, nodes: readonly string[]): readonly NamedVerdict[] {
+  if (verdict.kind !== 'invalid') return [];
+  const values = /(?<!\w)(["']).*?\1|\[[^\]]*\]|\{[^}]*\}|\b(?:null|undefined|true|false|NaN|\w)\b/g;
+  const byWords = Map.groupBy(verdict.evidence, (message) => stableWords(message.replaceAll(values, '0'), nodes));
+  return [...byWords].slice(0, customKindsMax).map(([words, evidence]) => ({
+    checker,
+    verdict: { ...verdict, evidence, code: words === '' ? checker : `${checker}: ${words}` },
+  }));
+}
+
+/** The long name of a logger counts as one word, or it would leave no room for the message. */
+function stableWords(text: string, nodes: readonly string[]): string {
+  return text
+    .split(/\s+/)
+    .flatMap((part) => maskedText(part, nodes) || [])
+    .slice(0, wordsMax)
+    .join(' ');
 }
 
 function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Omit<JudgementPart, 'judgement'> {
