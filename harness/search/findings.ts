@@ -4,7 +4,7 @@
  * would excuse that one.
  */
 
-import { isSameViolation, saysLittle, type Violation } from '../judge/violation.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../judge/violation.ts';
 import type { Explained } from '../report/explained.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
@@ -214,9 +214,8 @@ export class Findings {
     );
   }
 
-  /** Wrong data is the usual consequence of wrong data, and of two leaders. */
-  #follows({ family }: Violation, earlier: Finding): boolean {
-    return family === 'data' && ['data', 'leaders'].includes(earlier.violation.family) && !this.#isUnavoidable(earlier);
+  #follows(violation: Violation, earlier: Finding): boolean {
+    return mayFollow(violation, earlier.violation) && !this.#isUnavoidable(earlier);
   }
 
   #isUnavoidable(finding: Finding): boolean {

@@ -102,6 +102,8 @@ export class HuntFindings {
     else await this.#explainer?.explain(run, findings, true);
     for (const { violation, explanations } of findings)
       if (violation.standing?.is === 'baseline') this.#baseline?.learn(explanations[0]?.needs ?? []);
+    // If the program does not repeat, the second run of a plan may have had another bug.
+    for (const failure of run.second?.difference ? (run.aside ?? []) : []) this.#triage?.addStray(failure);
     // An experiment is a run of the tested program too, so its other violations count.
     const stray = await this.#triage?.nextStray();
     if (!stray) return;

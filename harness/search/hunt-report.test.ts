@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import { huntedSystemText } from './hunt-text.ts';
@@ -6,7 +7,7 @@ import { nothingTried } from './tried.ts';
 
 const offered = { faults: ['partition', 'kill', 'disk'], workloads: ['register', 'set'] };
 
-/** The report of a hunt with these valid runs. `kinds`: its further faults. */
+/** The report of a hunt with these runs. `kinds`: its further faults. */
 function reportOfRuns(
   runs: readonly (Partial<HuntedPlan> & Readonly<{ faults: readonly string[] }>)[],
   { hasAllRuns = true, reached = [], kinds = [], named = [] }: Circumstances = {},
@@ -18,8 +19,14 @@ function reportOfRuns(
     const ended = { verdict: 'valid', sentence: '', fingerprint: null, directory: null, tookMs: 1 } as const;
     record.add({ number: 1, freshCount: 1, one, ...ended, ...run });
   }
-  const counts = { valid: runs.length, unknown: 0, invalid: 0 };
-  const hunted = { verdict: 'valid', counts, failure: null, reached: new Set(reached) } as const;
+  const counts = { valid: 0, unknown: 0, invalid: 0 };
+  for (const { verdict = 'valid' } of runs) counts[verdict] += 1;
+  const hunted = {
+    verdict: counts.invalid > 0 ? 'invalid' : 'valid',
+    counts,
+    failure: null,
+    reached: new Set(reached),
+  } as const;
   const ending = { store: 'store', firstSeed: 1, durationMs: 1, isInterrupted: false };
   return huntedSystemText(record.report(hunted, { ...ending, runsMax: hasAllRuns ? runs.length : null }));
 }
@@ -98,4 +105,15 @@ test('a fault that took effect only in unknown runs makes the hunt unknown', () 
   const runs = [withFault('kill'), { ...withFault('disk'), verdict: 'unknown' as const }];
   expect(reportOfRuns(runs)).toMatch(/^UNKNOWN: .* "disk" .* ended unknown/);
   expect(reportOfRuns([...runs, withFault('disk')])).toMatch(/^VALID: /);
+});
+
+test('a known finding hides neither a blind check nor that most runs end unknown', () => {
+  const faults = ['kill'];
+  const violations = [{ ...violationOfKind('abort', 'report'), standing: { is: 'known' } }];
+  const known = { faults, verdict: 'invalid', violations } as const;
+  const hung = { faults, verdict: 'unknown' } as const;
+  const blind = { faults, missingProofs: [{ subject: 'check:terms', why: 'no node answered' }] };
+  expect(reportOfRuns([known, hung])).toMatch(/^INVALID: /);
+  expect(reportOfRuns([known, hung, hung])).toMatch(/^UNKNOWN: .* 2 of 3 runs ended unknown/);
+  expect(reportOfRuns([known, blind])).toMatch(/^UNKNOWN: .* the check "terms"/);
 });

@@ -2,7 +2,8 @@ import type { VerdictKind } from '#checker';
 import { counted, shellQuoted } from '#foundation';
 import type { Property } from '#interfaces';
 import type { CoverageReport } from '../coverage/index.ts';
-import { faultSubject, subjectText } from '../judge/proofs.ts';
+import { faultSubject, isCheck, subjectText } from '../judge/proofs.ts';
+import { mayFollow } from '../judge/violation.ts';
 import type { Explained } from '../report/explained.ts';
 import type { RunDifference } from '../run/run-difference.ts';
 import { type SentFinding } from '../subcommand/command-result.ts';
@@ -178,6 +179,7 @@ export function huntedSystem(
       `${none}, but the hunt ended before it tried ${missedFaults.join(', ')}; raise ${hasAllRuns ? '--seeds' : '--time-limit'}.`,
     isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
   ].find((sentence) => sentence !== false);
+  const besideKnown = ofBaseline === null ? doubtBesideKnown(failures, counts, rest.unproved) : undefined;
   const open = doubt ?? openSentence({ ...hunted, verdict }, rest.isInterrupted, nothing);
   const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
     reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
@@ -204,7 +206,12 @@ export function huntedSystem(
     };
     const own = sentFinding(violation, source);
     const others = [...alsoSeen.values()].map((other) =>
-      sentFinding(other.violation, { ...source, ...seeded(other.run) }),
+      sentFinding(other.violation, {
+        ...source,
+        ...seeded(other.run),
+        // Only wrong data shares the trigger of wrong data. With a false trigger, the next night would not accept the fingerprint.
+        ...(!mayFollow(other.violation, violation) && { needs: undefined }),
+      }),
     );
     const { knownAs } = violation.standing ?? {};
     return {
@@ -222,9 +229,11 @@ export function huntedSystem(
   };
   return {
     version: 1,
-    verdict: doubt !== undefined && verdict !== 'invalid' ? 'unknown' : verdict,
+    verdict: besideKnown !== undefined || (doubt !== undefined && verdict !== 'invalid') ? 'unknown' : verdict,
     sentence:
-      (ofBaseline === null ? (failures[0]?.violation ?? hunted.failure)?.sentence : ofBaseline.sentence) ?? open,
+      besideKnown ??
+      (ofBaseline === null ? (failures[0]?.violation ?? hunted.failure)?.sentence : ofBaseline.sentence) ??
+      open,
     ...rest,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
@@ -247,6 +256,20 @@ function baselineVerdict(findings: readonly Finding[]): Partial<Pick<HuntedSyste
     verdict: 'unknown',
     sentence: `${counted(undecided.length, 'finding')} may be new, or also on the baseline.`,
   };
+}
+
+/** A night excuses known findings, so they must not stand for the verdict of a hunt that proves too little. */
+function doubtBesideKnown(
+  findings: readonly Finding[],
+  { valid, invalid, unknown }: HuntedCases['counts'],
+  unproved: readonly MissingProof[],
+): string | undefined {
+  if (findings.length === 0 || findings.some(({ violation }) => violation.standing?.is !== 'known')) return undefined;
+  if (unknown > valid + invalid)
+    return `all findings are known, but ${unknown} of ${counted(valid + invalid + unknown, 'run')} ended unknown.`;
+  // A failing run may end before its checks have seen anything.
+  const blind = unproved.find(({ subject }) => valid > 0 && isCheck(subject));
+  return blind && `all findings are known, but no run has seen ${subjectText(blind.subject)} at work: ${blind.why}`;
 }
 
 function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {

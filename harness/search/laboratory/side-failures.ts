@@ -32,7 +32,7 @@ export class SideFailures {
     // Wrong data has many faces, and several checks see it.
     const hasWrongData = violations.some((one) => isExpected(one) && ['data', 'leaders'].includes(one.family));
     return violations
-      .filter((one) => !isExpected(one) && !(hasWrongData && one.family === 'data'))
+      .filter((one) => !isExpected(one) && !(hasWrongData && one.family === 'data' && one.isCustom !== true))
       .map(({ sentence, kind }) => {
         const fingerprint = kind === attempt.kind ? attempt.fingerprint : null;
         return this.add({ sentence, fingerprint, kind, directory, why });

@@ -2,7 +2,7 @@
 
 import { visibleText } from '#foundation';
 import { systemOfPlan } from '../../judge/fingerprint.ts';
-import { isSameViolation, saysLittle, type Violation } from '../../judge/violation.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../../judge/violation.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { readPlan } from '../../run/stored-run.ts';
@@ -47,7 +47,7 @@ export class Triage {
 
   /** The violations of a run with their standings, in their order. Those that are shown to follow from an excused one are left out. */
   async sort({ directory, violations }: TriagedRun): Promise<readonly Triaged[]> {
-    const { open, known } = this.#parts;
+    const { open, known, baseline, namesTriggers = false } = this.#parts;
     const files = runFiles(directory);
     const run = { files, plan: readPlan(files), open };
     const isListed = (one: Violation): number => Math.sign(entriesFor(one, systemOfPlan(run.plan), known).length);
@@ -56,8 +56,13 @@ export class Triage {
     // The others may follow from a listed one, so that comes first.
     for (const violation of violations.toSorted((one, other) => isListed(other) - isListed(one))) {
       const causes = [...done.values()].filter((cause) => mayFollow(violation, cause));
-      if (causes.some(isNew)) done.set(violation, violation);
-      else if (!(await followsFromAny(violation, causes)))
+      // An old bug cannot be the cause of a violation that the baseline never shows.
+      const excuses = causes.filter(
+        (cause) => !isNew(cause) && (cause.standing?.is !== 'baseline' || baseline?.kinds.has(violation.kind) === true),
+      );
+      // Without its own experiments it would get a fingerprint that the next night does not accept.
+      if (causes.some(isNew) && !namesTriggers) done.set(violation, violation);
+      else if (!(await followsFromAny(violation, excuses)))
         done.set(violation, await this.#triaged(violation, run, violations));
     }
     return violations.flatMap((violation) => done.get(violation) ?? []);
@@ -120,11 +125,6 @@ export class Triage {
     lab.settle(attempt.directory, this.#strays.addOthers(attempt, expected, '') || violations.length > 0);
     return attempt;
   }
-}
-
-/** Wrong data is the usual consequence of wrong data, and of two leaders. A crash excuses no wrong answer, and nothing excuses a crash. */
-function mayFollow({ family }: Violation, cause: Violation): boolean {
-  return family === 'data' && ['data', 'leaders'].includes(cause.family);
 }
 
 /** It follows from a cause if the one step that brings the cause about brings it too: the run has both with that step, and passes without it. */
