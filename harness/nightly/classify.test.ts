@@ -105,6 +105,16 @@ describe('a nightly run', () => {
     expect(known('2026-12-01')).toMatchObject({ verdict: 'red', findings: [{ state: 'expired' }] });
   });
 
+  test('lets a valid entry cover a finding that an expired one covers too', () => {
+    const known = ['2026-01-01', '2027-01-01'].map((until) => ({ fingerprint: 'f', ticket: '', until }));
+    expect(summarize([failed], { suite: { tests: [], controls: [], known } }).verdict).toBe('green');
+  });
+
+  test('does not take the return of a known finding as the proof of a test that stays unknown', () => {
+    const again: NightRecord = { ...failed, kind: 'regression', expects: 'f' };
+    expect(summarize([again, { ...passed, verdict: 'unknown' }], knowing('f')).verdict).toBe('unknown');
+  });
+
   test('reports a finding as gone once its regression test passes', () => {
     const again: NightRecord = { ...passed, kind: 'regression', expects: 'f' };
     expect(summarize([again], { earlier: [earlier('f', 'g')] }).gone).toEqual(['f']);

@@ -27,7 +27,7 @@ export function summarizeNight(results: NightResults): NightSummary {
     if (first === undefined) return null;
     // Experiments may have shown that it is another bug than the listed one.
     const isRefuted = first.standing === 'new' && first.evidence !== undefined;
-    const listed = suite.known.find(
+    const listed = [...unexpired(suite.known, startedAt), ...suite.known].find(
       (known) => !isRefuted && [fingerprint, first.names?.earlier].includes(known.fingerprint),
     );
     const isIn = (night: Pick<NightSummary, 'findings'> | undefined): boolean =>
@@ -73,12 +73,18 @@ export function summarizeNight(results: NightResults): NightSummary {
   };
 }
 
-/** Each test that has run needs one conclusive run. */
+/** The entries that still hold in a night that begins at this time. */
+export function unexpired(known: readonly KnownFinding[], startedAt: string): readonly KnownFinding[] {
+  return known.filter((entry) => stateOfKnown(entry, startedAt) === 'known');
+}
+
+/** Each test that has run needs one conclusive run. A regression that fails again is none, because a hunt ends at that failure. */
 function quietVerdict(records: readonly NightRecord[]): NightSummary['verdict'] {
+  const decided = records.filter(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown');
   const proved = new Set(
-    records.filter(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown').map(({ command }) => command),
+    decided.filter(({ kind, verdict }) => kind === 'test' || verdict === 'valid').map(({ command }) => command),
   );
-  return proved.size > 0 && records.every(({ kind, command }) => kind !== 'test' || proved.has(command))
+  return decided.length > 0 && records.every(({ kind, command }) => kind !== 'test' || proved.has(command))
     ? 'green'
     : 'unknown';
 }
@@ -143,6 +149,6 @@ function nightNotes(tests: readonly SuiteTest[], records: readonly NightRecord[]
     const [first] = unknown;
     if (first === undefined) return [];
     const word = unknown.length < own.length ? 'flaky' : 'not proved';
-    return [`${word}, unknown ${unknown.length} of ${own.length} times: ${command}: ${first.sentence}`];
+    return [`${word}, unknown ${unknown.length} of ${own.length} times: ${command}: ${first.doubt ?? first.sentence}`];
   });
 }

@@ -110,8 +110,11 @@ export class NightFiles {
 
   /** Removes the files of passed runs, the oldest first, until all runs of the night take at most `bytes`. */
   keepWithin(bytes: number): void {
-    const runs = this.records.flatMap(({ directory, verdict }) =>
-      directory === null ? [] : [{ path: join(this.#store, directory), isPassed: verdict === 'valid' }],
+    // A valid hunt may have a finding of its baseline, and the report names that run.
+    const runs = this.records.flatMap(({ directory, verdict, fingerprint }) =>
+      directory === null
+        ? []
+        : [{ path: join(this.#store, directory), isPassed: verdict === 'valid' && fingerprint === null }],
     );
     const sizes = new Map(runs.map(({ path }) => [path, sizeOf(path)]));
     let total = [...sizes.values()].reduce((sum, size) => sum + size, 0);

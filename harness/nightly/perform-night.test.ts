@@ -93,3 +93,28 @@ test('the first failure of each kind is shrunk within the time limit, and contro
   });
   expect(shrunk).toEqual([['test', 540_000]]);
 });
+
+test('if time is short, a failure that is not listed is tried again before a known one', async () => {
+  const regressions = ['old', 'new'].map(
+    (fingerprint): NightRecord => ({
+      ...outcome({ fingerprint }),
+      kind: 'test',
+      command: 'run a --time-limit 10',
+      seed: 1,
+    }),
+  );
+  const known = [{ fingerprint: 'old', ticket: '', until: null }];
+  const [first] = await night({ suite: { ...suite, controls: [], known }, regressions });
+  expect(first?.expects).toBe('new');
+});
+
+test('a known failure is not shrunk', async () => {
+  const shrunk: unknown[] = [];
+  await night({
+    suite: { ...suite, known: [{ fingerprint: 'old', ticket: '', until: null }] },
+    run: async ({ command }) =>
+      outcome({ verdict: 'invalid', fingerprint: command.startsWith('run a') ? 'old' : 'new' }),
+    shrink: async ({ fingerprint }) => void shrunk.push(fingerprint),
+  });
+  expect(shrunk).toEqual(['new']);
+});

@@ -15,7 +15,7 @@ export type NightPerformance = Readonly<{
   run: (
     request: Pick<CommandRequest, 'timeLimitMs' | 'known' | 'expects'> & Pick<NightRecord, 'kind' | 'command' | 'seed'>,
   ) => Promise<CommandOutcome>;
-  /** Called for the first failure of each kind. */
+  /** Called for the first failure of each kind that is not known. */
   shrink: (record: NightRecord, leftMs: number) => Promise<void>;
   /** Called after each command. */
   record: (record: NightRecord) => void;
@@ -30,6 +30,10 @@ export async function performNight(performance: NightPerformance): Promise<reado
   const { suite, done, regressions, nowMs, newSeed, run, shrink, record, signal } = performance;
   const records = [...done];
   const leftMs = (): number => suite.timeLimitMs - nowMs();
+  const isKnown = ({ fingerprint }: NightRecord): boolean =>
+    suite.known.some((entry) => entry.fingerprint === fingerprint);
+  // Shrinking a known finding could leave no time for the test that has a new one.
+  const needsShrinking = (ended: NightRecord): boolean => isFirstOfItsKind(ended, records) && !isKnown(ended);
   const perform = async (
     test: Pick<NightRecord, 'kind' | 'command' | 'seed'> & Partial<Pick<NightRecord, 'expects' | 'isRepetition'>>,
   ): Promise<NightRecord> => {
@@ -38,7 +42,7 @@ export async function performNight(performance: NightPerformance): Promise<reado
     const ended = { ...test, ...(await run({ kind, command, seed, known, expects, timeLimitMs: leftMs() })) };
     records.push(ended);
     record(ended);
-    if (isFirstOfItsKind(ended, records) && !signal.aborted) await shrink(ended, leftMs());
+    if (needsShrinking(ended) && !signal.aborted) await shrink(ended, leftMs());
     return ended;
   };
   const isDone = (kind: NightRecord['kind'], command: string): boolean =>
@@ -48,11 +52,15 @@ export async function performNight(performance: NightPerformance): Promise<reado
 
   // An interrupt may have stopped the shrinking.
   const last = done.at(-1);
-  if (last !== undefined && isFirstOfItsKind(last, done)) await shrink(last, leftMs());
+  if (last !== undefined && needsShrinking(last)) await shrink(last, leftMs());
   for (const { command } of suite.controls) {
     if (!isDone('control', command) && fits({ command })) await perform({ kind: 'control', command, seed: newSeed() });
   }
-  for (const { command, seed, fingerprint } of regressions) {
+  // Known findings must not use up the time of those that made the last night red.
+  for (const { command, seed, fingerprint } of [
+    ...regressions.filter((one) => !isKnown(one)),
+    ...regressions.filter(isKnown),
+  ]) {
     const wasTried = records.some(
       (known) =>
         known.kind === 'regression' &&

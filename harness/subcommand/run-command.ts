@@ -43,6 +43,8 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     /** `failed`: an error in Ballotproof itself. */
     verdict: VerdictKind | 'failed';
     sentence: string;
+    /** Why it is `unknown`, if `sentence` is that of a finding. */
+    doubt?: string;
     /** Identifies the kind of violation; null if there is none. */
     fingerprint: string | null;
     /** The run's directory, relative to the store; null if there is none. */
@@ -85,9 +87,12 @@ export async function runCommand({
   const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...(main ?? detailsOf(result)) };
   const inStore = (path: string | null): string | null =>
     path === null || store === undefined ? path : relative(store, path);
+  const { verdict, sentence } = verdictOfResult(result);
   return {
-    ...verdictOfResult(result),
+    verdict,
+    sentence,
     ...details,
+    ...(verdict === 'unknown' && main !== undefined && { doubt: sentence }),
     systems: result.systems,
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
     directory: inStore(directory),

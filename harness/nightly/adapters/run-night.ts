@@ -6,7 +6,7 @@ import { explainedLines, readExplained } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { isWorker } from '../../subcommand/ask-owner.ts';
 import { type CommandOutcome, runCommand } from '../../subcommand/run-command.ts';
-import { summarizeNight } from '../classify.ts';
+import { summarizeNight, unexpired } from '../classify.ts';
 import { MemoryStarts } from '../memory-starts.ts';
 import { type NightRecord, type NightSummary, type Shard } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
@@ -47,7 +47,8 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
   // The store of a worker ends with it, so its hunts start afresh.
   const starts = isWorker() ? null : new MemoryStarts(store, [...regressions, ...done]);
   const records = await performNight({
-    suite,
+    // With an expired entry, hunts would go on avoiding its trigger.
+    suite: { ...suite, known: unexpired(suite.known, started.toISOString()) },
     done,
     regressions,
     nowMs,
