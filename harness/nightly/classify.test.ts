@@ -49,6 +49,7 @@ describe('a nightly run', () => {
   test('is not green if experiments leave open, or refute, that a finding is the known one', () => {
     const open: NightRecord = { ...failed, standing: 'undecided', evidence: 'the time ended' };
     expect(summarize([failed, open], knowing('f')).verdict).toBe('unknown');
+    expect(summaryMarkdown(summarize([open], knowing('f')))).toContain('a finding may be new');
     expect(summarize([failed, { ...open, standing: 'new' }], knowing('f')).verdict).toBe('red');
   });
 

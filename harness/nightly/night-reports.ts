@@ -64,7 +64,7 @@ export function summaryForLog(
   store: string,
 ): string {
   const lines = [
-    headline(verdict),
+    headline({ verdict, findings }),
     ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
     ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
@@ -94,7 +94,9 @@ function replayCommand(store: string, page: string): string {
   return `npx ballotproof replay ${shellQuoted(join(store, dirname(page)))}`;
 }
 
-function headline(verdict: NightSummary['verdict']): string {
+function headline({ verdict, findings }: Pick<NightSummary, 'verdict' | 'findings'>): string {
+  if (verdict === 'unknown' && findings.some(({ state }) => state === 'undecided'))
+    return 'UNKNOWN: a finding may be new, and the experiments could not tell.';
   return `${verdict.toUpperCase()}: ${nightVerdicts[verdict].sentence}.`;
 }
 
@@ -109,7 +111,7 @@ export function summaryMarkdown(summary: NightSummary): string {
   const { verdict, findings, gone, records, startedAt, tookMs, notes = [] } = summary;
   const reasons = [...summary.reasons, ...notes];
   const lines = [
-    `# ${headline(verdict)}`,
+    `# ${headline(summary)}`,
     '',
     `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
     ...testedLines(records).flatMap((line) => ['', plain(line)]),
