@@ -91,6 +91,13 @@ describe('a nightly run', () => {
     ]);
   });
 
+  test('is not green if it had no time for the test that failed the night before', () => {
+    const suite = { tests: [{ command: 'run bank', weight: 1 }], known: [], controls: [] };
+    const before = { suite, earlier: [summarize([{ ...failed, command: 'run bank' }])] };
+    expect(summarize([passed], before).verdict).toBe('unknown');
+    expect(summarize([{ ...passed, command: 'run bank' }], before).verdict).toBe('green');
+  });
+
   test('reports each finding once, and whether it is new', () => {
     const state = (...nights: readonly Pick<NightSummary, 'findings'>[]): string | undefined =>
       summarize([failed, { ...failed, seed: 2 }], { earlier: nights }).findings[0]?.state;

@@ -53,12 +53,20 @@ export function summarizeNight(results: NightResults): NightSummary {
   ];
   const passed = records.filter(({ verdict }) => verdict === 'valid').map(({ expects }) => expects);
   const undecided = findings.filter(({ state }) => state === 'undecided').map(findingLine);
+  // A night must not turn green only because it had no time for the test that made the last one red.
+  const isUntried = (last?.findings ?? []).some(
+    ({ state, fingerprint, first }) =>
+      ['new', 'again', 'back', 'expired'].includes(state) &&
+      unexpired(suite.known, startedAt).every((known) => known.fingerprint !== fingerprint) &&
+      suite.tests.some(({ command }) => command === first.command) &&
+      records.every(({ command }) => command !== first.command),
+  );
   const warnings = wideEntries(suite.known, violations);
   return {
     version: 1,
     startedAt,
     tookMs,
-    verdict: reasons.length > 0 ? 'red' : undecided.length > 0 ? 'unknown' : quietVerdict(records),
+    verdict: reasons.length > 0 ? 'red' : undecided.length > 0 || isUntried ? 'unknown' : quietVerdict(records),
     reasons,
     notes: [...undecided, ...nightNotes(suite.tests, records)],
     ...(warnings.length > 0 && { warnings }),
