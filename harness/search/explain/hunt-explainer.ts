@@ -134,6 +134,8 @@ export class HuntExplainer {
         deadline: AbortSignal.any([deadline, ...share]),
         ignored: record.findings.unavoidable,
         knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
+        // Of an old finding the hunt needs only the trigger, to avoid it.
+        ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
       },
     );
     this.#spentMs += performance.now() - startMs;
