@@ -73,7 +73,8 @@ test('a rolling restart between quorums that need not intersect is ruled out', a
 });
 
 const withoutEvidence: readonly (readonly [string, Patch, RegExp])[] = [
-  ['always use majorities', fixed('args.phase1, args.classic = 3, 3'), /do not behave like these quorums/],
+  // A majority of promises would be too few, and their claims would convict them.
+  ['always want a majority of votes', fixed('args.classic = 3'), /do not behave like these quorums/],
   ['always use the new quorums', fixed('args.phase1, args.classic = 4, 2'), /did not convict the unsafe 5\/3\/2/],
   ['ignore only --classic', fixed('args.classic = 2'), /did not convict the unsafe 5\/4\/1/],
   [
