@@ -36,6 +36,10 @@ const checks = cases.filter(({ fn }) => fn === 'c' || fn === 'check');
 const partial = cases.filter(({ fn }) => ['g1a-cases', 'g1b-cases', 'internal-cases'].includes(fn));
 
 describe('the Elle test cases', { tags: ['corpora'] }, () => {
+  test('are in the corpora', () => {
+    expect(Math.min(checks.length, partial.length)).toBeGreaterThan(0);
+  });
+
   test.each(checks.map((each, place) => [`${each.suite}, ${each.test} (${place})`, each] as const))('%s', (_, each) => {
     const expected = fieldsOf(each.expected);
     const { rows, indices } = rowsOf(each.args[1] ?? []);
