@@ -112,10 +112,10 @@ export async function nodeStarter(
   };
 }
 
-/** A free port below the range of outgoing connections, so that no such connection can take it first. */
+/** A free port below the range of outgoing connections, so that none can take it first, and above 10080, the last one that `fetch` refuses. */
 async function freePort(): Promise<number> {
   for (;;) {
-    const port = 10_000 + Math.floor(Math.random() * 20_000);
+    const port = 10_100 + Math.floor(Math.random() * 9_900);
     const server = createServer();
     const isFree = new Promise<boolean>((resolve) => {
       server.once('error', () => resolve(false));
