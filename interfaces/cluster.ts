@@ -2,6 +2,7 @@ import type { AssertionGap, ExactCount, SeenAssertion } from '#checker';
 import type { Endpoint } from './client.ts';
 import type { Clock } from './clock.ts';
 import type { FaultInjector } from './fault-injector.ts';
+import type { MessageGate } from './message-gate.ts';
 import type { Traps } from './place.ts';
 import type { Steering } from './steering.ts';
 
@@ -95,6 +96,10 @@ export interface Cluster extends AsyncDisposable {
   readonly listen?: NodeEvents;
   /** Absent: nothing can wait at a place in the programs of its nodes. */
   readonly traps?: Traps | undefined;
+  /** Absent: the messages between its nodes cannot be held. */
+  readonly gate?: MessageGate | undefined;
+  /** The TCP ports on which the node listens now. Absent: they are unknown. */
+  openPorts?(node: string): Promise<readonly number[]>;
   /** Opens a client of `node`. It connects on its first attempt. */
   connect(node: string): Endpoint;
   /** Null when the node does not answer within `timeoutMs`. */

@@ -87,7 +87,7 @@ export type FaultStage = Readonly<{
 /** An operation that a stage sends to `node`, and repeats until it succeeds. A `cas` expects the last value; without cas it is a write. */
 export type StagedRequest = Readonly<{ node: string; f: 'read' | 'write' | 'cas'; attemptsMax: number }>;
 
-/** Faults at the limits of quorums: stages that follow each other without a heal between them. */
+/** Faults at the limits of quorums: stages that follow each other without a heal between them. A window of scenes has none. */
 export type QuorumFault = Readonly<{ kind: 'quorum'; variant: string; stages: readonly FaultStage[] }>;
 
 /** Faults that overlap: they begin one after the other, and end one after the other. */

@@ -24,6 +24,7 @@ export type * from './generator.ts';
 export type { HuntOffer } from './hunt-offer.ts';
 export type * from './interference.ts';
 export type * from './line-router.ts';
+export type * from './message-gate.ts';
 export type * from './place.ts';
 export type * from './quorum-control.ts';
 export type * from './recorder.ts';

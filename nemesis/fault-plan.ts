@@ -85,6 +85,11 @@ export function plannedNeeds(
   return new Set(kinds.flatMap((kind) => faultSource(kind).needs));
 }
 
+/** Whether a window of the schedule plays scenes. */
+export function playsScenes(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
+  return schedule.some(({ plan }) => plan.on === 'quorums' && plan.scenes !== undefined);
+}
+
 /** Whether a fault of the schedule waits for a read of a file. */
 export function hitsReads(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
   const hits = (plan: FaultPlan): boolean => {
@@ -95,16 +100,18 @@ export function hitsReads(schedule: Parameters<typeof plannedNeeds>[0]): boolean
   return schedule.some(({ plan, replaced = plan }) => hits(plan) || hits(replaced));
 }
 
-/** The kills and power failures with which the faults at system calls in `plan` end their nodes. */
+/** The kills and power failures with which the scenes and the faults at system calls in `plan` end their nodes. */
 function endingsIn(plan: FaultPlan): readonly FaultEnding[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(endingsIn);
+  if (plan.on === 'quorums') return plan.scenes?.ending === 'power' ? ['power'] : [];
   const fault = plan.on === 'nodes' ? plan.fault : plan;
   return 'ending' in fault && fault.ending !== null ? [fault.ending] : [];
 }
 
 /** Everything that `plan` injects, as `kind` or `kind:variant`. The environment has to support all of them. */
 export function plannedWords(plan: FaultPlan): readonly string[] {
-  if (plan.on === 'quorums') return ['partition', ...(plan.losesData === true ? [] : ['kill']), 'pause'];
+  if (plan.on === 'quorums')
+    return ['partition', ...(plan.losesData === true ? [] : ['kill']), 'pause', ...endingsIn(plan)];
   if (plan.on === 'overlap') return plan.parts.flatMap(plannedWords);
   const fault = plan.on === 'leader' ? plan : plan.fault;
   if ('isRolling' in fault) return ['partition', 'kill'];

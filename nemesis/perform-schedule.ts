@@ -3,11 +3,14 @@ import type { Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFa
 import type { QuorumFamily } from '#quorums';
 import { FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
 import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
+import type { QuorumPlan } from './faults/quorum.ts';
 import { findLeader } from './find-leader.ts';
 import { absentFault } from './muted-fault.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
 import { performWithoutLeader, type StagedClients } from './perform-without-leader.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
+import { type SceneDraws, SceneSeries } from './scenes/scene-series.ts';
+import type { SceneClients } from './scenes/scene-stage.ts';
 import type { FaultStep } from './schedule.ts';
 import { StagedFault } from './staged-fault.ts';
 
@@ -33,6 +36,8 @@ export type SchedulePerformance = Readonly<{
   directClients?: (nodes: readonly string[] | null) => void;
   /** Absent: the workload has no registers for the `requests` of a stage. */
   stagedClients?: StagedClients | undefined;
+  /** Absent: the schedule has no scenes. */
+  sceneClients?: SceneClients | undefined;
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
   /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
@@ -57,6 +62,8 @@ class Performer {
   readonly #actions: FaultActions;
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #stagedClients: StagedClients | undefined;
+  readonly #sceneClients: SceneClients | undefined;
+  #series: SceneSeries | null = null;
   readonly #signal: AbortSignal;
   readonly #onLostNode: SchedulePerformance['onLostNode'];
 
@@ -67,6 +74,7 @@ class Performer {
     recorder,
     directClients = () => {},
     stagedClients,
+    sceneClients,
     signal,
     calm,
     onLostNode,
@@ -78,6 +86,7 @@ class Performer {
     this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm });
     this.#directClients = directClients;
     this.#stagedClients = stagedClients;
+    this.#sceneClients = sceneClients;
     this.#signal = signal;
   }
 
@@ -91,6 +100,7 @@ class Performer {
           continue;
         await this.#performStep(window, step, startNs);
         if (this.#actions.hasLostNode && this.#onLostNode !== undefined) return this.#onLostNode();
+        if (this.#series?.isOver === true) return;
         // On a machine that is too slow for the schedule, windows start late, but always with a pause between them.
         restedNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
       }
@@ -102,6 +112,8 @@ class Performer {
   }
 
   async #performStep(window: number, step: FaultStep, startNs: number): Promise<void> {
+    if (step.plan.on === 'quorums' && step.plan.scenes !== undefined)
+      return step.isMuted === true ? undefined : this.#playScenes(window, step.plan, step.plan.scenes);
     const found = await this.#findFault(step.plan);
     if (found === null) {
       this.#actions.record(plannedKind(step.plan), { phase: 'no-target', window, plan: step.plan });
@@ -118,6 +130,34 @@ class Performer {
     const earliestNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
     await this.#actions.holdUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
     await this.#waitForSuccessor(active.fault);
+    await this.#actions.probe(window, active, 'before-heal');
+    await this.#actions.heal(window, active);
+  }
+
+  /** Each scene heals its own faults, so the window ends with the last one. */
+  async #playScenes(window: number, { choice, isLeaderless }: QuorumPlan, draws: SceneDraws): Promise<void> {
+    const [cluster, clients, signal] = [this.#cluster, this.#sceneClients, this.#signal];
+    const { gate } = cluster;
+    invariant(gate !== undefined && clients !== undefined, 'the plan has checked that scenes can be played');
+    const isDecided = (): boolean => cluster.unexpectedExits().length > 0;
+    const parts = { cluster, gate, clients, signal, isDecided, quorums: this.#namedQuorums() };
+    const series = (this.#series ??= new SceneSeries({ ...parts, hasLeader: isLeaderless !== true }));
+    const fault: QuorumFault = { kind: 'quorum', variant: choice.variant, stages: [] };
+    this.#actions.record(fault.kind, { phase: 'inject', window, fault, target: 'quorums' });
+    const seen = await this.#actions.attempt(window, 'inject', fault, () =>
+      series.play(draws, (played) =>
+        this.#actions.record(fault.kind, {
+          phase: 'scene',
+          window,
+          fault,
+          played,
+          ...(series.isOver && { isLast: true }),
+        }),
+      ),
+    );
+    const heal = (): Promise<void> => cluster.faults.healAll(signal);
+    if (seen === null) return void (await this.#actions.attempt(window, 'heal', fault, heal));
+    const active = { fault, probe: async () => seen, heal };
     await this.#actions.probe(window, active, 'before-heal');
     await this.#actions.heal(window, active);
   }

@@ -10,6 +10,7 @@ import type {
   Interference,
   InterferenceEffect,
   LinkTrouble,
+  MessageGate,
   NodeEvent,
   PlaceRule,
   ReachedPlace,
@@ -347,6 +348,11 @@ export interface Control {
   troubleCounts(fault: number): readonly LinkCounts[];
   /** Sends a packet that belongs to no connection. */
   probe(link: Link): void;
+  holdMessages: MessageGate['hold'];
+  passMessages: MessageGate['pass'];
+  waitingMessages: MessageGate['waiting'];
+  disconnect: MessageGate['disconnect'];
+  openGate: MessageGate['open'];
   /** As in `Interferences`. */
   beginInterference(fault: Interference): number;
   interferenceEffect(number: number): InterferenceEffect;

@@ -69,6 +69,7 @@ class NodeCluster implements Cluster {
   readonly hosts: Cluster['hosts'];
   readonly lost: Cluster['lost'];
   readonly traps: Cluster['traps'];
+  readonly gate: Cluster['gate'];
   readonly #listeners: NodeListeners;
   readonly #parts: NodeClusterParts;
   readonly #resources: ClusterResources;
@@ -92,6 +93,7 @@ class NodeCluster implements Cluster {
     this.proposers = system.proposers;
     this.hosts = resources.hosts;
     this.traps = resources.traps;
+    this.gate = resources.gate;
     this.lost = resources.lost ?? resources.router?.broken;
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
@@ -143,6 +145,10 @@ class NodeCluster implements Cluster {
 
   digest(node: string, timeoutMs: number): Promise<StateDigest | null> {
     return this.#named(node).ask((at) => this.#parts.system.digest?.(at, timeoutMs));
+  }
+
+  openPorts(node: string): Promise<readonly number[]> {
+    return this.#named(node).openPorts();
   }
 
   async listening(node: string): ReturnType<NonNullable<Cluster['listening']>> {

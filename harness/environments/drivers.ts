@@ -102,6 +102,7 @@ export type ClusterResources = Pick<
   NodeFaultInjectorParts,
   'links' | 'badLinks' | 'packets' | 'interferences' | 'traps'
 > &
+  Pick<Cluster, 'gate'> &
   Readonly<{
     drivers: readonly NodeDriver[];
     /** The proxies between nodes; null or absent: there are none. */

@@ -28,6 +28,7 @@ export function nemesisLines(event: NemesisEvent, all: readonly string[]): reado
       return [{ nodes: event.quorum, words: `no write for ${Math.round(event.forMs / 1000)} s` }];
     case 'failed':
       return event.step === 'inject' ? [{ nodes: all, words: `no ${event.fault.kind}: ${event.error}` }] : [];
+    case 'scene':
     case 'muted':
     case 'no-target':
     case 'probe':

@@ -64,6 +64,7 @@ export function planFaults(
       traits: {
         ...(!can.has('rounds') && { hidesRounds: true }),
         ...(!can.has('persistence') && { losesData: true }),
+        ...(can.has('supervision') && can.has('data') && { failsPower: true }),
         ...(!can.has('leader') && { isLeaderless: true, waitsCheaply: traitsOf(environment).isVirtual }),
       },
       ...(system.partitions !== undefined && { partitions: system.partitions }),

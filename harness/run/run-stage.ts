@@ -1,6 +1,8 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
+import { playsScenes } from '#nemesis';
+import { needsFinalRead } from '#workloads';
 import { NodeListeners } from '../environments/node-listeners.ts';
 import { clientNodes } from '../plan/client-nodes.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
@@ -62,8 +64,9 @@ export class RunStage implements AsyncDisposable {
     this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
     this.outages = this.readBack === null ? null : new Outages(clientNodes(plan), workload, profile);
     this.#ending = workload.ending;
+    const hasScenes = playsScenes(plan.schedule);
     const take: OpObserver = (op) => {
-      for (const key of this.workload.keysOf(op)) this.#keys.add(key);
+      if (!hasScenes || needsFinalRead(op)) for (const key of this.workload.keysOf(op)) this.#keys.add(key);
       this.#ending = this.#ending?.update(op, { nowNs: op.timeNs, free: [], rng: this.rng });
       this.warmUp?.take(op);
       this.readBack?.take(op);
@@ -90,7 +93,7 @@ export class RunStage implements AsyncDisposable {
     });
   }
 
-  /** Every key used by an operation so far. */
+  /** The keys for the final reads: all that operations have used so far, but only some of the scenes. */
   get keys(): ReadonlySet<string> {
     return this.#keys;
   }

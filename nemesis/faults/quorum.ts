@@ -7,13 +7,22 @@ import {
   quorumVariants,
   usualQuorumVariants,
 } from '../quorum/quorum-variant.ts';
+import type { SceneDraws } from '../scenes/scene-series.ts';
 import type { FaultSource } from './fault-type.ts';
 import { variantsOf } from './target-deck.ts';
 
-/** `order`: the order in which nodes are chosen where the quorums allow several. */
-export type QuorumPlan = Readonly<{ on: 'quorums'; choice: QuorumChoice; order: readonly string[] }> & NodeTraits;
+/** `order`: the order in which nodes are chosen where the quorums allow several. `scenes`: the window plays these, and has no stages. */
+export type QuorumPlan = Readonly<{
+  on: 'quorums';
+  choice: QuorumChoice;
+  order: readonly string[];
+  scenes?: SceneDraws;
+}> &
+  NodeTraits;
 
 const ofFastRounds: readonly string[] = ['lose-phase1', 'lose-fast', 'collide', 'tight-fast', 'contested-fast'];
+/** A scene with a leader waits for elections. */
+const scenesPerWindow = { withLeader: 20, withoutLeader: 100 } as const;
 const ofProposers: readonly string[] = leaderlessVariants;
 
 /** Faults along the edges of quorums. They become stages of other faults once the leader is known, if there is one. */
@@ -39,7 +48,14 @@ export const quorum: FaultSource<QuorumPlan> = {
     if (choices === null) return null;
     return {
       deal: () => ({
-        draw: (random) => ({ on: 'quorums', choice: choices.deal(), order: random.shuffled(nodes), ...traits }),
+        draw: (random) => {
+          const { failsPower = false, ...others } = traits;
+          const plan = { on: 'quorums', choice: choices.deal(), order: random.shuffled(nodes), ...others } as const;
+          if (plan.choice.variant !== 'scenes') return plan;
+          const ending = traits.losesData === true ? null : failsPower ? 'power' : 'kill';
+          const count = traits.isLeaderless === true ? scenesPerWindow.withoutLeader : scenesPerWindow.withLeader;
+          return { ...plan, scenes: { seed: random.int(0, 2 ** 30), count, ending } };
+        },
       }),
     };
   },

@@ -15,6 +15,8 @@ export type NodeTraits = Readonly<{
   losesData?: boolean;
   /** They report no leader, so the node that gets a request counts as its proposer (default: false). */
   isLeaderless?: boolean;
+  /** Their disks can lose power in a scene (default: false). */
+  failsPower?: boolean;
   /** They have no leader and run in virtual time, where waiting costs little (default: false). */
   waitsCheaply?: boolean;
 }>;

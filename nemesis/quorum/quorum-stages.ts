@@ -52,6 +52,8 @@ export function quorumStages(
       return contestedFast(choice.picker, quorums, moment);
     case 'restart-promised':
       return restartPromised(quorums, moment);
+    case 'scenes':
+      return [];
     case 'one-short':
     case 'duel':
       return null;

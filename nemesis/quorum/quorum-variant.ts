@@ -18,7 +18,8 @@ export const quorumPaths: readonly QuorumPath[] = ['fast', 'classic', 'leader-ch
  * - `contested-classic`, `contested-fast`: a new leader has to choose between different votes, of different rounds or of one fast round;
  * - `restart-promised`: nodes restart between a promise and their first vote, and then meet the old leader;
  * - `one-short`: without a leader, a proposer gets one vote or one promise too few;
- * - `duel`: without a leader, two proposers overtake each other between their phases.
+ * - `duel`: without a leader, two proposers overtake each other between their phases;
+ * - `scenes`: drawn scenes of all kinds.
  */
 export type QuorumVariant =
   | 'crash'
@@ -33,7 +34,8 @@ export type QuorumVariant =
   | 'contested-fast'
   | 'restart-promised'
   | 'one-short'
-  | 'duel';
+  | 'duel'
+  | 'scenes';
 
 /** Whether `quorum` without a variant includes it. The others hold the clients back for seconds. */
 const variants: Readonly<Record<QuorumVariant, boolean>> = {
@@ -50,6 +52,7 @@ const variants: Readonly<Record<QuorumVariant, boolean>> = {
   'restart-promised': false,
   'one-short': false,
   duel: false,
+  scenes: false,
 };
 
 /** All variants, in the order of the table. */
@@ -59,7 +62,9 @@ export const quorumVariants: readonly QuorumVariant[] = Object.keys(variants).fi
 export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter((variant) => variants[variant]);
 
 /** The other variants. They stage the moments in which a wrong rule of Paxos shows. */
-export const stagedQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter((variant) => !variants[variant]);
+export const stagedQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter(
+  (variant) => !variants[variant] && variant !== 'scenes',
+);
 
 export function isQuorumVariant(word: string): word is QuorumVariant {
   return Object.hasOwn(variants, word);

@@ -18,6 +18,8 @@ type Packet = {
   readonly kind: PacketKind;
   atNs: number;
   data: Buffer;
+  /** Whether it waits at the gate of a scene. */
+  isGated: boolean;
   captured?: number | undefined;
 };
 
@@ -84,7 +86,7 @@ export class ConnectionEnd implements TimedConnection {
     const { held, isDark } = route;
     [this.peer, this.isClosed, route.isDark] = [sender, true, false];
     sender.timeouts.end();
-    this.#arriving.push({ number: ++this.#lastQueued, kind: 'FIN', atNs: agenda.nowNs, data: nothing });
+    this.#arriving.push({ number: ++this.#lastQueued, kind: 'FIN', atNs: agenda.nowNs, data: nothing, isGated: false });
     this.#deliver();
     agenda.clear(this.#timer);
     [route.held, route.isDark] = [held, isDark]; // they concern only the packets of programs
@@ -210,8 +212,21 @@ export class ConnectionEnd implements TimedConnection {
       continues,
     });
     peer.#arrivingBytes += data.length;
-    if (peer.#arriving.push({ number: ++peer.#lastQueued, kind, atNs, data, captured }) === 1)
-      agenda.set(peer.#timer, atNs);
+    const isGated = kind === 'DATA' && network.isGated(host, peer.host);
+    const packet = { number: ++peer.#lastQueued, kind, atNs, data, captured, isGated };
+    if (isGated) peer.#holdAtGate(packet);
+    if (peer.#arriving.push(packet) === 1) agenda.set(peer.#timer, atNs);
+  }
+
+  /** The wait takes the place of the delay of the link. */
+  #holdAtGate(packet: Packet): void {
+    const { agenda, network, inspector } = this.host.world;
+    inspector?.capture?.fate(packet.captured, 'held');
+    const deliver = (): void => {
+      [packet.isGated, packet.atNs] = [false, agenda.nowNs];
+      this.#deliver();
+    };
+    network.gate.add({ from: this.peer.host.name, to: this.host.name, connection: this, deliver });
   }
 
   #deliver(): void {
@@ -219,6 +234,7 @@ export class ConnectionEnd implements TimedConnection {
     const route = network.route(this.peer.host, this.host);
     const capture = this.host.world.inspector?.capture;
     for (let packet = this.#arriving[0]; packet !== undefined; packet = this.#arriving[0]) {
+      if (packet.isGated) return;
       if (packet.atNs > agenda.nowNs) return agenda.set(this.#timer, packet.atNs);
       if (packet.kind === 'SYN' && this.peer.#hasGivenUp()) return this.peer.#close();
       const fate = this.#fateOf(packet, route);

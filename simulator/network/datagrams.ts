@@ -33,7 +33,7 @@ export function sendDatagram(thread: Thread, sender: Socket, datagram: Datagram)
     return true;
   };
   transmit([here, there], 'UDP', data, () => {
-    if (deliver(target, datagram)) return true;
+    if (giveToSocket(target, datagram)) return true;
     if (sender.peer !== null) transmit([there, here], 'ICMP', nothing, refuse);
     return false;
   });
@@ -53,12 +53,16 @@ function transmit(ends: readonly [Endpoint, Endpoint], kind: PacketKind, data: B
   const captured = inspector?.capture?.packet(kind, ends, data, { write: inspector.lastWriteOf(ends[0]) });
   const note = (fate: Fate): void => inspector?.capture?.fate(captured, fate);
   if (!route.admits()) return note('cut');
-  for (const delayNs of route.datagramDelaysNs(data.length, agenda.nowNs))
-    agenda.after(delayNs, () => note(route.admits() ? (arrive() ? 'delivered' : 'closed') : 'cut'));
+  const deliver = (): void => note(route.admits() ? (arrive() ? 'delivered' : 'closed') : 'cut');
+  if (kind === 'UDP' && network.isGated(from, to)) {
+    note('held');
+    return network.gate.add({ from: from.name, to: to.name, connection: null, deliver });
+  }
+  for (const delayNs of route.datagramDelaysNs(data.length, agenda.nowNs)) agenda.after(delayNs, deliver);
 }
 
 /** Returns whether a socket is there. A connected one comes first. SO_REUSEPORT gives all datagrams of a sender to one socket. */
-function deliver(host: Host, datagram: Datagram): boolean {
+function giveToSocket(host: Host, datagram: Datagram): boolean {
   const { from, to } = datagram;
   const sockets = host.world.network.udp.receivers(host, to, (one) => one.peer === null || hearsFrom(one, from));
   const connected = sockets.filter(({ peer }) => peer !== null);

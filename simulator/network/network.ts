@@ -1,5 +1,5 @@
 import type { Rng } from '#foundation';
-import { BadLinks } from '#nemesis';
+import { BadLinks, HeldMessages } from '#nemesis';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
 import { EPOLL_CTL_ADD, EPOLL_CTL_DEL, EPOLLIN, O_CLOEXEC, SYS } from '#simulator/tracer/constants';
 import { epoll_event } from '#simulator/tracer/structures';
@@ -23,6 +23,7 @@ export class Network {
   readonly tcp: Ports;
   readonly udp: Ports;
   readonly badLinks: BadLinks;
+  readonly gate: HeldMessages = new HeldMessages((node) => this.#resetConnections(node));
   /** The paths that programs have bound unix sockets to. */
   readonly unixPaths: Set<string> = new Set();
   readonly #routes: readonly (readonly Route[])[];
@@ -56,6 +57,11 @@ export class Network {
 
   route(from: Host, to: Host): Route {
     return this.#routes[from.index]?.[to.index] as Route;
+  }
+
+  /** Whether a message between these hosts has to wait at the gate. */
+  isGated(from: Host, to: Host): boolean {
+    return this.gate.holds(from.name, to.name) && from.isNode && to.isNode;
   }
 
   /** Tries a link with a packet, which is delivered in the same way as those of programs. */
@@ -158,6 +164,13 @@ export class Network {
     if (count <= 0) return;
     const ids = Array.from({ length: count }, (_, at) => epoll_event.data.get(bytes, epoll_event.sizeof * at));
     for (const id of ids.sort((one, other) => one - other)) this.#watched.get(id)?.collect();
+  }
+
+  #resetConnections(node: string): void {
+    for (const end of this.#open.keys()) {
+      const hosts = [end.host, end.peer.host];
+      if (hosts.every(({ isNode }) => isNode) && hosts.some(({ name }) => name === node)) end.sever();
+    }
   }
 
   #darken(node: Host): void {

@@ -15,7 +15,13 @@ import { namespaces } from './namespaces.ts';
 import { ProgramDriver, type SupervisedPorts } from './program-driver.ts';
 import type { PreparedServices, Service } from './service.ts';
 import { SupervisedContainer } from './supervised-container.ts';
-import { supervisedBadLinks, supervisedInterferences, supervisedLinks, supervisedTraps } from './supervised-faults.ts';
+import {
+  supervisedBadLinks,
+  supervisedGate,
+  supervisedInterferences,
+  supervisedLinks,
+  supervisedTraps,
+} from './supervised-faults.ts';
 
 /** `clients`: the services that are clients of the nodes. */
 type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone'> & Readonly<{ clients?: readonly string[] }>;
@@ -84,6 +90,7 @@ export class SupervisedEnvironment implements Environment {
         router,
         listeners: events.listeners,
         interferences: supervisedInterferences,
+        gate: supervisedGate,
         traps: supervisedTraps(events),
         ...supervisedBadLinks(),
       };

@@ -1,6 +1,6 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
-import type { CuttableLinks, Interferences, NodeCalls, Traps } from '#interfaces';
+import type { CuttableLinks, Interferences, MessageGate, NodeCalls, Traps } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../../injectors/clock/index.ts';
@@ -50,6 +50,14 @@ export const supervisedInterferences: Interferences = {
   begin: (fault) => ask('beginInterference', fault),
   effect: (number) => ask('interferenceEffect', number),
   end: (number) => ask('endInterference', number),
+};
+
+export const supervisedGate: MessageGate = {
+  hold: (talking) => ask('holdMessages', talking),
+  pass: (passage) => ask('passMessages', passage),
+  waiting: (from) => ask('waitingMessages', from),
+  disconnect: (node) => ask('disconnect', node),
+  open: () => ask('openGate'),
 };
 
 export function supervisedClocks(node: string): ServerClocks {

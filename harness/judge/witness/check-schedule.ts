@@ -33,11 +33,12 @@ export function checkSchedule(
     }),
   );
   if (when !== undefined) return checkDense(windows, nodes);
-  const lost = windows.find((window) =>
-    window.events.some((event) => event.phase === 'failed' && event.step === 'heal' && event.isUnready === true),
-  );
-  const isDue = ({ number }: Window): boolean =>
-    isWhole && !(endsAtLostNode && lost !== undefined && number > lost.number);
+  const endsSchedule = (event: NemesisEvent): boolean =>
+    event.phase === 'scene'
+      ? event.isLast === true
+      : endsAtLostNode && event.phase === 'failed' && event.step === 'heal' && event.isUnready === true;
+  const last = windows.find((window) => window.events.some(endsSchedule));
+  const isDue = ({ number }: Window): boolean => isWhole && number <= (last?.number ?? number);
   const kinds = new Set<string>(schedule.flatMap(({ plan }) => kindsOf(plan)));
   const own = new Set(schedule.flatMap(({ plan }) => ownNamesOf(plan)));
   const asked = nemesis
@@ -105,9 +106,10 @@ function checkWindow({ step, number, events }: Window, nodes: number): readonly 
   const proved = events.find((event) => event.phase === 'probe' && event.effective);
   const healing = events.find(({ phase }) => phase === 'healing');
   const lastedMs = (healing?.atMs ?? Number.POSITIVE_INFINITY) - (proved?.atMs ?? 0);
+  const hasScenes = events.some(({ phase }) => phase === 'scene'); // they take their own time
   return [
     ...checkFault(plan, fault, { leader, nodes }).map((sentence) => `window ${number} ${sentence}`),
-    ...(proved !== undefined && lastedMs < healAfterMs * lastedFractionMin
+    ...(proved !== undefined && !hasScenes && lastedMs < healAfterMs * lastedFractionMin
       ? [`the fault of window ${number} lasted ${Math.round(lastedMs)} ms instead of ${healAfterMs} ms`]
       : []),
   ];

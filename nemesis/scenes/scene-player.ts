@@ -1,0 +1,207 @@
+import { without } from '../grudge.ts';
+import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import { playTurn, sendersOf } from './play-turn.ts';
+import {
+  type PlayedScene,
+  type PlayedStep,
+  type Scene,
+  type SceneRequest,
+  type SceneStep,
+  swappedScene,
+  type Turn,
+} from './scene.ts';
+import type { SceneStage, SentRequest } from './scene-stage.ts';
+
+/** `winner`: the node that was elected in place of the one of the turn. */
+type StepEnd = Omit<PlayedStep, 'atMs'> & Readonly<{ winner?: string }>;
+
+const waitMs = {
+  /** For a node that tries again after a refusal or a timeout. */
+  retry: 1_200,
+  /** For an answer while nothing is held. */
+  answer: 3_000,
+  /** For the requests of a scene that are still open at its end. */
+  leftOver: 600,
+  election: 10_000,
+  askForLeader: 150,
+  /** For leaders to hear of each other, and to open a fast round. */
+  settle: 500,
+} as const;
+
+/** A node that is alone gets the time for so many elections, so that its round is above those of the nodes that wake. */
+const lonelyElections = 4;
+
+/** Plays scenes on one cluster. */
+export class ScenePlayer {
+  readonly #stage: SceneStage;
+  readonly #quorums: NamedQuorums;
+  /** The last request of each node in this scene, and the number of the last message before it. */
+  readonly #requests = new Map<string, Readonly<{ sent: SentRequest; after: number }>>();
+  /** The longest time that a node was seen to wait for its leader, or else a usual one. */
+  #electionMs = 1_000;
+  #hasLeader = false;
+  #isHolding = false;
+
+  constructor(stage: SceneStage, quorums: NamedQuorums) {
+    this.#stage = stage;
+    this.#quorums = quorums;
+  }
+
+  /** The only node among these that leads. Null: there was none in time. */
+  async leader(among: readonly string[] = this.#quorums.proposers): Promise<string | null> {
+    let leaders: readonly string[] = [];
+    const hasOne = async (): Promise<boolean> => {
+      const leads = await Promise.all(among.map((node) => this.#stage.leads(node)));
+      leaders = among.filter((_, place) => leads[place]);
+      return leaders.length === 1;
+    };
+    return (await this.#stage.until(hasOne, waitMs.election, waitMs.askForLeader)) ? (leaders[0] ?? null) : null;
+  }
+
+  /** Nothing is held or down afterwards. The leader of the scene has to lead. */
+  async play(scene: Scene): Promise<PlayedScene> {
+    const stage = this.#stage;
+    const key = stage.clients.begin();
+    const steps = [...scene.steps];
+    const played: PlayedStep[] = [];
+    this.#hasLeader = scene.leader !== undefined;
+    this.#requests.clear();
+    try {
+      for (const [place, step] of steps.entries()) {
+        const atMs = Math.floor(stage.nowMs);
+        const { winner, ...end } = await this.#playStep(step);
+        played.push({ atMs, ...end });
+        if (winner !== undefined && step.kind === 'turn')
+          steps.splice(place, Infinity, ...swappedScene({ steps: steps.slice(place) }, step.node, winner).steps);
+      }
+      await this.#open();
+    } finally {
+      if (this.#isHolding) stage.gate.open();
+    }
+    if (!this.#hasLeader) await stage.until(() => stage.clients.openCount() === 0, waitMs.leftOver);
+    return { scene: { ...scene, steps }, key, steps: played, isViolated: stage.clients.isViolated() };
+  }
+
+  async #playStep(step: SceneStep): Promise<StepEnd> {
+    switch (step.kind) {
+      case 'turn':
+        return step.request === 'lead' ? this.#elect(step) : this.#request(step, step.request);
+      case 'free':
+        return this.#free(step.nodes, step.request);
+      case 'cut-off':
+        return this.#cutOff(step.nodes);
+      case 'alone':
+        return this.#leaveAlone(step.nodes);
+      case 'kill':
+      case 'power':
+        this.#hold([]);
+        return outcomeOf(await this.#stage.restart(step.kind, step.nodes));
+    }
+  }
+
+  async #free(nodes: readonly string[], request: SceneRequest): Promise<StepEnd> {
+    const stage = this.#stage;
+    await this.#open();
+    let isOk = true;
+    for (const node of nodes) {
+      const sent = stage.clients.send(node, request);
+      await stage.until(() => sent.outcome !== 'open', waitMs.answer, 5 * stage.hopMs);
+      if (sent.outcome === 'ok') stage.noteAnswerTime(sent.tookMs);
+      isOk &&= sent.outcome === 'ok';
+    }
+    return outcomeOf(isOk);
+  }
+
+  async #request(turn: Turn, request: SceneRequest | 'resume'): Promise<StepEnd> {
+    const stage = this.#stage;
+    const senders = sendersOf(turn);
+    this.#hold(senders);
+    if (request !== 'resume') {
+      const { count: after } = stage.gate.waiting([]);
+      this.#requests.set(turn.node, { sent: stage.clients.send(turn.node, request), after });
+      // The next messages of a leader may be only heartbeats.
+      await stage.sleep((this.#hasLeader ? 2 + senders.length : 2) * stage.hopMs);
+    }
+    const { sent, after = 0 } = this.#requests.get(turn.node) ?? {};
+    // What a finished request has left behind still arrives, in one wave.
+    const isFinished = request === 'resume' && sent?.outcome !== 'open';
+    const isOver = (): boolean => !isFinished && sent?.outcome !== 'open';
+    const own = isFinished ? { ...turn, waves: turn.waves.slice(0, 1), stops: true } : turn;
+    const parts = { stage, quorums: this.#quorums, after, keepsOrder: this.#hasLeader, isOver };
+    const waves = await playTurn(own, { ...parts, patienceMs: waitMs.retry });
+    // In some protocols the acceptors have to talk to each other.
+    const hasTalked = own.stops !== true && !isOver();
+    if (hasTalked) {
+      this.#hold(membersOf(turn));
+      await stage.until(isOver, waitMs.leftOver);
+    }
+    return { outcome: sent?.outcome ?? 'failed', waves, ...(hasTalked && { hasTalked }) };
+  }
+
+  /** If the node does not win at once, the nodes of its turn elect whom they like. */
+  async #elect(turn: Turn): Promise<StepEnd> {
+    const stage = this.#stage;
+    this.#hold([]);
+    let leads = false;
+    const isOver = async (): Promise<boolean> => (leads ||= await stage.leads(turn.node));
+    const waves = await playTurn(turn, {
+      stage,
+      quorums: this.#quorums,
+      after: 0,
+      keepsOrder: true,
+      patienceMs: 0,
+      isOver,
+    });
+    if (leads || turn.stops === true) return { outcome: leads ? 'ok' : 'open', waves };
+    const members = membersOf(turn);
+    this.#hold(members);
+    const winner = await this.leader(members.filter((node) => this.#quorums.proposers.includes(node)));
+    return { ...outcomeOf(winner !== null), waves, hasTalked: true, ...(winner !== null && { winner }) };
+  }
+
+  async #cutOff(nodes: readonly string[]): Promise<StepEnd> {
+    const stage = this.#stage;
+    const startMs = stage.nowMs;
+    this.#hold(without(stage.cluster.nodes, nodes));
+    await stage.sleep(waitMs.askForLeader); // they still answer what they have got
+    const { count } = stage.gate.waiting([]);
+    const hasSent = (node: string): boolean =>
+      Object.values(stage.gate.waiting([node]).newest).some((last) => last > count);
+    const haveSent = await stage.until(() => nodes.every(hasSent), waitMs.election, 10 * stage.hopMs);
+    if (haveSent) this.#electionMs = Math.max(this.#electionMs, stage.nowMs - startMs);
+    return outcomeOf(haveSent);
+  }
+
+  async #leaveAlone(nodes: readonly string[]): Promise<StepEnd> {
+    const stage = this.#stage;
+    const { cluster, signal } = stage;
+    this.#hold([]);
+    const { count } = stage.gate.waiting([]);
+    const pause = { kind: 'pause', nodes: without(cluster.nodes, nodes) } as const;
+    const active = await cluster.faults.inject(pause, signal, { mayOverlap: true });
+    await stage.sleep(lonelyElections * this.#electionMs);
+    await active.heal(signal);
+    return outcomeOf(Object.values(stage.gate.waiting(nodes).newest).some((last) => last > count));
+  }
+
+  #hold(talking: readonly string[]): void {
+    this.#isHolding = true;
+    this.#stage.gate.hold(talking);
+  }
+
+  async #open(): Promise<void> {
+    if (!this.#isHolding) return;
+    this.#isHolding = false;
+    this.#stage.gate.open();
+    await this.#stage.sleep(this.#hasLeader ? waitMs.settle : 3 * this.#stage.hopMs);
+    if (this.#hasLeader) await this.leader();
+  }
+}
+
+function membersOf(turn: Turn): readonly string[] {
+  return [...new Set([...sendersOf(turn), ...turn.waves.flatMap(({ to }) => to)])];
+}
+
+function outcomeOf(isOk: boolean): StepEnd {
+  return { outcome: isOk ? 'ok' : 'failed' };
+}

@@ -1,0 +1,126 @@
+import { checkHistory, type Op } from '#checker';
+import type { Generator, GeneratorContext, Next } from '#interfaces';
+
+type Request = {
+  readonly node: string;
+  readonly f: 'read' | 'write' | 'cas';
+  outcome: 'open' | 'ok' | 'failed';
+  sentNs: number;
+  tookMs: number;
+};
+
+export type SceneRequestsOptions = Readonly<{
+  /** Null: the workload has no registers, so a client of the node issues whichever operation comes next. */
+  register: Readonly<{ hasCas?: boolean; expectsNull?: boolean }> | null;
+  homeOf: (process: number) => string;
+  /** Makes the interpreter ask the generator again. */
+  wake: () => void;
+}>;
+
+/** The keys of the workload are counted from 0, and never get this far. */
+const firstKey = 1_000_000;
+
+/** Sends the requests of scenes to registers that the workload does not use, and follows their answers. */
+export class SceneRequests {
+  readonly #options: SceneRequestsOptions;
+  #isPlaying = false;
+  #due: Request[] = [];
+  /** By process. Null: an operation of the workload. */
+  readonly #open = new Map<number, Request | null>();
+  #keyNumber = firstKey - 1;
+  /** The lines of the history for the current key. */
+  #lines: Op[] = [];
+
+  constructor(options: SceneRequestsOptions) {
+    this.#options = options;
+  }
+
+  begin(): string | null {
+    if (this.#lines.length > 0 || this.#keyNumber < firstKey) this.#keyNumber += 1;
+    [this.#isPlaying, this.#due, this.#lines] = [true, [], []];
+    return this.#options.register && this.#key;
+  }
+
+  send(node: string, f: Request['f']): Readonly<Request> {
+    const request: Request = { node, f, outcome: 'open', sentNs: 0, tookMs: 0 };
+    // A request that has found no free client during its step would disturb this one.
+    for (const missed of this.#due.splice(0, Infinity, request)) missed.outcome = 'failed';
+    this.#options.wake();
+    return request;
+  }
+
+  openCount(): number {
+    return this.#open.size;
+  }
+
+  isViolated(): boolean {
+    const lines = this.#lines.map((line, index) => ({ ...line, index }));
+    return (
+      lines.length > 0 &&
+      checkHistory(lines, { model: 'register', nilReads: 'value', initial: null }).kind === 'invalid'
+    );
+  }
+
+  end(): void {
+    [this.#isPlaying, this.#due] = [false, []];
+    this.#options.wake();
+  }
+
+  /** The ops of `source`, and the requests in their place while scenes are played. */
+  around(source: Generator): Generator {
+    return {
+      next: (context) => {
+        const next = this.#isPlaying ? this.#nextRequest(source, context) : source.next(context);
+        return next.kind === 'done' ? next : { ...next, generator: this.around(next.generator) };
+      },
+      update: (event, context) => {
+        this.#take(event);
+        return this.around(source.update(event, context));
+      },
+    };
+  }
+
+  get #key(): string {
+    return `r${this.#keyNumber}`;
+  }
+
+  #nextRequest(source: Generator, context: GeneratorContext): Next {
+    const { register, homeOf } = this.#options;
+    const [request] = this.#due;
+    const near = context.free.filter((process) => homeOf(process) === request?.node);
+    const process = near[0] ?? context.free[0];
+    if (request === undefined || process === undefined) return { kind: 'pending', untilNs: null, generator: source };
+    if (register === null) return source.next({ ...context, free: near, isBurst: true });
+    const seen = this.#lines.findLast(({ type }) => type === 'ok');
+    const expected = (seen?.f === 'cas' && Array.isArray(seen.value) ? seen.value[1] : seen?.value) ?? null;
+    const hasCas = register.hasCas !== false && (expected !== null || register.expectsNull !== false);
+    const f = request.f === 'cas' && !hasCas ? 'read' : request.f;
+    const fresh = this.#lines.filter((line) => line.type === 'invoke' && line.f !== 'read').length + 1;
+    const value = { read: null, write: fresh, cas: [expected, fresh] }[f];
+    return {
+      kind: 'op',
+      op: { process, node: request.node, key: this.#key, atNs: context.nowNs, f, value },
+      generator: source,
+    };
+  }
+
+  #take(line: Op): void {
+    const { type, process, key, timeNs } = line;
+    if (process === 'nemesis') return;
+    if (key === this.#key) this.#lines.push(line);
+    if (type === 'invoke') {
+      const request = this.#due.shift() ?? null;
+      if (request !== null) request.sentNs = timeNs;
+      return void this.#open.set(process, request);
+    }
+    const request = this.#open.get(process);
+    this.#open.delete(process);
+    if (request) [request.outcome, request.tookMs] = [type === 'ok' ? 'ok' : 'failed', (timeNs - request.sentNs) / 1e6];
+  }
+}
+
+/** A scene ends with its own reads. The key of every tenth one is read again at the end of the run, like those of the workload. */
+export function needsFinalRead({ key }: Pick<Op, 'key'>): boolean {
+  const number = Number(/^r(\d+)$/.exec(String(key))?.[1] ?? 0);
+  return number < firstKey || number % 10 === 0;
+}
