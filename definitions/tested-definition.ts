@@ -1,4 +1,6 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
+import { missingTunnels } from '#harness/environments';
+import { missingDisks } from '#harness/injectors';
 import {
   type AskedRun,
   imageIn,
@@ -189,6 +191,9 @@ export function capabilitiesOf(
     members: definition.members !== undefined && definition.claims === undefined && isOwn && (hasData || !isRemote),
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
+    // Quorum faults also work without these two, so the plan has to know whether this machine has them.
+    gate: !hasContainers || (isOwn && !isRemote && missingTunnels() === null),
+    power: hasData && (isVirtual || (isOwn && !isRemote && missingDisks() === null)),
     supervision: isVirtual,
     'link-delay': hasMachines,
     cues: true,

@@ -22,6 +22,8 @@ export type Capability =
   | 'members'
   | 'upgrade'
   | 'bad-links'
+  | 'gate'
+  | 'power'
   | 'supervision'
   | 'link-delay'
   | 'cues';

@@ -33,6 +33,8 @@ export type RunContext = Readonly<{
   hasOwnDisks?: boolean;
   /** Whether individual messages between nodes can be delayed, lost, duplicated or reordered. */
   hasBadLinks?: boolean;
+  /** Whether the cluster needs its `gate`. */
+  hasScenes?: boolean;
   /** The interval of a dense run, which is the pace of its system; absent: the run has windows. */
   intervalMs?: number | undefined;
   /** Only a simulation of a definition has them (default: none). */

@@ -1,4 +1,5 @@
 import type { CuttableLinks } from './cuttable-links.ts';
+import type { MessageGate } from './message-gate.ts';
 
 /** One start of a node, as its router sees it. */
 export type NodeLines = Readonly<{ take(output: string): void; end(): void }>;
@@ -23,6 +24,8 @@ export type RouterContext = Readonly<{
 export interface LineRouter extends CuttableLinks {
   /** Aborts with a `UsageError` when a node prints something that cannot be routed, and with a `NodeLost` when simulated nodes loop. */
   readonly broken: AbortSignal;
+  /** Holds only the messages between nodes, not those of services. */
+  readonly gate: MessageGate;
   /** Call it for each start. `write` appends to the standard input of the node. */
   attach(node: string, write: (text: string) => void): NodeLines;
   /** Routes nothing more, and stores its counts in the run. A second call does nothing. */

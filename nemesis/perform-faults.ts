@@ -27,7 +27,7 @@ export function performFaults(
   { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs }: PlannedFaults,
   { isVirtual, judgesProgress = false, ...surroundings }: FaultSurroundings,
 ): Promise<void> {
-  if (when === undefined) return performSchedule({ ...surroundings, schedule });
+  if (when === undefined) return performSchedule({ ...surroundings, schedule, isRealTime: !isVirtual });
   const probeMs = isVirtual ? probeMsMax.simulated : probeMsMax.real;
   const givesUpOnRenames = isVirtual && when === 'any';
   const {

@@ -38,6 +38,8 @@ export type SchedulePerformance = Readonly<{
   stagedClients?: StagedClients | undefined;
   /** Absent: the schedule has no scenes. */
   sceneClients?: SceneClients | undefined;
+  /** Whether the nodes are real, which slows scenes down (default: false). */
+  isRealTime?: boolean;
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
   /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
@@ -63,6 +65,7 @@ class Performer {
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #stagedClients: StagedClients | undefined;
   readonly #sceneClients: SceneClients | undefined;
+  readonly #isRealTime: boolean;
   #series: SceneSeries | null = null;
   readonly #signal: AbortSignal;
   readonly #onLostNode: SchedulePerformance['onLostNode'];
@@ -75,6 +78,7 @@ class Performer {
     directClients = () => {},
     stagedClients,
     sceneClients,
+    isRealTime = false,
     signal,
     calm,
     onLostNode,
@@ -87,6 +91,7 @@ class Performer {
     this.#directClients = directClients;
     this.#stagedClients = stagedClients;
     this.#sceneClients = sceneClients;
+    this.#isRealTime = isRealTime;
     this.#signal = signal;
   }
 
@@ -140,7 +145,15 @@ class Performer {
     const { gate } = cluster;
     invariant(gate !== undefined && clients !== undefined, 'the plan has checked that scenes can be played');
     const isDecided = (): boolean => cluster.unexpectedExits().length > 0;
-    const parts = { cluster, gate, clients, signal, isDecided, quorums: this.#namedQuorums() };
+    const parts = {
+      cluster,
+      gate,
+      clients,
+      signal,
+      isDecided,
+      isRealTime: this.#isRealTime,
+      quorums: this.#namedQuorums(),
+    };
     const series = (this.#series ??= new SceneSeries({ ...parts, hasLeader: isLeaderless !== true }));
     const fault: QuorumFault = { kind: 'quorum', variant: choice.variant, stages: [] };
     this.#actions.record(fault.kind, { phase: 'inject', window, fault, target: 'quorums' });

@@ -1,6 +1,6 @@
 import { NodeLost, type Rng, SystemClock, UsageError } from '#foundation';
 import type { LineRouter, LinkObservation, LinkTraffic, NodeLines, RoutedMessage, RouterContext } from '#interfaces';
-import { clientsSender, type Link } from '#nemesis';
+import { clientsSender, HeldMessages, type Link } from '#nemesis';
 import { printExactly } from './exact-json.ts';
 import type { MaelstromSettings } from './maelstrom-settings.ts';
 import { type Body, type Message, newMessage, quoted, readMessage } from './message.ts';
@@ -30,6 +30,7 @@ const lineLengthMax = 2 ** 26;
 
 /** The network of Maelstrom: it carries lines between nodes, clients and services, with a latency for each. */
 export class Router implements LineRouter {
+  readonly gate: HeldMessages = new HeldMessages(() => undefined);
   readonly #parts: RouterParts;
   readonly #services: ReadonlyMap<string, Service>;
   readonly #traffic: Traffic;
@@ -187,6 +188,14 @@ export class Router implements LineRouter {
     if (this.#traffic.beginsStorm()) process.stderr.write(`warning: ${stormText(sender, message)}\n`);
     const cause = this.#loop?.sent(group === 'servers' && !this.#services.has(sender) ? sender : null, message) ?? null;
     if (cause !== null) return this.#broken.abort(new NodeLost(cause));
+    if (this.gate.holds(sender, dest) && [sender, dest].every((end) => this.#parts.nodes.includes(end))) {
+      const deliver = (): void => {
+        this.#loop?.advance(this.#clock.nowNs());
+        if (!this.#hasEnded) arrive();
+      };
+      // The network of Maelstrom reorders messages but never repeats one, as if each had a connection of its own.
+      return this.gate.add({ from: sender, to: dest, connection: message, deliver });
+    }
     const delayMs = group === 'clients' ? 0 : this.#latencyMs();
     if (delayMs === 0) return arrive();
     const timer = setTimeout(() => {

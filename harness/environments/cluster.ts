@@ -148,7 +148,8 @@ class NodeCluster implements Cluster {
   }
 
   openPorts(node: string): Promise<readonly number[]> {
-    return this.#named(node).openPorts();
+    const { driver } = this.#named(node);
+    return driver.triedPorts?.() ?? driver.openPorts();
   }
 
   async listening(node: string): ReturnType<NonNullable<Cluster['listening']>> {

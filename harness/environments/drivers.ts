@@ -67,6 +67,8 @@ export interface NodeDriver
   isReachable?(): boolean | Promise<boolean>;
   /** The ports on which its server accepts connections. */
   openPorts(): Promise<readonly number[]>;
+  /** Tries them, if `openPorts` takes those of a running node for granted. */
+  triedPorts?(): Promise<readonly number[]>;
   /** As in `FaultyNode`. */
   unplug?(): void;
   /** The host and ports of its server, for a proxy in front of it. */

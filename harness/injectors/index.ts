@@ -12,6 +12,7 @@ export { BegunFaults } from './begun-faults.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
 export { ClockFault, readClocks, tryClockPatch } from './clock/index.ts';
+export { missingDisks } from './disk/index.ts';
 export type { FaultyNode, NodeLife } from './faulty-node.ts';
 export { LinkFault } from './links/link-fault.ts';
 export { MessageGate } from './links/message-gate.ts';

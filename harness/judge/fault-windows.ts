@@ -16,6 +16,8 @@ export type FaultWindow = Readonly<{
   evidence: string;
   /** Whether it ended before its first probe (default: false). */
   isUnprobed?: boolean;
+  /** The nodes that lost their power in its scenes; absent: none. */
+  powerless?: readonly string[];
   /** The start of the injection. The fault may have an effect from here on. */
   injectedNs: number;
   /** The time in which the fault was proved to be in force; without a proof, from injection to healing. */
@@ -110,6 +112,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     fault,
     text: `${describeFault(fault).text}${leaderText(first.event)}`,
     ...cueOf(first.event),
+    ...powerlessIn(lines),
     outcome: proof.outcome,
     evidence: proof.evidence,
     ...(proof.outcome === 'not-effective' && proof.sinceNs === null && { isUnprobed: true }),
@@ -119,6 +122,16 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     clocks: lines.flatMap(({ event }) => (event.phase === 'probe' && event.clocks ? [event.clocks] : [])),
     healedNs: timeOf('heal'),
   };
+}
+
+function powerlessIn(lines: readonly Line[]): Pick<FaultWindow, 'powerless'> {
+  const nodes = lines
+    .flatMap(({ event }) => (event.phase === 'scene' ? event.played : []))
+    .flatMap(({ scene, steps }) => [
+      ...scene.steps.flatMap((step) => (step.kind === 'power' ? step.nodes : [])),
+      ...steps.flatMap(({ waves = [] }) => waves.flatMap(({ failed = [] }) => failed)),
+    ]);
+  return nodes.length === 0 ? {} : { powerless: [...new Set(nodes)] };
 }
 
 /** The last words about overlapping faults may name another node than the leader. */

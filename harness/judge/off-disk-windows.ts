@@ -4,10 +4,11 @@ import type { FaultWindow } from './fault-windows.ts';
 
 /** Why a fault of the disks that worked proves nothing: a node had files elsewhere. Null: it had none, or the window is of another kind. */
 export function offDiskDoubt(
-  { fault, outcome }: Pick<FaultWindow, 'fault' | 'outcome'>,
+  { fault, outcome, powerless = [] }: Pick<FaultWindow, 'fault' | 'outcome' | 'powerless'>,
   files: readonly OffDiskFile[],
 ): string | null {
-  const missed = fault === null || outcome !== 'effective' ? undefined : files.find((file) => misses(fault, file));
+  if (fault === null || outcome !== 'effective') return null;
+  const missed = files.find((file) => misses(fault, file) || misses({ kind: 'power', nodes: powerless }, file));
   if (missed === undefined) return null;
   const { node, path, volume } = missed;
   return volume === null

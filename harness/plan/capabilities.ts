@@ -61,6 +61,11 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no links here whose packets can be relayed',
     'Use --environment docker, with "dockerfile", "image" or "packages" in its definition, or --environment sim',
   ],
+  gate: [
+    'has no links here whose messages a scene can hold',
+    'Scenes need a definition (--system) in the simulator, as processes, or in Docker with /dev/net/tun and without "compose" and "containers"',
+  ],
+  power: ['has no disks on this machine that can lose power', 'Run as root, or use --environment sim'],
   supervision: [
     'has no connections and threads here that can be held',
     'Use --environment sim, with a definition that has "process"',

@@ -45,6 +45,8 @@ export function planFaults(
       const isPortable = spec.kind === 'own' && system.portableFaults?.includes(spec.name) === true;
       const needs = needsOf(spec).filter((need) => !(isPortable && need === 'shell'));
       requireCapabilities(system, needs, `--nemesis ${spec.text}`);
+      if (spec.kind === 'quorum' && spec.variants?.includes('scenes') === true)
+        requireCapabilities(system, ['gate'], `--nemesis ${spec.text}`);
       const objection = spec.kind === 'own' ? (customFaults[spec.name] ?? null) : null;
       if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
     }
@@ -64,7 +66,7 @@ export function planFaults(
       traits: {
         ...(!can.has('rounds') && { hidesRounds: true }),
         ...(!can.has('persistence') && { losesData: true }),
-        ...(can.has('supervision') && can.has('data') && { failsPower: true }),
+        ...(can.has('power') && { failsPower: true }),
         ...(!can.has('leader') && { isLeaderless: true, waitsCheaply: traitsOf(environment).isVirtual }),
       },
       ...(system.partitions !== undefined && { partitions: system.partitions }),

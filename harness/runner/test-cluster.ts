@@ -1,6 +1,6 @@
 import { NodeLost } from '#foundation';
 import type { Cluster, Environment } from '#interfaces';
-import { plannedNeeds } from '#nemesis';
+import { plannedNeeds, playsScenes } from '#nemesis';
 import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
@@ -257,6 +257,7 @@ export function startCluster(
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),
     steered: profile.script !== undefined,
     hasOwnDisks: needs.has('disks'),
+    hasScenes: playsScenes(plan.schedule),
     hasBadLinks: needs.has('bad-links'),
   };
   return environment.start(system, place, signal);

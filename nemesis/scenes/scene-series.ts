@@ -30,6 +30,8 @@ export type SeriesParts = SceneParts &
 const tripSamples = 32;
 /** The time for the operations that the workload still has open. */
 const quietMsMax = 3_000;
+/** On real nodes, a window begins no further scene after this time. */
+const realWindowMsMax = 30_000;
 
 /** Draws and plays the scenes of a run, and learns from each how the nodes work. */
 export class SceneSeries {
@@ -52,10 +54,11 @@ export class SceneSeries {
     const rng = seededRng(draws.seed);
     const troubles = new Deck(troublesOf(draws), rng.fork('troubles'));
     let [count, steered] = [0, 0];
+    const endMs = this.#parts.isRealTime === true ? this.#stage.nowMs + realWindowMsMax : Infinity;
     try {
       clients.begin();
       await this.#stage.until(() => clients.openCount() === 0, quietMsMax);
-      for (; count < draws.count && !this.isOver; count += 1) {
+      for (; count < draws.count && !this.isOver && this.#stage.nowMs < endMs; count += 1) {
         const leader = hasLeader ? await this.#player.leader() : null;
         if (hasLeader && leader === null) break;
         const scene =

@@ -21,11 +21,15 @@ export type SceneParts = Readonly<{
   cluster: Pick<Cluster, 'nodes' | 'clock' | 'faults' | 'status' | 'openPorts'>;
   gate: MessageGate;
   clients: SceneClients;
+  /** Whether the nodes are real (default: false). */
+  isRealTime?: boolean;
   signal: AbortSignal;
 }>;
 
 /** Long enough for two simulated syncs. */
 const hopMsMin = 5;
+/** A real node may also have to wait for a processor. */
+const realHopMsMin = 12;
 /** An operation has at least so many hops: to the node, to an acceptor, and both ways back. */
 const hopsPerOperation = 4;
 const paceSamples = 16;
@@ -40,10 +44,13 @@ export class SceneStage {
   readonly clients: SceneClients;
   readonly signal: AbortSignal;
   /** The time in which a node handles a message. */
-  hopMs: number = hopMsMin;
+  hopMs: number;
+  readonly #hopMsMin: number;
   readonly #answerTimesMs: number[] = [];
 
-  constructor({ cluster, gate, clients, signal }: SceneParts) {
+  constructor({ cluster, gate, clients, signal, isRealTime = false }: SceneParts) {
+    this.#hopMsMin = isRealTime ? realHopMsMin : hopMsMin;
+    this.hopMs = this.#hopMsMin;
     [this.cluster, this.gate, this.clients, this.signal] = [cluster, gate, clients, signal];
   }
 
@@ -55,7 +62,7 @@ export class SceneStage {
   noteAnswerTime(ms: number): void {
     if (this.#answerTimesMs.push(ms) > paceSamples) this.#answerTimesMs.shift();
     const sorted = this.#answerTimesMs.toSorted((one, other) => one - other);
-    this.hopMs = Math.max(hopMsMin, Math.ceil((sorted[sorted.length >> 2] ?? 0) / hopsPerOperation));
+    this.hopMs = Math.max(this.#hopMsMin, Math.ceil((sorted[sorted.length >> 2] ?? 0) / hopsPerOperation));
   }
 
   sleep(ms: number): Promise<void> {

@@ -219,6 +219,11 @@ export class ProcessDriver implements NodeDriver {
     return latest.isPortClosed ? [] : [port];
   }
 
+  async triedPorts(): Promise<readonly number[]> {
+    const [port] = await this.openPorts();
+    return port !== undefined && (await isPortOpen(port)) ? [port] : [];
+  }
+
   signal(name: NodeJS.Signals): void {
     this.#latest?.spawned.signal(name);
   }

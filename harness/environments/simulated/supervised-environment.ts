@@ -90,7 +90,7 @@ export class SupervisedEnvironment implements Environment {
         router,
         listeners: events.listeners,
         interferences: supervisedInterferences,
-        gate: supervisedGate,
+        gate: router?.gate ?? supervisedGate,
         traps: supervisedTraps(events),
         ...supervisedBadLinks(),
       };

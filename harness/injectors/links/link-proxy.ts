@@ -2,8 +2,9 @@ import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { invariant } from '#foundation';
 import type { Address } from '#interfaces';
-import type { Link } from '#nemesis';
+import type { HeldMessages, Link } from '#nemesis';
 import { type LinkQuality, readerOfBadLink } from './bad-connection.ts';
+import { GatedStream } from './gated-stream.ts';
 import { ProxiedConnection, type ProxiedConnectionParts } from './proxied-connection.ts';
 import { type LinkSteering, SteeredLink } from './steered-link.ts';
 
@@ -19,6 +20,8 @@ export type LinkProxyOptions = Readonly<{
   steering?: LinkSteering | null;
   /** Disturbs messages while the link is bad; null: the link is never bad (default). */
   quality?: LinkQuality | null;
+  /** Holds both directions of its connections during scenes; absent: the run has none. */
+  gate?: HeldMessages | undefined;
 }>;
 
 /**
@@ -32,6 +35,7 @@ export class LinkProxy implements AsyncDisposable {
   readonly #delayMs: number;
   readonly #steered: SteeredLink | null;
   readonly #quality: LinkQuality | null;
+  readonly #gate: HeldMessages | undefined;
   readonly #server: Server;
   readonly #connections = new Set<ProxiedConnection>();
   #target: Address | null = null;
@@ -45,12 +49,13 @@ export class LinkProxy implements AsyncDisposable {
 
   private constructor(
     link: Link,
-    { host = '127.0.0.1', delayMs = 0, steering = null, quality = null }: LinkProxyOptions,
+    { host = '127.0.0.1', delayMs = 0, steering = null, quality = null, gate }: LinkProxyOptions,
   ) {
     this.link = link;
     this.#host = host;
     this.#delayMs = delayMs;
     this.#quality = quality;
+    this.#gate = gate;
     this.#steered = steering === null ? null : new SteeredLink(link, steering);
     this.#server = createServer({ pauseOnConnect: true, allowHalfOpen: true, noDelay: true }, (socket) =>
       this.accept(socket),
@@ -120,6 +125,10 @@ export class LinkProxy implements AsyncDisposable {
     if (!this.#isCut) return;
     this.#isCut = false;
     this.#steered?.heal();
+    this.resetConnections();
+  }
+
+  resetConnections(): void {
     for (const connection of this.#connections) connection.reset();
   }
 
@@ -135,11 +144,16 @@ export class LinkProxy implements AsyncDisposable {
       turnAway(socket);
       return;
     }
+    const [gate, { from, to }] = [this.#gate, this.link];
     const connection = new ProxiedConnection({
       source: socket,
       to: this.#target,
       delayMs: this.#delayMs,
       reader: this.#reader,
+      gated: gate && {
+        forth: new GatedStream(gate, { from, to }),
+        back: new GatedStream(gate, { from: to, to: from }),
+      },
       onPassed: (sizeBytes) => {
         this.#passedBytes += sizeBytes;
       },
@@ -151,7 +165,7 @@ export class LinkProxy implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const connection of this.#connections) connection.reset();
+    this.resetConnections();
     if (!this.#server.listening) return;
     this.#server.close();
     await once(this.#server, 'close');

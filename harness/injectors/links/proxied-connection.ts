@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import type { Address } from '#interfaces';
 import { DelayLine } from './delay-line.ts';
+import type { GatedStream } from './gated-stream.ts';
 import type { SteeredConnection } from './steered-link.ts';
 
 export type ProxiedConnectionParts = Readonly<{
@@ -11,6 +12,8 @@ export type ProxiedConnectionParts = Readonly<{
   delayMs: number;
   /** Receives the source's data instead of the target; null: the target receives it. */
   reader: ((connection: SteeredConnection) => (chunk: Buffer) => void) | null;
+  /** The ways from the source and back to it; absent: no scene holds them. */
+  gated?: Readonly<Record<'forth' | 'back', GatedStream>> | undefined;
   /** Called when bytes were passed on, in either direction. */
   onPassed(sizeBytes: number): void;
   onClosed(): void;
@@ -102,13 +105,15 @@ export class ProxiedConnection implements SteeredConnection {
   }
 
   #join(from: Socket, to: Socket, onData: (chunk: Buffer) => void, onEnd: () => void): void {
+    const gated = this.#parts.gated?.[from === this.#source ? 'forth' : 'back'];
     from.on('data', (chunk: Buffer) => {
-      onData(chunk);
+      if (gated === undefined) onData(chunk);
+      else gated.send(() => this.#unlessFrozen(() => to.destroyed || onData(chunk)));
       this.#pace();
     });
     // A frozen connection hides the end of one side from the other. Healing resets it.
     to.on('drain', () => this.#pace());
-    from.on('end', onEnd);
+    from.on('end', () => (gated === undefined ? onEnd() : gated.end(onEnd)));
     from.on('error', () => this.#unlessFrozen(() => this.reset()));
     from.on('close', () => {
       if (to.closed) this.#parts.onClosed();

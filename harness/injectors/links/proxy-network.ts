@@ -1,6 +1,6 @@
 import { invariant, OperatingError, waitUntil } from '#foundation';
 import type { Address, CuttableLinks, LinkObservation, NodePorts } from '#interfaces';
-import { Cuts, clientsSender, type Link } from '#nemesis';
+import { Cuts, clientsSender, type HeldMessages, type Link } from '#nemesis';
 import type { LinkQuality } from './bad-connection.ts';
 import { type LinkDelays, noDelays } from './link-delays.ts';
 import { LinkProxy } from './link-proxy.ts';
@@ -16,6 +16,8 @@ export type ProxyNetworkOptions = Readonly<{
   steering?: LinkSteering | null;
   /** Disturbs messages between nodes on bad links; null: no link is ever bad (default). */
   quality?: LinkQuality | null;
+  /** Holds the messages between nodes during scenes; absent: the run has none. */
+  gate?: HeldMessages | undefined;
   /** Whether clients have their own links, whose messages are neither held nor delayed (default: true). */
   linksClients?: boolean;
 }>;
@@ -77,6 +79,14 @@ export class ProxyNetwork implements CuttableLinks, AsyncDisposable {
   /** Resets new connections to `node`, which has ended. Another program may get its ports. */
   disconnect(node: string): void {
     for (const proxy of this.#proxies) if (proxy.link.to === node) proxy.retarget(null);
+  }
+
+  /** Resets the connections between `node` and the other nodes. */
+  resetConnections(node: string): void {
+    for (const proxy of this.#proxies) {
+      const { from, to } = proxy.link;
+      if (from !== clientsSender && (from === node || to === node)) proxy.resetConnections();
+    }
   }
 
   /** Waits until no link loses messages of a schedule. @throws OperatingError LINK_NOT_READY */

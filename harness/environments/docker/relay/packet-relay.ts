@@ -4,6 +4,7 @@ import type { Address } from '#interfaces';
 import type { BadLinks, Link } from '#nemesis';
 import type { LinkDelays } from '../../../injectors/links/link-delays.ts';
 import { probePort } from '../rule-set.ts';
+import { PacketGate } from './packet-gate.ts';
 
 /** The UDP port of each node's tunnel, above Linux's ephemeral port range. */
 export const tunnelPort = 61_987;
@@ -20,6 +21,7 @@ export type PacketRelayParts = Readonly<{
  * protocol, and needs no `sch_netem` in the kernel.
  */
 export class PacketRelay implements Disposable {
+  readonly gate: PacketGate = new PacketGate();
   readonly #badLinks: BadLinks;
   readonly #delays: LinkDelays;
   readonly #nodeAt: ReadonlyMap<string, string>;
@@ -60,6 +62,7 @@ export class PacketRelay implements Disposable {
       // A packet that cannot be sent is lost, as in any network.
       if (!this.#isClosed) this.#socket.send(packet, tunnelPort, destination, () => {});
     };
+    if (this.gate.takes(packet, { from, to }, send)) return;
     for (const delayMs of this.#delaysOf(packet, { from, to })) {
       if (delayMs === 0) send();
       else setTimeout(send, delayMs).unref();

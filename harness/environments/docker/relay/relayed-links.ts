@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { invariant, OperatingError, seededRng, waitUntil } from '#foundation';
-import type { Address, RunContext, System } from '#interfaces';
+import type { Address, MessageGate, RunContext, System } from '#interfaces';
 import { BadLinks, type Link } from '#nemesis';
 import { linkDelays, noDelays } from '../../../injectors/links/link-delays.ts';
 import type { PacketLinks } from '../../../injectors/links/link-fault.ts';
@@ -35,7 +35,7 @@ export function missingTunnels(): string | null {
 /** Nodes with known ports use proxies instead, which parse their messages. */
 export function needsRelay({ container, nodes }: System, place: RunContext): boolean {
   const isSlowOrBad = place.hasBadLinks === true || linkDelays(nodes, place) !== noDelays;
-  return container?.ports === undefined && nodes.length > 1 && isSlowOrBad;
+  return container?.ports === undefined && nodes.length > 1 && (isSlowOrBad || place.hasScenes === true);
 }
 
 /**
@@ -53,6 +53,10 @@ export class RelayedLinks implements PacketLinks, Disposable {
     this.badLinks = new BadLinks(seededRng(place.seed).fork('links'));
     this.#holders = holders;
     this.#relay = new PacketRelay({ addresses, badLinks: this.badLinks, delays });
+  }
+
+  get gate(): MessageGate {
+    return this.#relay.gate.messages;
   }
 
   /** `gateway`: the address of the controller for the nodes. @throws OperatingError TUNNEL_FAILED unless a packet of each node reaches the relay */
