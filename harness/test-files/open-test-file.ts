@@ -1,13 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { orElse, seededRng, UsageError } from '#foundation';
-import { FaultPlanError, type FaultStep, isDeclared, kindsIn, namesIn } from '#nemesis';
+import { orElse, seededRng } from '#foundation';
+import { type FaultStep, isDeclared, kindsIn, namesIn } from '#nemesis';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { withWindows } from '../search/laboratory/edit-plan.ts';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import { YamlValue } from '../yaml/yaml-value.ts';
+import { at, located } from './located.ts';
+import { openScene } from './open-scene.ts';
 import { plannedStep } from './planned-step.ts';
 import { type TestFile, testFileSchema, usual, type WrittenStep } from './test-file.ts';
 
@@ -20,8 +22,8 @@ export type TestFileRequest = Readonly<{
   text?: string;
 }>;
 
-/** `owners`: for each step of the schedule, the index of its written step. */
-export type FilePlan = Readonly<{ plan: RunPlan; owners: readonly number[] }>;
+/** `owners`: for each step of the schedule, the index of its written step. Null: the steps are those of a scene. */
+export type FilePlan = Readonly<{ plan: RunPlan; owners: readonly number[] | null }>;
 
 /** A test file that was checked against its definition. */
 export type OpenTestFile = Readonly<{
@@ -44,13 +46,14 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   if (yaml.at('system') === yaml && yaml.at('steps') === yaml)
     throw yaml.error('this is no test file, because it has neither "system" nor "steps". "export --test" writes one.');
   const file = yaml.parsed(testFileSchema);
+  refuseMixedKeys(yaml, file);
   const source = request.system ?? besideFile(path, file.system);
   const system = await request.load(source).catch((error: unknown) => {
     throw request.system === undefined && !existsSync(source) ? located(yaml.at('system'), error) : error;
   });
-  const steps = file.steps.map((step) => (typeof step === 'string' ? { fault: step } : step));
+  const steps = (file.steps ?? []).map((step) => (typeof step === 'string' ? { fault: step } : step));
   const { rounds = usual.rounds, windows: hasWindows = false } = file;
-  if (steps.length > 0 && file.options?.['time-limit'] !== undefined)
+  if ((file.scene ?? steps).length > 0 && file.options?.['time-limit'] !== undefined)
     throw yaml.at('options', 'time-limit').error('the steps decide how long a run takes; remove "time-limit".');
   const opening = steps.findIndex(({ firstStart }) => firstStart !== true);
   const late = steps.findLastIndex(({ firstStart }) => firstStart === true);
@@ -58,6 +61,11 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   const asked = askedRun(path, file, request);
   const base = at(yaml, () => prepareRun(undefined, asked, system));
   const planned = system.plan(asked, base.scenario);
+  const head = { path, system, checks: file.checks ?? [], failure: file.failure ?? null, failed: file.failed ?? null };
+  if (file.scene !== undefined) {
+    at(yaml, () => system.open(base));
+    return { ...head, ...openScene(yaml, file, base, planned) };
+  }
   const { nodes, nemesisIntervalMs: intervalMs } = base;
   const shared = {
     system: planned,
@@ -103,21 +111,22 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   };
   const { plan: first } = plan(0, new Map(steps.map((step, index) => [index, step.at ?? []])));
   at(yaml, () => system.open(first));
-  return {
-    path,
-    system,
-    steps,
-    checks: file.checks ?? [],
-    failure: file.failure ?? null,
-    failed: file.failed ?? null,
-    plan,
-  };
+  return { ...head, steps, plan };
+}
+
+function refuseMixedKeys(yaml: YamlValue, file: TestFile): void {
+  if ((file.steps ?? file.scene) === undefined)
+    throw yaml.error('"steps" is missing: the faults in their order, such as "[kill@leader]". Or write a "scene".');
+  if (file.scene === undefined && file.leader !== undefined) throw yaml.at('leader').error('"leader" needs "scene".');
+  for (const key of ['steps', 'windows'] as const)
+    if (file.scene !== undefined && file[key] !== undefined)
+      throw yaml.at(key).error(`"scene" and "${key}" cannot be combined; remove one.`);
 }
 
 /** The options of `run` that give the plan of a file, apart from its faults. */
 export function askedRun(
   path: string,
-  { set = {}, workload = 'register', options = {}, windows, steps }: TestFile,
+  { set = {}, workload = 'register', options = {}, windows, steps = [], scene }: TestFile,
   request: Pick<TestFileRequest, 'set' | 'image'>,
 ): Readonly<{ environment: string; seed: string; [option: string]: unknown }> {
   const given = Object.entries(options).map(([name, text = '']) => [
@@ -134,6 +143,7 @@ export function askedRun(
     workload,
     // The system plans the new quorums only if it sees this fault.
     nemesis: JSON.stringify(steps).includes('"quorum-change') ? 'quorum-change' : 'none',
+    ...(scene !== undefined && { nemesis: 'quorum:scenes' }),
     environment: 'sim',
     seed: '0',
   };
@@ -150,17 +160,4 @@ function isFile(path: string): boolean {
 
 function longestMs({ atMs, cue, strikeWithinMs = 0, healAfterMs, burst }: FaultStep): number {
   return atMs + (cue?.withinMs ?? 0) + (cue?.afterMs ?? 0) + (burst?.leadMs ?? 0) + strikeWithinMs + healAfterMs;
-}
-
-function at<Value>(where: YamlValue, read: () => Value): Value {
-  try {
-    return read();
-  } catch (error) {
-    throw located(where, error);
-  }
-}
-
-function located(where: YamlValue, error: unknown): unknown {
-  const isOfFile = error instanceof UsageError || error instanceof FaultPlanError;
-  return isOfFile ? where.error(error.message.replace(/^--(nemesis:?|system) /, '')) : error;
 }

@@ -2,6 +2,7 @@ import type { Op } from '#checker';
 import { isDeclared } from '#nemesis';
 import { faultWindows, nemesisEvent } from '../judge/fault-windows.ts';
 import type { FilePlan } from './open-test-file.ts';
+import { sceneMisses } from './scene-effects.ts';
 import { noFault, type WrittenStep } from './test-file.ts';
 
 /** What kept a step from taking effect in a run, with the reason as a part of a sentence. `start`: it never began. */
@@ -13,6 +14,11 @@ export function stepMisses(
   { plan, owners }: FilePlan,
   ops: readonly Op[],
 ): readonly (Miss | null)[] {
+  if (owners === null)
+    return sceneMisses(
+      steps.length,
+      ops.map(nemesisEvent).flatMap((event) => (event?.phase === 'scene' ? event.played : [])),
+    );
   const injections = new Map(
     ops
       .map(nemesisEvent)

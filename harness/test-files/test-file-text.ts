@@ -6,12 +6,16 @@ import { type TestFile, timeKeys, type WrittenStep } from './test-file.ts';
 const linesWanted = 25;
 
 /** The content of a test file. `comment`: its first line. Pure. */
-export function testFileText({ steps, rounds, failure, failed, checks, ...head }: TestFile, comment: string): string {
+export function testFileText(
+  { steps, scene, rounds, failure, failed, checks, ...head }: TestFile,
+  comment: string,
+): string {
   const numeric = (text = ''): string | number => (String(Number(text)) === text ? Number(text) : text);
   const document = new Document({
     ...head,
     options: Object.fromEntries(Object.entries(head.options ?? {}).map(([name, text]) => [name, numeric(text)])),
-    steps: steps.map((step) => (typeof step === 'string' ? step : withUnits(step))),
+    steps: scene ? undefined : steps?.map((step) => (typeof step === 'string' ? step : withUnits(step))),
+    scene,
     rounds,
     checks,
     failure,
@@ -23,8 +27,8 @@ export function testFileText({ steps, rounds, failure, failed, checks, ...head }
   const text = (): string =>
     `# ${visibleText(comment).replaceAll(/\s+/g, ' ')}\n${document.toString({ lineWidth: 0 })}`;
   for (const key of ['set', 'options', 'checks']) inOneLine(document.get(key));
-  const list = document.get('steps');
-  if (text().trimEnd().split('\n').length > linesWanted && isSeq(list)) list.items.forEach(inOneLine);
+  const list = document.get(scene ? 'scene' : 'steps');
+  if ((scene || text().trimEnd().split('\n').length > linesWanted) && isSeq(list)) list.items.forEach(inOneLine);
   return text();
 }
 

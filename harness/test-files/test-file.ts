@@ -1,11 +1,16 @@
 /** The keys of a test file. People commit these files, so a key keeps its meaning and its default in later releases. */
+
 import { durationMs, UsageError } from '#foundation';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import { keyName } from '../yaml/schema-problems.ts';
 import * as is from '../yaml/schema-values.ts';
+import { type Optional, sceneStepSchema, type WrittenSceneStep } from './written-scene.ts';
 
-export type TestFile = Readonly<{ system: string; steps: readonly (string | WrittenStep)[] }> &
+export type TestFile = Readonly<{ system: string }> &
   Optional<{
+    steps: readonly (string | WrittenStep)[];
+    leader: string;
+    scene: readonly WrittenSceneStep[];
     set: Readonly<Record<string, string>>;
     workload: string;
     options: Optional<Record<string, string>>;
@@ -23,13 +28,11 @@ export type WrittenStep = Readonly<{ fault: string }> &
       Record<'afterHeal' | 'background' | 'firstStart' | 'outlastsNext', boolean>
   >;
 
-type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
-
 /** The keys of a step that have a unit in the file, and are milliseconds here. */
 export const timeKeys = ['delay', 'offset', 'wait', 'within', 'after', 'strikeWithin', 'writesBefore', 'for'] as const;
 
 /** The defaults. Times are multiples of `--nemesis-interval`. */
-export const usual = { rounds: 8, rate: '20', for: 1, within: 6, strikeWithin: 4 } as const;
+export const usual = { rounds: 8, plays: 24, rate: '20', for: 1, within: 6, strikeWithin: 4 } as const;
 
 /** The fault of a step that only waits, aims or writes. */
 export const noFault = 'none';
@@ -108,8 +111,16 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
   workload: is.optional(is.text, 'As `--workload` (default: `register`).'),
   options: is.optional(is.fields(options), 'Options of `run`, without their dashes.'),
   windows: is.optional(is.flag, 'Each step has an interval of its own, as in a run without `--when`.'),
-  steps: is.required(is.items(is.either(is.text, step)), 'The faults in their order, such as `[kill@leader]`.'),
-  rounds: is.optional(is.wholeNumber(1, 100), 'How often each run performs the steps (default: 8).'),
+  steps: is.optional(is.items(is.either(is.text, step)), 'The faults in their order, such as `[kill@leader]`.'),
+  leader: is.optional(is.text, 'The node of `scene` that leads at its beginning (default: the first).'),
+  scene: is.optional(
+    is.items(sceneStepSchema, 1),
+    'In place of `steps`: a few operations, and the way of their messages.',
+  ),
+  rounds: is.optional(
+    is.wholeNumber(1, 100),
+    'How often each run performs the steps (default: 8), or plays the scene (default: 24).',
+  ),
   failure: is.optional(is.text, 'The kind of violation that the bug caused. Any other fails the test too.'),
   failed: is.optional(rate, 'How often the bug showed, such as `7 of 8 runs`. It decides the number of runs.'),
   checks: is.optional(is.list(is.text), 'The checks that a pass has to make, such as `terms` or `assertion MESSAGE`.'),

@@ -1,0 +1,44 @@
+import { seededRng } from '#foundation';
+import { type Scene, sceneSorts } from '#nemesis';
+import { clientNodes } from '../plan/client-nodes.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { SystemPlan } from '../plan/tested-system.ts';
+import { equalNodes, recastScenes, scenePlan } from '../search/scenes/scene-plan.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
+import { at } from './located.ts';
+import type { OpenTestFile } from './open-test-file.ts';
+import { type TestFile, usual } from './test-file.ts';
+import { oneNode, readSceneStep } from './written-scene.ts';
+
+/** The steps and the plans of a file with `scene`. `base`: a plan with drawn scenes. @throws UsageError with the file and the line */
+export function openScene(
+  yaml: YamlValue,
+  { scene: written = [], leader, rounds = usual.plays }: TestFile,
+  base: RunPlan,
+  { can, quorums }: SystemPlan<unknown>,
+): Pick<OpenTestFile, 'steps' | 'plan'> {
+  const cast = { nodes: base.nodes, proposers: clientNodes(base), hasLeader: can.has('leader') };
+  if (leader !== undefined && !cast.hasLeader)
+    throw yaml.at('leader').error('the definition has no "leader"; remove this key.');
+  const [ending] = base.schedule.map(({ plan }) => (plan.on === 'quorums' ? plan.scenes?.ending : null));
+  const steps = written.map((one, index) => {
+    const where = yaml.at('scene', index);
+    const step = at(where, () => readSceneStep(one, cast));
+    const sorts = sceneSorts({ steps: [step] });
+    if (sorts.includes('power') ? ending !== 'power' : sorts.includes('restart') && ending === null)
+      throw where.error('this step needs nodes that keep their data in {data}.');
+    return step;
+  });
+  if (steps.every(({ kind }) => kind !== 'turn'))
+    throw yaml.at('scene').error('a scene needs a step with "waves"; add one.');
+  const first = at(yaml.at('leader'), () => oneNode(leader ?? cast.proposers[0] ?? '', cast.proposers));
+  const scene: Scene = { ...(cast.hasLeader && { leader: first }), steps };
+  const groups = equalNodes(base.nodes, quorums);
+  return {
+    steps: steps.map((step) => ({ fault: 'request' in step ? step.request : step.kind })),
+    plan: (seed) => ({
+      plan: scenePlan({ ...base, seed }, recastScenes(scene, rounds, groups, seededRng(seed))),
+      owners: null,
+    }),
+  };
+}

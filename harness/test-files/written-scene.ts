@@ -1,0 +1,112 @@
+/** The steps of a scene as a test file has them, such as `{ write: n1, waves: [n2 n3, nobody], stops: true }`. */
+import { UsageError } from '#foundation';
+import type { SceneStep, Wave } from '#nemesis';
+import * as is from '../yaml/schema-values.ts';
+
+export type WrittenSceneStep = Optional<
+  Record<(typeof verbs)[number] | 'via', string> & { waves: readonly (string | WrittenWave)[]; stops: boolean }
+>;
+
+type WrittenWave = Optional<Record<'to' | (typeof waveLists)[number], string> & { twice: boolean }>;
+
+export type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
+
+/** `proposers`: the nodes that serve clients. */
+export type SceneCast = Readonly<{ nodes: readonly string[]; proposers: readonly string[]; hasLeader: boolean }>;
+
+const verbs = ['read', 'write', 'cas', 'lead', 'resume', 'kill', 'power', 'cut-off', 'alone'] as const;
+const waveLists = ['unheard', 'late', 'failing'] as const;
+const nobody = 'nobody';
+
+const wave = is.fields({
+  to: is.optional(is.text, 'These nodes get the messages and answer, one after the other, until the sender goes on.'),
+  unheard: is.optional(is.text, 'These nodes get the messages too, but their answers are held.'),
+  late: is.optional(is.text, 'The earlier messages between the sender and these nodes arrive first.'),
+  twice: is.optional(is.flag, 'Each datagram arrives twice.'),
+  failing: is.optional(is.text, 'These nodes of `to` lose their power as soon as they have answered.'),
+});
+
+export const sceneStepSchema: is.Schema<WrittenSceneStep> = is.fields({
+  read: is.optional(is.text, 'The node that gets a read.'),
+  write: is.optional(is.text, 'The node that gets a write of a new value.'),
+  cas: is.optional(is.text, 'The node that gets a cas from the last value that a client has seen.'),
+  lead: is.optional(is.text, 'The node that tries to become the leader.'),
+  resume: is.optional(is.text, 'The node that goes on with its held messages.'),
+  kill: is.optional(is.text, 'The nodes that are killed and start again.'),
+  power: is.optional(is.text, 'The nodes that lose their power and start again.'),
+  'cut-off': is.optional(is.text, 'The nodes that are cut off until they send something, as a candidate does.'),
+  alone: is.optional(is.text, 'The nodes that run while all others are paused.'),
+  via: is.optional(is.text, 'The leader through which the request goes.'),
+  waves: is.optional(is.items(is.either(is.text, wave), 1), 'Whom each round trip reaches, such as `[n2 n3, nobody]`.'),
+  stops: is.optional(is.flag, 'The step ends after its last wave, and leaves the request open.'),
+});
+
+/** Pure. @throws UsageError */
+export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): SceneStep {
+  const [verb, ...more] = verbs.filter((one) => written[one] !== undefined);
+  if (verb === undefined || more.length > 0)
+    throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
+  const { via, waves, stops } = written;
+  const isFault = verb === 'kill' || verb === 'power' || verb === 'cut-off' || verb === 'alone';
+  const nodes = namedNodes(written[verb], isFault ? cast.nodes : cast.proposers);
+  if (nodes.length === 0) throw new UsageError(`"${verb}" needs a node; name one.`);
+  if (!cast.hasLeader && (verb === 'lead' || via !== undefined))
+    throw new UsageError('"lead" and "via" need a definition with "leader".');
+  if (isFault) {
+    if ((waves ?? via ?? stops) === undefined) return { kind: verb, nodes };
+    throw new UsageError(`"${verb}" takes no other key; remove them.`);
+  }
+  if (waves === undefined) {
+    if (verb !== 'lead' && verb !== 'resume' && (via ?? stops) === undefined)
+      return { kind: 'free', nodes, request: verb };
+    throw new UsageError('"lead", "resume", "via" and "stops" need "waves"; add them.');
+  }
+  const node = oneNode(nodes.join(' '), cast.proposers);
+  const others = cast.nodes.filter((other) => other !== node);
+  return {
+    kind: 'turn',
+    node,
+    request: verb,
+    ...(via !== undefined && { via: oneNode(via, cast.proposers) }),
+    waves: waves.map((one) => readWave(typeof one === 'string' ? { to: one } : one, others)),
+    ...(stops === true && { stops }),
+  };
+}
+
+/** The form that `readSceneStep` reads. Pure. */
+export function writtenSceneStep(step: SceneStep): WrittenSceneStep {
+  if (step.kind !== 'turn') return { [step.kind === 'free' ? step.request : step.kind]: step.nodes.join(' ') };
+  const { node, request, via, stops } = step;
+  const text = (nodes: readonly string[]): string => nodes.filter((other) => other !== node).join(' ') || nobody;
+  const waves = step.waves.map((one): string | WrittenWave => {
+    const lists = waveLists.flatMap((key) => (one[key] === undefined ? [] : [[key, text(one[key])]]));
+    const details = { ...Object.fromEntries(lists), ...(one.twice === true && { twice: true }) };
+    return Object.keys(details).length === 0 ? text(one.to) : { to: text(one.to), ...details };
+  });
+  return { [request]: node, via, waves, stops };
+}
+
+/** @throws UsageError */
+export function oneNode(text: string, among: readonly string[]): string {
+  const [node, ...more] = namedNodes(text, among);
+  if (node === undefined || more.length > 0) throw new UsageError(`"${text}": name exactly one node here.`);
+  return node;
+}
+
+function readWave({ to, unheard, late, failing, twice }: WrittenWave, others: readonly string[]): Wave {
+  const asked = namedNodes(to, others);
+  return {
+    to: asked,
+    ...(unheard !== undefined && { unheard: namedNodes(unheard, others) }),
+    ...(late !== undefined && { late: namedNodes(late, others) }),
+    ...(failing !== undefined && { failing: namedNodes(failing, asked) }),
+    ...(twice === true && { twice }),
+  };
+}
+
+function namedNodes(text: string | undefined, among: readonly string[]): readonly string[] {
+  const words = (text ?? '').split(/\s+/).filter((word) => word !== '' && word !== nobody);
+  const wrong = words.find((word) => !among.includes(word));
+  if (wrong === undefined) return [...new Set(words)];
+  throw new UsageError(`"${wrong}" is none of the nodes that are possible here: ${among.join(', ') || nobody}.`);
+}
