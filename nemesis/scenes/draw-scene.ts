@@ -1,6 +1,7 @@
 import type { Rng } from '#interfaces';
 import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import { type Act, drawPlot } from './draw-plot.ts';
 import { joined, minimalQuorum, preferredOrder, type TurnQuorums } from './draw-quorums.ts';
 import type { Scene, SceneRequest, SceneStep, Turn, Wave } from './scene.ts';
 import { scenePolicy as policy, type Trouble } from './scene-policy.ts';
@@ -21,9 +22,6 @@ export type SceneSetting = Readonly<{
 /** An earlier turn. Its `voters` and `promisers` include its senders. */
 type Past = TurnQuorums &
   Readonly<{ node: string; senders: readonly string[]; isOpen: boolean; request: SceneRequest }>;
-
-/** What a turn does. It `stops` before it has enough votes, `finishes` a new request, or `resumes` an earlier one. */
-type Act = 'stops' | 'finishes' | 'resumes';
 
 /**
  * Draws a scene. Some requests stop halfway, a write finishes, earlier requests go on, and reads look at the result. Each turn prefers the
@@ -57,7 +55,7 @@ class SceneDraw {
         nodes: [leader ?? rng.pick(quorums.proposers)],
         request: 'write',
       });
-    for (const [act, request] of this.#plot()) this.#addTurn(act, request);
+    for (const act of drawPlot(this.#setting.trouble, rng)) this.#addTurn(act);
     // Replicas of a log may have applied different commands, which shows only if each is asked.
     const asked = leader === null ? [rng.pick(this.#past).node] : joined(...this.#past.map(({ senders }) => senders));
     if (leader !== null || this.#has(policy.lastRead))
@@ -65,92 +63,92 @@ class SceneDraw {
     return { ...(leader !== null && { leader }), steps: this.#steps };
   }
 
-  /** A write without an answer may take effect at any time. So a client more often notices a read or a cas that wins too late. */
-  #plot(): readonly (readonly [Act, SceneRequest])[] {
-    const rng = this.#rng;
-    const some = <Item>(counts: readonly number[], draw: () => Item): Item[] =>
-      Array.from({ length: rng.pick(counts) }, draw);
-    const rival = () => [this.#has(policy.rivalStops) ? 'stops' : 'finishes', rng.pick(policy.rivalRequests)] as const;
-    const isOvertaken = this.#has(policy.overtakenWrite);
-    return [
-      ...(isOvertaken
-        ? [['stops', 'write'] as const, rival(), ...some(policy.overtakenResumes, () => ['resumes', 'write'] as const)]
-        : [...some(policy.rivals, rival), ['finishes', 'write'] as const]),
-      ...some(policy.resumes, () => ['resumes', 'read'] as const),
-      ...some(policy.reads, () => ['finishes', 'read'] as const),
-    ];
-  }
-
-  #addTurn(act: Act, wanted: SceneRequest): void {
-    const { quorums, leader, isFast } = this.#setting;
-    const last = this.#past.at(-1);
-    const earlier = this.#past.filter(({ node }) => node !== last?.node);
+  #addTurn({ does: act, request, followsRestart = false }: Act): void {
+    const { leader } = this.#setting;
+    const earlier = this.#past.filter(({ node }) => node !== this.#past.at(-1)?.node);
     const resumed = act === 'resumes' ? (earlier.find(({ isOpen }) => isOpen) ?? earlier.at(-1)) : undefined;
     if (act === 'resumes' && resumed === undefined) return;
-    const order = this.#order(wanted === 'read' && act === 'finishes');
+    const order = this.#order(act, request);
     const node = resumed?.node ?? this.#proposer(order);
-    const senders = resumed?.senders ?? this.#sendersAround(node, act);
-    const acceptors = order.filter((one) => quorums.isAcceptor(one));
-    const promisers = minimalQuorum(quorums, 'leader-change', { senders, order: acceptors });
-    const ofVotes = this.#has(policy.otherVoters) ? preferredOrder(acceptors, [promisers], this.#rng) : acceptors;
-    const path =
-      isFast && (leader === null || this.#leaders.length === 1) && this.#has(policy.staysFast) ? 'fast' : 'classic';
-    const voters = minimalQuorum(quorums, path, { senders, order: ofVotes });
-    const needsPromises = leader === null ? act !== 'resumes' && path !== 'fast' : this.#needsElection(senders, act);
+    const senders = this.#sendersAround(node, act);
+    const path = this.#setting.isFast && this.#has(policy.staysFast) ? 'fast' : 'classic';
+    const { promisers, voters } = this.#quorums(path, { senders, order }, act === 'finishes' && request === 'write');
+    const asksForPromises = (): boolean =>
+      leader === null ? act !== 'resumes' && path !== 'fast' : this.#needsElection(senders, act);
 
-    this.#addRestart(node, joined([node], needsPromises ? promisers : voters), act);
-    if (leader !== null && needsPromises) this.#addElection(node, promisers);
-    const trips = leader === null && act !== 'resumes' ? this.#tripsBeforeVotes(path) : 0;
+    if (followsRestart) this.#addRestart(node, joined([node], asksForPromises() ? promisers : voters));
+    const promising = asksForPromises() ? promisers : null;
+    if (leader !== null && promising !== null) this.#addElection(node, joined(promising, senders.slice(1)));
+    const trips = leader === null && promising !== null ? this.#tripsBeforeVotes() : 0;
     const few = act === 'stops' ? this.#tooFew(voters) : null;
     const waves = [
       ...Array.from({ length: trips }, () => this.#wave(promisers, voters, senders)),
       few ?? this.#wave(voters, promisers, senders),
     ];
     const [, via] = senders;
-    const request = act === 'resumes' ? 'resume' : wanted;
-    const turn: Turn = {
-      kind: 'turn',
-      node,
-      request,
-      ...(via !== undefined && { via }),
-      waves,
-      ...(few !== null && { stops: true }),
-    };
-    this.#steps.push(this.#withFailure(turn, voters));
+    const turn: Turn = { kind: 'turn', node, request: act === 'resumes' ? 'resume' : request, waves };
+    this.#steps.push(
+      this.#withFailure({ ...turn, ...(via !== undefined && { via }), ...(few !== null && { stops: true }) }, voters),
+    );
     if (resumed !== undefined) this.#past.splice(this.#past.indexOf(resumed), 1);
     this.#past.push({
       node,
       senders,
-      request: resumed?.request ?? wanted,
+      request: resumed?.request ?? request,
       isOpen: few !== null,
-      promisers: joined(senders, needsPromises ? promisers : []),
+      promisers: joined(senders, promising ?? []),
       voters: joined(senders, few === null ? voters : joined(few.to, few.unheard ?? [])),
     });
   }
 
+  /** `mayDiffer`: the two quorums may keep away from each other, so that nodes vote that have not promised. */
+  #quorums(
+    path: 'fast' | 'classic',
+    { senders, order }: Parameters<typeof minimalQuorum>[2],
+    mayDiffer: boolean,
+  ): TurnQuorums {
+    const { quorums, trouble } = this.#setting;
+    const acceptors = order.filter((node) => quorums.isAcceptor(node));
+    const quorum = (wanted: Parameters<typeof minimalQuorum>[1], avoided: readonly string[] = []): readonly string[] =>
+      minimalQuorum(quorums, wanted, { senders, order: joined(without(acceptors, avoided), avoided) });
+    const [promisers, voters] = [quorum('leader-change'), quorum(path)];
+    if (!mayDiffer || trouble.includes('restart') || !this.#has(policy.otherVoters)) return { promisers, voters };
+    return this.#has(policy.unawareVoters)
+      ? { promisers: quorum('leader-change', voters), voters }
+      : { promisers, voters: quorum(path, promisers) };
+  }
+
   /** All nodes, and first those that know least. A read keeps away from the last write, and prefers the votes that have lost against it. */
-  #order(isRead: boolean): readonly string[] {
+  #order(act: Act['does'], request: SceneRequest): readonly string[] {
     const { nodes } = this.#setting.quorums;
     const last = this.#past.at(-1);
-    if (last === undefined || !this.#has(policy.leastOverlap)) return this.#rng.shuffled(nodes);
-    const written = this.#past.findLast(({ request, isOpen }) => request !== 'read' && !isOpen);
-    if (isRead && written !== undefined) {
-      const losers = this.#past.filter((past) => past !== written).flatMap(({ voters }) => voters);
-      return preferredOrder(nodes, [written.senders, written.voters, without(nodes, losers)], this.#rng);
+    if (last === undefined) return preferredOrder(nodes, [this.#leaders], this.#rng);
+    if (!this.#has(policy.leastOverlap)) return this.#rng.shuffled(nodes);
+    const avoiding = (...groups: (readonly string[])[]): readonly string[] => preferredOrder(nodes, groups, this.#rng);
+    if (act === 'resumes' && !last.isOpen && this.#has(policy.resumesAtVoters))
+      return avoiding(last.senders, without(nodes, last.voters), last.promisers);
+    const writes = this.#past.filter((past) => past.request !== 'read');
+    const written = writes.findLast(({ isOpen }) => !isOpen) ?? writes.at(-1);
+    if (act !== 'finishes' || request !== 'read' || written === undefined)
+      return avoiding(last.senders, last.voters, last.promisers);
+    // The first read finds a write that has stopped halfway. Its proposer may be busy, and is only asked.
+    if (written === last && last.isOpen) {
+      const [reader = '', ...others] = avoiding(last.senders, without(nodes, last.voters));
+      return joined([reader], last.voters, others);
     }
-    // A read may also find a write that nobody has finished.
-    if (isRead && last.isOpen && this.#has(1 / 2))
-      return preferredOrder(nodes, [last.senders, without(nodes, last.voters)], this.#rng);
-    return preferredOrder(nodes, [last.senders, last.voters, last.promisers], this.#rng);
+    const losers = this.#past.filter((past) => past !== written).flatMap(({ voters }) => voters);
+    return avoiding(written.senders, written.voters, without(nodes, losers));
   }
 
   #proposer(order: readonly string[]): string {
     const { quorums, leader, trouble, isFast } = this.#setting;
     const [first] = this.#past;
-    if (first === undefined && leader !== null && !isFast) return leader;
-    // Only a node that proposes again can get late answers, or use a round again.
-    const again = this.#past.at(trouble === 'proposer-restarts' ? -1 : -2) ?? first;
-    if (again !== undefined && this.#has(policy.sameProposer[trouble] ?? 0)) return again.node;
+    if (first === undefined && leader !== null && !isFast && this.#has(policy.leaderBegins)) return leader;
+    const [deposed] = this.#leaders.slice(0, -1);
+    if (deposed !== undefined && this.#has(policy.deposedLeaderActs)) return deposed;
+    const isAgain =
+      trouble === 'late-messages' ? this.#past.length > 1 : trouble === 'proposer-restarts' && this.#past.length === 1;
+    if (first !== undefined && isAgain && this.#has(policy.sameProposer)) return first.node;
     const proposers = order.filter((node) => quorums.proposers.includes(node));
     // A proposer usually counts its own vote first, so its place decides the order of the votes.
     const near = proposers.slice(0, this.#has(policy.unawareProposer) ? 1 : Math.ceil((proposers.length + 1) / 2));
@@ -158,20 +156,20 @@ class SceneDraw {
   }
 
   /** In a fast round any node proposes, but it may need the leader to learn the result. */
-  #sendersAround(node: string, act: Act): readonly string[] {
+  #sendersAround(node: string, act: Act['does']): readonly string[] {
     const leader = this.#leaders.at(-1);
     if (leader === undefined || act === 'stops' || !this.#setting.isFast) return [node];
+    if (act === 'resumes') return joined([node, leader]);
     const hasFinished = this.#past.some(({ isOpen }) => !isOpen);
     return this.#has(hasFinished ? policy.keepsLeader.later : policy.keepsLeader.atFirst)
       ? joined([node, leader])
       : [node];
   }
 
-  #needsElection(senders: readonly string[], act: Act): boolean {
+  #needsElection(senders: readonly string[], act: Act['does']): boolean {
+    if (this.#leaders.length === 0) return true;
     if (act === 'resumes' || (act === 'stops' && this.#setting.isFast)) return false;
-    const [node = ''] = senders;
-    if (senders.length > 1 || this.#leaders.at(-1) === node) return false;
-    return !(this.#leaders.includes(node) && this.#has(policy.deposedLeaderActs));
+    return !senders.some((node) => this.#leaders.includes(node));
   }
 
   /**
@@ -184,6 +182,7 @@ class SceneDraw {
         ? step.node === node
         : step.kind !== 'free' && (step.kind === 'alone' || step.kind === 'cut-off' || step.nodes.includes(node));
     const isEarly =
+      this.#leaders.length > 0 &&
       node !== this.#setting.leader &&
       !this.#steps.some(hasPart) &&
       !this.#past.some(({ voters }) => voters.includes(node));
@@ -194,24 +193,22 @@ class SceneDraw {
   }
 
   /** Restarts the only nodes that can tell the next turn of the last one, or the next proposer. */
-  #addRestart(node: string, asked: readonly string[], act: Act): void {
+  #addRestart(node: string, asked: readonly string[]): void {
     const { trouble, ending } = this.#setting;
     const last = this.#past.at(-1);
     const busy = this.#past.filter(({ isOpen }) => isOpen).map((past) => past.node);
     const witnesses = last === undefined ? [] : last.isOpen ? joined(last.promisers, last.voters) : last.voters;
     const common = without(asked, busy).filter((one) => witnesses.includes(one));
-    const nodes =
-      trouble === 'witnesses-restart' ? common : trouble === 'proposer-restarts' && act !== 'resumes' ? [node] : [];
-    // After the write, only its votes matter.
-    const isAfterRead = last?.request === 'read' && !last.isOpen && trouble === 'witnesses-restart';
-    if (nodes.length === 0 || isAfterRead || !this.#has(policy.restarts)) return;
+    const nodes = trouble === 'proposer-restarts' ? [node] : common;
+    if (nodes.length === 0) return;
     this.#steps.push({ kind: ending, nodes });
     this.#leaders = without(this.#leaders, nodes);
   }
 
-  #tripsBeforeVotes(path: 'fast' | 'classic'): number {
+  #tripsBeforeVotes(): number {
     const { tripsSeen } = this.#setting;
-    if (path === 'fast') return 0;
+    // Late promises are those that the first proposer has never heard.
+    if (this.#setting.trouble === 'late-messages' && this.#past.length === 0 && this.#has(1 / 3)) return 0;
     return this.#rng.pick(tripsSeen.length === 0 || this.#has(policy.otherTrips) ? [0, 1, 1, 2] : tripsSeen);
   }
 
@@ -222,11 +219,14 @@ class SceneDraw {
     const others = without(quorums.nodes, senders).filter((node) => quorums.isAcceptor(node));
     if (trouble === 'repeats') return { to: this.#has(policy.shortWave) ? quorum.slice(0, -1) : to, twice: true };
     if (trouble !== 'late-messages') return { to };
+    // The last proposer may have sent its result to all.
+    const knowing = this.#has(policy.leastOverlap) ? (this.#past.at(-1)?.senders ?? []) : [];
     const unheard = this.#past.length === 0 ? without(others, quorum) : [];
     return {
       to,
       ...(unheard.length > 0 && { unheard }),
-      ...(this.#past.length > 0 && this.#has(policy.lateWave) && { late: this.#rng.shuffled(others) }),
+      ...(this.#past.length > 0 &&
+        this.#has(policy.lateWave) && { late: this.#rng.shuffled(without(others, knowing)) }),
     };
   }
 

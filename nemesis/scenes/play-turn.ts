@@ -39,9 +39,13 @@ export async function playTurn(turn: Turn, parts: TurnParts): Promise<readonly P
       if (!(await stage.until(async () => hasSent() || isOver(), patienceMs)) || (await isOver())) break;
     }
     const isLast = trip >= turn.waves.length - 1;
-    const { failing = [], ...wave } = turn.waves.at(isLast ? -1 : trip) ?? { to: [] };
+    const { failing = [], late = [], ...wave } = turn.waves.at(isLast ? -1 : trip) ?? { to: [] };
     const hasFailed = played.some(({ failed }) => failed !== undefined);
-    const seen = await playWave(hasFailed ? wave : { ...wave, failing }, { ...parts, senders, after, count });
+    const isEarly = played.length < (parts.keepsOrder ? 1 : wavesMax / 2);
+    const seen = await playWave(
+      { ...wave, ...(!hasFailed && { failing }), ...(isEarly && { late }) },
+      { ...parts, senders, after, count },
+    );
     played.push({ trip, ...seen });
     if (isLast && turn.stops === true) break;
     const members = [...senders, ...seen.heard];

@@ -122,10 +122,14 @@ export class ScenePlayer {
       // The next messages of a leader may be only heartbeats.
       await stage.sleep((this.#hasLeader ? 2 + senders.length : 2) * stage.hopMs);
     }
-    const { sent, after = 0 } = this.#requests.get(turn.node) ?? {};
+    const { sent, after: before = 0 } = this.#requests.get(turn.node) ?? {};
     // What a finished request has left behind still arrives, in one wave.
     const isFinished = request === 'resume' && sent?.outcome !== 'open';
     const isOver = (): boolean => !isFinished && sent?.outcome !== 'open';
+    // The held messages of an open request are late only when its node has given up on them, and has asked again.
+    const asksAgain = request === 'resume' && !isFinished && turn.waves[0]?.late !== undefined;
+    const after = asksAgain ? stage.gate.waiting([]).count : before;
+    if (asksAgain) await stage.until(isOver, waitMs.leftOver, waitMs.askForLeader);
     const own = isFinished ? { ...turn, waves: turn.waves.slice(0, 1), stops: true } : turn;
     const parts = { stage, quorums: this.#quorums, after, keepsOrder: this.#hasLeader, isOver };
     const waves = await playTurn(own, { ...parts, patienceMs: waitMs.retry });

@@ -17,6 +17,17 @@ export type Trouble =
   | 'proposer-restarts'
   | 'power-at-answer';
 
+/**
+ * What the requests of a scene do before its last reads.
+ *
+ * - `contested`: a rival stops halfway, and then a write finishes.
+ * - `successive`: a rival finishes, and then a write does.
+ * - `overtaken`: a write stops halfway, then a rival does, and the write goes on.
+ * - `unfinished`: a write stops halfway, and a read finds it.
+ * - `any`: up to five requests in any order, for the mistakes that nobody has thought of.
+ */
+type Plot = 'contested' | 'successive' | 'overtaken' | 'unfinished' | 'any';
+
 /** A number is a probability. From a list, one entry is drawn. */
 type ScenePolicy = Readonly<{
   /** How many of each round of scenes have this trouble. A restart costs as much as several scenes. */
@@ -28,33 +39,35 @@ type ScenePolicy = Readonly<{
   staysFast: number;
   /** The key has a value at the beginning. Some stores have a fast round only for the first write. */
   firstWrite: number;
-  /** The write begins before its rival. It then goes on so many times. Otherwise so many rivals come before it. */
-  overtakenWrite: number;
-  overtakenResumes: readonly number[];
-  rivals: readonly number[];
+  plots: Readonly<Record<Trouble, readonly Plot[]>>;
+  /** A write without an answer may take effect at any time. So a client more often notices a read or a cas that wins too late. */
   rivalRequests: readonly SceneRequest[];
-  rivalStops: number;
-  /** How many earlier requests go on after the write, and how many reads follow. */
-  resumes: readonly number[];
-  reads: readonly number[];
+  /** The rival goes on after the write, and its messages then go to the voters of the write first. */
+  resumes: Readonly<{ usual: number; late: number }>;
+  resumesAtVoters: number;
+  secondRead: number;
   /** Without a leader, one more read comes after all held messages. */
   lastRead: number;
   leastOverlap: number;
   /** The proposer is the node that knows least, and such nodes answer first. */
   unawareProposer: number;
   unawareFirst: number;
-  /** The votes come from nodes that have not promised, as far as possible. */
+  /** The votes come from nodes that have not promised, as far as possible. It is then the voters that know least. */
   otherVoters: number;
+  unawareVoters: number;
   /** The number of round trips before the votes is not one that was seen. */
   otherTrips: number;
   fewVotes: readonly ('one short' | 'fewer' | 'unheard')[];
-  sameProposer: Readonly<Partial<Record<Trouble, number>>>;
-  /** With their troubles: a turn follows a restart, a wave has late messages, and a wave reaches one node too few. */
-  restarts: number;
+  /** A node proposes again, in the scenes in which it can then get late answers or use a round twice. */
+  sameProposer: number;
+  /** With their troubles: the restart follows promises and not votes, a wave has late messages, and a wave reaches one node too few. */
+  restartAfterPromises: number;
   lateWave: number;
   shortWave: number;
   /** A request in a fast round goes through the leader, before and after one has finished. Otherwise its node is elected. */
   keepsLeader: Readonly<{ atFirst: number; later: number }>;
+  /** The first request goes to the leader. */
+  leaderBegins: number;
   /** An old leader gets a request before it knows of the new one. */
   deposedLeaderActs: number;
 }>;
@@ -62,8 +75,8 @@ type ScenePolicy = Readonly<{
 export const scenePolicy: ScenePolicy = {
   troubles: {
     none: 8,
-    'late-messages': 3,
-    repeats: 2,
+    'late-messages': 4,
+    repeats: 1,
     'witnesses-restart': 4,
     'proposer-restarts': 2,
     'power-at-answer': 1,
@@ -72,24 +85,31 @@ export const scenePolicy: ScenePolicy = {
   fast: 1 / 2,
   staysFast: 4 / 5,
   firstWrite: 1 / 2,
-  overtakenWrite: 1 / 3,
-  overtakenResumes: [0, 1, 1],
-  rivals: [0, 1, 1, 1, 1, 1, 2],
-  rivalRequests: ['read', 'read', 'cas', 'write'],
-  rivalStops: 2 / 3,
-  resumes: [0, 0, 1],
-  reads: [1, 1, 2],
+  plots: {
+    none: ['contested', 'contested', 'contested', 'successive', 'overtaken', 'unfinished', 'unfinished', 'any', 'any'],
+    'late-messages': ['contested', 'contested', 'successive', 'successive', 'overtaken', 'any'],
+    repeats: ['contested', 'successive', 'any'],
+    'witnesses-restart': ['contested', 'contested', 'contested', 'overtaken', 'overtaken', 'any'],
+    'proposer-restarts': ['contested', 'contested', 'successive', 'successive', 'any'],
+    'power-at-answer': ['contested', 'successive', 'overtaken'],
+  },
+  rivalRequests: ['read', 'read', 'read', 'read', 'cas', 'write'],
+  resumes: { usual: 2 / 5, late: 1 / 2 },
+  resumesAtVoters: 1 / 2,
+  secondRead: 1 / 5,
   lastRead: 1 / 3,
   leastOverlap: 9 / 10,
   unawareProposer: 2 / 3,
   unawareFirst: 3 / 4,
-  otherVoters: 1 / 4,
+  otherVoters: 2 / 5,
+  unawareVoters: 3 / 4,
   otherTrips: 1 / 8,
   fewVotes: ['one short', 'one short', 'one short', 'fewer', 'fewer', 'unheard'],
-  sameProposer: { 'late-messages': 1 / 2, 'proposer-restarts': 2 / 3 },
-  restarts: 2 / 3,
+  sameProposer: 4 / 5,
+  restartAfterPromises: 4 / 5,
   lateWave: 2 / 3,
   shortWave: 1 / 6,
   keepsLeader: { atFirst: 3 / 4, later: 1 / 4 },
-  deposedLeaderActs: 1 / 2,
+  leaderBegins: 3 / 4,
+  deposedLeaderActs: 1 / 4,
 };

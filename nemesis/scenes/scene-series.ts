@@ -89,7 +89,13 @@ export class SceneSeries {
   #learn({ scene, steps }: PlayedScene): void {
     for (const [place, step] of scene.steps.entries()) {
       const last = steps[place]?.outcome === 'ok' ? steps[place].waves?.at(-1) : undefined;
-      if (step.kind !== 'turn' || step.request !== 'write' || last === undefined) continue;
+      if (
+        step.kind !== 'turn' ||
+        step.request !== 'write' ||
+        (step.waves.length === 1 && this.#parts.quorums.has('fast')) ||
+        last === undefined
+      )
+        continue;
       if (this.#tripsSeen.push(last.trip) > tripSamples) this.#tripsSeen.shift();
     }
   }

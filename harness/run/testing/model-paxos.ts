@@ -9,7 +9,12 @@ export type Mistake =
   | 'picks any value of a fast round'
   | `is one ${'promise' | 'vote' | 'fast vote'} short`
   | `counts ${'a repeated' | 'an old'} answer`
-  | `forgets ${'promises' | 'votes'}`
+  | `forgets ${'promises' | 'votes' | 'its rounds'}`
+  | 'votes without a promise for that round'
+  | 'lowers its promise'
+  | 'votes twice in a fast round'
+  | 'counts a promise as a vote'
+  | 'tries a write again'
   | 'votes below a promise'
   | 'compares with its vote, not its promise'
   | 'shares rounds with other proposers'
@@ -44,6 +49,8 @@ export class ModelNode {
   readonly #chosen = new Map<string, unknown>();
   readonly #prepared = new Map<string, Readonly<{ round: number; cells: readonly Cell[] }>>();
   readonly #counters = new Map<string, number>();
+  readonly #state = new Map<unknown, unknown>();
+  #appliedCount = 0;
   #queue: (() => void)[] = [];
   #onAnswer: ((answer: Answer) => void) | null = null;
 
@@ -54,6 +61,7 @@ export class ModelNode {
   restart(): void {
     [this.#queue, this.#onAnswer] = [[], null];
     this.#prepared.clear();
+    if (this.#makes('forgets its rounds')) this.#counters.clear();
     for (const [name, cell] of this.#cells) {
       if (this.#makes('forgets promises')) this.#cells.set(name, { ...cell, promised: Math.max(0, cell.voted) });
       if (this.#makes('forgets votes')) this.#cells.set(name, { ...empty, promised: cell.promised });
@@ -85,7 +93,7 @@ export class ModelNode {
         const [value, completion] = applied(op, this.#pick(prepared.cells(0)));
         if (op.f === 'read' && this.#makes('reads without writing back')) return completion;
         if ((yield this.#accepting(name, prepared.round, value)) !== null) return completion;
-        if (op.f !== 'read') return null;
+        if (op.f !== 'read' && !this.#makes('tries a write again')) return null;
       }
       yield 50 * this.#network.rng.fraction();
     }
@@ -93,17 +101,18 @@ export class ModelNode {
   }
 
   *#append(op: PlannedOp, untilNs: number): Task<Completion | null> {
-    const state = new Map<unknown, unknown>();
-    for (let instance = 0; ; instance += 1) {
+    for (;;) {
+      const instance = this.#appliedCount;
       for (let isFirst = true; !this.#chosen.has(`${instance}`); isFirst = false) {
         if (this.#network.nowNs() >= untilNs) return null;
         if (!isFirst) yield 50 * this.#network.rng.fraction();
         yield* this.#decide(instance, op, isFirst);
       }
       const command = this.#chosen.get(`${instance}`) as PlannedOp;
-      const [value, completion] = applied(command, state.get(command.key) ?? null);
+      const [value, completion] = applied(command, this.#state.get(command.key) ?? null);
+      this.#state.set(command.key, value);
+      this.#appliedCount += 1;
       if (command === op) return completion;
-      state.set(command.key, value);
     }
   }
 
@@ -132,7 +141,8 @@ export class ModelNode {
   }
 
   *#prepare(names: readonly string[]): Task<Readonly<{ round: number; cells: (place: number) => Cell[] }> | null> {
-    const seen = names.flatMap((name) => [this.#counters.get(name) ?? 0, this.#cells.get(name)?.promised ?? 0]);
+    const cells = this.#makes('forgets its rounds') ? undefined : this.#cells;
+    const seen = names.flatMap((name) => [this.#counters.get(name) ?? 0, cells?.get(name)?.promised ?? 0]);
     const own = this.#makes('shares rounds with other proposers') ? 0 : [...this.#nodes.keys()].indexOf(this.#name);
     const round = 100 * (Math.floor(Math.max(...seen) / 100) + 1) + own;
     for (const name of names) this.#counters.set(name, round);
@@ -174,10 +184,11 @@ export class ModelNode {
     const take = (answer: Answer): void => {
       const { from, isOk, cells, chosen } = answer;
       const [name = ''] = question.names;
-      if (answer.question.kind !== question.kind || answer.question.names[0] !== name) return;
+      const isMistaken = answer.question.round === question.round && this.#makes('counts a promise as a vote');
+      if ((answer.question.kind !== question.kind && !isMistaken) || answer.question.names[0] !== name) return;
       this.#counters.set(name, Math.max(this.#counters.get(name) ?? 0, ...cells.map(({ promised }) => promised)));
       if (chosen !== undefined) this.#learn(name, chosen);
-      if (answer.question !== question && !(isOk && this.#makes('counts an old answer'))) return;
+      if (answer.question !== question && !isMistaken && !(isOk && this.#makes('counts an old answer'))) return;
       if (!isOk) return end(null);
       if (this.#makes('counts a repeated answer') || agreed.every((one) => one.from !== from)) agreed.push(answer);
       if (agreed.length >= size) end(agreed);
@@ -201,14 +212,21 @@ export class ModelNode {
     const cells = names.map((name) => this.#cells.get(name) ?? empty);
     const chosen = this.#chosen.get(names[0] ?? '');
     const allows = (cell: Cell): boolean => {
-      if (kind === 'accept' && round === 0 && cell.voted >= 0) return cell.promised === 0 && cell.value === value;
+      if (kind === 'accept' && round === 0 && cell.voted >= 0)
+        return cell.promised === 0 && (cell.value === value || this.#makes('votes twice in a fast round'));
+      if (kind === 'prepare' && this.#makes('lowers its promise')) return true;
       if (kind === 'accept' && this.#makes('votes below a promise')) return true;
       const isLax = kind === 'accept' && this.#makes('compares with its vote, not its promise');
       return round >= (isLax ? cell.voted : cell.promised);
     };
     const isOk = chosen === undefined && cells.every(allows);
     for (const [place, cell] of isOk ? cells.entries() : []) {
-      const promised = Math.max(round, cell.promised);
+      const keepsPromise = kind === 'accept' && this.#makes('votes without a promise for that round');
+      const promised = keepsPromise
+        ? cell.promised
+        : this.#makes('lowers its promise')
+          ? round
+          : Math.max(round, cell.promised);
       const claim = { [this.#setting.protocol === 'register' ? 'key' : 'instance']: names[place], round };
       const vote = { event: 'vote', kind: round === 0 ? 'fast' : 'classic', value };
       this.claims.push({ ...claim, ...(kind === 'accept' ? vote : { event: 'promise' }) });

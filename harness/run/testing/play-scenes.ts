@@ -1,15 +1,15 @@
 import { checkHistory, type Op } from '#checker';
-import { seededRng } from '#foundation';
 import type { Cluster, Completion, Generator, PlannedOp } from '#interfaces';
-import { parseFaultSpecs, performSchedule, planSchedule } from '#nemesis';
+import { type NemesisEvent, type PlayedScene, performSchedule } from '#nemesis';
 import { cardinalityFamily, parseSetting, withProposers } from '#quorums';
-import { StagedClients } from '#workloads';
+import { SceneRequests } from '#workloads';
 import { ModelNetwork, type Transport } from './model-network.ts';
 import { type Mistake, ModelNode, type Protocol } from './model-paxos.ts';
 
-/** `variant`: of `--nemesis quorum`. `proposers`: how many nodes only propose (default: none). */
+/** `count`: of the scenes, which end at a wrong answer unless it `goesOn`. `proposers`: how many nodes only propose (default: none). */
 export type Play = Readonly<{
-  variant: string;
+  count: number;
+  goesOn?: boolean;
   protocol: Protocol;
   setting: string;
   mistake: Mistake | null;
@@ -21,11 +21,13 @@ export type Play = Readonly<{
 
 const noOps: Generator = { next: () => ({ kind: 'pending', untilNs: null, generator: noOps }), update: () => noOps };
 
-/** Performs four windows of a fault on model nodes, with only the requests of its stages. `verdict`: on what the clients saw. */
+/** Plays drawn scenes on model nodes. `verdict`: on what the clients saw. */
 export async function playScenes(
   play: Play,
-): Promise<Readonly<{ verdict: string; claims: ReadonlyMap<string, readonly object[]> }>> {
-  const { variant, protocol, mistake, transport = 'tcp', hasCas = true, proposers = 0, seed = 1 } = play;
+): Promise<
+  Readonly<{ verdict: string; scenes: readonly PlayedScene[]; claims: ReadonlyMap<string, readonly object[]> }>
+> {
+  const { count, goesOn = false, protocol, mistake, transport = 'tcp', hasCas = true, proposers = 0, seed = 1 } = play;
   const sizes = parseSetting(play.setting);
   const named = (letter: string, length: number) => Array.from({ length }, (_, place) => `${letter}${place + 1}`);
   const acceptors = named('n', sizes.nodes);
@@ -37,8 +39,8 @@ export async function playScenes(
   for (const node of nodes) models.set(node, new ModelNode(node, setting, network, models));
   network.onKill = (node) => models.get(node)?.restart();
 
-  const clients = new StagedClients({ hasCas });
-  const generator = clients.around(noOps, true);
+  const clients = new SceneRequests({ register: { hasCas }, homeOf: () => '', wake: () => {} });
+  const generator = clients.around(noOps);
   const ops: Op[] = [];
   const context = () => ({ nowNs: network.nowNs(), free: [ops.length], rng: network.rng });
   const record = ({ process, f, key = '', node = '' }: PlannedOp, type: Op['type'], value: unknown): void => {
@@ -62,28 +64,32 @@ export async function playScenes(
     for (let next = generator.next(context()); next.kind === 'op'; next = generator.next(context())) begin(next.op);
   };
 
-  const specs = parseFaultSpecs(`quorum:${variant}`, nodes);
-  const timing = { timeLimitMs: 16_000, intervalMs: 4000, rng: seededRng(seed) };
+  const scenes: PlayedScene[] = [];
+  const draws = { seed, count, ending: 'kill', goesOn } as const;
+  const plan = {
+    on: 'quorums',
+    choice: { variant: 'scenes' },
+    order: nodes,
+    isLeaderless: true,
+    scenes: draws,
+  } as const;
+  const cluster = { nodes, clock: network, faults: network, gate: network.gate, unexpectedExits: () => [] };
   await network.during(() =>
     performSchedule({
-      schedule: planSchedule({ specs, nodes, quorums, traits: { isLeaderless: true, waitsCheaply: true }, ...timing }),
-      cluster: { nodes, clock: network, faults: network } as unknown as Cluster,
+      schedule: [{ atMs: 0, healAfterMs: 0, plan }],
+      cluster: cluster as unknown as Cluster,
       quorums,
-      recorder: { record: (line) => ({ ...line, index: 0, timeNs: 0 }) },
-      stagedClients: { send: (requests, isNew) => clients.send(requests, isNew), isAnswered: () => clients.isAnswered },
+      recorder: {
+        record: (line) => {
+          const event = line.value as NemesisEvent;
+          if (event.phase === 'scene') scenes.push(event.played);
+          return { ...line, index: 0, timeNs: 0 };
+        },
+      },
+      sceneClients: clients,
       signal: new AbortController().signal,
     }),
   );
-  // As the final reads of a run do.
-  await network.during(async () => {
-    for (const key of new Set(ops.map((op) => String(op.key)))) {
-      for (const node of proposers === 0 ? nodes : nodes.slice(0, proposers)) {
-        begin({ process: ops.length, f: 'read', key, node, value: null, atNs: 0 });
-        await network.sleep(300);
-      }
-    }
-    await network.sleep(2000);
-  });
   const { kind: verdict } = checkHistory(ops, { model: 'register', nilReads: 'value' });
-  return { verdict, claims: new Map([...models].map(([node, { claims }]) => [node, claims])) };
+  return { verdict, scenes, claims: new Map([...models].map(([node, { claims }]) => [node, claims])) };
 }
