@@ -1,5 +1,7 @@
 import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
+import { playsScenes } from '#nemesis';
+import { needsFinalRead } from '#workloads';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { checkFailures } from './check-failures.ts';
@@ -58,7 +60,11 @@ export function omittedReads({ plan, profile, ops, observations }: HarnessFiles)
   const final = observations?.final ?? null;
   if (final === null || observations?.isInterrupted === true || profile.waives?.includes('operations') === true)
     return [];
-  return checkFinalReadCount(ops, withFullNames(plan, profile), final);
+  return checkFinalReadCount(
+    playsScenes(plan.schedule) ? ops.filter(needsFinalRead) : ops,
+    withFullNames(plan, profile),
+    final,
+  );
 }
 
 /** A custom workload may have the name of a bundled one, whose rules do not apply to it. */
