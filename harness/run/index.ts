@@ -12,6 +12,7 @@ export { findDefinition } from './definition-place.ts';
 export { otherArchitecture, refuseOtherArchitecture } from './other-architecture.ts';
 export { readPlaces } from './reached-places.ts';
 export { localReadWorkload } from './read-locally.ts';
+export { readScenes } from './read-scenes.ts';
 export { FileRecorder } from './recorder.ts';
 export type { RunEvent, RunPhase } from './run-event.ts';
 export { runPhases } from './run-event.ts';

@@ -35,6 +35,7 @@ const certificate: Certificate = {
   missing: [],
   contestedPicks: null,
   denseHunt: null,
+  rules: [],
   phases: null,
   change: null,
   nodes: '',
@@ -95,4 +96,13 @@ test('pictures of gains and losses come before the table', () => {
   const [picture = ''] = page.slice(page.indexOf('<svg'), page.indexOf('<table')).split('</svg>');
   expect(picture).toContain('Crashes survived. classic path: today 2, new 3; leader change: today 2, new 1');
   expect(picture).toMatch(/>classic path<.*\n.*▲ gain[^]*>leader change<.*\n.*▼ loss/);
+});
+
+test('each rule has its count, or the reason why it was not tested', () => {
+  const rules = [
+    { id: 'a', words: 'One rule.', scenes: { sim: 7 }, notTested: null },
+    { id: 'b', words: 'Another.', scenes: {}, notTested: 'no fast rounds' },
+  ];
+  const page = certificatePage({ ...certificate, rules }, { verdict: 'valid', words: '', reason: '' });
+  expect(page).toMatch(/1 of the 2 rules.*One rule.*7 in the simulator.*Another.*not tested.*no fast rounds/s);
 });

@@ -1,6 +1,7 @@
 import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { zonesText } from '#quorums/report';
+import { rulesSentence, stagedText } from '../rules/rules-text.ts';
 import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
@@ -24,6 +25,7 @@ ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatte
 ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
 ${comparisonSection(certificate)}
 ${missingSection(certificate)}
+${rulesSection(certificate)}
 ${zonesSection(certificate)}
 <h2>Making the change</h2>
 <p>${changeOver}</p>
@@ -93,6 +95,19 @@ function missingSection({ missing }: Certificate): Content {
   if (missing.length < 2) return null; // the answer has the first
   return markup`<h2>Missing evidence</h2>
 ${htmlList(missing.map((sentence) => `${sentence}.`))}`;
+}
+
+function rulesSection({ rules }: Certificate): Content {
+  if (rules.length === 0) return null;
+  const rows = rules.map((rule) =>
+    htmlRow([
+      rule.words,
+      rule.notTested === null ? stagedText(rule) : markup`<strong>not tested:</strong> ${rule.notTested}`,
+    ]),
+  );
+  return markup`<h2>Which rules of Paxos were tested?</h2>
+<p>${rulesSentence(rules)} A scene counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
+<div class="scroll">${htmlTable(['Rule', 'Scenes'], rows)}</div>`;
 }
 
 function pathsSection({ paths }: Certificate): Content {

@@ -2,6 +2,7 @@ import type { ContestedPicks } from '#definitions';
 import type { HuntedSystem } from '#harness/search';
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
+import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
 import { type Change, changeObjection } from './change-over.ts';
 import type { StatedPhases } from './phases-text.ts';
@@ -74,6 +75,8 @@ export type Certificate = Readonly<{
    * ran on a definition.
    */
   contestedPicks: Readonly<{ counts: ContestedPicks | null; sentence: string }> | null;
+  /** The rules of Paxos, and how often scenes have tested each. Empty for the built-in node, whose controls are its mutants. */
+  rules: readonly RuleCount[];
   /** Which quorums an operation needs. `comparison` follows it. Null for the built-in node, which needs only phase 2. */
   phases: StatedPhases | null;
   /** Each hunt is also one of the `trials`. Null: no dense run has ended, or the system is the built-in node. */

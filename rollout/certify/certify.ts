@@ -15,6 +15,8 @@ import {
   todayOf,
   witnessText,
 } from '#quorums/report';
+import { rulesLines } from '../rules/rules-text.ts';
+import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
@@ -112,6 +114,7 @@ export async function certify({
     zones: report.zones,
     contestedPicks: null,
     denseHunt: null,
+    rules: source.hasLeader === undefined ? [] : untestedRules('no tests ran'),
     ...tests,
     delaysFrom: options.latency ?? null,
     environment,
@@ -139,6 +142,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
     ...(denseHunt?.lines.slice(0, 2) ?? []),
     ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
+    ...(trials.length === 0 ? [] : rulesLines(certificate.rules)),
     ...counterexample.map((line) => `  ${line}`),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
   ];

@@ -1,6 +1,7 @@
-import { UsageError } from '#foundation';
+import { availableParallelism } from 'node:os';
+import { counted, OperatingError, UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { readObservations, runFiles } from '#harness/run';
+import { type RunFiles, readObservations, readScenes, readSimulationRecord, runFiles } from '#harness/run';
 import { environmentNamed, faultsOfPlan, removeAllLeftOvers } from '#harness/runner';
 import { resultOfCommand } from '#harness/subcommand';
 import type { Environment } from '#interfaces';
@@ -9,12 +10,14 @@ import { contradictionText } from '../measure/contradiction-text.ts';
 import { measureNodes } from '../measure/measure-nodes.ts';
 import { namesInWords, outcomeOf, pathWords } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
+import { stagingOf } from '../rules/staged-rules.ts';
 import type { PathResult } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
 import type { FaultTest } from './fault-tests.ts';
-import { planOf, type RunTarget, runArguments } from './run-target.ts';
+import { namedQuorums, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
+import { restartsIn, sceneCost } from './scene-runs.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
@@ -32,11 +35,12 @@ export class DefinitionRuns {
   hasFailedPower = false;
   /** Null: no measurement has agreed with the quorums. */
   phases: FoundPhases | null = null;
-  readonly #hunts: DenseHunts;
+  readonly hunts: DenseHunts;
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
   readonly #environment: Environment;
-  #seedsUsed = 0;
+  /** Scenes count their own seeds, so that they are the same whenever their turn comes. */
+  readonly #seedsUsed = { scenes: 0, others: 0 };
 
   /** @throws UsageError if the environment cannot be used */
   static async open(target: RunTarget, request: TestsRequest): Promise<DefinitionRuns> {
@@ -49,7 +53,7 @@ export class DefinitionRuns {
   }
 
   private constructor(target: RunTarget, request: TestsRequest, environment: Environment) {
-    this.#hunts = new DenseHunts(target, request);
+    this.hunts = new DenseHunts(target, request);
     this.#target = target;
     this.#request = request;
     this.#environment = environment;
@@ -59,21 +63,39 @@ export class DefinitionRuns {
     return traitsOf(this.#environment.name).isVirtual;
   }
 
-  /** The dense hunts, of which the first may begin now. */
-  beginHunts(): DenseHunts {
-    this.#hunts.beginBeside(this.#leftMs() - aroundRunMs / 2);
-    return this.#hunts;
+  /** The same nodes in the simulator. Null: these are simulated, or no core is free, or the definition or this machine does not allow it. */
+  async simulated(): Promise<DefinitionRuns | null> {
+    const environment = simulatorOf(this.#target);
+    if (this.isSimulated || environment === undefined || availableParallelism() < 2) return null;
+    const target = { ...this.#target, environment };
+    try {
+      const { profile } = planOf(target, this.#request.candidate, { nemesis: 'none' });
+      return new DefinitionRuns(
+        target,
+        { ...this.#request, environment },
+        await environmentNamed(environment, [], profile),
+      );
+    } catch (error) {
+      if (error instanceof UsageError || error instanceof OperatingError) return null;
+      throw error;
+    }
   }
 
-  /** Runs a test on a neighbour or on the candidate. Null: there is no time for it. */
-  async run(test: FaultTest, neighbour: Neighbour | null): Promise<TrialOutcome | null> {
-    if (test.isHunt === true) return this.#hunts.run(this.#leftMs() - aroundRunMs / 2);
-    const { candidate, store, signal, say } = this.#request;
+  /** Lets the first dense hunt begin before its turn. */
+  beginHunt(): void {
+    this.hunts.beginBeside(this.#leftMs() - aroundRunMs / 2);
+  }
+
+  /** Runs a test on a neighbour or on the candidate. `unwanted` ends it early. Null: there is no time for it. */
+  async run(test: FaultTest, neighbour: Neighbour | null, unwanted: AbortSignal): Promise<TrialOutcome | null> {
+    if (test.isHunt === true) return this.hunts.run(this.#leftMs() - aroundRunMs / 2, unwanted);
+    const signal = AbortSignal.any([this.#request.signal, unwanted]);
+    const { candidate, store, say } = this.#request;
     const seconds = test.windows * test.windowSeconds;
     const stagesSeconds = this.isSimulated ? 0 : test.windows * (test.stagesSeconds ?? 0);
     if (this.#leftMs() < (seconds + stagesSeconds) * 1000 + aroundRunMs) return null;
     const quorums = neighbour?.system ?? test.startsWith ?? candidate;
-    const seed = this.#nextSeed();
+    const seed = this.#nextSeed(test.isScenes === true && neighbour === null ? 'scenes' : 'others');
     const possible = await this.possible(test, quorums);
     const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
     const rate =
@@ -91,7 +113,8 @@ export class DefinitionRuns {
       '--seed',
       seed,
     ];
-    say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${seconds} s`);
+    const length = test.isScenes === true ? counted(test.windows, 'window') : `${seconds} s`;
+    say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfCommand([...args, '--store', store], { timeLimitMs, signal });
     if (result.kind !== 'run') return trialOutcome(result, commandText(args), []);
@@ -100,14 +123,30 @@ export class DefinitionRuns {
     const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
       text.replace(/ in .*/, ''),
     );
-    return trialOutcome(result, commandText(args), leaders);
+    const outcome = trialOutcome(result, commandText(args), leaders);
+    if (neighbour !== null || outcome.verdict === 'unknown') return outcome;
+    return { ...outcome, ...(await this.#scenesIn(runFiles(directory), facts.ops.invoked)) };
+  }
+
+  async #scenesIn(files: RunFiles, operations: number): Promise<Pick<TrialOutcome, 'staging' | 'cost'>> {
+    const scenes = await readScenes(files);
+    if (scenes.length === 0) return {};
+    const quorums = namedQuorums(this.#target, this.#request.candidate);
+    const staging = stagingOf(scenes, quorums, this.#environment.name);
+    const record = readSimulationRecord(files);
+    if (record === null) return { staging };
+    const { calls, startBytes = 0 } = record;
+    return {
+      staging,
+      cost: sceneCost({ calls, startBytes, operations, nodes: quorums.nodes.length, restarts: restartsIn(scenes) }),
+    };
   }
 
   /** Measures whether the nodes use the quorums of the candidate. Null: there is no time for it. */
   async measure(): Promise<readonly PathResult[] | null> {
     const { candidate, store, startedAt, signal, say } = this.#request;
     if (this.#leftMs() < measurementMinMs) return null;
-    const seed = this.#nextSeed();
+    const seed = this.#nextSeed('others');
     const [, , ...options] = runArguments(this.#target, candidate);
     // `quorum measure` takes the quorums as its argument.
     const command = commandText([
@@ -167,7 +206,7 @@ export class DefinitionRuns {
     return signal.aborted ? 0 : timeLimitMs - nowMs();
   }
 
-  #nextSeed(): string {
-    return String(this.#target.firstSeed + this.#seedsUsed++);
+  #nextSeed(of: 'scenes' | 'others'): string {
+    return String(this.#target.firstSeed + this.#seedsUsed[of]++);
   }
 }

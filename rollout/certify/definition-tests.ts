@@ -11,17 +11,20 @@ import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { ruleCounts } from '../rules/staged-rules.ts';
 import { type Control } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
-import { controlOf, type Evidence, missingEvidence } from './evidence.ts';
+import { controlOf, type Evidence, missingEvidence, stagingsOf } from './evidence.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
-import { leaderlessTests } from './leaderless-tests.ts';
-import { planOf, type RunTarget } from './run-target.ts';
+import { namedQuorums, planOf, type RunTarget } from './run-target.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
 import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
+
+/** After this share of the time limit, the other tests come before further scenes. */
+const scenesFirstShare = 1 / 4;
 
 /** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
 export async function definitionTests(
@@ -49,7 +52,7 @@ export async function definitionTests(
     changeMethod: definition.changeQuorums ?? 'unknown',
     hasLeader,
     obstacle: obstacleOf(definition, options),
-    // On real nodes, the scenes for proposers alone take about seven minutes.
+    // On real nodes, the scenes for proposers and their controls take several minutes.
     defaultTimeLimit: hasLeader ? '13m' : '20m',
     drawn: { seed: String(firstSeed) },
     defaultEnvironment: async () => {
@@ -90,11 +93,18 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const runs = await DefinitionRuns.open(target, request);
   const hasClaims = definition.claims !== undefined;
   const { hasLeader } = target;
-  const all = hasLeader ? faultTests(candidate, can, { hasClaims }) : leaderlessTests(candidate, can);
+  const all = faultTests(candidate, can, { hasClaims, playsScenes: runs.isSimulated || !hasLeader });
   const tests: FaultTest[] = [];
   for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
-  const rules = { hasClaims, isLeaderless: !hasLeader, picks: wantedPicks(candidate) };
-  await using hunts = runs.beginHunts();
+  const setting = {
+    quorums: namedQuorums(target, candidate),
+    picks: wantedPicks(candidate),
+    hasLeader,
+    keepsData: can.has('persistence'),
+  };
+  const rules = { hasClaims, setting };
+  const simulated = await runs.simulated();
+  await using hunts = runs.hunts;
   const evidence = await gatherEvidence({
     ...rules,
     tests: [
@@ -105,7 +115,10 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     lanes: runs.isSimulated ? availableParallelism() : 1,
     neighbours: unsafeNeighbours(candidate),
     usesAllTime: request.hasTimeLimit,
-    run: (test, neighbour) => runs.run(test, neighbour),
+    run: runs.run.bind(runs),
+    ...(simulated !== null && { runBeside: simulated.run.bind(simulated) }),
+    isLate: () => request.nowMs() > request.timeLimitMs * scenesFirstShare,
+    afterScenes: () => runs.beginHunt(),
     measure: () => runs.measure(),
     say: request.say,
   });
@@ -113,6 +126,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
+    rules: ruleCounts(stagingsOf(evidence), setting, environment),
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
     trials: [
@@ -128,9 +142,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     notCovered: [
       ...all
-        .filter((test) => !tests.includes(test))
+        .filter((test) => !tests.includes(test) && test.isSpare !== true)
         .map(({ what }) => `The test of ${what}: these quorums or this machine do not allow its faults.`),
-      ...(counts === null ? [] : missingOrders(rules.picks, counts)).map((vote) =>
+      ...(counts === null ? [] : missingOrders(setting.picks, counts)).map((vote) =>
         hasLeader
           ? `A contested pick whose leader has ${vote} itself: such a node was never elected.`
           : `A contested pick whose proposer has ${vote} itself.`,

@@ -1,13 +1,14 @@
+import { addAbortListener } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
-import { environmentNames, traitsOf } from '#harness/plan';
+import { traitsOf } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
-import { type RunTarget, requestOf, runArguments } from './run-target.ts';
+import { type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
@@ -42,8 +43,7 @@ export class DenseHunts implements AsyncDisposable {
   constructor(target: RunTarget, request: TestsRequest) {
     this.#target = target;
     this.#request = request;
-    const isSimulator = (name: string): boolean => traitsOf(name).isVirtual && target.tested.runsIn(name);
-    this.#environment = environmentNames.find(isSimulator) ?? request.environment;
+    this.#environment = simulatorOf(target) ?? request.environment;
   }
 
   /** Null: no run has ended. */
@@ -53,14 +53,15 @@ export class DenseHunts implements AsyncDisposable {
 
   /** Begins the first hunt now, if it is simulated and the other tests keep a core. `run` takes its result. */
   beginBeside(leftMs: number): void {
-    if (!traitsOf(this.#environment).isVirtual || availableParallelism() < 2) return;
+    if (!traitsOf(this.#environment).isVirtual || availableParallelism() < 2 || this.#seedsUsed > 0) return;
     const runs = traitsOf(this.#request.environment).isVirtual ? runsPerHunt : runsBesideRealNodes;
     this.#beside = this.#hunt(runs, leftMs, timeMax.shareBeside);
     this.#beside?.catch(() => {}); // it is awaited later
   }
 
-  /** Hunts with the next seeds, for at most `leftMs`. Null: there is no time for it. */
-  async run(leftMs: number): Promise<TrialOutcome | null> {
+  /** Hunts with the next seeds, for at most `leftMs`. `unwanted` ends all hunts. Null: there is no time for it. */
+  async run(leftMs: number, unwanted: AbortSignal): Promise<TrialOutcome | null> {
+    using _ending = addAbortListener(unwanted, () => this.#unwanted.abort());
     const ended = await (this.#beside ?? this.#hunt(runsPerHunt, leftMs, timeMax.share));
     this.#beside = null;
     if (ended === null) return null;

@@ -1,9 +1,11 @@
 import { quorumsArgument } from '#definitions';
+import type { RuleSetting } from '../rules/rule-needs.ts';
+import { type Staging, whyTooLittle } from '../rules/staged-rules.ts';
 import type { Control, PathResult } from './certificate.ts';
 import type { FaultTest } from './fault-tests.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
-import { missingPicks, type PickKind } from './wanted-picks.ts';
+import { missingPicks } from './wanted-picks.ts';
 
 /** What the tests on a definition have shown so far. */
 export type Evidence = Readonly<{
@@ -13,8 +15,8 @@ export type Evidence = Readonly<{
   paths: readonly PathResult[];
 }>;
 
-/** `picks`: the kinds of contested picks that the claims have to show. `isLeaderless`: every node proposes (default: false). */
-export type EvidenceRules = Readonly<{ hasClaims: boolean; isLeaderless?: boolean; picks: readonly PickKind[] }>;
+/** Claims have to show the contested picks of the setting. */
+export type EvidenceRules = Readonly<{ hasClaims: boolean; setting: RuleSetting }>;
 
 /**
  * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
@@ -47,10 +49,7 @@ export function nameOf({ system, phase }: Neighbour): string {
 const moreTime = 'give a longer --time-limit';
 
 /** Everything that `NO OBJECTION FOUND` needs and the evidence lacks, each with its remedy; the most basic first. Pure. */
-export function missingEvidence(
-  evidence: Evidence,
-  { hasClaims, isLeaderless = false, picks }: EvidenceRules,
-): readonly string[] {
+export function missingEvidence(evidence: Evidence, { hasClaims, setting }: EvidenceRules): readonly string[] {
   const { tests, controls, paths } = evidence;
   const withOutcome = (wanted: PathResult['outcome']): readonly PathResult[] =>
     paths.filter(({ outcome }) => outcome === wanted);
@@ -62,11 +61,11 @@ export function missingEvidence(
     return [
       `the nodes served no client with these quorums (${bare(firstRun.sentence)}); try the definition with "ballotproof systems check"`,
     ];
-  const hasLeaderChange = isLeaderless || runs.some((run) => run.hasLeaderChange);
+  const hasLeaderChange = !setting.hasLeader || runs.some((run) => run.hasLeaderChange);
   // Later steps are left out on purpose then, and more time would not bring them.
   const isCutShort = !hasLeaderChange || withOutcome('contradicted').length > 0;
   const tried = isCutShort ? controls.filter((control) => control.runs.length > 0) : controls;
-  const withoutPicks = hasClaims && !isCutShort ? missingPicks(picks, runs) : null;
+  const withoutPicks = hasClaims && !isCutShort ? missingPicks(setting.picks, runs) : null;
   return [
     ...(hasLeaderChange
       ? []
@@ -79,14 +78,14 @@ export function missingEvidence(
     ),
     ...tests.flatMap(({ test, runs: own }) => {
       const last = own.at(-1);
-      if (last === undefined && withOutcome('contradicted').length > 0) return [];
+      if (last === undefined && (test.isSpare === true || withOutcome('contradicted').length > 0)) return [];
       if (last === undefined) return [`there was no time to test ${test.what}; ${moreTime}`];
       if (own.some(({ verdict }) => verdict === 'valid')) return [];
       return [
         `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`,
       ];
     }),
-    ...(withoutPicks === null ? [] : [withoutPicks]),
+    ...[isCutShort ? null : missingScenes(evidence, { setting }), withoutPicks].filter((one) => one !== null),
     ...(paths.length === 0 && !isCutShort
       ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`]
       : []),
@@ -99,6 +98,18 @@ export function missingEvidence(
     ...tried.flatMap((control) => (controlOf(control).convicted > 0 ? [] : [whyNotConvicted(control, hasClaims)])),
     ...(tried.length < controls.length ? ['the tests are tried on unsafe settings only after that is resolved'] : []),
   ];
+}
+
+/** What the scenes of all runs on the candidate have staged. */
+export function stagingsOf({ tests }: Evidence): readonly Staging[] {
+  return tests.flatMap(({ runs }) => runs.flatMap(({ staging }) => staging ?? []));
+}
+
+/** Why the scenes are too little evidence, with the remedy; null: they are enough, or scripted tests take their place. */
+export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRules, 'setting'>): string | null {
+  if (!evidence.tests.some(({ test }) => test.isScenes === true && test.isSpare !== true)) return null;
+  const why = whyTooLittle(stagingsOf(evidence), setting);
+  return why && `${why}; read the reports of their runs, or ${moreTime}`;
 }
 
 function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], hasClaims: boolean): string {

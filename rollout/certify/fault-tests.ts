@@ -22,6 +22,10 @@ export type FaultTest = Readonly<{
   picks?: readonly PickKind[];
   /** Whether it is repeated whenever the negative controls are (default: false). */
   isOfControls?: boolean;
+  /** Whether it runs only if the claims of the scenes lack its `picks` (default: false). */
+  isSpare?: boolean;
+  /** Whether it plays the drawn scenes, in several runs before all other tests (default: false). */
+  isScenes?: boolean;
   /** Whether it is the dense hunt (default: false). */
   isHunt?: boolean;
   /** The quorums at the start (default: those under test). */
@@ -37,6 +41,20 @@ export const denseHuntTest: FaultTest = {
   isHunt: true,
 };
 
+/** Scenes send their own requests, so the other operations only have to show that the nodes recover. */
+const ofScenes = { windows: 1, windowSeconds: 2, stagesSeconds: 30, rate: '10' } as const;
+
+export const scenesTest: FaultTest = {
+  what: 'drawn scenes',
+  faults: ['quorum:scenes'],
+  ...ofScenes,
+  isScenes: true,
+  isOfControls: true,
+};
+
+/** A run of scenes ends at its first wrong answer, so a control seldom needs all these windows. */
+export const scenesControl: FaultTest = { ...scenesTest, windows: 3 };
+
 /** Each idle client of a node fills one instance of a stage. */
 const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];
 
@@ -44,67 +62,77 @@ const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];
 export function faultTests(
   candidate: QuorumSystem,
   can: ReadonlySet<Capability>,
-  { hasClaims }: Readonly<{ hasClaims: boolean }>,
+  { hasClaims, playsScenes }: Readonly<Record<'hasClaims' | 'playsScenes', boolean>>,
 ): readonly FaultTest[] {
-  const isFast = usesFastRounds(candidate);
+  const [isFast, hasLeader] = [usesFastRounds(candidate), can.has('leader')];
   const tight = ['quorum:tight-classic', ...(isFast ? ['quorum:tight-fast'] : [])];
   const limits = ['crash', 'keep-classic', 'bridge', ...(isFast ? ['lose-phase1', 'lose-fast', 'collide'] : [])];
-  const crashes = ['kill@all', 'kill@leader', ...(can.has('disks') ? ['power@all'] : [])];
   const wanted = wantedPicks(candidate);
+  const pickers = hasLeader ? 'new leaders' : 'proposers';
   // Claims show whether a test has to be repeated. A client notices only some wrong picks, because later writes cover them up.
-  const staged = { windows: hasClaims ? 2 : 8, windowSeconds: 8, flags: manyClients };
+  const staged = hasLeader
+    ? { windows: hasClaims ? 2 : 8, windowSeconds: 8, flags: manyClients }
+    : { ...ofScenes, windows: 2 };
+  const pace = hasLeader ? { windowSeconds: 10 } : { windowSeconds: 6, rate: '10' };
   const tests: readonly (FaultTest | false)[] = [
+    playsScenes && scenesTest,
     {
-      what: 'new leaders that get votes of different rounds',
+      what: `${pickers} that get votes of different rounds`,
       faults: ['quorum:contested-classic'],
       picks: wanted.filter((kind) => kind !== 'splitVotes'),
+      isSpare: playsScenes,
       ...staged,
     },
     isFast && {
-      what: 'new leaders that get the split votes of a fast round',
+      what: `${pickers} that get the split votes of a fast round`,
       faults: ['quorum:contested-fast'],
       picks: wanted.filter((kind) => kind === 'splitVotes'),
+      isSpare: playsScenes,
       ...staged,
     },
-    can.has('persistence') && {
-      what: 'restarts between a promise and a vote',
-      faults: ['quorum:restart-promised'],
-      ...staged,
-      windows: 2,
-    },
-    {
+    !playsScenes &&
+      can.has('persistence') && {
+        what: 'restarts between a promise and a vote',
+        faults: ['quorum:restart-promised'],
+        ...staged,
+        windows: 2,
+      },
+    !playsScenes && {
       what: 'leader changes after a minimal quorum has decided',
       faults: tight,
       windows: 1 + tight.length,
-      windowSeconds: 10,
       isOfControls: true,
+      ...pace,
     },
     {
       what: 'faults at the limits of the quorums',
       faults: limits.map((variant) => `quorum:${variant}`),
       windows: limits.length,
-      windowSeconds: 10,
+      ...pace,
     },
     {
-      // An old leader that comes back finds acceptors that break their promises.
-      what: 'partitions and pauses of the leader',
-      faults: ['partition:isolate@leader', 'pause@leader', 'partition:bridge'],
+      // An old leader that comes back finds acceptors that break their promises. A proposer that counts a datagram twice decides on the
+      // smaller side.
+      what: hasLeader ? 'partitions and pauses of the leader' : 'partitions, pauses and repeated messages',
+      faults: hasLeader
+        ? ['partition:isolate@leader', 'pause@leader', 'partition:bridge']
+        : ['partition:isolate', 'pause', 'link:duplicate=100+partition:halves'],
       windows: 3,
-      windowSeconds: 10,
+      ...pace,
     },
     can.has('persistence') && {
       // Only the votes of open instances can be lost unnoticed, so the clients keep many open.
       what: 'crashes and restarts under load',
-      faults: crashes,
-      windows: 6,
-      windowSeconds: 5,
-      isUnderLoad: true,
+      faults: ['kill@all', hasLeader ? 'kill@leader' : 'kill@minority', ...(can.has('disks') ? ['power@all'] : [])],
+      ...(hasLeader
+        ? { windows: 6, windowSeconds: 5, isUnderLoad: true }
+        : { windows: 3, windowSeconds: 4, rate: '40' }),
     },
   ];
   return tests.filter((test) => test !== false);
 }
 
-/** The faults of the tests that aim at the quorum that is too small, with one window each. */
+/** The faults of the scripted tests that aim at the quorum that is too small, with one window each. */
 export function controlTest({ system }: Neighbour, windowSeconds: number): FaultTest {
   const path = examineQuorums(withoutFast(system)).safety === 'unsafe' ? 'classic' : 'fast';
   const faults = [`quorum:contested-${path}`, `quorum:tight-${path}`];

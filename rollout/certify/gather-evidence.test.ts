@@ -1,5 +1,8 @@
+import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
+import { paxosRules } from '../rules/paxos-rules.ts';
+import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { answerOf, type PathResult } from './certificate.ts';
 import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence } from './evidence.ts';
@@ -8,7 +11,6 @@ import { gatherEvidence } from './gather-evidence.ts';
 import { sizes } from './testing/sizes.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import { type Neighbour, unsafeNeighbours } from './unsafe-neighbours.ts';
-import { wantedPicks } from './wanted-picks.ts';
 
 const valid: TrialOutcome = {
   command: '',
@@ -19,11 +21,16 @@ const valid: TrialOutcome = {
   conflict: null,
   twoChosen: null,
 };
+const scenes = paxosRules.map(({ id }) => [id]);
+const ofScenes = {
+  cost: { start: 1, work: 2 },
+  staging: { environment: 'sim', scenes, hasRegisters: true, repeats: null },
+};
 const convicted = { verdict: 'invalid', conflict: 'a lost write' } as const;
 
 /** How the nodes differ from correct ones. `runsMax`: the number of runs for which there is time. */
 type Nodes = Readonly<{
-  candidate?: (test: FaultTest) => Partial<TrialOutcome>;
+  candidate?: (test: FaultTest, unwanted: AbortSignal) => Partial<TrialOutcome> | Promise<Partial<TrialOutcome>>;
   control?: (neighbour: Neighbour, run: number) => Partial<TrialOutcome>;
   path?: PathResult['outcome'];
   runsMax?: number;
@@ -32,6 +39,9 @@ type Nodes = Readonly<{
   lanes?: number;
   setting?: string;
   hunt?: Partial<TrialOutcome>;
+  playsScenes?: boolean;
+  isLate?: boolean;
+  beside?: Partial<TrialOutcome>;
 }>;
 
 async function certified({
@@ -44,21 +54,33 @@ async function certified({
   lanes = 1,
   setting = '5/4/2',
   hunt,
+  playsScenes = false,
+  isLate = false,
+  beside,
 }: Nodes) {
   let runs = 0;
-  const tests = faultTests(sizes(setting), new Set(['persistence']), { hasClaims });
-  const rules = { hasClaims, picks: wantedPicks(sizes(setting)) };
+  const tests = faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes });
+  const rules = { hasClaims, setting: ruleSetting(setting, true) };
+  const begun: string[] = [];
   const evidence = await gatherEvidence({
     ...rules,
     tests: hunt === undefined ? tests : [...tests, denseHuntTest],
     neighbours: unsafeNeighbours(sizes(setting)),
     lanes,
     usesAllTime,
-    run: async (one, neighbour) => {
+    isLate: () => isLate,
+    afterScenes: () => {},
+    ...(beside !== undefined && { runBeside: async () => ({ ...valid, ...ofScenes, ...beside }) }),
+    run: async (one, neighbour, unwanted) => {
       if (runs === runsMax) return null;
       runs += 1;
+      begun.push(`${neighbour === null ? '' : 'control '}${one.faults[0]} ${one.windows}`);
       if (one.isHunt === true) return { ...valid, hasServed: false, hasLeaderChange: false, ...hunt };
-      return { ...valid, ...(neighbour === null ? candidate(one) : control(neighbour, runs)) };
+      return {
+        ...valid,
+        ...(one.isScenes === true && ofScenes),
+        ...(neighbour === null ? await candidate(one, unwanted) : control(neighbour, runs)),
+      };
     },
     measure: async () => [{ path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }],
     say: () => {},
@@ -73,7 +95,7 @@ async function certified({
     controls: evidence.controls.map(controlOf),
     missing: missingEvidence(evidence, rules),
   } as const;
-  return { ...answerOf(judged, null), runs, evidence, missing: judged.missing };
+  return { ...answerOf(judged, null), runs, begun, evidence, missing: judged.missing };
 }
 
 test('correct nodes take each test once', async () => {
@@ -200,7 +222,7 @@ test('slow elections get longer windows', async () => {
 
 test('nodes without data are not killed', () => {
   expect(
-    faultTests(sizes('5/4/2'), new Set(), { hasClaims: true }).filter(({ faults }) =>
+    faultTests(sizes('5/4/2'), new Set(['leader']), { hasClaims: true, playsScenes: false }).filter(({ faults }) =>
       /kill|power|restart/.test(faults.join()),
     ),
   ).toEqual([]);
@@ -227,4 +249,50 @@ test('a crash with unsafe quorums is shown, although a later run has convicted t
     { ...valid, ...convicted },
   ] as const;
   expect(controlOf({ neighbour, runs }).otherFailure).toContain('a crash');
+});
+
+test('scenes come first, replace the scripted tests and try the controls, alike on any number of cores', async () => {
+  const { verdict, begun } = await certified({ playsScenes: true });
+  expect([verdict, begun.join()]).toEqual([
+    'valid',
+    expect.stringMatching(
+      /^(quorum:scenes \d+,){6}quorum:crash 3,partition\S+ 3,kill@all 6(,control quorum:scenes 3){2}$/,
+    ),
+  ]);
+  expect((await certified({ playsScenes: true, lanes: 8 })).begun).toEqual(begun);
+});
+
+test('if time is short, the later scenes wait for the other evidence', async () => {
+  const { verdict, begun } = await certified({ playsScenes: true, isLate: true, runsMax: 8 });
+  expect([verdict, begun.at(-1)]).toEqual(['valid', expect.stringMatching(/^quorum:scenes/)]);
+});
+
+test('a conviction ends the run beside it, which then does not count', async () => {
+  let count = 0;
+  const candidate = async (_: FaultTest, unwanted: AbortSignal) =>
+    count++ === 0 ? once(unwanted, 'abort').then(() => ({ verdict: 'unknown' }) as const) : convicted;
+  const { words, runs, evidence } = await certified({ playsScenes: true, lanes: 2, candidate });
+  expect([words, runs, evidence.tests[0]?.runs.length]).toEqual(['DO NOT', 2, 1]);
+});
+
+test('idle scenes are not enough evidence', async () => {
+  const candidate = () => ({ staging: { ...ofScenes.staging, scenes: [[]] } });
+  expect(await certified({ playsScenes: true, candidate })).toMatchObject({
+    verdict: 'unknown',
+    reason: expect.stringMatching(/^only 0 of \d+ scenes/),
+  });
+});
+
+test('only a contested pick that the claims of the scenes lack gets its own test', async () => {
+  const candidate = ({ faults }: FaultTest) => ({
+    picks: { ...allPicks, splitVotes: Number(faults.includes('quorum:contested-fast')) },
+  });
+  const { verdict, begun } = await certified({ playsScenes: true, hasClaims: true, setting: '5/3/3/4', candidate });
+  expect([verdict, begun.filter((one) => one.includes('contested'))]).toEqual(['valid', ['quorum:contested-fast 2']]);
+});
+
+test('simulated scenes beside real nodes can convict them, but are not needed and give no other evidence', async () => {
+  expect((await certified({ beside: convicted })).reason).toContain('a test failed (drawn scenes in the simulator)');
+  expect((await certified({ beside: { verdict: 'failed' } })).verdict).toBe('valid');
+  expect((await certified({ beside: {}, candidate: () => ({ hasLeaderChange: false }) })).verdict).toBe('unknown');
 });

@@ -1,10 +1,13 @@
 import type { PathResult } from './certificate.ts';
-import { controlOf, type Evidence, type EvidenceRules, missingEvidence, nameOf } from './evidence.ts';
-import { controlTest, type FaultTest } from './fault-tests.ts';
-import { leaderlessControl } from './leaderless-tests.ts';
+import { controlOf, type Evidence, type EvidenceRules, missingEvidence, missingScenes, nameOf } from './evidence.ts';
+import { controlTest, type FaultTest, scenesControl, scenesTest } from './fault-tests.ts';
+import { firstSceneRuns, laterSceneRuns } from './scene-runs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
-import { missingOrders, picksOf } from './wanted-picks.ts';
+import { missingOrders, type PickKind, picksOf } from './wanted-picks.ts';
+
+/** Runs a test on a neighbour, or on the candidate. `unwanted` ends it early. Null: there is no time for it. */
+type Run = (test: FaultTest, neighbour: Neighbour | null, unwanted: AbortSignal) => Promise<TrialOutcome | null>;
 
 export type Gathering = EvidenceRules &
   Readonly<{
@@ -14,107 +17,205 @@ export type Gathering = EvidenceRules &
     usesAllTime: boolean;
     /** The number of runs at a time. */
     lanes: number;
-    /** Runs a test on a neighbour, or on the candidate. Null: there is no time for it. */
-    run(test: FaultTest, neighbour: Neighbour | null): Promise<TrialOutcome | null>;
+    run: Run;
+    /** Plays scenes in the simulator, beside the tests on real nodes. Absent: none are played there. */
+    runBeside?: Run;
+    /** Whether the other tests need the rest of the time. The remaining scenes then come last. */
+    isLate(): boolean;
+    /** Is called when the simulated scenes have found nothing, and leave their cores to others. */
+    afterScenes(): void;
     /** Null: there is no time for it. */
     measure(): Promise<readonly PathResult[] | null>;
     say(line: string): void;
   }>;
 
+type Tested = { test: FaultTest; readonly runs: TrialOutcome[] };
+
 /** Without a time limit from the user, missing evidence is sought in this many rounds. */
 const roundsDefault = 4;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
+/** The share of their usual budget that scenes get beside real nodes. */
+const shareBeside = 1 / 3;
 
 /**
- * Tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only what is missing. The
- * candidate gets tight faults in every round in which the controls do.
+ * Plays the scenes. Then tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only
+ * what is missing. The candidate gets the test of the controls in every round in which they do.
  */
-export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
-  const { usesAllTime, hasClaims, lanes, say } = gathering;
-  const tests = gathering.tests.map((test) => ({ test, runs: [] as TrialOutcome[] }));
-  const controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] as TrialOutcome[] }));
-  const evidence = { tests, controls, paths: [] as readonly PathResult[] };
-  const hasOutcome = (wanted: PathResult['outcome']): boolean =>
-    evidence.paths.some(({ outcome }) => outcome === wanted);
-  for (let round = 1; usesAllTime || round <= roundsDefault; round += 1) {
-    const seen = picksOf(tests.flatMap(({ runs }) => runs));
-    const lacksOrder = (kinds: EvidenceRules['picks']): boolean =>
-      round <= roundsDefault && missingOrders(kinds, seen).length > 0;
-    const isComplete = missingEvidence(evidence, gathering).length === 0 && !lacksOrder(gathering.picks);
-    if (isComplete && !usesAllTime) break;
-    const open = controls.filter((control) => controlOf(control).convicted === 0);
-    const due = tests.filter(
-      ({ test: { picks = [], isOfControls }, runs }) =>
-        isComplete ||
-        !hasValid(runs) ||
-        (hasClaims && picks.some((kind) => seen[kind] === 0)) ||
-        lacksOrder(picks) ||
-        (isOfControls === true && open.length > 0),
-    );
-    for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);
-    let hasRun = false;
-    for await (const batch of inBatches(due, lanes, ({ test }) => gathering.run(test, null))) {
-      let isOver = false;
-      for (const [one, outcome] of batch) {
-        if (outcome === null) continue; // a shorter test may still fit
-        hasRun = true;
-        say(`${one.test.what}: ${outcome.verdict}`);
-        const isOnlyByVotes = outcome.conflict === null && outcome.twoChosen !== null;
-        // Nodes with other quorums overwrite a value that only the declared ones have chosen.
-        if (isOnlyByVotes && !isOver) evidence.paths = (await gathering.measure()) ?? evidence.paths;
-        one.runs.push(isOnlyByVotes && hasOutcome('contradicted') ? withOtherQuorums(outcome) : outcome);
-        isOver ||= outcome.verdict === 'invalid' || isOnlyByVotes;
-      }
-      // Twice, because one failed start may be an accident.
-      if (isOver || (tests.flatMap(({ runs }) => runs).length > 1 && !someRun(evidence, 'hasServed'))) return evidence;
-    }
-    if (due.length > 0 && !hasRun) break;
-    if (gathering.isLeaderless !== true && !someRun(evidence, 'hasLeaderChange')) {
-      if (round > 1 || tests.every(({ runs }) => runs[0]?.verdict === 'valid')) break;
-      continue;
-    }
-    if (evidence.paths.length === 0 || hasOutcome('unmeasured')) {
-      const paths = await gathering.measure();
-      if (paths === null) break;
-      evidence.paths = paths.map(
-        (path) =>
-          evidence.paths.find(
-            (old) => old.path === path.path && old.outcome === 'agrees' && path.outcome === 'unmeasured',
-          ) ?? path,
-      );
-      for (const { path, outcome } of evidence.paths) say(`${path}: ${outcome}`);
-      if (hasOutcome('contradicted')) break;
-    }
-    const windowSeconds = Math.max(
-      ...tests.map(({ test }) => (test.startsWith === undefined ? test.windowSeconds : 0)),
-    );
-    const tryOn = ({ neighbour }: Evidence['controls'][number]) =>
-      gathering.run(
-        gathering.isLeaderless === true ? leaderlessControl(neighbour) : controlTest(neighbour, windowSeconds),
-        neighbour,
-      );
-    for await (const batch of inBatches(open, lanes, tryOn)) {
-      for (const [control, outcome] of batch) {
-        if (outcome === null) continue;
-        control.runs.push(outcome);
-        say(`${nameOf(control.neighbour)}: ${controlOf(control).convicted > 0 ? 'convicted' : 'not convicted'}`);
-      }
-      if (batch.some(([, outcome]) => outcome === null)) return evidence;
-    }
-    if (!hasRun && open.length === 0 && !hasOutcome('unmeasured')) break; // nothing is left that another round could add
-  }
-  return evidence;
+export function gatherEvidence(gathering: Gathering): Promise<Evidence> {
+  return new Gatherer(gathering).gather();
 }
 
-/** The results of each batch, in the order of the items. A batch begins only when the results before it were taken. */
-async function* inBatches<Item, Result>(
-  items: readonly Item[],
-  size: number,
-  perform: (item: Item) => Promise<Result>,
-): AsyncGenerator<readonly (readonly [Item, Result])[]> {
-  for (let start = 0; start < items.length; start += size)
-    yield await Promise.all(items.slice(start, start + size).map(async (item) => [item, await perform(item)] as const));
+class Gatherer {
+  readonly #gathering: Gathering;
+  readonly #tests: readonly Tested[];
+  readonly #scenes: Tested | undefined;
+  readonly #beside: Tested = {
+    test: { ...scenesTest, what: 'drawn scenes in the simulator', isSpare: true },
+    runs: [],
+  };
+  readonly #controls: readonly Readonly<{ neighbour: Neighbour; runs: TrialOutcome[] }>[];
+  /** Ends all runs, once the answer is known. */
+  readonly #over = new AbortController();
+  #paths: readonly PathResult[] = [];
+
+  constructor(gathering: Gathering) {
+    this.#gathering = gathering;
+    this.#tests = gathering.tests.map((test) => ({ test, runs: [] }));
+    this.#scenes = this.#tests.find(({ test }) => test.isScenes === true);
+    this.#controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] }));
+  }
+
+  async gather(): Promise<Evidence> {
+    const work = [this.#playBeside(), this.#testAll()];
+    try {
+      await Promise.all(work);
+    } finally {
+      this.#over.abort();
+      await Promise.allSettled(work);
+    }
+    // Nodes with other quorums overwrite a value that only the declared ones have chosen.
+    if (!this.#evidence.tests.some(({ runs }) => runs.some(isOnlyByVotes))) return this.#evidence;
+    this.#paths = (await this.#gathering.measure()) ?? this.#paths;
+    if (!this.#hasPath('contradicted')) return this.#evidence;
+    const tests = this.#evidence.tests.map(({ test, runs }) => ({ test, runs: runs.map(withOtherQuorums) }));
+    return { ...this.#evidence, tests };
+  }
+
+  get #evidence(): Evidence {
+    const beside = this.#beside.runs.length > 0 ? [this.#beside] : [];
+    return { tests: [...this.#tests, ...beside], controls: this.#controls, paths: this.#paths };
+  }
+
+  #isOver(): boolean {
+    return this.#over.signal.aborted;
+  }
+
+  async #testAll(): Promise<void> {
+    const gathering = this.#gathering;
+    const scenes = this.#scenes;
+    const play = async (windows: number): Promise<void> => scenes && this.#run(scenes, windows);
+    const postponed: number[] = [];
+    await this.#inLanes(firstSceneRuns, play);
+    await this.#inLanes(runsAfter(scenes?.runs ?? [], 1), async (windows) =>
+      gathering.isLate() ? void postponed.push(windows) : play(windows),
+    );
+    if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
+    for (let round = 1; gathering.usesAllTime || round <= roundsDefault; round += 1)
+      if (!(await this.#round(round))) break;
+    if (!this.#hasPath('contradicted')) await this.#inLanes(postponed, play);
+  }
+
+  /** The real nodes have to give the evidence, so these runs can only convict them and stage rules. */
+  async #playBeside(): Promise<void> {
+    const { runBeside } = this.#gathering;
+    if (runBeside === undefined) return;
+    const play = async (windows: number): Promise<void> => {
+      const outcome = await runBeside({ ...this.#beside.test, windows }, null, this.#over.signal);
+      if (outcome?.verdict !== 'valid' && outcome?.verdict !== 'invalid') return;
+      const { picks: _picks, ...rest } = outcome;
+      this.#take(this.#beside, { ...rest, hasServed: false, hasLeaderChange: false });
+    };
+    await this.#inLanes(firstSceneRuns, play);
+    await this.#inLanes(runsAfter(this.#beside.runs, shareBeside), play);
+    if (!this.#isOver()) this.#gathering.afterScenes();
+  }
+
+  /** Returns whether another round could add something. */
+  async #round(round: number): Promise<boolean> {
+    const gathering = this.#gathering;
+    const all = this.#tests.flatMap(({ runs }) => runs);
+    const seen = picksOf(all);
+    const lacksOrder = (kinds: readonly PickKind[]): boolean =>
+      round <= roundsDefault && missingOrders(kinds, seen).length > 0;
+    const isComplete = missingEvidence(this.#evidence, gathering).length === 0 && !lacksOrder(gathering.setting.picks);
+    if (isComplete && !gathering.usesAllTime) return false;
+    const open = this.#controls.filter((control) => controlOf(control).convicted === 0);
+    const due = this.#tests.filter(
+      ({ test: { picks = [], isOfControls, isSpare, isScenes }, runs }) =>
+        ((isComplete || !hasValid(runs)) && (isSpare !== true || runs.length > 0)) ||
+        (gathering.hasClaims && picks.some((kind) => seen[kind] === 0)) ||
+        lacksOrder(picks) ||
+        (round > 1 && isOfControls === true && open.length > 0) ||
+        (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null),
+    );
+    for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);
+    await this.#inLanes(due, (one) => this.#run(one, one === this.#scenes ? scenesControl.windows : one.test.windows));
+    const hasRun = this.#tests.flatMap(({ runs }) => runs).length > all.length;
+    if (this.#isOver() || (due.length > 0 && !hasRun)) return false;
+    if (gathering.setting.hasLeader && !someRun(this.#evidence, 'hasLeaderChange'))
+      return round === 1 && !due.every(({ runs }) => runs[0]?.verdict === 'valid');
+    if ((this.#paths.length === 0 || this.#hasPath('unmeasured')) && !(await this.#measure())) return false;
+    let hasTime = true;
+    await this.#inLanes(open, async (control) => {
+      const outcome = await gathering.run(this.#testOf(control.neighbour), control.neighbour, this.#over.signal);
+      hasTime &&= outcome !== null;
+      if (outcome === null || this.#isOver()) return;
+      control.runs.push(outcome);
+      gathering.say(
+        `${nameOf(control.neighbour)}: ${controlOf(control).convicted > 0 ? 'convicted' : 'not convicted'}`,
+      );
+    });
+    return hasTime && (hasRun || open.length > 0 || this.#hasPath('unmeasured'));
+  }
+
+  async #run(one: Tested, windows: number): Promise<void> {
+    const outcome = await this.#gathering.run({ ...one.test, windows }, null, this.#over.signal);
+    if (outcome !== null) this.#take(one, outcome);
+    // Twice, because one failed start may be an accident.
+    if (this.#tests.flatMap(({ runs }) => runs).length > 1 && !someRun(this.#evidence, 'hasServed')) this.#over.abort();
+  }
+
+  /** A run that was ended early counts only if it has found a violation. */
+  #take({ test, runs }: Tested, outcome: TrialOutcome): void {
+    if (this.#isOver() && outcome.verdict !== 'invalid') return;
+    this.#gathering.say(`${test.what}: ${outcome.verdict}`);
+    runs.push(outcome);
+    if (outcome.verdict === 'invalid' || isOnlyByVotes(outcome)) this.#over.abort();
+  }
+
+  /** Returns whether the tests should go on. */
+  async #measure(): Promise<boolean> {
+    const paths = await this.#gathering.measure();
+    if (paths === null) return false;
+    const agreed = this.#paths.filter(({ outcome }) => outcome === 'agrees');
+    this.#paths = paths.map(
+      (one) => agreed.find(({ path }) => path === one.path && one.outcome === 'unmeasured') ?? one,
+    );
+    for (const { path, outcome } of this.#paths) this.#gathering.say(`${path}: ${outcome}`);
+    return !this.#hasPath('contradicted');
+  }
+
+  #testOf(neighbour: Neighbour): FaultTest {
+    if (this.#scenes !== undefined) return scenesControl;
+    return controlTest(
+      neighbour,
+      Math.max(...this.#tests.map(({ test }) => (test.startsWith === undefined ? test.windowSeconds : 0))),
+    );
+  }
+
+  #hasPath(wanted: PathResult['outcome']): boolean {
+    return this.#paths.some(({ outcome }) => outcome === wanted);
+  }
+
+  /** The items begin in their order, so each gets the same seed with any number of lanes. */
+  async #inLanes<Item>(items: readonly Item[], perform: (item: Item) => Promise<void>): Promise<void> {
+    const queue = items.values();
+    const lane = async (): Promise<void> => {
+      for (const item of queue) if (!this.#isOver()) await perform(item);
+    };
+    await Promise.all(Array.from({ length: this.#gathering.lanes }, lane));
+  }
+}
+
+/** The windows of the runs of scenes that follow the first ones. If none of those was valid, more of the same would not help. */
+function runsAfter(first: readonly TrialOutcome[], share: number): readonly number[] {
+  const costs = first.flatMap(({ verdict, cost }) => (verdict === 'valid' ? (cost ?? []) : []));
+  return hasValid(first) ? laterSceneRuns(costs, share) : [];
+}
+
+function isOnlyByVotes({ conflict, twoChosen }: TrialOutcome): boolean {
+  return conflict === null && twoChosen !== null;
 }
 
 function hasValid(runs: readonly TrialOutcome[]): boolean {
@@ -122,6 +223,7 @@ function hasValid(runs: readonly TrialOutcome[]): boolean {
 }
 
 function withOtherQuorums(outcome: TrialOutcome): TrialOutcome {
+  if (!isOnlyByVotes(outcome)) return outcome;
   const sentence = `the nodes use other quorums, so this says nothing about the new ones: ${outcome.sentence}`;
   return { ...outcome, verdict: 'unknown', sentence };
 }

@@ -1,8 +1,9 @@
 import { quorumsArgument } from '#definitions';
 import { invariant } from '#foundation';
-import type { PlannedTest, RunRequest, TestedSystem } from '#harness/plan';
+import { environmentNames, type PlannedTest, type RunRequest, type TestedSystem, traitsOf } from '#harness/plan';
 import { planTests } from '#harness/runner';
 import type { FixedOptions } from '#harness/search';
+import { NamedQuorums } from '#nemesis';
 import { examineQuorums, type QuorumSystem } from '#quorums';
 import type { CertifyOptions } from './certify.ts';
 
@@ -15,6 +16,12 @@ export function planOf(target: RunTarget, quorums: QuorumSystem, more: RunReques
   const [test] = planTests(target.tested, { ...more, ...requestOf(target, quorums) });
   invariant(test !== undefined, 'one run is planned');
   return test;
+}
+
+/** These quorums with the names of all nodes, also of those that only propose. */
+export function namedQuorums(target: RunTarget, quorums: QuorumSystem): NamedQuorums {
+  const { plan, system } = planOf(target, quorums, { nemesis: 'none' });
+  return new NamedQuorums(plan.nodes, system.quorums);
 }
 
 /** The options of every run with these quorums. */
@@ -46,6 +53,11 @@ export function runArguments(
     quorumsArgument(quorums),
     ...(isSafe(quorums) ? [] : ['--unsafe-quorums']),
   ];
+}
+
+/** The environment that simulates its nodes, if their definition allows one. */
+export function simulatorOf({ tested }: RunTarget): string | undefined {
+  return environmentNames.find((name) => traitsOf(name).isVirtual && tested.runsIn(name));
 }
 
 function isSafe(quorums: QuorumSystem): boolean {

@@ -44,5 +44,5 @@ export type Tested = Pick<
   Certificate,
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
-  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt'>> &
+  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules'>> &
   Readonly<{ foundPhases?: FoundPhases | null }>;

@@ -1,7 +1,9 @@
 import { type ContestedPicks, firstViolation } from '#definitions';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import type { NamedVerdict } from '#interfaces';
+import type { Staging } from '../rules/staged-rules.ts';
 import type { Trial } from './certificate.ts';
+import type { SceneCost } from './scene-runs.ts';
 
 /** What one run on a definition has shown. */
 export type TrialOutcome = Omit<Trial, 'what'> &
@@ -11,6 +13,10 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     hasLeaderChange: boolean;
     /** Absent: the run has no claims. */
     picks?: ContestedPicks;
+    /** Absent: it played no scenes, or its history got no verdict. */
+    staging?: Staging;
+    /** Absent: it played no simulated scenes. */
+    cost?: SceneCost;
     /** A violation of safety that does not depend on the declared quorums: in the history, or between the nodes' decisions. */
     conflict: string | null;
     /** Two values that have the votes of a declared phase-2 quorum. */

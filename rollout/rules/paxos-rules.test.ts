@@ -1,0 +1,80 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { paxosRules } from './paxos-rules.ts';
+import { stagingOf } from './staged-rules.ts';
+import { playedScene, ruleSetting } from './testing/played-scene.ts';
+
+/** For each rule a scene that tests it, and a replacement after which it does not. */
+const cases: Readonly<Record<string, readonly [scene: string, text: string, replacement: string]>> = {
+  'keep-promise': [
+    'write 1 open 23+ 2; write 5 ok 43+ 43+; resume 1 failed 3+; read 5 ok 43+ 43+',
+    'failed 3+',
+    'failed /',
+  ],
+  'vote-is-promise': ['write 1 open 23+* /; write 5 ok 43+ 42+; resume 1 failed 2+; read 5 ok 43+ 43+', '*', ''],
+  'report-votes': ['write 1 ok 23+ 23+; read 5 ok 43+ 43+', '23+ 23+', '23+ 523/23+'],
+  'promise-survives-kill': [
+    'write 1 open 23+ 2; read 5 open 43+ /; kill 3; resume 1 failed 3+; read 5 ok 43+ 43+',
+    '43+ /',
+    '43+ 3',
+  ],
+  'promise-survives-power': ['read 1 open 23+ /; power 3; write 5 ok 43 43+ 43+; read 5 ok 43+ 43+', 'ok 43 ', 'ok '],
+  'vote-survives-kill': ['write 1 ok 23+ 23+; kill 3; read 5 ok 43+ 43+', 'kill 3', 'kill 3 failed'],
+  'vote-survives-power': ['write 1 ok 23+ 23+; power 3; read 5 ok 43+ 43+', 'power', 'kill'],
+  'sync-before-answer': ['write 1 ok 23+ 23!3+; read 5 ok 43+ 43+', '!3', '!2'],
+  'one-fast-vote': ['write 1 open 2; write 5 ok 432+; read 5 ok 43+ 43+', 'open 2', 'open 5'],
+  'unique-rounds': ['write 1 open 23+ 2; read 5 ok 43+ 43+', 'read 5', 'read 2'],
+  'round-survives-kill': ['write 1 open 23+ 2; kill 1; write 1 ok 43+ 43+; read 5 ok 43+ 43+', '23+ 2', '23+ /'],
+  'round-survives-power': ['write 1 open 23+ 2; power 1; write 1 ok 43+ 43+; read 5 ok 43+ 43+', 'power', 'kill'],
+  'phase1-quorum': ['write 1 ok 23+ 23+; read 5 ok 43+ 43+', 'ok 43+', 'ok 34+'],
+  'adopt-value': ['write 1 ok 23+ 23+; read 5 ok 43+ 43+', '1 ok', '1 failed'],
+  'highest-round': ['write 1 open 23+ 2; write 5 ok 43+ 43+; read 2 ok 13+ 13+', '43+ 43+', '43+ 1243/43+'],
+  'fast-pick': ['write 1 open /; write 5 ok 432+; read 2 ok 13+ 13+', 'ok 13+', 'ok 43+'],
+  'old-answers': ['write 1 open 423/23+ /; read 1 ok 23<4+ 23+', '<4', ''],
+  'repeated-answers': ['read 1 ok 23+* 23+', '*', ''],
+  'classic-quorum': ['write 1 ok 23+ 23+; read 5 ok 43+ 43+', '23+ 23+', '23+ 32+'],
+  'fast-quorum': ['write 1 open /; write 5 ok 432+; read 2 ok 13+ 13+', '432+', '43+ 43+'],
+  'apply-chosen': ['write 1 open 23+ 2; write 5 ok 43+ 43+; read 2 ok 13+ 13+', 'read 2', 'read 4'],
+  'apply-once': [
+    'write 1 open 23+ 2; read 5 ok 42+ 42+; write 5 ok 43+ 43+; resume 1 failed 3+; read 5 ok 43+ 43+',
+    '42+ 42+',
+    '43+ 43+',
+  ],
+  'read-quorum': ['write 1 ok 23+ 23+; read 5 ok 43+ 43+', 'read 5', 'read 2'],
+  'write-back': ['write 1 open 23+ 2; read 5 ok 42+ 42+; read 5 ok 43+ 43+', '43+ 43+', '41+ 41+'],
+  'deposed-leader': ['lead 5 ok 43+; write 5 ok 43+; read 1 ok 23+ 23+', 'lead 5', 'alone 5; lead 5'],
+};
+
+function rulesOf(scene: string, sizes: string, leader?: string): readonly string[] {
+  return stagingOf([playedScene(scene, leader)], ruleSetting(sizes).quorums, 'sim').scenes.flat();
+}
+
+test.each(paxosRules)('$id counts only if its situation was seen and a read succeeded', ({ id, needs }) => {
+  const [scene, text, replacement] = cases[id] ?? ['', '', ''];
+  const isCounted = (one: string): boolean =>
+    rulesOf(
+      one,
+      needs.includes('fast rounds') ? '5/3/3/4' : '5/3/3',
+      needs.includes('leader') ? 'n1' : undefined,
+    ).includes(id);
+  const unread = scene.replace(/(.*read \d) ok/, '$1 failed');
+  expect([scene, scene.replace(text, replacement), unread].map(isCounted)).toEqual([true, false, false]);
+});
+
+test('with a leader, the promises are those of the election', () => {
+  const scene = 'write 1 open 2; lead 5 ok 43+; write 5 ok 43+; lead 2 ok 13+; read 2 ok 13+';
+  expect(rulesOf(scene, '5/3/3', 'n1')).toContain('highest-round');
+  expect(rulesOf(scene.replace('lead 2 ok', 'lead 2 failed'), '5/3/3', 'n1')).not.toContain('highest-round');
+});
+
+test('a request that a follower only passes to its leader is not of a fast round', () => {
+  const scene = 'write 2 open 134/; write 5 open 1/; lead 4 ok 53+; read 4 ok 53+';
+  expect(rulesOf(scene, '5/3/3/4', 'n1')).toEqual(expect.arrayContaining(['one-fast-vote', 'fast-pick']));
+  expect(rulesOf(scene.replace('134/', '1/'), '5/3/3/4', 'n1')).toEqual([]);
+});
+
+test('the manual lists the same rules', () => {
+  const page = readFileSync(new URL('../../docs/paxos-rules.md', import.meta.url), 'utf8');
+  const listed = Array.from(page.matchAll(/^\| `([\w-]+)` \| (.*?) \|/gm), ([, id, words]) => ({ id, words }));
+  expect(listed).toEqual(paxosRules.map(({ id, words }) => ({ id, words })));
+});

@@ -1,0 +1,78 @@
+import type { NamedQuorums } from '#nemesis';
+import type { PickKind } from '../certify/wanted-picks.ts';
+
+/** The nodes under test. `picks`: the kinds of contested picks that their quorums allow. */
+export type RuleSetting = Readonly<{
+  quorums: NamedQuorums;
+  picks: readonly PickKind[];
+  hasLeader: boolean;
+  keepsData: boolean;
+}>;
+
+/** `isSimulated`: some scenes were meant for the simulator. `usesTcp`: it was seen to repeat no message there. */
+export type RuleCircumstances = RuleSetting & Readonly<Record<'isSimulated' | 'usesTcp', boolean>>;
+
+export type RuleNeed =
+  | 'fast rounds'
+  | 'leader'
+  | 'data'
+  | 'power'
+  | 'datagrams'
+  | 'overtaking'
+  | 'two promises'
+  | 'two votes'
+  | 'three answers'
+  | 'least overlap'
+  | 'votes of two rounds'
+  | 'split votes';
+
+export const onlySimulated = 'only the simulator tests it';
+const notTheseQuorums = 'these quorums cannot show it';
+
+/** Why a need of a rule is not met; null: it is. Pure. */
+export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): string | null {
+  const { quorums, picks, hasLeader, keepsData, isSimulated, usesTcp } = circumstances;
+  const unless = (isMet: boolean, reason: string = notTheseQuorums): string | null => (isMet ? null : reason);
+  const needs = (count: number, path: Path): boolean =>
+    someQuorums(quorums, path).some(({ length }) => length >= count);
+  switch (need) {
+    case 'fast rounds':
+      return unless(quorums.has('fast'), 'no fast rounds');
+    case 'leader':
+      return unless(hasLeader, 'no leader');
+    case 'data':
+      return unless(keepsData, 'the nodes keep no data');
+    case 'power':
+      return unless(isSimulated, `no power failures in scenes here; ${onlySimulated}`);
+    case 'datagrams':
+      return unless(isSimulated, onlySimulated) ?? unless(!usesTcp, 'TCP repeats and reorders nothing');
+    case 'overtaking':
+      return unless(!hasLeader, 'scenes keep the messages of a leader in order');
+    case 'two promises':
+      return unless(needs(2, 'leader-change'));
+    case 'two votes':
+      return unless(needs(2, 'classic'));
+    case 'three answers':
+      return unless(needs(3, 'leader-change') || needs(3, 'classic') || needs(3, 'fast'));
+    case 'least overlap':
+      return unless(someQuorums(quorums, 'classic').some((voters) => hasSingleWitness(quorums, voters)));
+    case 'votes of two rounds':
+      return unless(picks.includes('ofRounds'));
+    case 'split votes':
+      return unless(picks.includes('splitVotes'));
+  }
+}
+
+type Path = 'leader-change' | 'classic' | 'fast';
+
+/** For each node, a minimal quorum that needs it. */
+function someQuorums(quorums: NamedQuorums, path: Path): readonly (readonly string[])[] {
+  return quorums.nodes
+    .map((node) => quorums.smallestWith(path, node, quorums.nodes) ?? [])
+    .filter(({ length }) => length > 0);
+}
+
+function hasSingleWitness(quorums: NamedQuorums, voters: readonly string[]): boolean {
+  const others = quorums.nodes.filter((node) => !voters.includes(node) || !quorums.isAcceptor(node));
+  return voters.some((witness) => quorums.hold('leader-change', [...others, witness]));
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { rulesLines } from './rules-text.ts';
+import { ruleCounts, type Staging, stagingOf, whyTooLittle } from './staged-rules.ts';
+import { playedScene, ruleSetting } from './testing/played-scene.ts';
+
+const setting = ruleSetting('5/3/3');
+const tight = playedScene('write 1 ok 23+ 23+; read 5 ok 43+ 43+');
+
+function staged(count: number, environment = 'sim', scene = tight): Staging {
+  return stagingOf(
+    Array.from({ length: count }, () => scene),
+    setting.quorums,
+    environment,
+  );
+}
+
+test('a rule is listed with its scenes in each environment', () => {
+  const lines = rulesLines(ruleCounts([staged(2, 'process'), staged(3), staged(4)], setting, 'process'));
+  expect(lines).toContainEqual(expect.stringMatching(/whole phase-1 quorum\. +2 as processes, 7 in the simulator$/));
+});
+
+test.each([
+  ['fast-pick', '5/3/3', 'sim', 'no fast rounds'],
+  ['repeated-answers', '5/3/3', 'sim', 'TCP repeats'],
+  ['repeated-answers', '3/2/2', 'sim', 'these quorums cannot show it'],
+  ['repeated-answers', '5/3/3', 'process', 'only the simulator tests it'],
+  ['phase1-quorum', '5/4/3', 'sim', 'these quorums cannot show it'],
+  ['phase1-quorum', '5/4/2', 'sim', 'no scene was seen to reach it'],
+  ['vote-survives-power', '5/3/3', 'process', 'no power failures'],
+])('%s with %s in %s is not tested: %s', (id, sizes, environment, reason) => {
+  const counts = ruleCounts([{ ...staged(1, environment), scenes: [[]] }], ruleSetting(sizes), environment);
+  expect(counts.find((rule) => rule.id === id)?.notTested).toContain(reason);
+});
+
+test('scenes that were cut short, idle or all alike are too little', () => {
+  expect(whyTooLittle([staged(10)], setting)).toBeNull();
+  expect(whyTooLittle([staged(9)], setting)).toContain('only 9 of 9 scenes');
+  expect(whyTooLittle([staged(50, 'sim', playedScene('write 1 failed; read 2 ok'))], setting)).toContain(
+    'only 0 of 50',
+  );
+  expect(whyTooLittle([staged(50, 'sim', playedScene('write 1 ok; read 2 ok'))], setting)).toContain('only 1 of the');
+});
+
+test('scenes without registers count for no rule, and are not held against the nodes', () => {
+  const stagings = [staged(50, 'sim', { ...tight, key: null })];
+  expect(ruleCounts(stagings, setting, 'sim').filter(({ notTested }) => notTested === null)).toEqual([]);
+  expect(whyTooLittle(stagings, setting)).toBeNull();
+});

@@ -1,0 +1,106 @@
+import { counted } from '#foundation';
+import { traitsOf } from '#harness/plan';
+import type { NamedQuorums, PlayedScene } from '#nemesis';
+import { type PaxosRule, paxosRules } from './paxos-rules.ts';
+import { onlySimulated, type RuleSetting, unmetNeed } from './rule-needs.ts';
+import { seenAttempts } from './seen-attempts.ts';
+
+/** What the scenes of one run have staged. */
+export type Staging = Readonly<{
+  environment: string;
+  /** For each scene, the ids of its rules. */
+  scenes: readonly (readonly string[])[];
+  /** Without registers, it is unknown which requests were reads. */
+  hasRegisters: boolean;
+  /** Whether the answers that should arrive twice did. Null: there were none. */
+  repeats: boolean | null;
+}>;
+
+/** `scenes`: how many have tested the rule, by environment. `notTested`: why none has; null: some have. */
+export type RuleCount = Readonly<{
+  id: string;
+  words: string;
+  scenes: Readonly<Record<string, number>>;
+  notTested: string | null;
+}>;
+
+/** A certificate needs so many scenes that staged a rule, and this share of the rules that scenes can stage. Unusual stores reach few. */
+const enough = { scenes: 10, ruleShare: 1 / 5 } as const;
+
+/** Tells from what was seen of each scene which rules it has tested. Pure. */
+export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums, environment: string): Staging {
+  const doubled = played
+    .flatMap(({ scene, steps }) =>
+      scene.steps.flatMap((step, place) =>
+        step.kind === 'turn' && step.waves.every(({ twice }) => twice === true) ? (steps[place]?.waves ?? []) : [],
+      ),
+    )
+    .filter(({ heard }) => heard.length > 0);
+  const repeats = doubled.length === 0 ? null : doubled.some(({ copies }) => copies !== undefined);
+  const scenes = played.map((one) => {
+    const hasLeader = one.scene.leader !== undefined;
+    const around = { quorums, hasLeader, isOrdered: hasLeader || repeats !== true };
+    const attempts = seenAttempts(one, quorums);
+    return paxosRules
+      .filter(({ isStaged }) =>
+        attempts.some((first, place) => isStaged([first, ...attempts.slice(place + 1)], around)),
+      )
+      .map(({ id }) => id);
+  });
+  return { environment, scenes, hasRegisters: played.every(({ key }) => key !== null), repeats };
+}
+
+/** Each rule with its scenes, or with the reason why it has none. `environment`: that of the certificate. Pure. */
+export function ruleCounts(
+  stagings: readonly Staging[],
+  setting: RuleSetting,
+  environment: string,
+): readonly RuleCount[] {
+  const isSimulated = traitsOf(environment).isVirtual;
+  const withoutScenes =
+    setting.hasLeader && !isSimulated ? `with a leader, ${onlySimulated} in scenes` : 'no run of scenes got a verdict';
+  return paxosRules.map((rule) => {
+    const { id, words } = rule;
+    const scenes: Record<string, number> = {};
+    for (const { environment: where, scenes: own } of stagings)
+      for (const ids of own) if (ids.includes(id)) scenes[where] = (scenes[where] ?? 0) + 1;
+    const why =
+      obstacleOf(rule, stagings, setting, isSimulated) ??
+      (stagings.length === 0 ? withoutScenes : 'no scene was seen to reach it');
+    return { id, words, scenes, notTested: Object.keys(scenes).length > 0 ? null : why };
+  });
+}
+
+export function untestedRules(notTested: string): readonly RuleCount[] {
+  return paxosRules.map(({ id, words }) => ({ id, words, scenes: {}, notTested }));
+}
+
+/** Why the scenes have staged too little of what they could; null: it is enough. Pure. */
+export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting): string | null {
+  const possible = paxosRules.filter((rule) => obstacleOf(rule, stagings, setting, false) === null);
+  if (possible.length === 0) return null;
+  const all = stagings.flatMap(({ scenes }) => scenes);
+  const useful = all.filter(({ length }) => length > 0);
+  if (useful.length < enough.scenes)
+    return `only ${useful.length} of ${counted(all.length, 'scene')} tested a rule of Paxos, and ${enough.scenes} are needed`;
+  const staged = new Set(all.flat());
+  if (staged.size >= Math.floor(possible.length * enough.ruleShare)) return null;
+  return `the scenes tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;
+}
+
+function obstacleOf(
+  { needs }: PaxosRule,
+  stagings: readonly Staging[],
+  setting: RuleSetting,
+  isSimulated: boolean,
+): string | null {
+  if (stagings.some(({ hasRegisters }) => !hasRegisters)) return 'only scenes on registers are counted';
+  const simulated = stagings.filter(({ environment }) => traitsOf(environment).isVirtual);
+  const repeats = simulated.map((one) => one.repeats);
+  const circumstances = {
+    ...setting,
+    isSimulated: isSimulated || simulated.length > 0,
+    usesTcp: repeats.includes(false) && !repeats.includes(true),
+  };
+  return needs.map((need) => unmetNeed(need, circumstances)).find((reason) => reason !== null) ?? null;
+}
