@@ -23,3 +23,4 @@ export {
 export { observeCluster } from './measure/observe-cluster.ts';
 export { planMeasurement } from './measure/plan-measurement.ts';
 export type { RolloutTools } from './rollout-tools.ts';
+export { paxosRules } from './rules/paxos-rules.ts';

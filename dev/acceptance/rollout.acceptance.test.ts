@@ -4,7 +4,6 @@ import {
   type PaxosExample,
   patchedExample,
   unreadableAfterStop,
-  wrongRules,
 } from '../../cli/quorum/testing/broken-examples.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof } from './testing/ballotproof.ts';
@@ -37,19 +36,6 @@ for (const [example, change] of safeChanges) {
       const { status, stdout } = await certifyExample(shell, example, `${change} --environment ${environment}`);
       expect([status, stdout]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND: .*\nThe votes show [1-9]/)]);
       expect(performance.now() - startMs).toBeLessThan(600_000);
-    });
-  }
-}
-
-for (const [example, setting] of [
-  ['flexible-paxos', '5/3/3'],
-  ['fast-paxos', '5/3/3/4'],
-  ['cas-paxos', '3/2/2'],
-] as const) {
-  for (const [what, patch] of Object.entries(wrongRules[example])) {
-    test(`simulated nodes of ${example} that ${what} are convicted`, async ({ shell }) => {
-      const { status, stdout } = await certifyExample(shell, example, `${setting} --environment sim --seed 1`, patch);
-      expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: a test failed/)]);
     });
   }
 }

@@ -47,6 +47,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkBugs } = await import('./bugs/bugs-benchmark.ts');
     return (await benchmarkBugs(args.slice(1), console.log)) ? 0 : 1;
   }
+  if (args[0] === 'rules' && !args.includes('--help')) {
+    const { benchmarkRules } = await import('./rules/rules-benchmark.ts');
+    return (await benchmarkRules(args.slice(1), console.log)) ? 0 : 1;
+  }
   if (args[0] === 'yield' && !args.includes('--help')) {
     const { benchmarkYield } = await import('./bugs/yield-table.ts');
     benchmarkYield(args.slice(1), console.log);

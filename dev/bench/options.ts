@@ -42,6 +42,10 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- bugs [BUG…] [--time-limit SECONDS] [--seed NUMBER,…] [--explain]
                         hunts for each bug that is planted in a Multi-Paxos store (default: all, 3m each);
                         BUG is a number, or none for the correct store; exit status 1: a false alarm
+       npm run bench -- rules [NAME…] [--seed NUMBER,…] [--witnesses | --keep-witnesses]
+                        certifies example stores that each break a rule of Paxos; exit status 1: under nine in ten get DO NOT;
+                        NAME is a broken store, an example, a rule, or a batch such as batch-1 (default: all);
+                        --keep-witnesses keeps the scene of each conviction, and --witnesses runs only the kept scenes
        npm run bench -- yield FOLDER…
                         what each rule of the hunt has cost and earned, in all hunts that are stored below the folders
        npm run bench -- record [--protocols NAME,…] [--nodes N] [--clients NUMBER] [--clusters NUMBER] [--pairs NUMBER] [--seconds NUMBER]

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { paxosRules } from './paxos-rules.ts';
 import { stagingOf } from './staged-rules.ts';
@@ -74,7 +75,7 @@ test('a request that a follower only passes to its leader is not of a fast round
 });
 
 test('the manual lists the same rules', () => {
-  const page = readFileSync(new URL('../../docs/paxos-rules.md', import.meta.url), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../docs/paxos-rules.md'), 'utf8');
   const listed = Array.from(page.matchAll(/^\| `([\w-]+)` \| (.*?) \|/gm), ([, id, words]) => ({ id, words }));
   expect(listed).toEqual(paxosRules.map(({ id, words }) => ({ id, words })));
 });

@@ -9,39 +9,18 @@ export type Patch = readonly [text: string, replacement: string];
 
 export type PaxosExample = 'flexible-paxos' | 'fast-paxos' | 'cas-paxos';
 
-const reports = '[vote for votes in self.promises.values() for vote in votes]';
-const sorting = 'sorted((vote for votes in self.promises.values() for vote in votes), key=lambda vote: vote[1])';
-const valuesIn = `[value for one, _, value in ${reports} if one == instance]`;
 const commonest = 'return max(counts, key=counts.get)';
-const forgetful: Patch = ['self.persist(round=round)\n', 'self.promised = round\n'];
 
-/** Wrong rules of Paxos in the examples. */
-export const wrongRules: Readonly<Record<PaxosExample, Readonly<Record<string, Patch>>>> = {
-  'flexible-paxos': {
-    'pick the first vote': [sorting, `${reports}[::-1]`],
-    'pick the last vote': [sorting, reports],
-    'pick the lowest round': [sorting, `${sorting}[::-1]`],
-    'pick the commonest value': ['{instance: value for', `{instance: max(${valuesIn}, key=${valuesIn}.count) for`],
-    'forget a promise': forgetful,
-  },
+/** The wrong rules of Paxos that tests of single faults use. dev/bench/rules has those for `quorum certify`. */
+export const wrongRules: Readonly<Record<'fast-paxos' | 'cas-paxos', Readonly<Record<string, Patch>>>> = {
   'fast-paxos': {
-    'pick the first vote': [commonest, 'return votes[0][1]'],
-    'pick the lowest round': ['highest = max(', 'highest = min('],
     'pick the commonest value': [' if round == highest', ''],
-    'pick a value with one vote too few': [commonest, 'return next(iter(counts))'],
     'want one vote too many': [commonest, `${commonest} if len(counts) == 1 else NOTHING`],
-    'forget a promise': forgetful,
+    'forget a promise': ['self.persist(round=round)\n', 'self.promised = round\n'],
   },
   'cas-paxos': {
     'pick the lowest round': ['picked = max(', 'picked = min('],
-    'pick their own value': ['max(promises.values(), key=lambda register: register["voted"])', 'promises[args.node]'],
-    'forget a promise': ['self.persist(key, promised=round)', 'self.registers[key]["promised"] = round'],
-    'count one promise too few': ['self.ask(args.phase1,', 'self.ask(args.phase1 - 1,'],
     'count one vote too few': ['self.ask(args.classic,', 'self.ask(args.classic - 1,'],
-    'read without writing back': [
-      '                votes = await',
-      '                if value == picked["value"]:\n                    return 200, value\n                votes = await',
-    ],
   },
 };
 

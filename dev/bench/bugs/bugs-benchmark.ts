@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { textTableRow } from '#foundation';
 import { type Explained, explainedLines } from '#harness/report';
+import { childrenCpuMs } from '../children-cpu.ts';
 import { BenchUsageError, count, parsed, positive } from '../options.ts';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import { bugNames, buildStore, findGo, noBug, plantBug } from './planted-store.ts';
@@ -115,10 +115,4 @@ async function hunt(
 
 function isInvalid({ verdict }: BugHunt): boolean {
   return verdict === 'invalid';
-}
-
-/** The CPU time of all child processes that have ended: `cutime` and `cstime` of proc(5), which count 10 ms. */
-function childrenCpuMs(): number {
-  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)?.split(' ') ?? [];
-  return 10 * (Number(fields[13]) + Number(fields[14]));
 }
