@@ -55,7 +55,7 @@ class SceneDraw {
         nodes: [leader ?? rng.pick(quorums.proposers)],
         request: 'write',
       });
-    for (const act of drawPlot(this.#setting.trouble, rng)) this.#addTurn(act);
+    for (const act of drawPlot(this.#setting, rng)) this.#addTurn(act);
     // Replicas of a log may have applied different commands, which shows only if each is asked.
     const asked = leader === null ? [rng.pick(this.#past).node] : joined(...this.#past.map(({ senders }) => senders));
     if (leader !== null || this.#has(policy.lastRead))
@@ -70,7 +70,9 @@ class SceneDraw {
     if (act === 'resumes' && resumed === undefined) return;
     const order = this.#order(act, request);
     const node = resumed?.node ?? this.#proposer(order);
-    const senders = this.#sendersAround(node, act);
+    // A rival that goes on for longer learns what has happened, and repairs the harm of its old messages.
+    const isBrief = resumed !== undefined && this.#past.some(({ isOpen }) => !isOpen) && this.#has(policy.briefResume);
+    const senders = isBrief ? [node] : this.#sendersAround(node, act);
     const path = this.#setting.isFast && this.#has(policy.staysFast) ? 'fast' : 'classic';
     const { promisers, voters } = this.#quorums(path, { senders, order }, act === 'finishes' && request === 'write');
     const asksForPromises = (): boolean =>
@@ -80,7 +82,7 @@ class SceneDraw {
     const promising = asksForPromises() ? promisers : null;
     if (leader !== null && promising !== null) this.#addElection(node, joined(promising, senders.slice(1)));
     const trips = leader === null && promising !== null ? this.#tripsBeforeVotes() : 0;
-    const few = act === 'stops' ? this.#tooFew(voters) : null;
+    const few = act === 'stops' ? this.#tooFew(voters, path) : null;
     const waves = [
       ...Array.from({ length: trips }, () => this.#wave(promisers, voters, senders)),
       few ?? this.#wave(voters, promisers, senders),
@@ -88,7 +90,10 @@ class SceneDraw {
     const [, via] = senders;
     const turn: Turn = { kind: 'turn', node, request: act === 'resumes' ? 'resume' : request, waves };
     this.#steps.push(
-      this.#withFailure({ ...turn, ...(via !== undefined && { via }), ...(few !== null && { stops: true }) }, voters),
+      this.#withFailure(
+        { ...turn, ...(via !== undefined && { via }), ...((few !== null || isBrief) && { stops: true }) },
+        voters,
+      ),
     );
     if (resumed !== undefined) this.#past.splice(this.#past.indexOf(resumed), 1);
     this.#past.push({
@@ -231,9 +236,9 @@ class SceneDraw {
   }
 
   /** One node too few votes, or still fewer. Or a whole quorum does, and nobody learns that. */
-  #tooFew(voters: readonly string[]): Wave {
+  #tooFew(voters: readonly string[], path: 'fast' | 'classic'): Wave {
     const kind =
-      this.#setting.trouble === 'late-messages' && this.#has(1 / 2) ? 'unheard' : this.#rng.pick(policy.fewVotes);
+      this.#setting.trouble === 'late-messages' && this.#has(1 / 2) ? 'unheard' : this.#rng.pick(policy.fewVotes[path]);
     if (kind === 'unheard') return { to: [], unheard: voters };
     return { to: voters.slice(0, kind === 'one short' ? -1 : this.#rng.int(0, Math.max(0, voters.length - 2))) };
   }

@@ -20,6 +20,10 @@ export class HeldMessages implements MessageGate {
     this.#resetConnections = resetConnections;
   }
 
+  get isOpen(): boolean {
+    return this.#talking === null;
+  }
+
   /** Whether a message on this link has to be given to `add`. Otherwise it travels as usual. */
   holds(from: string, to: string): boolean {
     const talking = this.#talking;

@@ -28,6 +28,8 @@ export type Trouble =
  */
 type Plot = 'contested' | 'successive' | 'overtaken' | 'unfinished' | 'any';
 
+type ByPath<Value> = Readonly<Record<'classic' | 'fast', Value>>;
+
 /** A number is a probability. From a list, one entry is drawn. */
 type ScenePolicy = Readonly<{
   /** How many of each round of scenes have this trouble. A restart costs as much as several scenes. */
@@ -37,6 +39,8 @@ type ScenePolicy = Readonly<{
   /** A scene aims at fast rounds, if there are any, and each of its turns does. */
   fast: number;
   staysFast: number;
+  /** Such a scene has two values that collide, whatever `plots` says. */
+  collision: number;
   /** The key has a value at the beginning. Some stores have a fast round only for the first write. */
   firstWrite: number;
   plots: Readonly<Record<Trouble, readonly Plot[]>>;
@@ -45,6 +49,8 @@ type ScenePolicy = Readonly<{
   /** The rival goes on after the write, and its messages then go to the voters of the write first. */
   resumes: Readonly<{ usual: number; late: number }>;
   resumesAtVoters: number;
+  /** It goes on for only one wave. */
+  briefResume: number;
   secondRead: number;
   /** Without a leader, one more read comes after all held messages. */
   lastRead: number;
@@ -57,11 +63,12 @@ type ScenePolicy = Readonly<{
   unawareVoters: number;
   /** The number of round trips before the votes is not one that was seen. */
   otherTrips: number;
-  fewVotes: readonly ('one short' | 'fewer' | 'unheard')[];
+  /** The votes of a request that stops. Only few fast votes leave room for another fast quorum. */
+  fewVotes: ByPath<readonly ('one short' | 'fewer' | 'unheard')[]>;
   /** A node proposes again, in the scenes in which it can then get late answers or use a round twice. */
   sameProposer: number;
   /** With their troubles: the restart follows promises and not votes, a wave has late messages, and a wave reaches one node too few. */
-  restartAfterPromises: number;
+  restartAfterPromises: ByPath<number>;
   lateWave: number;
   shortWave: number;
   /** A request in a fast round goes through the leader, before and after one has finished. Otherwise its node is elected. */
@@ -84,6 +91,7 @@ export const scenePolicy: ScenePolicy = {
   power: 7 / 8,
   fast: 1 / 2,
   staysFast: 4 / 5,
+  collision: 1 / 3,
   firstWrite: 1 / 2,
   plots: {
     none: ['contested', 'contested', 'contested', 'successive', 'overtaken', 'unfinished', 'unfinished', 'any', 'any'],
@@ -96,6 +104,7 @@ export const scenePolicy: ScenePolicy = {
   rivalRequests: ['read', 'read', 'read', 'read', 'cas', 'write'],
   resumes: { usual: 2 / 5, late: 1 / 2 },
   resumesAtVoters: 1 / 2,
+  briefResume: 1 / 2,
   secondRead: 1 / 5,
   lastRead: 1 / 3,
   leastOverlap: 9 / 10,
@@ -104,9 +113,12 @@ export const scenePolicy: ScenePolicy = {
   otherVoters: 2 / 5,
   unawareVoters: 3 / 4,
   otherTrips: 1 / 8,
-  fewVotes: ['one short', 'one short', 'one short', 'fewer', 'fewer', 'unheard'],
+  fewVotes: {
+    classic: ['one short', 'one short', 'one short', 'fewer', 'fewer', 'unheard'],
+    fast: ['one short', 'fewer', 'fewer', 'fewer', 'fewer', 'unheard'],
+  },
   sameProposer: 4 / 5,
-  restartAfterPromises: 4 / 5,
+  restartAfterPromises: { classic: 4 / 5, fast: 1 / 2 },
   lateWave: 2 / 3,
   shortWave: 1 / 6,
   keepsLeader: { atFirst: 3 / 4, later: 1 / 4 },

@@ -157,9 +157,11 @@ export class Disk {
 
   /**
    * Every kind of loss occurs before one is repeated. A run may have only one power failure, so the first is total, which shows any missing
-   * sync. A crash at a call is exempt: it is aimed at the middle of a change, where a partial loss does more harm.
+   * sync. A crash at a call is exempt: it is aimed at the middle of a change, where a partial loss does more harm. A scene
+   * looks only for missing syncs.
    */
   #drawLoss(): PowerLoss {
+    if (!this.#host.world.network.gate.isOpen) return totalLoss;
     this.#nextLosses ??= this.#host.isHalted ? [] : [totalLoss];
     if (this.#nextLosses.length === 0) this.#nextLosses = this.#rng.shuffled(powerLosses(this.#rng));
     return this.#nextLosses.pop() as PowerLoss;
