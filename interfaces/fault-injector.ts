@@ -74,18 +74,7 @@ export type FaultStage = Readonly<{
   clientsAt?: readonly string[];
   /** How long to wait for nodes that wake or restart for this stage. They may need a later stage to become ready. Absent: until they are. */
   readyWithinMs?: number;
-  /** If the workload has registers, these take the place of `clientsAt`, and of the requests of earlier stages. */
-  requests?: readonly StagedRequest[];
-  /** Whether the requests go to a new register from now on (default: false). */
-  takesNewKey?: boolean;
-  /** The stage ends earlier when the last requests are answered, and is left out if they are already (default: false). */
-  untilAnswered?: boolean;
-  /** Groups of nodes that are paused by turns, again and again. */
-  naps?: readonly Readonly<{ nodes: readonly string[]; forMs: number }>[];
 }>;
-
-/** An operation that a stage sends to `node`, and repeats until it succeeds. A `cas` expects the last value; without cas it is a write. */
-export type StagedRequest = Readonly<{ node: string; f: 'read' | 'write' | 'cas'; attemptsMax: number }>;
 
 /** Faults at the limits of quorums: stages that follow each other without a heal between them. A window of scenes has none. */
 export type QuorumFault = Readonly<{ kind: 'quorum'; variant: string; stages: readonly FaultStage[] }>;

@@ -6,6 +6,7 @@ import type { QuorumPlan } from './faults/quorum.ts';
 import type { NamedQuorums } from './quorum/named-quorums.ts';
 import type { QuorumMoment } from './quorum/quorum-moment.ts';
 import { quorumStages } from './quorum/quorum-stages.ts';
+import { scenesOf } from './quorum/variant-scenes.ts';
 
 /**
  * A fault with all random choices that can be made in advance. Faults on the leader and along quorums get their nodes
@@ -87,7 +88,7 @@ export function plannedNeeds(
 
 /** Whether a window of the schedule plays scenes. */
 export function playsScenes(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
-  return schedule.some(({ plan }) => plan.on === 'quorums' && plan.scenes !== undefined);
+  return schedule.some(({ plan }, window) => plan.on === 'quorums' && scenesOf(plan, window) !== undefined);
 }
 
 /** Whether a fault of the schedule waits for a read of a file. */

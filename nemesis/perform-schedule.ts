@@ -7,8 +7,8 @@ import type { QuorumPlan } from './faults/quorum.ts';
 import { findLeader } from './find-leader.ts';
 import { absentFault } from './muted-fault.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
-import { performWithoutLeader, type StagedClients } from './perform-without-leader.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
+import { scenesOf } from './quorum/variant-scenes.ts';
 import { type SceneDraws, SceneSeries } from './scenes/scene-series.ts';
 import type { SceneClients } from './scenes/scene-stage.ts';
 import type { FaultStep } from './schedule.ts';
@@ -34,8 +34,6 @@ export type SchedulePerformance = Readonly<{
   recorder: Recorder;
   /** Is told `clientsAt` of each stage; null: the clients work as usual. Absent: they always do. */
   directClients?: (nodes: readonly string[] | null) => void;
-  /** Absent: the workload has no registers for the `requests` of a stage. */
-  stagedClients?: StagedClients | undefined;
   /** Absent: the schedule has no scenes. */
   sceneClients?: SceneClients | undefined;
   /** Whether the nodes are real, which slows scenes down (default: false). */
@@ -63,7 +61,6 @@ class Performer {
   readonly #quorums: QuorumFamily | null;
   readonly #actions: FaultActions;
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
-  readonly #stagedClients: StagedClients | undefined;
   readonly #sceneClients: SceneClients | undefined;
   readonly #isRealTime: boolean;
   #series: SceneSeries | null = null;
@@ -76,7 +73,6 @@ class Performer {
     quorums = null,
     recorder,
     directClients = () => {},
-    stagedClients,
     sceneClients,
     isRealTime = false,
     signal,
@@ -89,7 +85,6 @@ class Performer {
     this.#quorums = quorums;
     this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm });
     this.#directClients = directClients;
-    this.#stagedClients = stagedClients;
     this.#sceneClients = sceneClients;
     this.#isRealTime = isRealTime;
     this.#signal = signal;
@@ -117,8 +112,10 @@ class Performer {
   }
 
   async #performStep(window: number, step: FaultStep, startNs: number): Promise<void> {
-    if (step.plan.on === 'quorums' && step.plan.scenes !== undefined)
-      return step.isMuted === true ? undefined : this.#playScenes(window, step.plan, step.plan.scenes);
+    if (step.plan.on === 'quorums') {
+      const draws = this.#cluster.gate === undefined ? step.plan.scenes : scenesOf(step.plan, window);
+      if (draws !== undefined) return step.isMuted === true ? undefined : this.#playScenes(window, step.plan, draws);
+    }
     const found = await this.#findFault(step.plan);
     if (found === null) {
       this.#actions.record(plannedKind(step.plan), { phase: 'no-target', window, plan: step.plan });
@@ -241,15 +238,6 @@ class Performer {
     const active = await this.#actions.attempt(window, 'inject', fault, async () => {
       if (fault.kind !== 'quorum' && fault.kind !== 'overlap') return this.#actions.inject(window, fault);
       if (isMuted) return absentFault(fault);
-      if (fault.kind === 'quorum' && leader === undefined) {
-        return performWithoutLeader(fault, {
-          cluster: this.#cluster,
-          directClients: this.#directClients,
-          clients: this.#stagedClients,
-          record: (stage, shown) => this.#actions.record(fault.kind, { phase: 'stage', window, stage, fault: shown }),
-          signal: this.#signal,
-        });
-      }
       if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
       return this.#overlap(fault, healAfterMs / overlapGaps);
     });

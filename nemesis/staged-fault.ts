@@ -10,15 +10,12 @@ import { probeAll, together } from './probe-all.ts';
 export class StagedFault {
   readonly #injector: FaultInjector;
   readonly #clock: Clock;
-  readonly #hasShortPauses: boolean;
   readonly #begun = new Map<string, ActiveFault>();
   readonly #inForce = new Map<string, ActiveFault>();
   /** The healings that a stage did not wait for. */
   readonly #healings: Promise<void>[] = [];
 
-  /** `hasShortPauses`: nodes are paused again before they could be asked whether they are ready. */
-  constructor({ faults: injector, clock }: Readonly<{ faults: FaultInjector; clock: Clock }>, hasShortPauses = false) {
-    this.#hasShortPauses = hasShortPauses;
+  constructor({ faults: injector, clock }: Readonly<{ faults: FaultInjector; clock: Clock }>) {
     this.#injector = injector;
     this.#clock = clock;
   }
@@ -57,8 +54,7 @@ export class StagedFault {
   async #begin(fault: Fault, signal: AbortSignal): Promise<void> {
     const name = JSON.stringify(fault);
     if (this.#inForce.has(name)) return;
-    const mayOverlap = this.#hasShortPauses && fault.kind === 'pause';
-    const active = await this.#injector.inject(fault, signal, { mayOverlap });
+    const active = await this.#injector.inject(fault, signal);
     this.#inForce.set(name, active);
     this.#begun.set(name, active);
   }

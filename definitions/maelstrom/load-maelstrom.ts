@@ -2,8 +2,10 @@ import { basename } from 'node:path';
 import { invariant, seededRng, UsageError } from '#foundation';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import type { Capability } from '#interfaces';
+import { playsScenes } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
+import { majorities } from '../quorums/majority.ts';
 import { type DefinedRunPlan, type TestedDefinition, testedDefinition } from '../tested-definition.ts';
 import { initSeconds, MaelstromNodes } from './maelstrom-nodes.ts';
 import { maelstromProfile } from './maelstrom-profile.ts';
@@ -59,10 +61,14 @@ function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefi
         throw new UsageError(`--workload ${workload}: a node for Maelstrom takes one workload.`);
       const planned = plain.plan(given, preset);
       const { nodes, lists, latencyMs } = maelstromSettings(planned.own.system.set);
+      const can = new Set(capabilities.filter((capability) => planned.can.has(capability)));
+      // Scenes draw majorities. The nodes still promise no progress with them.
+      if (given.nemesis?.includes('quorum:scenes') === true) can.add('known-quorums');
       return {
         ...planned,
         nodes: nodes?.slice(0, planned.nodes.length) ?? planned.nodes.map((_node, place) => `n${place}`),
-        can: new Set(capabilities.filter((capability) => planned.can.has(capability))),
+        can,
+        ...(can.has('known-quorums') && { quorums: majorities(planned.nodes.length) }),
         own: { system: { ...planned.own.system, ...(eventual.includes(workload) && { agreeMs }) } },
         defaults: {
           ...planned.defaults,
@@ -109,6 +115,7 @@ function opened(loaded: LoadedDefinition, plan: DefinedRunPlan): PlannedTest {
     profile: maelstromProfile(plan, profile),
     system: {
       ...system,
+      ...(playsScenes(plan.schedule) && { quorums: majorities(plan.nodes.length) }),
       process: { ...system.process, router: (place) => nodes.open(place) },
       prepare: () => nodes.prepare(),
       failedStart: (failure) => nodes.failedStart(failure),

@@ -17,3 +17,11 @@ test.each<[WindowFault, boolean, boolean]>([
     isInDoubt,
   );
 });
+
+test('scenes are in doubt only if the node with state outside its disk has lost its power', () => {
+  const window = { fault: { kind: 'quorum', variant: 'scenes', stages: [] }, outcome: 'effective' } as const;
+  const doubts = ['n1', 'n2'].map((node) =>
+    offDiskDoubt({ ...window, powerless: [node] }, [{ ...log, isState: true }]),
+  );
+  expect(doubts).toEqual([expect.stringContaining('/shared'), null]);
+});

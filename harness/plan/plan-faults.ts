@@ -67,7 +67,7 @@ export function planFaults(
         ...(!can.has('rounds') && { hidesRounds: true }),
         ...(!can.has('persistence') && { losesData: true }),
         ...(can.has('power') && { failsPower: true }),
-        ...(!can.has('leader') && { isLeaderless: true, waitsCheaply: traitsOf(environment).isVirtual }),
+        ...(!can.has('leader') && { isLeaderless: true, lacksGate: !can.has('gate') }),
       },
       ...(system.partitions !== undefined && { partitions: system.partitions }),
       testsClients: system.testsClients === true,

@@ -7,6 +7,7 @@ import {
   quorumVariants,
   usualQuorumVariants,
 } from '../quorum/quorum-variant.ts';
+import { plannedScenes } from '../quorum/variant-scenes.ts';
 import type { SceneDraws } from '../scenes/scene-series.ts';
 import type { FaultSource } from './fault-type.ts';
 import { variantsOf } from './target-deck.ts';
@@ -21,8 +22,6 @@ export type QuorumPlan = Readonly<{
   NodeTraits;
 
 const ofFastRounds: readonly string[] = ['lose-phase1', 'lose-fast', 'collide', 'tight-fast', 'contested-fast'];
-/** A scene with a leader waits for elections. */
-const scenesPerWindow = { withLeader: 20, withoutLeader: 100 } as const;
 const ofProposers: readonly string[] = leaderlessVariants;
 
 /** Faults along the edges of quorums. They become stages of other faults once the leader is known, if there is one. */
@@ -49,12 +48,14 @@ export const quorum: FaultSource<QuorumPlan> = {
     return {
       deal: () => ({
         draw: (random) => {
-          const { failsPower = false, ...others } = traits;
+          const { failsPower: _failsPower, lacksGate = false, ...others } = traits;
           const plan = { on: 'quorums', choice: choices.deal(), order: random.shuffled(nodes), ...others } as const;
-          if (plan.choice.variant !== 'scenes') return plan;
-          const ending = traits.losesData === true ? null : failsPower ? 'power' : 'kill';
-          const count = traits.isLeaderless === true ? scenesPerWindow.withoutLeader : scenesPerWindow.withLeader;
-          return { ...plan, scenes: { seed: random.int(0, 2 ** 30), count, ending } };
+          const scenes = plannedScenes(plan.choice.variant, traits);
+          if (scenes === undefined) return plan;
+          // Only the tight partitions are left, and the report must not name more than that.
+          if (lacksGate)
+            return { ...plan, choice: { variant: scenes.isFast === true ? 'tight-fast' : 'tight-classic' } };
+          return { ...plan, scenes: { seed: random.int(0, 2 ** 30), ...scenes } };
         },
       }),
     };

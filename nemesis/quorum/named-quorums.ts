@@ -20,19 +20,6 @@ export class NamedQuorums {
     return this.nodes.slice(0, this.#family.proposers);
   }
 
-  /** The same quorums among the acceptors alone, for a proposer that reaches them. */
-  ofAcceptors(): NamedQuorums {
-    const family = this.#family;
-    const { proposers = 0 } = family;
-    const withProposer = (set: NodeSet): NodeSet => (set << proposers) | Math.min(proposers, 1);
-    return new NamedQuorums(this.nodes.slice(proposers), {
-      nodes: family.nodes - proposers,
-      isPhase1: (set) => family.isPhase1(withProposer(set)),
-      isClassic: (set) => family.isClassic(withProposer(set)),
-      isFast: (set) => family.isFast(withProposer(set)),
-    });
-  }
-
   /** Whether the node votes. */
   isAcceptor(node: string): boolean {
     return this.nodes.indexOf(node) >= (this.#family.proposers ?? 0);

@@ -4,7 +4,7 @@ import { Deck } from '../deck.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import type { NodeTraits } from './quorum-moment.ts';
 import { quorumStages } from './quorum-stages.ts';
-import { crashChoices, proposerChoices, type QuorumChoice, type QuorumVariant } from './quorum-variant.ts';
+import { crashChoices, type QuorumChoice, type QuorumVariant } from './quorum-variant.ts';
 
 /**
  * Deals faults along quorums. Every second one is tight, because tight faults test the quorum setting itself. The kinds
@@ -49,7 +49,6 @@ function isTight(variant: QuorumVariant): boolean {
 
 function choicesOf(variant: QuorumVariant, { isLeaderless = false }: NodeTraits): readonly QuorumChoice[] {
   if (variant === 'crash') return crashChoices.filter((choice) => !(isLeaderless && choice.withLeader));
-  if (isLeaderless && proposerChoices(variant).length > 0) return proposerChoices(variant);
   if (variant !== 'contested-classic' && variant !== 'contested-fast') return [{ variant }];
   return [
     { variant, picker: 'older' },

@@ -17,6 +17,6 @@ export type NodeTraits = Readonly<{
   isLeaderless?: boolean;
   /** Their disks can lose power in a scene (default: false). */
   failsPower?: boolean;
-  /** They have no leader and run in virtual time, where waiting costs little (default: false). */
-  waitsCheaply?: boolean;
+  /** Their messages cannot be held, so there are no scenes (default: false). */
+  lacksGate?: boolean;
 }>;

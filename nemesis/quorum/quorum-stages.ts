@@ -2,7 +2,6 @@ import { assertNever } from '#foundation';
 import type { Fault, FaultStage } from '#interfaces';
 import { grudgeLinks, grudgeOf, without } from '../grudge.ts';
 import { contestedClassic, contestedFast } from './contested-stages.ts';
-import { leaderlessStages } from './leaderless/leaderless-stages.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
@@ -11,6 +10,7 @@ import { restartPromised } from './restart-promised-stages.ts';
 import { stageMs } from './stage-parts.ts';
 import { tightSets } from './tight-sets.ts';
 import { tightStages } from './tight-stages.ts';
+import { variantScenes } from './variant-scenes.ts';
 
 /** The stages of `choice` on a cluster with these quorums. null: the quorums do not allow it. Pure. */
 export function quorumStages(
@@ -18,7 +18,7 @@ export function quorumStages(
   quorums: NamedQuorums,
   moment: QuorumMoment,
 ): readonly FaultStage[] | null {
-  if ('rival' in choice) return leaderlessStages(choice, quorums, moment);
+  if (moment.isLeaderless === true && choice.variant in variantScenes) return inPlaceOfScenes(choice, quorums, moment);
   const { nodes } = quorums;
   const others = without(moment.order, [moment.leader]);
   const around = (members: readonly string[]): readonly FaultStage[] =>
@@ -166,5 +166,32 @@ function tightPartitions(
     { name: `an exact ${path} quorum`, faults: deciding, forMs: exactQuorumMs },
     { name: 'an exact phase-1 quorum', faults, forMs: stageMs.election, untilLedBy: reporters },
     { name: 'it stays cut off', faults, forMs: null },
+  ];
+}
+
+/**
+ * For nodes without a leader whose messages cannot be held. Exactly one phase-2 quorum decides, and then the phase-1 quorum that shares the
+ * fewest nodes with it is cut off. null: the quorums or the nodes allow no scenes of this kind either. Pure.
+ */
+function inPlaceOfScenes(
+  { variant }: QuorumChoice,
+  quorums: NamedQuorums,
+  { leader: proposer, order, losesData = false }: QuorumMoment,
+): readonly FaultStage[] | null {
+  const { nodes } = quorums;
+  const path = variantScenes[variant]?.isFast === true ? 'fast' : 'classic';
+  if (nodes.length < 2 || !quorums.has(path) || (variant === 'restart-promised' && losesData)) return null;
+  const voters = quorums.smallest(path, nodes, without(order, [proposer]));
+  const reporters = quorums.smallest('leader-change', nodes, [proposer, ...voters, ...order]);
+  const around = (members: readonly string[]): readonly Fault[] =>
+    members.length === nodes.length ? [] : [quorumPartition(variant, cutOff(nodes, members))];
+  // The last stage is probed, so it needs a cut even if every node has to promise.
+  const last =
+    reporters.length === nodes.length
+      ? { name: 'its proposer is cut off', faults: around([proposer]) }
+      : { name: 'an exact phase-1 quorum', faults: around(reporters) };
+  return [
+    { name: `an exact ${path} quorum`, faults: around(voters), forMs: exactQuorumMs },
+    { ...last, forMs: null },
   ];
 }

@@ -20,6 +20,8 @@ export const quorumPaths: readonly QuorumPath[] = ['fast', 'classic', 'leader-ch
  * - `one-short`: without a leader, a proposer gets one vote or one promise too few;
  * - `duel`: without a leader, two proposers overtake each other between their phases;
  * - `scenes`: drawn scenes of all kinds.
+ *
+ * Without a leader, the variants from `tight-classic` on are drawn scenes too: see variant-scenes.ts.
  */
 export type QuorumVariant =
   | 'crash'
@@ -78,40 +80,10 @@ type Contested = 'contested-classic' | 'contested-fast';
 /** The variants that only nodes without a leader have. */
 export const leaderlessVariants: readonly QuorumVariant[] = ['one-short', 'duel'];
 
-const proposerVariants = [
-  'tight-classic',
-  'tight-fast',
-  'contested-classic',
-  'contested-fast',
-  'restart-promised',
-  'one-short',
-  'duel',
-] as const;
-
-/** The variants that direct single proposers if there is no leader. The others are the same with and without one. */
-export type ProposerVariant = (typeof proposerVariants)[number];
-
-/**
- * A card for nodes without a leader. `rival`: the request that must not win. If it does, a client notices a `cas` or a `read`, but a write
- * without an answer may take effect at any time.
- */
-export type ProposerChoice = Readonly<{ variant: ProposerVariant; picker: Picker; rival: 'cas' | 'read' }>;
-
-/** The cards of a variant for nodes without a leader; none if it does not direct proposers. */
-export function proposerChoices(wanted: QuorumVariant): readonly ProposerChoice[] {
-  const rivals = wanted.startsWith('tight') ? (['cas'] as const) : (['cas', 'read'] as const);
-  return proposerVariants
-    .filter((variant) => variant === wanted)
-    .flatMap((variant) =>
-      (['older', 'newer'] as const).flatMap((picker) => rivals.map((rival) => ({ variant, picker, rival }))),
-    );
-}
-
 /** One card of the deck. For crashes: the path under test, and whether the leader crashes. */
 export type QuorumChoice =
   | Readonly<{ variant: Exclude<QuorumVariant, 'crash' | Contested> }>
   | Readonly<{ variant: Contested; picker: Picker }>
-  | ProposerChoice
   | CrashChoice;
 
 type CrashChoice = Readonly<{ variant: 'crash'; path: QuorumPath; excess: 0 | 1; withLeader: boolean }>;

@@ -17,20 +17,16 @@ const settings: readonly Sizes[] = [
   [5, 3, 3, 4],
 ];
 
-test.each(settings.flatMap((sizes) => [true, false].map((isLeaderless) => ({ sizes, isLeaderless }))))(
+test.each(settings.map((sizes) => ({ sizes })))(
   'no stage waits for an acceptor to serve clients or to lead: %j',
-  ({ sizes, isLeaderless }) => {
-    const [quorums, rng, traits] = [quorumsOf(sizes), seededRng(1), { hidesRounds: true, isLeaderless }];
+  ({ sizes }) => {
+    const [quorums, rng, traits] = [quorumsOf(sizes), seededRng(1), { hidesRounds: true }];
     const deck = quorumDeck(quorumVariants, quorums, rng, traits);
     const stages = Array.from({ length: 80 }, () => deck?.deal() ?? expect.unreachable()).flatMap(
       (choice) => quorumStages(choice, quorums, { leader: 'p2', order: rng.shuffled(nodes), ...traits }) ?? [],
     );
     const asked = stages
-      .flatMap(({ clientsAt, untilLedBy, requests = [] }) => [
-        clientsAt ?? [],
-        untilLedBy ?? [],
-        ...requests.map(({ node }) => [node]),
-      ])
+      .flatMap(({ clientsAt, untilLedBy }) => [clientsAt ?? [], untilLedBy ?? []])
       .filter(({ length }) => length > 0);
     expect(asked.length).toBeGreaterThan(20);
     expect(asked.filter((some) => !some.some((node) => proposers.includes(node)))).toEqual([]);

@@ -1,0 +1,37 @@
+import type { SceneDraws } from '../scenes/scene-series.ts';
+import type { NodeTraits } from './quorum-moment.ts';
+import type { QuorumChoice, QuorumVariant } from './quorum-variant.ts';
+
+type SceneKind = Required<Pick<SceneDraws, 'troubles'>> & Pick<SceneDraws, 'isFast'>;
+
+/** The scenes that a variant stands for if the nodes have no leader. The other variants are the same with and without one. */
+export const variantScenes: Readonly<Partial<Record<QuorumVariant, SceneKind>>> = {
+  'tight-classic': { troubles: ['none'], isFast: false },
+  'tight-fast': { troubles: ['none'], isFast: true },
+  'contested-classic': { troubles: ['none'], isFast: false },
+  'contested-fast': { troubles: ['none'], isFast: true },
+  'restart-promised': { troubles: ['witnesses-restart', 'proposer-restarts', 'power-at-answer'] },
+  'one-short': { troubles: ['none', 'repeats'] },
+  duel: { troubles: ['none', 'late-messages'] },
+};
+
+/** A scene with a leader waits for elections. */
+const scenesPerWindow = { withLeader: 20, withoutLeader: 100, ofOneKind: 20 } as const;
+
+/** The scenes of a window, without their seed. Undefined: the window has stages. */
+export function plannedScenes(variant: QuorumVariant, traits: NodeTraits): Omit<SceneDraws, 'seed'> | undefined {
+  const { isLeaderless = false, losesData = false, failsPower = false } = traits;
+  const ending = losesData ? null : failsPower ? 'power' : 'kill';
+  if (variant === 'scenes') return { count: scenesPerWindow[isLeaderless ? 'withoutLeader' : 'withLeader'], ending };
+  const kind = isLeaderless ? variantScenes[variant] : undefined;
+  return kind && { ...kind, count: scenesPerWindow.ofOneKind, ending: variant === 'restart-promised' ? ending : null };
+}
+
+/** The scenes of a planned window. In the stored plans of earlier releases, a choice with a `rival` stood for scripted ones. */
+export function scenesOf(
+  plan: NodeTraits & Readonly<{ choice: QuorumChoice; scenes?: SceneDraws }>,
+  window: number,
+): SceneDraws | undefined {
+  const drawn = 'rival' in plan.choice ? plannedScenes(plan.choice.variant, plan) : undefined;
+  return plan.scenes ?? (drawn && { ...drawn, seed: window });
+}
