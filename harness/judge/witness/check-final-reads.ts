@@ -1,11 +1,9 @@
 import type { Op } from '#checker';
-import { playsScenes } from '#nemesis';
-import { needsFinalRead } from '#workloads';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { keysOf } from './accessed-keys.ts';
 
-type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'proposers' | 'concurrency'> & Partial<Pick<RunPlan, 'schedule'>>;
+type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'proposers' | 'concurrency'>;
 
 /** The final reads have to begin after the last heal. */
 export function checkFinalReads(ops: readonly Op[]): readonly string[] {
@@ -23,7 +21,7 @@ export function checkFinalReadCount(
   plan: FinalPlan,
   final: RunObservations['final'],
 ): readonly string[] {
-  const needed = neededThroughEachNode(playsScenes(plan.schedule ?? []) ? ops.filter(needsFinalRead) : ops, plan);
+  const needed = neededThroughEachNode(ops, plan);
   const nodes = plan.proposers ?? plan.nodes;
   const wanted = needed === null ? null : needed * nodes.length;
   const counted = final?.wanted ?? 0;
