@@ -35,8 +35,8 @@ type Tested = { test: FaultTest; readonly runs: TrialOutcome[] };
 const roundsDefault = 4;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
-/** The share of their usual budget that scenes get beside real nodes. */
-const shareBeside = 1 / 3;
+/** The shares of the budget that scenes get beside real nodes, and with a leader, where the other tests and the controls cost more. */
+const budgetShare = { beside: 1 / 5, withLeader: 2 / 3 } as const;
 
 /**
  * Plays the scenes. Then tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only
@@ -95,9 +95,10 @@ class Gatherer {
     const gathering = this.#gathering;
     const scenes = this.#scenes;
     const play = async (windows: number): Promise<void> => scenes && this.#run(scenes, windows);
+    const share = gathering.setting.hasLeader ? budgetShare.withLeader : 1;
     const postponed: number[] = [];
     await this.#inLanes(firstSceneRuns, play);
-    await this.#inLanes(runsAfter(scenes?.runs ?? [], 1), async (windows) =>
+    await this.#inLanes(runsAfter(scenes?.runs ?? [], share), async (windows) =>
       gathering.isLate() ? void postponed.push(windows) : play(windows),
     );
     if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
@@ -117,7 +118,7 @@ class Gatherer {
       this.#take(this.#beside, { ...rest, hasServed: false, hasLeaderChange: false });
     };
     await this.#inLanes(firstSceneRuns, play);
-    await this.#inLanes(runsAfter(this.#beside.runs, shareBeside), play);
+    await this.#inLanes(runsAfter(this.#beside.runs, budgetShare.beside), play);
     if (!this.#isOver()) this.#gathering.afterScenes();
   }
 
