@@ -142,7 +142,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
     ...(denseHunt?.lines.slice(0, 2) ?? []),
     ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
-    ...(trials.length === 0 ? [] : rulesLines(certificate.rules)),
+    ...(trials.length === 0 || failed !== undefined ? [] : rulesLines(certificate.rules)),
     ...counterexample.map((line) => `  ${line}`),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
   ];

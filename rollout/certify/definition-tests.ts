@@ -93,7 +93,8 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const runs = await DefinitionRuns.open(target, request);
   const hasClaims = definition.claims !== undefined;
   const { hasLeader } = target;
-  const all = faultTests(candidate, can, { hasClaims, playsScenes: runs.isSimulated || !hasLeader });
+  const playsScenes = can.has('gate') && (runs.isSimulated || !hasLeader);
+  const all = faultTests(candidate, can, { hasClaims, playsScenes });
   const tests: FaultTest[] = [];
   for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
   const setting = {
@@ -101,6 +102,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     picks: wantedPicks(candidate),
     hasLeader,
     keepsData: can.has('persistence'),
+    failsPower: can.has('power'),
   };
   const rules = { hasClaims, setting };
   const simulated = await runs.simulated();
@@ -126,7 +128,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
-    rules: ruleCounts(stagingsOf(evidence), setting, environment),
+    rules: ruleCounts(stagingsOf(evidence), setting, { playsScenes }),
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
     trials: [

@@ -68,6 +68,8 @@ export function faultTests(
   const tight = ['quorum:tight-classic', ...(isFast ? ['quorum:tight-fast'] : [])];
   const limits = ['crash', 'keep-classic', 'bridge', ...(isFast ? ['lose-phase1', 'lose-fast', 'collide'] : [])];
   const wanted = wantedPicks(candidate);
+  // Where no messages can be held, only the tight partitions are left for nodes without a leader.
+  const isScripted = hasLeader && !playsScenes;
   const pickers = hasLeader ? 'new leaders' : 'proposers';
   // Claims show whether a test has to be repeated. A client notices only some wrong picks, because later writes cover them up.
   const staged = hasLeader
@@ -80,17 +82,17 @@ export function faultTests(
       what: `${pickers} that get votes of different rounds`,
       faults: ['quorum:contested-classic'],
       picks: wanted.filter((kind) => kind !== 'splitVotes'),
-      isSpare: playsScenes,
+      isSpare: !isScripted,
       ...staged,
     },
     isFast && {
       what: `${pickers} that get the split votes of a fast round`,
       faults: ['quorum:contested-fast'],
       picks: wanted.filter((kind) => kind === 'splitVotes'),
-      isSpare: playsScenes,
+      isSpare: !isScripted,
       ...staged,
     },
-    !playsScenes &&
+    isScripted &&
       can.has('persistence') && {
         what: 'restarts between a promise and a vote',
         faults: ['quorum:restart-promised'],
@@ -98,7 +100,7 @@ export function faultTests(
         windows: 2,
       },
     !playsScenes && {
-      what: 'leader changes after a minimal quorum has decided',
+      what: `${hasLeader ? 'leader changes' : 'other proposers'} after a minimal quorum has decided`,
       faults: tight,
       windows: 1 + tight.length,
       isOfControls: true,
@@ -136,7 +138,7 @@ export function faultTests(
 export function controlTest({ system }: Neighbour, windowSeconds: number): FaultTest {
   const path = examineQuorums(withoutFast(system)).safety === 'unsafe' ? 'classic' : 'fast';
   const faults = [`quorum:contested-${path}`, `quorum:tight-${path}`];
-  return { what: 'leader changes', faults, windows: faults.length, windowSeconds, flags: manyClients };
+  return { what: 'minimal quorums', faults, windows: faults.length, windowSeconds, flags: manyClients };
 }
 
 /** The change itself, under load. */

@@ -296,3 +296,9 @@ test('simulated scenes beside real nodes can convict them, but are not needed an
   expect((await certified({ beside: { verdict: 'failed' } })).verdict).toBe('valid');
   expect((await certified({ beside: {}, candidate: () => ({ hasLeaderChange: false }) })).verdict).toBe('unknown');
 });
+
+test('without a leader and without scenes, no test is named after a moment that it cannot stage', () => {
+  const tests = faultTests(sizes('5/3/3'), new Set(['persistence']), { hasClaims: false, playsScenes: false });
+  const faults = tests.flatMap((one) => (one.isSpare === true ? [] : one.faults));
+  expect(faults.filter((fault) => /tight|contested|promised/.test(fault))).toEqual(['quorum:tight-classic']);
+});

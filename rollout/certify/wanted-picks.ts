@@ -51,6 +51,6 @@ export function missingOrders(kinds: readonly PickKind[], seen: ContestedPicks):
 /** What a certificate says about contested picks. `picks` null: the definition has no claims. */
 export function picksSentence(picks: ContestedPicks | null): string {
   return picks === null
-    ? 'No contested pick could be seen, because the definition has no "claims". So the rule for picking a value may be untested.'
+    ? 'No contested pick could be seen, because the definition has no "claims". So a wrong pick shows only if a client notices it.'
     : `The votes show ${contestedText(picks)}.`;
 }

@@ -7,10 +7,11 @@ export type RuleSetting = Readonly<{
   picks: readonly PickKind[];
   hasLeader: boolean;
   keepsData: boolean;
+  failsPower: boolean;
 }>;
 
-/** `isSimulated`: some scenes were meant for the simulator. `usesTcp`: it was seen to repeat no message there. */
-export type RuleCircumstances = RuleSetting & Readonly<Record<'isSimulated' | 'usesTcp', boolean>>;
+/** `isSimulated`: some scenes ran in the simulator. `repeats`: whether answers could arrive twice; null: it was not tried. */
+export type RuleCircumstances = RuleSetting & Readonly<{ isSimulated: boolean; repeats: boolean | null }>;
 
 export type RuleNeed =
   | 'fast rounds'
@@ -26,12 +27,11 @@ export type RuleNeed =
   | 'votes of two rounds'
   | 'split votes';
 
-export const onlySimulated = 'only the simulator tests it';
 const notTheseQuorums = 'these quorums cannot show it';
 
 /** Why a need of a rule is not met; null: it is. Pure. */
 export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): string | null {
-  const { quorums, picks, hasLeader, keepsData, isSimulated, usesTcp } = circumstances;
+  const { quorums, picks, hasLeader, keepsData, failsPower, isSimulated, repeats } = circumstances;
   const unless = (isMet: boolean, reason: string = notTheseQuorums): string | null => (isMet ? null : reason);
   const needs = (count: number, path: Path): boolean =>
     someQuorums(quorums, path).some(({ length }) => length >= count);
@@ -43,9 +43,12 @@ export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): str
     case 'data':
       return unless(keepsData, 'the nodes keep no data');
     case 'power':
-      return unless(isSimulated, `no power failures in scenes here; ${onlySimulated}`);
+      return unless(failsPower || isSimulated, 'no power failures here');
     case 'datagrams':
-      return unless(isSimulated, onlySimulated) ?? unless(!usesTcp, 'TCP repeats and reorders nothing');
+      return unless(
+        repeats !== false,
+        isSimulated ? 'TCP repeats and reorders nothing' : 'no message was repeated or reordered here',
+      );
     case 'overtaking':
       return unless(!hasLeader, 'scenes keep the messages of a leader in order');
     case 'two promises':

@@ -15,7 +15,7 @@ function staged(count: number, environment = 'sim', scene = tight): Staging {
 }
 
 test('a rule is listed with its scenes in each environment', () => {
-  const lines = rulesLines(ruleCounts([staged(2, 'process'), staged(3), staged(4)], setting, 'process'));
+  const lines = rulesLines(ruleCounts([staged(2, 'process'), staged(3), staged(4)], setting, { playsScenes: true }));
   expect(lines).toContainEqual(expect.stringMatching(/whole phase-1 quorum\. +2 as processes, 7 in the simulator$/));
 });
 
@@ -23,12 +23,12 @@ test.each([
   ['fast-pick', '5/3/3', 'sim', 'no fast rounds'],
   ['repeated-answers', '5/3/3', 'sim', 'TCP repeats'],
   ['repeated-answers', '3/2/2', 'sim', 'these quorums cannot show it'],
-  ['repeated-answers', '5/3/3', 'process', 'only the simulator tests it'],
+  ['repeated-answers', '5/3/3', 'process', 'no message was repeated'],
   ['phase1-quorum', '5/4/3', 'sim', 'these quorums cannot show it'],
   ['phase1-quorum', '5/4/2', 'sim', 'no scene was seen to reach it'],
   ['vote-survives-power', '5/3/3', 'process', 'no power failures'],
 ])('%s with %s in %s is not tested: %s', (id, sizes, environment, reason) => {
-  const counts = ruleCounts([{ ...staged(1, environment), scenes: [[]] }], ruleSetting(sizes), environment);
+  const counts = ruleCounts([{ ...staged(1, environment), scenes: [[]] }], ruleSetting(sizes), { playsScenes: true });
   expect(counts.find((rule) => rule.id === id)?.notTested).toContain(reason);
 });
 
@@ -43,6 +43,12 @@ test('scenes that were cut short, idle or all alike are too little', () => {
 
 test('scenes without registers count for no rule, and are not held against the nodes', () => {
   const stagings = [staged(50, 'sim', { ...tight, key: null })];
-  expect(ruleCounts(stagings, setting, 'sim').filter(({ notTested }) => notTested === null)).toEqual([]);
+  expect(ruleCounts(stagings, setting, { playsScenes: true }).filter(({ notTested }) => notTested === null)).toEqual(
+    [],
+  );
   expect(whyTooLittle(stagings, setting)).toBeNull();
+});
+
+test('real nodes without scenes are referred to the simulator', () => {
+  expect(ruleCounts([], setting, { playsScenes: false })[0]?.notTested).toContain('only the simulator tests it');
 });

@@ -2,7 +2,7 @@ import { counted } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import type { NamedQuorums, PlayedScene } from '#nemesis';
 import { type PaxosRule, paxosRules } from './paxos-rules.ts';
-import { onlySimulated, type RuleSetting, unmetNeed } from './rule-needs.ts';
+import { type RuleSetting, unmetNeed } from './rule-needs.ts';
 import { seenAttempts } from './seen-attempts.ts';
 
 /** What the scenes of one run have staged. */
@@ -50,23 +50,20 @@ export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums,
   return { environment, scenes, hasRegisters: played.every(({ key }) => key !== null), repeats };
 }
 
-/** Each rule with its scenes, or with the reason why it has none. `environment`: that of the certificate. Pure. */
+/** Each rule with its scenes, or with the reason why it has none. `playsScenes`: in the environment of the certificate. Pure. */
 export function ruleCounts(
   stagings: readonly Staging[],
   setting: RuleSetting,
-  environment: string,
+  { playsScenes }: Readonly<{ playsScenes: boolean }>,
 ): readonly RuleCount[] {
-  const isSimulated = traitsOf(environment).isVirtual;
-  const withoutScenes =
-    setting.hasLeader && !isSimulated ? `with a leader, ${onlySimulated} in scenes` : 'no run of scenes got a verdict';
+  const withoutScenes = playsScenes ? 'no run of scenes got a verdict' : 'only the simulator tests it in scenes';
   return paxosRules.map((rule) => {
     const { id, words } = rule;
     const scenes: Record<string, number> = {};
     for (const { environment: where, scenes: own } of stagings)
       for (const ids of own) if (ids.includes(id)) scenes[where] = (scenes[where] ?? 0) + 1;
     const why =
-      obstacleOf(rule, stagings, setting, isSimulated) ??
-      (stagings.length === 0 ? withoutScenes : 'no scene was seen to reach it');
+      obstacleOf(rule, stagings, setting) ?? (stagings.length === 0 ? withoutScenes : 'no scene was seen to reach it');
     return { id, words, scenes, notTested: Object.keys(scenes).length > 0 ? null : why };
   });
 }
@@ -77,7 +74,7 @@ export function untestedRules(notTested: string): readonly RuleCount[] {
 
 /** Why the scenes have staged too little of what they could; null: it is enough. Pure. */
 export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting): string | null {
-  const possible = paxosRules.filter((rule) => obstacleOf(rule, stagings, setting, false) === null);
+  const possible = paxosRules.filter((rule) => obstacleOf(rule, stagings, setting) === null);
   if (possible.length === 0) return null;
   const all = stagings.flatMap(({ scenes }) => scenes);
   const useful = all.filter(({ length }) => length > 0);
@@ -88,19 +85,10 @@ export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting)
   return `the scenes tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;
 }
 
-function obstacleOf(
-  { needs }: PaxosRule,
-  stagings: readonly Staging[],
-  setting: RuleSetting,
-  isSimulated: boolean,
-): string | null {
+function obstacleOf({ needs }: PaxosRule, stagings: readonly Staging[], setting: RuleSetting): string | null {
   if (stagings.some(({ hasRegisters }) => !hasRegisters)) return 'only scenes on registers are counted';
-  const simulated = stagings.filter(({ environment }) => traitsOf(environment).isVirtual);
-  const repeats = simulated.map((one) => one.repeats);
-  const circumstances = {
-    ...setting,
-    isSimulated: isSimulated || simulated.length > 0,
-    usesTcp: repeats.includes(false) && !repeats.includes(true),
-  };
+  const isSimulated = stagings.some(({ environment }) => traitsOf(environment).isVirtual);
+  const tried = stagings.flatMap(({ repeats }) => repeats ?? []);
+  const circumstances = { ...setting, isSimulated, repeats: tried.length === 0 ? null : tried.includes(true) };
   return needs.map((need) => unmetNeed(need, circumstances)).find((reason) => reason !== null) ?? null;
 }

@@ -31,6 +31,7 @@ export function ruleSetting(text: string, hasLeader = false): RuleSetting {
     picks: wantedPicks(system),
     hasLeader,
     keepsData: true,
+    failsPower: false,
   };
 }
 
