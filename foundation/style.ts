@@ -3,7 +3,7 @@ import { type Markup, markup, trusted } from './markup.ts';
 import { styleFile } from './style-file.ts';
 
 /** The sections of style.css for drawings. Each is named after the class of the `svg` element. */
-type DrawingSection = 'timeline' | 'overview' | 'messages';
+type DrawingSection = 'timeline' | 'overview' | 'scene' | 'messages';
 
 /** The sections of style.css. */
 export type StyleSection =

@@ -18,7 +18,7 @@ export const policy = {
     ],
     /** Wrong picks of a value need faults along the quorums, which have windows. So these systems get them in every second run. */
     withQuorums: [
-      { run: 'staged-quorums', first: 2, every: 6 },
+      { run: 'scenes', first: 2, every: 6 },
       { run: 'quorums', first: 6, every: 6 },
       { run: 'any-kinds', first: 16, every: 24 },
       { run: 'slow-kinds', first: 10, every: 6 },
@@ -124,8 +124,8 @@ export const policy = {
     rate: { busyShare: 0.25, quietFactor: 0.25, simulatedMax: 200 },
     /** The run with a window for each untried slow kind. It has enough time for most changes of leader, and reads and writes in each window. */
     eachKind: { lengthMs: 10_000, rate: 12 },
-    /** Stages take their own time, so the window covers only the last one and the recovery. Each idle client fills one instance. */
-    staged: { length: 4, lengthMsMin: 4000, rate: 12, clientsPerNode: 6, opTimeoutMs: 2000 },
+    /** A run has `count` windows of scenes. Those take their own time, so a window covers only the recovery. */
+    scenes: { count: 2, length: 4, lengthMsMin: 2000, rate: 10 },
   },
 
   /** The episodes of a dense run. */

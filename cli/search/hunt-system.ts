@@ -15,6 +15,7 @@ import {
   likelyCombinations,
 } from '#harness/search';
 import { expectedFinding, isWorker, knownFindings, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
+import { writeSceneTest } from '#harness/test-files';
 import { baselineSystem, knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
@@ -144,6 +145,8 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
+  for (const explained of report.failures.flatMap(({ explanations }) => explanations))
+    writeSceneTest(explained, system);
   printResult(options, report, () => huntedSystemText(report));
   const { verdict, sentence, failures } = report;
   const directory = verdict === 'invalid' ? (failures[0]?.directory ?? null) : null;

@@ -21,7 +21,8 @@ import {
   storedFailure,
   usualFindingTries,
 } from '#harness/search';
-import { repeatableRun } from '#systems';
+import { writeSceneTest } from '#harness/test-files';
+import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
@@ -119,6 +120,8 @@ export async function shrinkPlanCommand(
   if (run.isSupervised) await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest run so far is the result', isQuiet: true });
   const result = await shrinkPlan(run, { ...place, runner, timeLimitMs, workers });
+  if (result.explanation?.scene !== undefined)
+    writeSceneTest(result.explanation, await loadSystem((await run.open(run.plan)).profile.source));
   printResult(options, result, () => shrunkPlanText(result, run.isSupervised));
   if (result.shrunk === null) return exitStatus.unknown;
   if (out !== undefined) writeJson(out, result);

@@ -1,9 +1,12 @@
 import { existsSync, rmSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { counted, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import type { Scene } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
+import type { FailedScene } from './scene/failed-scene.ts';
+import { sceneLines } from './scene/scene-story.ts';
 
 /**
  * What experiments have shown about one violation of a simulated run. It is the content of `explanation.json`, in the run itself and in
@@ -21,6 +24,8 @@ export type Explained = Readonly<{
   needs?: readonly string[];
   trigger: Trigger | null;
   enough: Enough | null;
+  /** Only if it failed in a scene. `script`: the reduced scene, and `shown`: a play of it. Without `enough`, both are as the run played it. */
+  scene?: Readonly<{ title: string; script: Scene; shown: FailedScene }>;
   /** The names of the episodes that have a step of `enough`, or else the trigger. Absent in the files of earlier releases. */
   episodes?: readonly string[];
   /** The number of runs in a fresh cluster, if none of them failed; otherwise null. */
@@ -68,6 +73,11 @@ export const dataLossSentence = 'So the failure needs the loss of data that was 
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
   const { needsNoFault, trigger, enough, freshRunsInVain, notNeeded, gap } = explained;
   const part = (label: string, ...lines: readonly string[]): ExplainedPart => ({ label, lines });
+  if (explained.scene !== undefined)
+    return [
+      part('Scene', explained.scene.title, ...(enough === null ? [] : [rateSentence(enough)])),
+      ...(gap === null ? [] : [part('Not known', gap)]),
+    ];
   return [
     ...(needsNoFault ? [part('Trigger', 'It needs no fault: a run without any fails in the same way.')] : []),
     ...(trigger === null
@@ -120,14 +130,25 @@ function rateSentence({ rounds, seeds, failedSeeds }: Enough): string {
 
 /** The explanation for a terminal, with the labels in a column. */
 export function explainedLines(explained: Explained): readonly string[] {
-  return explainedParts(explained).flatMap(labelled);
+  const { shown } = explained.scene ?? {};
+  const story =
+    shown === undefined
+      ? []
+      : [
+          { label: 'Steps', lines: sceneLines(shown) },
+          { label: 'Result', lines: [shown.sentence] },
+        ];
+  return [...explainedParts(explained), ...story].flatMap(labelled);
 }
 
 /** Where to look next. */
 export function runLines({ enough, directories: { failingTwin, result } }: Explained): readonly string[] {
+  const { svg = '', test = '' } = result === null ? {} : runFiles(result).scene;
   return [
     ...(failingTwin === null ? [] : labelled({ label: 'Look at', lines: [runFiles(failingTwin).report.html] })),
     ...(enough === null || result === null ? [] : labelled({ label: 'Short run', lines: [result] })),
+    ...labelled({ label: 'Diagram', lines: [svg].filter(existsSync) }),
+    ...labelled({ label: 'Test file', lines: [test].filter(existsSync) }),
   ];
 }
 
@@ -152,7 +173,7 @@ export function readExplained({ directory, explanation }: RunFiles): Explained |
   if (!isObject(stored) || stored['version'] !== 1 || !isObject(stored['directories'])) return null;
   return orElse(() => {
     const explained = withDirectories(stored as Explained, (other) => resolve(directory, other));
-    explainedParts(explained); // it throws if a field is damaged
+    explainedLines(explained); // it throws if a field is damaged
     return explained;
   }, null);
 }

@@ -19,6 +19,7 @@ import { overviewSvg } from './page/overview-svg.ts';
 import { reportPage } from './page/report-page.ts';
 import { reproduceLine } from './reproduce-line.ts';
 import { runRecords } from './run-records.ts';
+import { sceneSvg } from './scene/scene-svg.ts';
 import { pageLink } from './store-index.ts';
 import { type Reader, summaryText } from './summary.ts';
 
@@ -93,6 +94,8 @@ export async function writeReport(
     }),
   );
   writeFileSync(files.report.svg, overviewSvg(data).text);
+  const scene = explained?.scene?.shown ?? cause.scene;
+  if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
   const summaryFor = (reader: Reader): string =>
     summaryText(judgement, { directory, reproduce, cause, explained, page: files.report.html, violation }, reader);
   writeJson(files.results, results);

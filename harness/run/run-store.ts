@@ -39,6 +39,8 @@ export type RunFiles = Readonly<{
   report: Readonly<{ html: string; svg: string }>;
   /** The explanation of an invalid history: a page, a picture and a minimal history. */
   violation: Readonly<{ html: string; svg: string; minimal: string }>;
+  /** Only in a run that has failed in a scene: its diagram, and in the short run of a reduced one its test file. */
+  scene: Readonly<{ svg: string; test: string }>;
   nodes: string;
 }>;
 
@@ -74,6 +76,7 @@ export function runFiles(directory: string): RunFiles {
       svg: inside('violation.svg'),
       minimal: inside('violation.jsonl'),
     },
+    scene: { svg: inside('scene.svg'), test: inside('scene.yaml') },
     nodes: inside('nodes'),
   };
 }

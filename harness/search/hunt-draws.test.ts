@@ -107,14 +107,13 @@ test('the first run with windows has every such kind, so that a short hunt tries
 });
 
 test.each([
-  ['5/3/3/4', [], ['contested-classic', 'contested-fast']],
-  ['5/3/3', [], ['contested-classic']],
-  ['5/3/3/4', ['quorum:contested-classic'], ['contested-fast']],
-])('with the quorums %s and without %j, the second run stages %j in either order', (quorums, without, variants) => {
-  const [second] = plansAfter([200], {}, { nodes: 5, quorums, hunt: { without } }).plans;
-  const choices = second?.schedule.map(({ plan }) => (plan.on === 'quorums' ? plan.choice : null));
-  const wanted = variants.flatMap((variant) => ['older', 'newer'].map((picker) => ({ variant, picker })));
-  expect(new Set(choices)).toEqual(new Set(wanted));
+  [[], [2, 8]],
+  [['quorum:scenes'], []],
+])('with quorums and without %j, the runs %j of the first eight draw only scenes', (without, numbers) => {
+  const { plans } = plansAfter([200], {}, { nodes: 5, quorums: '5/3/3', hunt: { without } });
+  expect(plans.slice(0, 7).flatMap(({ nemesis }, index) => (nemesis === 'quorum:scenes' ? index + 2 : []))).toEqual(
+    numbers,
+  );
 });
 
 test('each dense run has the kinds that are still untried, and begins with them', () => {

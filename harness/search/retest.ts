@@ -17,6 +17,7 @@ import { cachePath } from '../environments/user-cache.ts';
 import { type WantedViolation } from '../judge/violation.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
+import { readExplained, readShortPlan } from '../report/explained.ts';
 import { definitionPlace } from '../run/definition-place.ts';
 import { keptProgram, programsOf } from '../run/kept-programs.ts';
 import { changedPrograms } from '../run/run-difference.ts';
@@ -143,10 +144,16 @@ export async function retest(
   // Of each outcome, the first run of the new program stays until the end.
   const examples = new Map(first === null ? [] : [[outcomeOf(first, wanted), first]]);
   if (first !== null && isNewKind(first, ofNew, whyOfNew)) lab.settle(first.directory, true);
+  const reduced = readExplained(files)?.scene && readShortPlan(files, plan);
   const chosen =
     hasAnswer() || lab.isOver
       ? null
-      : await likeliestPlan(retestPlans(withHarshestFaults(plan), planBeforeShrinking(files)), context);
+      : await likeliestPlan(
+          reduced
+            ? [{ name: 'the reduced scene', plan: reduced }]
+            : retestPlans(withHarshestFaults(plan), planBeforeShrinking(files)),
+          context,
+        );
   function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
       const seeded = { ...one, seed: laterSeed(plan, choice.runsMax + count) };

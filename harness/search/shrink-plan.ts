@@ -21,6 +21,8 @@ import { Trials } from './laboratory/trials.ts';
 import { planSearch, type SearchContext } from './plan-search.ts';
 import { addMessages, type MessageFiles, messageLines } from './replay-messages.ts';
 import { operationCount } from './run-cost.ts';
+import { storedScene } from './scenes/explain-scene.ts';
+import { shrunkScene } from './scenes/shrunk-scene.ts';
 import { shrinkCase } from './shrink-case.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
 
@@ -77,15 +79,22 @@ export async function shrinkPlan(
   const search = planSearch(run, lab, place);
   const aside = new SideFailures();
   const timedRunner = { ...runner, say, log: (line: string) => log(timed(line)) };
-  const asked = run.isSupervised
-    ? await explainStored(run, { runner: timedRunner, store, workers, deadline }, aside)
-    : null;
+  const scene = await storedScene(run, stored);
+  const asked =
+    run.isSupervised || scene !== null
+      ? await explainStored(run, { runner: timedRunner, store, workers, deadline }, aside)
+      : null;
   const explanation = asked?.explained ?? null;
   const start = startOf(run, explanation);
   const wanted = (await storedFailure(start)) ?? stored;
   const trials = new Trials(search, wanted, (line) => log(timed(line)));
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
   const command = `npx ballotproof replay ${shellQuoted(link)}`;
+  if (scene !== null && explanation !== null) {
+    pointTo(explanation.directories.result, link);
+    const ofScene = shrunkScene(scene, explanation, { from: run.files.directory, command });
+    return { ...ofScene, ...(aside.all.length > 0 && { otherFailures: aside.all }) };
+  }
   const sizeOf = (plan: RunPlan): string => {
     const directory = trials.failureOf(plan)?.directory ?? start.directory;
     return sizeText(plan, runFiles(directory), run.isSupervised);
@@ -230,6 +239,15 @@ export function shrunkPlanText(
   }: ShrunkPlan,
   isExact = false,
 ): string {
+  if (explanation?.scene !== undefined) {
+    const head = shrunk === null ? 'UNKNOWN: the scene was not reduced.' : `INVALID: ${fromSentence}`;
+    const next = [
+      ...runLines(explanation),
+      ...sideFailureLines(otherFailures),
+      ...(shrunk === null ? [] : [`Repeat: ${shrunk.command}`]),
+    ];
+    return visibleText(`${[head, '', ...explainedLines(explanation), ...next].join('\n')}\n`);
+  }
   if (shrunk === null) {
     const remedy = isExact ? '"replay" shows what has changed' : 'raise --tries';
     const advice = isComplete ? `The stored plan ${tallyText(tally)}; ${remedy}` : 'Raise --time-limit';

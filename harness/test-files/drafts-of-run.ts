@@ -15,6 +15,7 @@ import type { RepeatableRun } from '../search/laboratory/repeatable-run.ts';
 import { harshestShortPlan, planBeforeShrinking } from '../search/retest-plans.ts';
 import { askedRun } from './open-test-file.ts';
 import { optionNames, type TestFile, usual, type WrittenStep } from './test-file.ts';
+import { writtenSceneStep } from './written-scene.ts';
 import { withoutEmptySteps, writtenSteps } from './written-steps.ts';
 
 /** A test file that has not run yet. */
@@ -31,6 +32,7 @@ const stepsOfRun = 16;
 export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<readonly Draft[]> {
   const { files, plan } = run;
   const { explained } = parts;
+  const ofScene = sceneDraft(await run.open(plan), parts);
   // A shrunk plan has a list of operations instead of a rate.
   const { ratePerSecond } = planBeforeShrinking(files) ?? plan;
   const head = headOf(await run.open({ ...plan, ratePerSecond }), parts);
@@ -56,12 +58,23 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
   );
   const calm = { ...head, options: { ...head.options, 'time-limit': String(plan.timeLimitMs / 1000) }, steps: [] };
   const all = [
+    ...(ofScene === null ? [] : [ofScene]),
     ...(explained?.needsNoFault === true || schedule.length === 0 ? [calm] : []),
     ...harshest,
     ...withBoth(harshest[0], mildest),
     ...drafts({ ...harsh, schedule }, schedule.length, Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length))),
   ];
   return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
+}
+
+/** The file of a reduced scene. Null: the explanation has none that fails alone. */
+export function sceneDraft(test: PlannedTest, parts: Parts): Draft | null {
+  const { scene, enough } = parts.explained ?? {};
+  if (!scene || !enough) return null;
+  const { leader, steps } = scene.script;
+  const head = headOf(test, parts);
+  const { 'nemesis-interval': _interval, ...options } = head.options ?? {};
+  return { ...head, options, steps: [], leader, scene: steps.map(writtenSceneStep), rounds: enough.rounds };
 }
 
 /** A power failure may also hide a bug, because it undoes what a kill leaves behind. So this draft has both forms. None: they are the same. */

@@ -10,3 +10,4 @@ export { exportedTestText, exportTest } from './export-test.ts';
 export { type OpenTestFile, openTestFile } from './open-test-file.ts';
 export { runTestFile, type TestedFile, testedFilesSummary, testedFileText } from './run-test-file.ts';
 export { testFileSchema } from './test-file.ts';
+export { writeSceneTest } from './write-scene-test.ts';

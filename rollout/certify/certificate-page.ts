@@ -4,6 +4,7 @@ import { zonesText } from '#quorums/report';
 import { rulesSentence, stagedText } from '../rules/rules-text.ts';
 import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
+import { convictingSceneSection } from './convicting-scene.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
 
@@ -17,11 +18,12 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
   const { proof, counterexample, contestedPicks } = certificate;
   const failed = trials.find((trial) => trial.verdict === 'invalid');
   return htmlPage(
-    { title: `${today} → ${candidate}`, style: styleOf('certificate') },
+    { title: `${today} → ${candidate}`, style: styleOf('certificate', 'explained') },
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
+${convictingSceneSection(certificate.scene)}
 ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
 ${comparisonSection(certificate)}
 ${missingSection(certificate)}

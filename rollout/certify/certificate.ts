@@ -5,6 +5,7 @@ import type { Comparison, ZonesKept } from '#quorums/report';
 import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
 import { type Change, changeObjection } from './change-over.ts';
+import type { ConvictingScene } from './convicting-scene.ts';
 import type { StatedPhases } from './phases-text.ts';
 
 /** The result of one test of the candidate. */
@@ -66,6 +67,8 @@ export type Certificate = Readonly<{
   comparison: Comparison;
   zones: ZonesKept | null;
   trials: readonly Trial[];
+  /** Null or absent: no test has failed in a scene. */
+  scene?: ConvictingScene | null;
   controls: readonly Control[];
   measured: readonly AnswerTime[];
   /** Empty for the built-in node. */

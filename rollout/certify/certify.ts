@@ -20,6 +20,7 @@ import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
+import { convictingScene, convictingSceneLines } from './convicting-scene.ts';
 import { statedPhases } from './phases-text.ts';
 import type { Tested, TestSource } from './test-source.ts';
 
@@ -95,6 +96,9 @@ export async function certify({
         })
       : noTests(untested ?? '', source);
   const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
+  const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
+  const leftMs = timeLimitMs - nowMs();
+  const scene = await convictingScene(tests.trials, { system: source.system, store, directory, leftMs, signal, say });
   const certificate: Certificate = {
     version: 1,
     startedAt: started.toISOString(),
@@ -116,6 +120,7 @@ export async function certify({
     denseHunt: null,
     rules: source.hasLeader === undefined ? [] : untestedRules('no tests ran'),
     ...tests,
+    scene,
     delaysFrom: options.latency ?? null,
     environment,
     isInterrupted: signal.aborted,
@@ -125,7 +130,6 @@ export async function certify({
     notCovered: [...notSpecified(options), ...tests.notCovered],
   };
   const answer = answerOf({ ...certificate, passedText: source.passedText(tests.controls) }, lost);
-  const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
   const page = join(directory, 'certificate.html');
   writeFileSync(page, certificatePage(certificate, answer));
   writeJson(join(directory, 'certificate.json'), { ...certificate, answer });
@@ -144,6 +148,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
     ...(trials.length === 0 || failed !== undefined ? [] : rulesLines(certificate.rules)),
     ...counterexample.map((line) => `  ${line}`),
+    ...convictingSceneLines(certificate.scene),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
   ];
   return [`${answer.words}: ${answer.reason}.`, ...evidence, ...warningOf(certificate), `Page: ${page}`].join('\n');

@@ -49,6 +49,7 @@ export async function definitionTests(
       controlsIntro: 'The same tests on the same code, with quorums that are too small:',
     },
     passedText,
+    ...(system !== null && { system }),
     changeMethod: definition.changeQuorums ?? 'unknown',
     hasLeader,
     obstacle: obstacleOf(definition, options),

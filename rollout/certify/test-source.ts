@@ -1,3 +1,4 @@
+import type { TestedSystem } from '#harness/plan';
 import type { QuorumSystem } from '#quorums';
 import type { Circumstances } from '#quorums/report';
 import type { FoundPhases } from '../measure/needed-phases.ts';
@@ -9,6 +10,8 @@ export type TestSource = Readonly<{
   about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro'>;
   /** What the tests have shown, if they found nothing wrong and convicted all `controls`. */
   passedText(controls: readonly Control[]): string;
+  /** The system that plays a failed scene again. Absent: its tests have no scenes. */
+  system?: TestedSystem;
   changeMethod: ChangeMethod;
   /** Whether its definition has `leader`. Absent: it is the built-in node. */
   hasLeader?: boolean;

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
-import { triggerSorts } from '#nemesis';
+import { sceneSorts, triggerSorts } from '#nemesis';
 import { failedCheck } from '../../judge/failed-check.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
@@ -8,6 +8,7 @@ import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import { type Violation } from '../../judge/violation.ts';
 import type { PageLogs } from '../page/page-logs.ts';
+import { type FailedScene, failedScene, timedScenes } from '../scene/failed-scene.ts';
 import { crashList } from './crash-list.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
 import { momentAt, violationMoment } from './moment.ts';
@@ -42,6 +43,8 @@ export type Cause = Readonly<{
   atMs?: number;
   /** The node that has failed, and when; absent: the cause is no single node, or has no time. */
   failed?: Readonly<{ node: string; atMs: number }>;
+  /** The scene of the first violation; absent: it belongs to none. */
+  scene?: FailedScene;
   /** The findings that only follow from it. */
   consequences: readonly RuleResult[];
 }>;
@@ -94,7 +97,9 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
   const isStop = first?.row !== 'a checker objects';
+  const scene = violations[0] && failedScene(violations[0], sources, judgement.plan.nodes);
   return {
+    ...(scene && { scene }),
     sentence: violations[0]?.sentence ?? sentenceOf(trouble, judgement),
     violations,
     crashes,
@@ -126,6 +131,12 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
         trouble.isTypical === true && place === null ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
       const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
       const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
+      const sorts = [
+        ...earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))),
+        ...timedScenes(course.ops).flatMap(({ played, fromMs }) =>
+          fromMs <= (atMs ?? fromMs) ? sceneSorts(played.scene) : [],
+        ),
+      ];
       const violation: Violation = {
         kind: `${kind}${words}`,
         family,
@@ -138,7 +149,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
         atMs,
         ...(moment?.node !== undefined && { node: moment.node }),
         operations: moment?.operations.map(({ invokeIndex }) => invokeIndex) ?? [],
-        after: [...new Set(earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))))],
+        after: [...new Set(sorts)],
         ...(trouble.isAtStart === true && { isAtStart: true }),
         ...(isCustom === true && { isCustom }),
       };

@@ -1,6 +1,7 @@
 import { type Content, counted, type Markup, markup } from '#foundation';
 import { type Explained, explainedParts } from '../explained.ts';
 import type { TwinRow, Twins } from '../messages/twins.ts';
+import { sceneFigure } from '../scene/scene-svg.ts';
 
 /** `linkTo` makes a link to the page of a run, or nothing if that is this page or is gone. */
 export function explainedList(explained: Explained, linkTo: (directory: string, text: string) => Content): Markup {
@@ -20,7 +21,7 @@ export function explainedList(explained: Explained, linkTo: (directory: string, 
   const parts = explainedParts(explained).map(
     ({ label, lines }) => markup`<dt>${label}</dt>${lines.map((line) => markup`<dd>${line}</dd>`)}`,
   );
-  return markup`<dl class="explained">${parts}${links.length > 0 && markup`<dt>Runs</dt>${links}`}</dl>`;
+  return markup`<dl class="explained">${parts}${links.length > 0 && markup`<dt>Runs</dt>${links}`}</dl>${explained.scene !== undefined && sceneFigure(explained.scene.shown)}`;
 }
 
 export function twinsSection({ difference, partedMs, shared, failing, passing }: Twins): Markup {

@@ -21,6 +21,9 @@ import { messagesSection } from '../messages/messages-section.ts';
 import type { PageMessages } from '../messages/page-messages.ts';
 import type { Twins } from '../messages/twins.ts';
 import { operationRows } from '../operation-rows.ts';
+import type { FailedScene } from '../scene/failed-scene.ts';
+import { sceneTitle } from '../scene/scene-story.ts';
+import { sceneFigure } from '../scene/scene-svg.ts';
 import { findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
 import { twinsSection } from './explained-section.ts';
@@ -73,6 +76,7 @@ export function reportPage(parts: ReportPageParts): string {
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
     explained !== null && [markup`<h2>What the experiments show</h2>`, explained],
+    cause.scene !== undefined && sceneSection(cause.scene, explained !== null),
     inShort.length > 0 && foldedSection('In short', inShort, inShortShown),
     cause.crashes.length > 0 && listSection('Crashes', cause.crashes),
     cause.stuck.length > 0 && foldedSection('While it was stuck', cause.stuck, inShortShown),
@@ -103,6 +107,14 @@ function scriptWithData(script: string, { id, data }: Readonly<{ id: string; dat
   const json = JSON.stringify(data).replaceAll('<', String.raw`\u003c`);
   return markup`<script id="${id}" type="application/json">${trusted(json)}</script>
 <script type="module">${trusted(script)}</script>`;
+}
+
+/** An explanation has a smaller form of the scene, so this one is folded then. */
+function sceneSection(scene: FailedScene, isFolded: boolean): Markup {
+  const [title, figure] = [sceneTitle(scene), sceneFigure(scene)];
+  return isFolded
+    ? markup`<details><summary>${title}</summary>${figure}</details>`
+    : markup`<h2>${title}</h2>${figure}`;
 }
 
 function violationSection({ svg, words }: ExplanationForms): Content {

@@ -4,9 +4,9 @@
  */
 import * as z from 'zod/mini';
 import type { Place } from '#interfaces';
-import { type FaultStep, familyOf, namesIn, printPlace } from '#nemesis';
+import { type FaultStep, familyOf, namesIn, printPlace, tellingSorts } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import { withMuted } from '../laboratory/edit-plan.ts';
+import { withMuted, withoutSceneSorts } from '../laboratory/edit-plan.ts';
 
 /** What tells a step from others, in any run. Plain data. */
 export type StepTraits = Readonly<{
@@ -49,6 +49,15 @@ export function avoidedOf(
   return { trigger: { ...own, ...atCall }, context: families.filter((_, other) => other !== at) };
 }
 
+/** For a scene that needs these sorts. Its family is `scene:` and the most telling one. */
+export function avoidedScenes(needs: readonly string[]): Avoided {
+  const family = `scene:${tellingSorts(needs).join()}`;
+  return {
+    trigger: { family, losesPower: needs.includes('power'), hitsLeader: null, call: null, place: null },
+    context: [],
+  };
+}
+
 /** For a finding that still comes: its trigger is avoided wherever it is, on any node. */
 export function widened({ trigger }: Avoided): Avoided {
   return {
@@ -68,7 +77,10 @@ export function avoiding(plan: RunPlan, avoided: readonly Avoided[]): RunPlan {
       const near = [...all.slice(Math.max(0, index - contextSteps), index), ...later].map(({ family }) => family);
       return context.every((family) => near.includes(family));
     });
-  return all.some((_, index) => isMuted(index)) ? withMuted(plan, isMuted) : plan;
+  const sorts = avoided.flatMap(({ trigger }) =>
+    trigger.losesPower ? 'power' : (/^scene:(.*)/.exec(trigger.family)?.[1] ?? []),
+  );
+  return withoutSceneSorts(all.some((_, index) => isMuted(index)) ? withMuted(plan, isMuted) : plan, sorts);
 }
 
 function isLike(own: StepTraits, trigger: StepTraits): boolean {

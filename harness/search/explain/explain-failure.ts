@@ -16,6 +16,7 @@ import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
 import type { SideFailure } from '../laboratory/side-failures.ts';
 import { rawCapture, rawName } from '../replay-messages.ts';
 import { simulationCost } from '../run-cost.ts';
+import { explainScene } from '../scenes/explain-scene.ts';
 import {
   type Answers,
   isCoincidence,
@@ -76,6 +77,8 @@ const budget = { runs: 12, least: 650_000, freshRuns: 4, shortTwins: 2 } as cons
 
 /** Stores the explanation in the runs that it names. After an interrupt it has the answers so far. @throws StoreFull */
 export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
+  const ofScene = await explainScene(run, request);
+  if (ofScene !== null) return ofScene;
   const { files, plan, open } = run;
   const { violation, workers, suspected = [], remedy = '"shrink" makes them all.' } = request;
   const isSuspected = (sorts: readonly string[]): boolean =>

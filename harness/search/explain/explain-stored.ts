@@ -25,6 +25,7 @@ export async function explainStored(
   const remedy = 'Raise --time-limit to make them all.';
   const { explained, others } = await explainFailure(run, { ...place, violation, ignored, isOwnPage, remedy });
   for (const other of others) aside.add(other);
-  for (const line of [...explainedLines(explained), ...runLines(explained)]) place.runner.say(visibleText(line));
+  if (explained.scene === undefined)
+    for (const line of [...explainedLines(explained), ...runLines(explained)]) place.runner.say(visibleText(line));
   return { explained, isNew: true };
 }

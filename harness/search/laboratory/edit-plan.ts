@@ -1,5 +1,6 @@
 import {
   describeFault,
+  drawsWithout,
   type FaultPlan,
   type FaultStep,
   faultOnLeader,
@@ -39,6 +40,24 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
 export function withMuted(plan: RunPlan, isMuted: (index: number) => boolean): RunPlan {
   const steps = plan.schedule.map((step, index): FaultStep => (isMuted(index) ? { ...step, isMuted: true } : step));
   return varied(plan, steps);
+}
+
+/** The plan whose drawn scenes have none of these sorts of trigger. It is the same object if they have none anyway. */
+export function withoutSceneSorts(plan: RunPlan, sorts: readonly string[]): RunPlan {
+  const steps = plan.schedule.map((step): FaultStep => {
+    const { plan: fault } = step;
+    if (
+      fault.on !== 'quorums' ||
+      fault.scenes === undefined ||
+      fault.scenes.listed !== undefined ||
+      step.isMuted === true
+    )
+      return step;
+    if (sorts.includes('network')) return { ...step, isMuted: true };
+    const scenes = drawsWithout(fault.scenes, sorts);
+    return JSON.stringify(scenes) === JSON.stringify(fault.scenes) ? step : { ...step, plan: { ...fault, scenes } };
+  });
+  return steps.every((step, index) => step === plan.schedule[index]) ? plan : varied(plan, steps);
 }
 
 /** The plan in which a step has another fault. */

@@ -3,7 +3,7 @@
 import { tellingSorts, triggerSorts } from '#nemesis';
 import { type KnownEntry, noFault, triggerOf } from '../../subcommand/known-findings.ts';
 import { type Standing } from '../../subcommand/sent-finding.ts';
-import { withMuted } from '../laboratory/edit-plan.ts';
+import { withMuted, withoutSceneSorts } from '../laboratory/edit-plan.ts';
 import { outcomeOf } from '../laboratory/tally.ts';
 import { type Suspect } from './suspect.ts';
 
@@ -31,7 +31,9 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
   const avoided = run.plan.schedule.map(
     ({ plan, isMuted }) => isMuted !== true && tellingSorts(triggerSorts(plan)).some((sort) => listed.includes(sort)),
   );
-  if (avoided.includes(true)) await suspect.alsoTest(withMuted(run.plan, (index) => avoided[index] === true));
+  const muted = avoided.includes(true) ? withMuted(run.plan, (index) => avoided[index] === true) : run.plan;
+  const without = withoutSceneSorts(muted, listed);
+  if (without !== run.plan) await suspect.alsoTest(without);
   if (isListed) return { is: 'known', knownAs: entry.fingerprint };
   // A run without some steps has another timing, so its passing does not clear the other faults.
   return {

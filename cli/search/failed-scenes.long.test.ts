@@ -1,0 +1,45 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+const examples = join(import.meta.dirname, '../../examples/systems');
+const head = 'system: cas-paxos.yaml\noptions: { quorums: 3/2/2 }\nrounds: 3\nscene:';
+const longScene = `${head}
+  - { read: n3 }
+  - { write: n1, waves: [n2, nobody], stops: true }
+  - { read: n2, waves: [n1] }
+  - { read: n3, waves: [n2] }
+  - { write: n2 }`;
+
+test('a failed scene is reduced to a test file that tells the bug from the fix', {
+  tags: ['simulator', 'python3'],
+  timeout: 400_000,
+}, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-scenes-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ['cas-paxos', 'cas-paxos.yaml'])
+    cpSync(join(examples, name), join(folder, name), { recursive: true });
+  const call = async (...words: readonly string[]): Promise<string> => {
+    const { stdout, stderr } = await startBallotproof(...words, '--store', join(folder, 'store')).ended;
+    return stdout || stderr;
+  };
+  const [server, written] = [join(folder, 'cas-paxos/server.py'), join(folder, 'test.yaml')];
+  const correct = readFileSync(server, 'utf8');
+  // A read answers without its second phase.
+  writeFileSync(server, correct.replace(/^( *)votes = await/m, '$1if value == picked["value"]: return 200, value\n$&'));
+  writeFileSync(written, longScene);
+
+  const [, run = ''] = /replay (\S+)/.exec(await call('retest', written, '--seeds', '1')) ?? [];
+  expect(readFileSync(join(run, 'report.html'), 'utf8')).toMatch(/It failed in scene 1,.*class="scene"/s);
+  const shrunk = await call('shrink', run);
+  expect(shrunk).toMatch(/reduced from 5 to 3 steps.*fails 3 of 3 runs.*n3 answers "read" with null/s);
+  const [, reduced = ''] = /Test file: +(\S+)/.exec(shrunk) ?? [];
+  expect(await call('retest', reduced, '--seeds', '1')).toMatch(/^INVALID: .*in the recorded way/);
+
+  writeFileSync(server, correct);
+  expect(await call('retest', reduced, '--seeds', '1')).toMatch(/^VALID: /);
+  writeFileSync(written, `${head} [{ resume: n3, waves: [n2] }, { write: n1, waves: [n2] }]`);
+  expect(await call('retest', written, '--seeds', '1')).toMatch(/^UNKNOWN: .*step 1 \(resume\) took no effect/);
+});

@@ -1,0 +1,33 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { traitsOf } from '../plan/environment-traits.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import type { Explained } from '../report/explained.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
+import { sceneDraft } from './drafts-of-run.ts';
+import { testFileText } from './test-file-text.ts';
+
+/**
+ * Writes the reduced scene of an explanation as a test file, and returns its path (default: in its short run). The runs of the explanation
+ * give its rate. Null: no scene has failed again, or the system cannot be simulated.
+ */
+export function writeSceneTest(explained: Explained, system: TestedSystem, wantedPath?: string): string | null {
+  const {
+    scene,
+    enough,
+    kind,
+    directories: { result },
+  } = explained;
+  if (scene === undefined || enough === null || result === null || !existsSync(result) || !system.runsIn('sim'))
+    return null;
+  const files = runFiles(result);
+  const [plan, path] = [readPlan(files), wantedPath ?? files.scene.test];
+  const draft = sceneDraft(system.open(plan), { path, system, explained });
+  if (draft === null) return null;
+  // Test files run in the simulator, where a rate of real nodes does not hold.
+  const failed = traitsOf(plan.environment).isVirtual
+    ? { failed: enough.failedSeeds.length, runs: enough.seeds.length }
+    : undefined;
+  writeFileSync(path, testFileText({ ...draft, failure: kind, failed }, scene.shown.sentence));
+  return path;
+}

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { readSceneStep, type WrittenSceneStep, writtenSceneStep } from './written-scene.ts';
+
+const nodes = ['n1', 'n2', 'n3'];
+const cast = { nodes, proposers: nodes, hasLeader: true };
+
+test.each<WrittenSceneStep>([
+  { read: 'n1 n2' },
+  { power: 'n3' },
+  { write: 'n1', via: 'n2', waves: ['n3', 'nobody'], stops: true },
+  { lead: 'n1', waves: [{ to: 'n2', unheard: 'n3', late: 'n3 n2', failing: 'n2', twice: true }] },
+])('%j is written as it was read', (written) => {
+  expect(writtenSceneStep(readSceneStep(written, cast))).toEqual(written);
+});
+
+test.each<[WrittenSceneStep, string]>([
+  [{ read: 'n1', write: 'n2' }, 'exactly one of the keys'],
+  [{ read: 'n4' }, '"n4" is none of the nodes'],
+  [{ read: 'n1 n2', waves: ['n3'] }, 'exactly one node'],
+  [{ resume: 'n1' }, 'need "waves"'],
+  [{ kill: 'n1', stops: true }, 'takes no other key'],
+  [{ read: 'n1', waves: [{ to: 'n2', failing: 'n3' }] }, 'possible here: n2.'],
+])('%j is refused', (written, message) => {
+  expect(() => readSceneStep(written, cast)).toThrow(message);
+});

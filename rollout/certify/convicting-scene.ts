@@ -1,0 +1,77 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { type Content, markup, OperatingError, shellQuoted, visibleText } from '#foundation';
+import type { TestedSystem } from '#harness/plan';
+import { type Explained, explainedLines, explainedList, sceneSvg } from '#harness/report';
+import { readPlan, runFiles } from '#harness/run';
+import { runAndReport, type TestRunner } from '#harness/runner';
+import { explainScene, sideFailureLines, storedFailure } from '#harness/search';
+import { writeSceneTest } from '#harness/test-files';
+import type { Trial } from './certificate.ts';
+
+/** The scene behind `DO NOT`. `diagram`, `testFile`: files beside the page. There is no test file if the scene did not fail again. */
+export type ConvictingScene = Readonly<{ explanation: Explained; diagram: string; testFile: string | null }>;
+
+/** `directory`: that of the page. `system` undefined: it plays no scenes. */
+type SceneRequest = Readonly<{
+  system: TestedSystem | undefined;
+  store: string;
+  directory: string;
+  leftMs: number;
+  signal: AbortSignal;
+  say: (line: string) => void;
+}>;
+
+const reductionMsMax = 300_000;
+
+/** Reduces the scene of the first failed test, in the time that is left. Null: no test has failed in a scene. */
+export async function convictingScene(
+  trials: readonly Trial[],
+  request: SceneRequest,
+): Promise<ConvictingScene | null> {
+  const { system, store, leftMs, signal: stop, say } = request;
+  const { directory } = trials.find(({ verdict }) => verdict === 'invalid') ?? {};
+  if (system === undefined || directory === undefined || !existsSync(directory)) return null;
+  const runner: TestRunner = {
+    stop,
+    say: (line) => say(`reducing the failed scene: ${line}`),
+    run: (test, { abandon = stop, ...more } = {}) =>
+      runAndReport(test, { store, stop, abandon, observe: () => {}, ...more }),
+  };
+  const deadline = AbortSignal.timeout(Math.ceil(Math.max(0, Math.min(leftMs, reductionMsMax))));
+  try {
+    const files = runFiles(directory);
+    const violation = await storedFailure(files);
+    const failure =
+      violation &&
+      (await explainScene(
+        { files, plan: readPlan(files), open: async (plan) => system.open(plan) },
+        { violation, runner, store, deadline, isOwnPage: true },
+      ));
+    if (failure?.explained.scene === undefined) return null;
+    for (const line of sideFailureLines(failure.others)) say(visibleText(line));
+    const diagram = join(request.directory, 'scene.svg');
+    writeFileSync(diagram, sceneSvg(failure.explained.scene.shown).text);
+    const testFile = writeSceneTest(failure.explained, system, join(request.directory, 'scene.yaml'));
+    return { explanation: failure.explained, diagram, testFile };
+  } catch (error) {
+    // The answer is known already, and must not get lost.
+    if (!(error instanceof OperatingError)) throw error;
+    runner.say(error.message);
+    return null;
+  }
+}
+
+export function convictingSceneLines(scene: ConvictingScene | null = null): readonly string[] {
+  if (scene === null) return [];
+  const { explanation, testFile } = scene;
+  const next = testFile === null ? [] : [`Test a fix: npx ballotproof retest ${shellQuoted(testFile)}`];
+  return [...explainedLines(explanation), ...next].map((line) => visibleText(line));
+}
+
+export function convictingSceneSection(scene: ConvictingScene | null = null): Content {
+  if (scene === null) return null;
+  const { explanation, testFile } = scene;
+  return markup`<h2>The scene that failed</h2>${explainedList(explanation, () => null)}
+${testFile !== null && markup`<p>The test file <a href="${basename(testFile)}">${basename(testFile)}</a> is beside this page. Test a fix with it:</p><p class="command"><code>npx ballotproof retest ${shellQuoted(testFile)}</code></p>`}`;
+}
