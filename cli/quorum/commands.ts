@@ -162,6 +162,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
       '--require-contested-pick',
       'end with status 2 if its definition has no "claims", which show contested picks',
     )
+    .option('--no-explain', 'do not reduce a scene that has failed')
     .option('--seed <number>', 'seed of its first run; the later runs count up from it (default: random)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
@@ -226,7 +227,7 @@ const changeHelp: HelpPage = {
 };
 
 const certifyHelp: HelpPage = {
-  rare: ['--failure', '--zone-failure', '--latency', '--image', '--require-contested-pick', '--seed'],
+  rare: ['--failure', '--zone-failure', '--latency', '--image', '--require-contested-pick', '--no-explain', '--seed'],
   notes: [sizesNote],
   statuses: '0 no objection, 1 do not change, 2 not enough evidence, 254 wrong usage',
   moreExamples: [

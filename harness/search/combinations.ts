@@ -2,6 +2,7 @@
  * What a system has to survive: its workloads, the settings that its definition offers, and the faults that its capabilities allow. A hunt
  * draws only from these, so that each failure is the fault of the system.
  */
+
 import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#foundation';
 import type { Rng } from '#interfaces';
 import {
@@ -26,6 +27,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { type Combination, optionsOf } from './combination.ts';
 import { avoiding } from './explain/avoidance.ts';
+import { withoutSceneSorts } from './laboratory/edit-plan.ts';
 
 /** The options of `run` that the user has given. `set`: `key=value` each. */
 export type FixedOptions = Omit<RunRequest, 'seed' | 'timeLimit'> &
@@ -201,7 +203,9 @@ export class Combinations {
 
   /** @throws UsageError */
   plan(one: Combination): RunPlan {
-    const plan = prepareRun(undefined, this.#request(one), this.#system);
+    const { without = [] } = (this.fixed.nemesis === undefined && this.#system.hunt) || {};
+    const excluded = without.includes('kill') ? ['restart'] : without.filter((name) => name === 'power');
+    const plan = withoutSceneSorts(prepareRun(undefined, this.#request(one), this.#system), excluded);
     this.#check?.(plan);
     return one.avoided === undefined ? plan : avoiding(plan, one.avoided);
   }

@@ -28,6 +28,8 @@ import type { Tested, TestSource } from './test-source.ts';
 export type CertifyOptions = Readonly<
   Partial<Record<'zones' | 'today' | 'latency' | 'system' | 'image' | 'environment' | 'timeLimit' | 'seed', string>> & {
     requireContestedPick?: boolean;
+    /** Whether a failed scene is reduced (default: true). */
+    explain?: boolean;
     set?: readonly string[];
     store: string;
   }
@@ -98,7 +100,8 @@ export async function certify({
   const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
   const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
   const leftMs = timeLimitMs - nowMs();
-  const scene = await convictingScene(tests.trials, { system: source.system, store, directory, leftMs, signal, say });
+  const system = options.explain === false ? undefined : source.system;
+  const scene = await convictingScene(tests.trials, { system, store, directory, leftMs, signal, say });
   const certificate: Certificate = {
     version: 1,
     startedAt: started.toISOString(),
@@ -143,12 +146,12 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   const { counterexample, contestedPicks, denseHunt, trials, phases } = certificate;
   const failed = trials.find(({ verdict }) => verdict === 'invalid');
   const evidence = [
+    ...convictingSceneLines(certificate.scene),
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
     ...(denseHunt?.lines.slice(0, 2) ?? []),
     ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
     ...(trials.length === 0 || failed !== undefined ? [] : rulesLines(certificate.rules)),
     ...counterexample.map((line) => `  ${line}`),
-    ...convictingSceneLines(certificate.scene),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
   ];
   return [`${answer.words}: ${answer.reason}.`, ...evidence, ...warningOf(certificate), `Page: ${page}`].join('\n');

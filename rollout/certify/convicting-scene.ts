@@ -12,7 +12,7 @@ import type { Trial } from './certificate.ts';
 /** The scene behind `DO NOT`. `diagram`, `testFile`: files beside the page. There is no test file if the scene did not fail again. */
 export type ConvictingScene = Readonly<{ explanation: Explained; diagram: string; testFile: string | null }>;
 
-/** `directory`: that of the page. `system` undefined: it plays no scenes. */
+/** `directory`: that of the page. `system` undefined: no scene is wanted. */
 type SceneRequest = Readonly<{
   system: TestedSystem | undefined;
   store: string;

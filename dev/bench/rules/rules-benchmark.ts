@@ -112,7 +112,15 @@ async function certify(
   { keepsWitnesses }: RulesOptions,
 ): Promise<Answer> {
   const { page, scene } = certified.parse(
-    await resultOf(['quorum', 'certify', store.quorums, '--environment', 'sim', ...flags]),
+    await resultOf([
+      'quorum',
+      'certify',
+      store.quorums,
+      '--environment',
+      'sim',
+      ...flags,
+      ...(keepsWitnesses ? [] : ['--no-explain']),
+    ]),
   );
   const { verdict, words, reason } = answered.parse(readJson(join(dirname(page), 'certificate.json'))).answer;
   const testFile = scene?.testFile ?? null;

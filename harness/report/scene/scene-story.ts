@@ -70,10 +70,11 @@ function requestPart({ node, request }: SceneOperation): StoryPart {
   return { sentence: `${node} gets "${request}".`, rows: [{ node, peers: null, way: 'in', text: request }] };
 }
 
-function answerPart({ node, request, answer, isBlamed }: SceneOperation): StoryPart {
-  const row = { node, peers: null, way: 'out', text: `${request}: ${answer}` } as const;
+function answerPart({ node, request, answer, begins, ends, isBlamed }: SceneOperation): StoryPart {
+  const which = begins === ends ? '' : ` of step ${begins + 1}`;
+  const row = { node, peers: null, way: 'out', text: `${request}${which}: ${answer}` } as const;
   return {
-    sentence: `${node} answers "${request}" with ${answer}.`,
+    sentence: `${node} answers "${request}"${which} with ${answer}.`,
     rows: [isBlamed ? { ...row, tone: 'blamed' } : row],
   };
 }
@@ -90,7 +91,10 @@ function faultPart({ kind, nodes }: Exclude<SceneStep, { kind: 'turn' | 'free' }
   return note(nodes, text, outcome === 'ok' ? sentence : `${sentence} No effect was seen.`);
 }
 
-function turnParts({ node, request, via }: Turn, { waves = [], outcome, hasTalked }: PlayedStep): readonly StoryPart[] {
+function turnParts(
+  { node, request, via, stops }: Turn,
+  { waves = [], outcome, hasTalked }: PlayedStep,
+): readonly StoryPart[] {
   // A node that tries again and again has many waves that look alike.
   const looks = waves.map((wave) => JSON.stringify(waveParts(node, wave, '')));
   const firsts = [...waves.entries()].filter(([place]) => looks[place] !== looks[place - 1]);
@@ -104,6 +108,7 @@ function turnParts({ node, request, via }: Turn, { waves = [], outcome, hasTalke
     request === 'resume' && note([node], 'goes on', `${node} goes on.`),
     via !== undefined && note([node], `with ${via}`, `It talks freely to the leader ${via}.`),
     ...told,
+    stops === true && outcome === 'open' && note([node], 'waits', 'Its other messages are held.'),
     hasTalked === true && note([], 'the nodes of this step talk freely', 'The nodes of this step then talk freely.'),
     request === 'lead' && outcome === 'ok' && note([node], 'leads', `${node} leads.`),
   ].filter((part) => part !== false);
