@@ -1,3 +1,4 @@
+import { firstWhere } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import { readsAndWrites } from './reads-and-writes.ts';
 import { type Counts, countsOf } from './summarize-operations.ts';
@@ -33,10 +34,13 @@ export function measureAvailability(
   operations: readonly Operation[],
   windows: readonly TimeWindow[],
 ): readonly Availability[] {
+  const byEnd = operations.filter(hasEnded).sort((one, other) => one.completeNs - other.completeNs);
+  const endAt = (place: number): number => byEnd[place]?.completeNs ?? 0;
   return windows.map((window) => {
-    const inside = operations.filter(
-      ({ invokeNs, completeNs }) => invokeNs >= window.startNs && completeNs !== null && completeNs <= window.endNs,
-    );
+    const from = firstWhere(0, byEnd.length, (place) => endAt(place) >= window.startNs);
+    const until = firstWhere(from, byEnd.length, (place) => endAt(place) > window.endNs);
+    const ended = byEnd.slice(from, until);
+    const inside = ended.filter(({ invokeNs }) => invokeNs >= window.startNs);
     const ok = inside.filter(({ type }) => type === 'ok');
     const done = ok.map(readsAndWrites);
     return {
@@ -44,7 +48,7 @@ export function measureAvailability(
       counts: countsOf(inside),
       okReads: done.filter(({ reads }) => reads).length,
       okWrites: done.filter(({ writes }) => writes).length,
-      longestGapMs: longestGapNs(operations, window) / 1e6,
+      longestGapMs: longestGapNs(ended, window) / 1e6,
     };
   });
 }
@@ -76,11 +80,14 @@ function afterHeal(fault: TimeWindow, endNs: number): TimeWindow {
   return { name: `after ${fault.name}`, kind: fault.kind, startNs: fault.endNs, endNs };
 }
 
-/** Counts every success that completes in the window, even if the operation began earlier. */
-function longestGapNs(operations: readonly Operation[], { startNs, endNs }: TimeWindow): number {
-  const successes = operations.flatMap(({ type, completeNs }) =>
-    type === 'ok' && completeNs !== null && completeNs >= startNs && completeNs <= endNs ? [completeNs] : [],
-  );
-  const moments = [startNs, ...successes.sort((one, other) => one - other), endNs];
+type Ended = Operation & Readonly<{ completeNs: number }>;
+
+function hasEnded(operation: Operation): operation is Ended {
+  return operation.completeNs !== null;
+}
+
+/** `ended`: the operations that complete in the window, in that order, even if they began earlier. */
+function longestGapNs(ended: readonly Ended[], { startNs, endNs }: TimeWindow): number {
+  const moments = [startNs, ...ended.filter(({ type }) => type === 'ok').map(({ completeNs }) => completeNs), endNs];
   return moments.reduce((longest, moment, place) => Math.max(longest, moment - (moments[place - 1] ?? moment)), 0);
 }

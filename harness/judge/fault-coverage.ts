@@ -28,8 +28,9 @@ export function faultCoverage(
   { schedule, nemesis, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'nodes'>,
   windows: readonly Pick<WindowFacts, 'number' | 'outcome'>[],
 ): readonly FaultCoverage[] {
+  const outcomeOf = new Map(windows.map(({ number, outcome }) => [number, outcome]));
   const planned = schedule.flatMap(({ plan, isFallback, isInFirstStart }, index) => {
-    const outcome = windows.find(({ number }) => number === index + 1)?.outcome ?? 'skipped';
+    const outcome = outcomeOf.get(index + 1) ?? 'skipped';
     return (isFallback ?? isInFirstStart) === true && outcome === 'skipped'
       ? []
       : placesOf(plan).map((place) => ({ ...place, outcome }));
@@ -39,8 +40,9 @@ export function faultCoverage(
     .filter(({ name }) => !planned.some(({ kind, fault }) => kind === 'own' && fault === name))
     .filter(({ kind }) => !isOnlyAtPlaces(kind, schedule));
   const places = new Map([...possible(nodes), ...planned].map((place) => [nameOf(place), place]));
+  const byName = Map.groupBy(planned, nameOf);
   return [...places].map(([name, { kind, fault, target }]) => {
-    const outcomes = planned.filter((step) => nameOf(step) === name).map(({ outcome }) => outcome);
+    const outcomes = (byName.get(name) ?? []).map(({ outcome }) => outcome);
     const count = (...kinds: readonly string[]): number => outcomes.filter((each) => kinds.includes(each)).length;
     return {
       kind,

@@ -2,8 +2,12 @@ import { InexactNumber } from '../inexact-number.ts';
 import { exactNumber } from './exact-number.ts';
 import { MalformedForm } from './form-scanner.ts';
 
-/** Matches digits that a double may not hold, or an exponent. This cheap test lets nearly all texts take the fast path. */
-const suspect = /[\d.]{16}|\d[eE]/;
+/**
+ * Only a text with one of these may have a number that a double does not hold, so nearly all texts take the fast path. One pattern with
+ * `{16}` takes seven times as long, because V8 then cannot skip characters.
+ */
+const manyDigits = new RegExp('[0-9.]'.repeat(16));
+const exponent = /\d[eE]/;
 
 /** Numbers that Python writes into JSON, although they are not valid JSON. */
 const notJson = /\b(?:NaN|Infinity)\b/;
@@ -26,7 +30,7 @@ export function parseExactJson(text: string): unknown {
 }
 
 function parseNumbersExactly(text: string): unknown {
-  if (!suspect.test(text)) return JSON.parse(text);
+  if (!manyDigits.test(text) && !exponent.test(text)) return JSON.parse(text);
   return JSON.parse(text, (_name, value: unknown, context?: Readonly<{ source?: string }>) => {
     if (typeof value !== 'number' || context?.source === undefined) return value;
     return exactNumber(context.source) ?? new InexactNumber(context.source);

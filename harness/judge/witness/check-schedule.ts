@@ -25,11 +25,12 @@ export function checkSchedule(
   const events = ops.flatMap(({ process, value, timeNs }) =>
     process === 'nemesis' ? [{ ...(value as NemesisEvent), atMs: timeNs / 1e6 }] : [],
   );
+  const byWindow = Map.groupBy(events, (event) => ('window' in event ? event.window : null));
   const windows = schedule.map(
     (step, place): Window => ({
       step,
       number: place + 1,
-      events: events.filter((event) => 'window' in event && event.window === place),
+      events: byWindow.get(place) ?? [],
     }),
   );
   if (when !== undefined) return checkDense(windows, nodes);
