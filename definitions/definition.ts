@@ -13,6 +13,14 @@ export type Settings = Readonly<Record<string, string>>;
  */
 export class DefiniteFailure extends Error {
   override readonly name = 'DefiniteFailure';
+
+  /** It is a frequent answer, and only its message is recorded. So it has no stack trace, which is expensive. */
+  constructor(message?: string, options?: ErrorOptions) {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    super(message, options);
+    Error.stackTraceLimit = stackTraceLimit;
+  }
 }
 
 /** No connection was made, so nothing was sent. A client may then switch to another node. */
