@@ -68,7 +68,13 @@ const leftOut = ['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs'];
 const leftOutModule = join(root, 'dev/scripts/left-out-package.cjs');
 
 /** These start once or more in each run. */
-const oftenStarted = ['checker/check-worker.ts', 'simulator/main.ts', 'systems/simulated-controller.ts'];
+const oftenStarted = [
+  'cli/main.ts',
+  'cli/guard/guard-thread.ts',
+  'checker/check-worker.ts',
+  'simulator/main.ts',
+  'systems/simulated-controller.ts',
+];
 
 /**
  * Turns imports of Node's modules into `require`. An import loads the module at the start, with all that its getters would load on demand,
@@ -85,6 +91,15 @@ const lazyNodeModules = {
     handler: (id) => `module.exports = require('${id.slice('\0lazy-'.length)}');`,
   },
 };
+
+/** V8 keeps a text with only ASCII characters in half the memory, and need not decode it. Names and lines stay readable. */
+const plainText = {
+  comments: false,
+  minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+};
+
+/** For each import, Node decodes the nearest package.json again. Ours is large, so the chunks get a small one. */
+const chunksPackage = { file: join(dist, 'chunks/package.json'), text: '{ "type": "module", "sideEffects": false }\n' };
 
 const styleFile = 'foundation/style.css';
 
@@ -117,10 +132,12 @@ export async function makeBundles() {
   const { rolldown } = await import('rolldown');
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const sources = new Set();
-  const current = new Set();
+  const current = new Set([chunksPackage.file]);
   const packages = new Set();
   writeWhole(join(dist, 'refuse-old-library.js'), readFileSync(join(root, 'dev/scripts/refuse-old-library.mjs')));
+  writeWhole(chunksPackage.file, chunksPackage.text);
   for (const group of entryGroups) {
+    const startsOften = oftenStarted.includes(group[0]);
     const isShared = group.length > 1;
     const bundle = await rolldown({
       cwd: root,
@@ -128,7 +145,7 @@ export async function makeBundles() {
         [...group, ...(isShared ? [fileNames] : [])].map((source) => [source.replace(/\.ts$/, ''), join(root, source)]),
       ),
       platform: 'node',
-      plugins: oftenStarted.includes(group[0]) ? [embeddedStyle, lazyNodeModules] : [embeddedStyle],
+      plugins: startsOften ? [embeddedStyle, lazyNodeModules] : [embeddedStyle],
       external: Object.keys({ ...dependencies, ...peerDependencies }),
       resolve: { alias: Object.fromEntries(leftOut.map((name) => [name, leftOutModule])) },
       transform: {
@@ -147,6 +164,7 @@ export async function makeBundles() {
       entryFileNames: '[name].js',
       chunkFileNames: 'chunks/[name]-[hash].js',
       codeSplitting: isShared,
+      ...(startsOften && plainText),
       banner: ({ isEntry, name }) =>
         group === library && isEntry && library.includes(`${name}.ts`)
           ? `import '${'../'.repeat(name.split('/').length - 1)}refuse-old-library.js';`

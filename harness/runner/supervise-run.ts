@@ -115,8 +115,10 @@ async function simulate(
   const isForeign = stored !== null && architectureOf(stored) !== process.arch;
   const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, isForeign ? null : stored);
   const args = [
-    // One thread and one seed, so that the clients repeat too.
-    '--single-threaded',
+    // One thread and one seed, so that the clients repeat too. With `--single-threaded`, Node would compile its own modules again.
+    '--single-threaded-gc',
+    '--no-concurrent-recompilation',
+    '--no-concurrent-sparkplug',
     `--random-seed=${(plan.seed % 2 ** 30) + 1}`,
     fileURLToPath(profile.controller),
     place === null ? profile.source : join(places.project, place.definition),

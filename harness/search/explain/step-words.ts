@@ -6,13 +6,13 @@ import { performedSteps, type Round } from './fresh-plans.ts';
 import type { StruckCall } from './struck-call.ts';
 import { asHappened } from './without-cues.ts';
 
-const and = new Intl.ListFormat('en-GB');
+const and = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
 
 /** A step of one run, with its true nodes. `struck`: the call to the disk at which it ended its node, or just after which it did. */
 export function triggerWords({ fault, leader, window }: BegunStep, struck: StruckCall | null): string {
   const { shown: call = null, earlier = null } = struck ?? {};
   const since = earlier === null ? '' : `, ${Math.ceil(earlier.agoMs)} ms after its ${placeText(earlier.shown)}`;
-  const who: NodeWords = (nodes) => and.format(nodes.map((node) => (node === leader ? `${node} (the leader)` : node)));
+  const who: NodeWords = (nodes) => and(nodes.map((node) => (node === leader ? `${node} (the leader)` : node)));
   const isRefused = window.outcome === 'idle' && ['action', 'remove-member', 'replace-member'].includes(fault.kind);
   const refusal = isRefused ? `, although its request failed (${window.evidence})` : '';
   if ('rules' in fault) {
@@ -103,6 +103,6 @@ class Roles {
       ...some.filter((node) => !this.#nodes.includes(node)).map((end) => `the ${end}`),
     ];
     for (const node of others.length > 1 ? some.filter((node) => node === top) : some) this.#named.add(node);
-    return and.format(parts);
+    return and(parts);
   };
 }
