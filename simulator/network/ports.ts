@@ -138,6 +138,7 @@ export class Ports {
     const all = this.#listeners(host, port).filter(
       (one) => isWilling(one.socket) && Number.isFinite(distance(one, ip)),
     );
+    if (all.length <= 1) return all.map(({ socket }) => socket);
     const least = Math.min(...all.map((one) => distance(one, ip)));
     return all.filter((one) => distance(one, ip) === least).map(({ socket }) => socket);
   }
@@ -186,11 +187,15 @@ export class Ports {
   }
 
   #openBindings(port: number): readonly Binding[] {
-    const open = this.#bindings.get(port)?.filter(({ socket, name }) => socket.host.sockets.isNameTaken(name)) ?? [];
+    const open = this.#bindings.get(port)?.filter(isOpen) ?? [];
     if (open.length === 0) this.#bindings.delete(port);
     else this.#bindings.set(port, open);
     return open;
   }
+}
+
+function isOpen({ socket, name }: Binding): boolean {
+  return socket.copies > 0 || socket.host.sockets.isNameTaken(name);
 }
 
 function listensOn(host: Host, { socket }: Binding): boolean {

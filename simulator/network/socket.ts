@@ -25,6 +25,8 @@ export class Socket {
   /** TCP: the connections that wait for `accept`; null: it does not listen. */
   queue: ConnectionEnd[] | null = null;
   backlog = 0;
+  /** The number of copies that the supervisor has of it. While there is one, it is open. */
+  copies = 0;
 
   constructor(host: Host, family: number, inbox: Inbox | null) {
     this.host = host;

@@ -1,5 +1,6 @@
 import { type AnyArguments, placeOf, syscall } from '#simulator/tracer';
 import { REGISTER } from '#simulator/tracer/architecture';
+import { Descriptor } from './descriptor.ts';
 import type { Process } from './process.ts';
 import { Thread } from './thread.ts';
 
@@ -47,6 +48,10 @@ export class AsyncCall extends Thread {
 
   override copyOf(descriptor: number): number {
     return descriptor;
+  }
+
+  override inspect(descriptor: number): Descriptor | null {
+    return descriptor < 0 ? null : new Descriptor(descriptor);
   }
 
   /** In place of the step that would return to the program. */

@@ -168,6 +168,7 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
     ended = report ?? ended;
   }
   process.hasEnded = true;
+  host.streams.copies.forgetAll();
   syscall(SYS.close, process.pidfd);
   for (const cleanUp of process.cleanUps) cleanUp();
   host.processes.delete(process.pid);

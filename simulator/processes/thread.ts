@@ -7,17 +7,16 @@ import {
   Registers,
   RemoteMemory,
   resumeUntilReturn,
-  syscall,
 } from '#simulator/tracer';
 import { REGISTER } from '#simulator/tracer/architecture';
-import { SYS } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
 import type { Deadline } from '../clock/host-clock.ts';
 import type { Watched } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { Refusal } from '../refusals/refusal.ts';
 import type { World } from '../world.ts';
-import { Descriptor } from './descriptor.ts';
+import type { Descriptor } from './descriptor.ts';
+import type { Copy } from './kept-copies.ts';
 import type { Process } from './process.ts';
 import { canTakeSignal } from './signal-state.ts';
 
@@ -80,8 +79,8 @@ export class Thread {
   /** For `execute`, which leaves `registers` as they were at the entry of the call. */
   readonly #scratch: Registers;
   readonly #timer = new Timer(() => this.wake());
-  /** A copy that was kept longer than the call would hide the program's `close`. */
-  #copies: number[] = [];
+  /** A copy that it held longer than the call would hide the program's `close`. */
+  #copies: Copy[] = [];
 
   constructor(tid: number, process: Process) {
     this.tid = tid;
@@ -145,24 +144,23 @@ export class Thread {
 
   /** A copy of one of its descriptors, until the call ends; negative: it is not open. */
   copyOf(descriptor: number): number {
-    const copy = syscall(SYS.pidfd_getfd, this.process.pidfd, descriptor, 0);
-    if (copy >= 0) this.#copies.push(copy);
-    return copy;
+    return this.#hold(descriptor).own;
   }
 
-  /** Closes a copy when the call ends. */
-  holdCopy(copy: number): void {
-    this.#copies.push(copy);
+  /** The same for an epoll descriptor, which the next round of its event loop will need again. */
+  copyOfPoller(descriptor: number): number {
+    const copy = this.#hold(descriptor);
+    this.host.streams.copies.keep(copy);
+    return copy.own;
   }
 
   inspect(descriptor: number): Descriptor | null {
-    const copy = this.copyOf(descriptor);
-    return copy < 0 ? null : new Descriptor(copy);
+    return this.#hold(descriptor).inspect();
   }
 
   closeCopies(): void {
     if (this.#copies.length === 0) return;
-    for (const copy of this.#copies) syscall(SYS.close, copy);
+    for (const copy of this.#copies) copy.release();
     this.#copies = [];
   }
 
@@ -201,7 +199,6 @@ export class Thread {
     this.wait?.onEnd?.();
     this.#unpark();
     this.wait = null;
-    this.host.streams.pollers.drop(this);
     this.closeCopies();
     this.process.threads.delete(this);
   }
@@ -209,6 +206,12 @@ export class Thread {
   /** `what` continues a sentence that begins with the program and its node. */
   refusal(what: string): Refusal {
     return new Refusal(`${this.process.title} ${what}`);
+  }
+
+  #hold(descriptor: number): Copy {
+    const copy = this.host.streams.copies.take(this.process, descriptor);
+    this.#copies.push(copy);
+    return copy;
   }
 
   #unpark(): void {

@@ -26,10 +26,13 @@ const immediateBusyness = { ofNode: 100, ofClient: 5 } as const;
 export const pollCalls: Handlers = handlers({
   'epoll_wait epoll_pwait epoll_pwait2': (thread, { descriptor, timeoutMs, timeoutAt = 0, maskAt = 0 }) => {
     const timeoutNs = timeoutMs === undefined ? timed(thread, timeoutAt, 1).timeoutNs : inMilliseconds(timeoutMs);
-    const watched = (): readonly Watched[] => thread.host.streams.pollers.of(thread, descriptor);
+    const watched = (): readonly Watched[] => [{ descriptor: thread.copyOfPoller(descriptor), events: POLLIN }];
     poll(thread, { watched, timeoutNs, maskAt, endsAtPause: true });
   },
-  poll: (thread, args) => poll(thread, { ...pollList(thread, args), timeoutNs: inMilliseconds(args.timeoutMs) }),
+  poll: (thread, args) => {
+    const { watched, clear } = pollList(thread, args);
+    poll(thread, { watched, clear, timeoutNs: inMilliseconds(args.timeoutMs) });
+  },
   ppoll: (thread, args) =>
     poll(thread, { ...pollList(thread, args), ...timed(thread, args.timeoutAt, 1), maskAt: args.maskAt }),
   select: (thread, args) => select(thread, args, timed(thread, args.timeoutAt, US)),
@@ -100,16 +103,22 @@ function timed(thread: Thread, address: number, unitNs: number): Pick<Poll, 'tim
     : { timeoutNs: readDuration(thread, address, unitNs), left: { address, unitNs } };
 }
 
-function pollList(thread: Thread, { listAt, count }: Arguments<'poll ppoll'>): Pick<Poll, 'watched' | 'clear'> {
+function pollList(
+  thread: Thread,
+  { listAt, count }: Arguments<'poll ppoll'>,
+): Required<Pick<Poll, 'watched' | 'clear'>> {
   const list = thread.memory.read(listAt, pollfd.sizeof * count);
-  const entries = Array.from({ length: count }, (_, index) => pollfd.sizeof * index);
   return {
-    watched: () =>
-      entries
-        .filter((at) => pollfd.fd.get(list, at) >= 0)
-        .map((at) => ({ descriptor: thread.copyOf(pollfd.fd.get(list, at)), events: pollfd.events.get(list, at) })),
+    watched: () => {
+      const watched: Watched[] = [];
+      for (let at = 0; at < list.length; at += pollfd.sizeof) {
+        const number = pollfd.fd.get(list, at);
+        if (number >= 0) watched.push({ descriptor: thread.copyOf(number), events: pollfd.events.get(list, at) });
+      }
+      return watched;
+    },
     clear: () => {
-      for (const at of entries) pollfd.revents.set(list, 0, at);
+      for (let at = 0; at < list.length; at += pollfd.sizeof) pollfd.revents.set(list, 0, at);
       thread.memory.write(listAt, list);
     },
   };

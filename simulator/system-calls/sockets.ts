@@ -199,6 +199,7 @@ function* renewal(thread: Thread, number: number, old: Socket, typeFlags: number
   thread.host.streams.forget(number);
   thread.execute({ source: fresh, descriptor: number, flags: closesOnExec ? O_CLOEXEC : 0 }, SYS.dup3);
   yield;
+  thread.host.streams.forget(fresh);
   thread.execute({ descriptor: fresh }, SYS.close);
   if (socket !== null && boundIp !== null)
     thread.world.network.tcp.bind(socket, thread.copyOf(number), { ...address, ip: boundIp });

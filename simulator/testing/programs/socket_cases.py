@@ -227,6 +227,28 @@ def test_a_connection_lasts_while_a_child_has_it():
 
 
 @simulated
+def test_a_used_socket_closes_in_each_way_that_its_descriptor_can_go():
+    def by_exec(_):
+        os.execv('/bin/sleep', ['sleep', '9'])
+
+    def use_and_lose(address, lose):
+        client = socket.socket()
+        client.connect(address)
+        client.send(b'x')
+        lose(client.fileno())
+        time.sleep(9)
+
+    ways = [os.close, lambda own: os.dup2(0, own), lambda own: os.closerange(own, own + 9), by_exec, os._exit]
+    for lose in [*ways, lambda _: os.kill(os.getpid(), signal.SIGKILL)]:
+        with listener() as server:
+            child = fork(lambda: use_and_lose(server.getsockname(), lose))
+            served = server.accept()[0]
+            served.settimeout(5)
+            equal([served.recv(1), served.recv(1)], [b'x', b''])
+            os.kill(child, signal.SIGKILL)
+            status_of(child)
+
+
 def test_a_connection_outlasts_a_thousand_others_and_keeps_its_port():
     client, server = pair()
     for _ in range(1100):
