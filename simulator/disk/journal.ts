@@ -33,6 +33,7 @@ export class Journal {
   }
 
   commitBefore(moment: number): void {
+    if (this.#entries.length === 0) return;
     const due = this.#entries.filter(({ at }) => at < moment);
     this.#entries = this.#entries.slice(due.length);
     for (const { commit } of due) commit?.();

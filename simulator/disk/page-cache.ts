@@ -44,7 +44,9 @@ export class PageCache {
       request === 'everything'
         ? { parts: Array.from(this.#files.keys(), (inode) => ({ inode, range: wholeFile })), isDataOnly: false }
         : request;
-    const syncs = parts.flatMap(({ inode, range }) => this.#files.get(inode)?.beginSync(range) ?? []);
+    const syncs = parts
+      .map(({ inode, range }) => this.#files.get(inode)?.beginSync(range))
+      .filter((sync) => sync !== undefined);
     const needsJournal =
       !isDataOnly ||
       syncs.some((sync) => sync.needsJournal) ||

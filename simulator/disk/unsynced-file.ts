@@ -166,7 +166,9 @@ export class UnsyncedFile {
 
   #read(range: Range): ReadonlyMap<number, Buffer> {
     this.#noticeChanges(range);
-    return new Map(Array.from(this.content.pagesIn(range), ([page, bytes]) => [page, copyOf(bytes)]));
+    const pages = new Map<number, Buffer>();
+    for (const [page, bytes] of this.content.pagesIn(range)) pages.set(page, copyOf(bytes));
+    return pages;
   }
 
   #copyPage(page: number): Buffer {

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
-import { fileTextOrNull, orElse, SystemClock } from '#foundation';
+import { fileTextOrNull, orElse } from '#foundation';
+import { SECOND } from '../linux.ts';
 import type { Process } from '../processes/process.ts';
 import { bytesInMemoryBelow } from '../sandbox/mounts.ts';
 import type { Host } from './host.ts';
@@ -8,7 +9,6 @@ import { memoryFiles, usualMemoryBytes } from './kernel-files.ts';
 const pageBytes = 4096;
 /** No thread fills small pages faster. */
 const bytesPerNsMax = 32;
-const realClock = new SystemClock();
 /** The mappings of shared memory that belongs to no file system. */
 const sharedMappings = /^\S+ ...s \S+ \S+ \d+ +\/(?:dev\/zero|SYSV|memfd:).*\n(?:.*\n)*?Pss: +(\d+)/gm;
 
@@ -20,9 +20,11 @@ type Count = Readonly<{ bytes: number; faults: ReadonlyMap<Process, number> }>;
 
 /**
  * The memory of a node: the pages that its processes have touched, and its file systems in memory. Counting is slow. So it is left out while
- * too little real time has passed, or too few page faults have happened, to reach the limit. That never changes the answer, so a run repeats.
+ * the node has run for too little real time, or too few page faults have happened, to reach the limit. That never changes the answer, so a run repeats.
  */
 export class HostMemory {
+  /** That of the host whose thread has had the last turn. */
+  static #running: HostMemory | null = null;
   readonly limitBytes: number;
   /** The files of /proc and /sys that tell another limit than the usual one, by path. */
   readonly files: Readonly<Record<string, string>>;
@@ -31,6 +33,7 @@ export class HostMemory {
   /** Of each process at the last look. */
   #faults: Count['faults'] = new Map();
   #safeUntilNs = 0;
+  #idleSinceNs = 0;
 
   constructor(host: Host) {
     const given = host.world.request.memoryBytes?.[host.name];
@@ -49,10 +52,20 @@ export class HostMemory {
     this.#last = { bytes: Number.POSITIVE_INFINITY, faults: new Map() };
   }
 
+  /** A host takes no memory while the threads of other hosts run. */
+  beginTurn(): void {
+    const last = HostMemory.#running;
+    if (last === this) return;
+    const nowNs = realNs();
+    if (last !== null) last.#idleSinceNs = nowNs;
+    this.#safeUntilNs += nowNs - this.#idleSinceNs;
+    HostMemory.#running = this;
+  }
+
   /** Call it when a process stops at a call. `stepped` null: during a long step. @throws OutOfMemory */
   check(stepped: Process | null): void {
     if (!this.#host.isNode) return;
-    const nowNs = realClock.nowNs();
+    const nowNs = realNs();
     if (nowNs < this.#safeUntilNs) return;
     const inFiles = bytesInMemoryBelow(this.#host.root.outside('/', false));
     const faults = new Map(Array.from(this.#host.processes.values(), (one) => [one, faultsOf(one)]));
@@ -71,6 +84,11 @@ export class HostMemory {
     this.#faults = faults;
     this.#safeUntilNs = nowNs + (this.limitBytes - usedBytes) / bytesPerNsMax;
   }
+}
+
+/** Each stop reads this clock, and it is the cheapest that Node has. */
+function realNs(): number {
+  return process.uptime() * SECOND;
 }
 
 function faultsOf({ pid }: Process): number {

@@ -50,7 +50,7 @@ export function addressText({ ip, port }: Address): string {
 
 /** A `struct in_addr`, or a `struct in6_addr`. */
 export function ipBytes(ip: number, family: number): Buffer {
-  const bytes = Buffer.alloc(16);
+  const bytes = Buffer.allocUnsafe(16).fill(0);
   if (!isIpv6(ip)) bytes.fill(0xff, 10, 12).writeUInt32BE(ip, 12);
   else if (ip === IPV6.LOOPBACK) bytes.writeUInt8(1, 15);
   return family === AF_INET6 ? bytes : bytes.subarray(12);
@@ -69,11 +69,14 @@ export function familyAt({ memory }: Thread, at: number): number {
   return memory.get(sockaddr.sa_family, at);
 }
 
-export function readAddress({ memory }: Thread, at: number): Address {
-  const bytes = memory.read(at, sockaddr_in6.sin6_scope_id.offset);
-  return sockaddr.sa_family.get(bytes) === AF_INET6
-    ? { ip: ipIn(sockaddr_in6.sin6_addr.slice(bytes)), port: sockaddr_in6.sin6_port.get(bytes) }
-    : { ip: ipIn(sockaddr_in.sin_addr.slice(bytes)), port: sockaddr_in.sin_port.get(bytes) };
+export function readAddress({ memory }: Thread, at: number): Readonly<{ family: number; address: Address }> {
+  const { bytes } = memory.peek(at, sockaddr_in6.sin6_scope_id.offset);
+  const family = sockaddr.sa_family.get(bytes);
+  const address =
+    family === AF_INET6
+      ? { ip: ipIn(sockaddr_in6.sin6_addr.slice(bytes)), port: sockaddr_in6.sin6_port.get(bytes) }
+      : { ip: bytes.readUInt32BE(sockaddr_in.sin_addr.offset), port: sockaddr_in.sin_port.get(bytes) };
+  return { family, address };
 }
 
 /** A `struct sockaddr`. In netlink, the port is the id of the socket. */

@@ -39,8 +39,9 @@ export class Inbox {
   add(datagram: Datagram, bytesMax: number = Number.POSITIVE_INFINITY): boolean {
     if (!this.#mark()) return false;
     if (this.#bytes > bytesMax) return true;
-    this.#waiting.push({ ...datagram, wallNs: this.#host.clock.wallNs });
-    this.#bytes += datagram.data.length + overheadBytes;
+    const { from, to, data } = datagram;
+    this.#waiting.push({ from, to, data, wallNs: this.#host.clock.wallNs });
+    this.#bytes += data.length + overheadBytes;
     return true;
   }
 

@@ -30,7 +30,7 @@ import {
   PROT_WRITE,
   SYS,
 } from '#simulator/tracer/constants';
-import { patchCode, readVdso } from '#simulator/tracer/vdso';
+import { patchCode } from '#simulator/tracer/vdso';
 import { page, virtualVdso } from '../clock/clock-code.ts';
 import { Breakpoints } from '../code/breakpoints.ts';
 import { auxiliaryVector } from '../machine/elf.ts';
@@ -63,7 +63,7 @@ export function prepareProgram(thread: Thread): void {
     injector.call(SYS.openat, AT_FDCWD, injector.place(Buffer.from(`${host.clock.path}\0`)), constants.O_RDWR),
     'open',
   );
-  const vdso = readVdso(tid);
+  const { vdso } = injector;
   const round = Math.floor((vdso.address - vdsoDataBytesMax) / roundAddress) * roundAddress;
   const size = Math.max(page.size, vdso.dataAddress - round);
   const clockPage = check(injector.call(SYS.mmap, 0, size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0), 'mmap');

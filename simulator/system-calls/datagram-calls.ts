@@ -92,7 +92,8 @@ function sendOne(thread: Thread, message: AnyArguments, own: DatagramSocket): nu
   const spans = spansOf(memory, message);
   const size = lengthOf(spans);
   if (size < 0 || size > dataBytesMax[socket.family === AF_INET6 ? AF_INET6 : AF_INET]) return -ERRNO.EMSGSIZE;
-  const data = Buffer.concat(spans.map(({ address, length }) => memory.read(address, length)));
+  const parts = spans.map(({ address, length }) => memory.read(address, length));
+  const data = parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts);
   if (socket.family === AF_NETLINK) {
     for (const answer of netlinkAnswers(host, socket.address.port, data))
       inbox.add({ from: kernel, to: socket.address, data: answer });
@@ -113,7 +114,7 @@ function sendOne(thread: Thread, message: AnyArguments, own: DatagramSocket): nu
   const error = inbox.takeError(descriptor.copy);
   if (error !== 0) return -error;
   const ip = messageAt === undefined ? null : chosenSource(thread, messageAt);
-  sendDatagram(thread, socket, { from: { ...from, ip: ip ?? from.ip }, to, data });
+  sendDatagram(thread, socket, { from: { ip: ip ?? from.ip, port: from.port }, to, data });
   return size;
 }
 
@@ -135,7 +136,7 @@ function receiveOne(thread: Thread, message: AnyArguments, { socket, inbox, desc
   const { data, from } = datagram;
   let size = 0;
   for (const { address, length } of spansOf(memory, message)) {
-    const part = data.subarray(size, size + length);
+    const part = size === 0 && length >= data.length ? data : data.subarray(size, size + length);
     memory.write(address, part);
     size += part.length;
   }
@@ -143,7 +144,7 @@ function receiveOne(thread: Thread, message: AnyArguments, { socket, inbox, desc
     messageAt === undefined
       ? message
       : { addressAt: memory.get(msghdr.msg_name, messageAt), addressSizeAt: messageAt + msghdr.msg_namelen.offset };
-  giveAddress(thread, { addressAt, addressSizeAt }, addressBytes(from, socket.family));
+  if (addressAt !== 0) giveAddress(thread, { addressAt, addressSizeAt }, addressBytes(from, socket.family));
   if (messageAt !== undefined) {
     const lost = giveControlMessages(thread, messageAt, socket, datagram);
     memory.set(msghdr.msg_flags, messageAt, lost | (size < data.length ? MSG_TRUNC : 0));

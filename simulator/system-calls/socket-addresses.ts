@@ -2,21 +2,13 @@
 
 import { AF_INET, AF_INET6, ERRNO } from '#simulator/tracer/constants';
 import { sockaddr_in, sockaddr_in6 } from '#simulator/tracer/structures';
-import {
-  type Address,
-  familyAt,
-  IPV6,
-  ipOf,
-  isAny,
-  isIpv6,
-  isLoopback,
-  loopback,
-  readAddress,
-} from '../network/addresses.ts';
+import { type Address, IPV6, ipOf, isAny, isIpv6, isLoopback, loopback, readAddress } from '../network/addresses.ts';
 import { gatewayAddress } from '../network/host-address.ts';
 import type { Socket } from '../network/socket.ts';
 import { OPTION } from '../network/socket-options.ts';
 import type { Thread } from '../processes/thread.ts';
+
+const gateway = ipOf(gatewayAddress);
 
 export type Named = Readonly<{ addressAt: number; addressSize: number }>;
 
@@ -27,14 +19,15 @@ export function addressAt(
   { family }: Socket,
   allowsIpv4: boolean = false,
 ): Address | number {
-  const given = familyAt(thread, named.addressAt) || AF_INET; // old programs leave it at 0
+  const read = readAddress(thread, named.addressAt);
+  const given = read.family || AF_INET; // old programs leave it at 0
   const isAllowed = given === family || (given === AF_INET && allowsIpv4);
   if (
     named.addressSize <
     ((isAllowed ? given : family) === AF_INET6 ? sockaddr_in6.sin6_scope_id.offset : sockaddr_in.sizeof)
   )
     return -ERRNO.EINVAL;
-  return isAllowed ? readAddress(thread, named.addressAt) : -ERRNO.EAFNOSUPPORT;
+  return isAllowed ? read.address : -ERRNO.EAFNOSUPPORT;
 }
 
 /** For `connect`, and for a datagram. */
@@ -48,7 +41,7 @@ export function destinationAt(thread: Thread, named: Named, socket: Socket): Add
   if (ip === IPV6.OTHER || isOtherVersion) return -ERRNO.ENETUNREACH;
   const leavesHost = !isLoopback(ip) && ip !== socket.host.ip;
   if (socket.host.hasOwnLoopback && !isAny(own) && isLoopback(own) && leavesHost) return -ERRNO.EINVAL;
-  return ip === ipOf(gatewayAddress) ? publishedAt(thread, address.port) : { ip, port: address.port };
+  return ip === gateway ? publishedAt(thread, address.port) : { ip, port: address.port };
 }
 
 function publishedAt({ world }: Thread, port: number): Address | number {

@@ -3,7 +3,7 @@ import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE, SIGNAL, SYS } from '
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
 import { EVENT, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
-import { readVdso } from './vdso.ts';
+import { readVdso, type Vdso } from './vdso.ts';
 
 const SYSCALL_INSTRUCTION = Buffer.from(architecture.instructions.systemCall, 'hex');
 
@@ -12,9 +12,11 @@ const SYSCALL_INSTRUCTION = Buffer.from(architecture.instructions.systemCall, 'h
  * and `exec`. It changes no code: it points the thread at an instruction in its vDSO that makes a system call, and takes one step.
  */
 export class Injector {
+  readonly vdso: Vdso;
   readonly #tid: number;
   readonly #memory: RemoteMemory;
   readonly #original: Registers;
+  readonly #scratch: Registers;
   readonly #instruction: number;
   readonly #heldSignals: number[] = [];
 
@@ -22,15 +24,16 @@ export class Injector {
     this.#tid = tid;
     this.#memory = new RemoteMemory(tid);
     this.#original = new Registers(tid).load();
-    const vdso = readVdso(tid);
-    const offset = vdso.image.indexOf(SYSCALL_INSTRUCTION);
+    this.#scratch = new Registers(tid);
+    this.vdso = readVdso(tid);
+    const offset = this.vdso.image.indexOf(SYSCALL_INSTRUCTION);
     if (offset < 0) throw new Error('the vDSO makes no system call');
-    this.#instruction = vdso.address + offset;
+    this.#instruction = this.vdso.address + offset;
   }
 
   /** Returns the result or the negated error number. A successful `execve` leaves the thread at its exec event. */
   call(call: number, ...values: readonly number[]): number {
-    const registers = new Registers(this.#tid).load();
+    const registers = this.#scratch.load();
     registers.setArguments(values);
     registers.issue(call, this.#instruction);
     for (;;) {

@@ -54,7 +54,7 @@ export class RemoteMemory {
 
   write(address: number, bytes: Uint8Array): void {
     for (let done = 0; done < bytes.length; done += CHUNK) {
-      const part = bytes.subarray(done, done + CHUNK);
+      const part = bytes.length <= CHUNK ? bytes : bytes.subarray(done, done + CHUNK);
       transfer.bytes.set(part);
       this.#copy(SYS.process_vm_writev, address + done, part.length);
     }
@@ -75,10 +75,12 @@ export class RemoteMemory {
   readText(address: number): string {
     const parts: Buffer[] = [];
     for (let at = address; ; at += TEXT_STEP) {
-      const part = this.read(at, TEXT_STEP);
-      const end = part.indexOf(0);
-      parts.push(end < 0 ? part : part.subarray(0, end));
-      if (end >= 0) return Buffer.concat(parts).toString();
+      const { bytes } = this.peek(at, TEXT_STEP);
+      let end = 0;
+      while (end < TEXT_STEP && bytes[end] !== 0) end += 1;
+      if (end < TEXT_STEP && at === address) return bytes.toString('utf8', 0, end);
+      parts.push(Buffer.from(bytes.subarray(0, end)));
+      if (end < TEXT_STEP) return Buffer.concat(parts).toString();
     }
   }
 

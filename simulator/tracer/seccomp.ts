@@ -43,10 +43,26 @@ export type RefusedCall = Readonly<{ call: number; error: number; only?: Require
 
 const loadWord = BPF_LD | BPF_W | BPF_ABS;
 const jumpIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
+/** Each restart of a node needs the same program. */
+const programs = new WeakMap<Filter, Buffer>();
 
 /** Installs the filter in all threads of the tracee. It needs no privileges, outlives `exec`, and cannot be removed. */
 export function installFilter(injector: Injector, filter: Filter): void {
-  const program = [
+  const program = programs.get(filter) ?? programOf(filter);
+  programs.set(filter, program);
+  const header = injector.place(
+    sock_fprog.encode({ len: program.length / sock_filter.sizeof, filter: injector.place(program) }),
+  );
+  check(injector.call(SYS.prctl, PR_SET_NO_NEW_PRIVS, 1), 'PR_SET_NO_NEW_PRIVS');
+  const obstacle = check(
+    injector.call(SYS.seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, header),
+    'seccomp',
+  );
+  if (obstacle !== 0) throw new Error(`thread ${obstacle} has a seccomp filter of its own`);
+}
+
+function programOf(filter: Filter): Buffer {
+  return Buffer.concat([
     instruction(loadWord, seccomp_data.nr.offset),
     ...('traced' in filter
       ? [...filter.traced.flatMap((call) => rule(call, SECCOMP_RET_TRACE)), instruction(BPF_RET, SECCOMP_RET_ALLOW)]
@@ -59,16 +75,7 @@ export function installFilter(injector: Injector, filter: Filter): void {
           ...filter.untraced.flatMap((call) => rule(call, SECCOMP_RET_ALLOW)),
           instruction(BPF_RET, SECCOMP_RET_TRACE),
         ]),
-  ];
-  const header = injector.place(
-    sock_fprog.encode({ len: program.length, filter: injector.place(Buffer.concat(program)) }),
-  );
-  check(injector.call(SYS.prctl, PR_SET_NO_NEW_PRIVS, 1), 'PR_SET_NO_NEW_PRIVS');
-  const obstacle = check(
-    injector.call(SYS.seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, header),
-    'seccomp',
-  );
-  if (obstacle !== 0) throw new Error(`thread ${obstacle} has a seccomp filter of its own`);
+  ]);
 }
 
 function rule(call: number, verdict: number): Buffer[] {

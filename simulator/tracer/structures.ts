@@ -319,7 +319,7 @@ function structure<Name extends keyof Layouts>(name: Name): Structure<Name> {
   for (const [key, place] of Object.entries<number | readonly [number, FieldType]>(layouts[name]))
     if (typeof place !== 'number') fields.set(key, new Field(...place));
   const encode = (values: Values<string>): Buffer => {
-    const bytes = Buffer.alloc(sizeof);
+    const bytes = Buffer.allocUnsafe(sizeof).fill(0); // from Node's pool, which is much faster
     for (const [key, field] of fields) {
       const value = values[key];
       if (typeof value === 'number') field.set(bytes, value);
