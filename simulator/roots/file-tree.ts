@@ -49,7 +49,7 @@ export class FileTree {
     if (this.#overlay(from, at, status.mode)) {
       const direct = inner.filter((path) => !inner.some((other) => isInside(path, other)));
       const wanted = direct.filter((path) => !leftOut.test(path) || leftOut.test(from));
-      for (const path of wanted) this.show(path, posix.join(at, path.slice(from.length)));
+      for (const path of wanted) this.#showIfLeft(path, posix.join(at, path.slice(from.length)));
     } else if (inner.length === 0) this.bind(from, at, { isReadOnly: true });
     else this.#showEntries(from, at);
   }
@@ -98,6 +98,15 @@ export class FileTree {
     emptyFolder(this.outside(at));
   }
 
+  /** Another program may remove it at any moment, as a run on real nodes does with its disks. */
+  #showIfLeft(from: string, at: string): void {
+    try {
+      this.show(from, at);
+    } catch (error) {
+      if (existsSync(from)) throw error;
+    }
+  }
+
   #file(at: string): string {
     if (!existsSync(this.outside(at))) this.write(pathInRoot(this.top, at), '');
     return this.outside(at);
@@ -116,7 +125,7 @@ export class FileTree {
       const source = posix.join(from, name);
       const target = posix.join(at, name);
       if (orElse(() => lstatSync(source).isSymbolicLink(), false)) this.link(target, readlinkSync(source));
-      else if (!leftOut.test(source) || leftOut.test(from)) this.show(source, target);
+      else if (!leftOut.test(source) || leftOut.test(from)) this.#showIfLeft(source, target);
     }
   }
 }
