@@ -55,7 +55,8 @@ class SceneDraw {
         nodes: [leader ?? rng.pick(quorums.proposers)],
         request: 'write',
       });
-    for (const act of drawPlot(this.#setting, rng)) this.#addTurn(act);
+    const plot = drawPlot(this.#setting, rng);
+    for (const [place, act] of plot.entries()) this.#addTurn(act, plot[place + 1]);
     // Replicas of a log may have applied different commands, which shows only if each is asked.
     const asked = leader === null ? [rng.pick(this.#past).node] : joined(...this.#past.map(({ senders }) => senders));
     if (leader !== null || this.#has(policy.lastRead))
@@ -63,17 +64,22 @@ class SceneDraw {
     return { ...(leader !== null && { leader }), steps: this.#steps };
   }
 
-  #addTurn({ does: act, request, followsRestart = false }: Act): void {
-    const { leader } = this.#setting;
+  #addTurn({ does: act, request, followsRestart = false }: Act, next: Act | undefined): void {
+    const { leader, trouble, isFast } = this.#setting;
+    // With a leader only an election brings promises, and only the old leader can profit if they are forgotten.
+    const testsPromises = leader !== null && trouble === 'witnesses-restart' && !isFast;
+    const isElected = testsPromises && act === 'stops' && next?.followsRestart === true;
+    const deposed =
+      testsPromises && followsRestart && this.#past.at(-1)?.isOpen === true ? this.#leaders[0] : undefined;
     const earlier = this.#past.filter(({ node }) => node !== this.#past.at(-1)?.node);
     const resumed = act === 'resumes' ? (earlier.find(({ isOpen }) => isOpen) ?? earlier.at(-1)) : undefined;
     if (act === 'resumes' && resumed === undefined) return;
     const order = this.#order(act, request);
-    const node = resumed?.node ?? this.#proposer(order);
+    const node = resumed?.node ?? deposed ?? this.#proposer(order, isElected);
     // A rival that goes on for longer learns what has happened, and repairs the harm of its old messages.
     const isBrief = resumed !== undefined && this.#past.some(({ isOpen }) => !isOpen) && this.#has(policy.briefResume);
     const senders = isBrief ? [node] : this.#sendersAround(node, act);
-    const path = this.#setting.isFast && this.#has(policy.staysFast) ? 'fast' : 'classic';
+    const path = this.#pathOf(senders, act);
     const { promisers, voters } = this.#quorums(path, { senders, order }, act === 'finishes' && request === 'write');
     const asksForPromises = (): boolean =>
       leader === null ? act !== 'resumes' && path !== 'fast' : this.#needsElection(senders, act);
@@ -82,7 +88,7 @@ class SceneDraw {
     const promising = asksForPromises() ? promisers : null;
     if (leader !== null && promising !== null) this.#addElection(node, joined(promising, senders.slice(1)));
     const trips = leader === null && promising !== null ? this.#tripsBeforeVotes() : 0;
-    const few = act === 'stops' ? this.#tooFew(voters, path) : null;
+    const few = act === 'stops' ? this.#tooFew(isElected ? [] : voters, path) : null;
     const waves = [
       ...Array.from({ length: trips }, () => this.#wave(promisers, voters, senders)),
       few ?? this.#wave(voters, promisers, senders),
@@ -104,6 +110,14 @@ class SceneDraw {
       promisers: joined(senders, promising ?? []),
       voters: joined(senders, few === null ? voters : joined(few.to, few.unheard ?? [])),
     });
+  }
+
+  /** The first leader has had the time to open a fast round, and one that was just elected usually has not. */
+  #pathOf(senders: readonly string[], act: Act['does']): 'fast' | 'classic' {
+    const { quorums, leader, isFast } = this.#setting;
+    const isInFirstRound = this.#leaders[0] === leader && (senders.includes(leader) || (isFast && act !== 'finishes'));
+    const mayBeFast = leader === null || (act === 'stops' && !isFast) ? isFast : quorums.has('fast') && isInFirstRound;
+    return mayBeFast && this.#has(policy.staysFast) ? 'fast' : 'classic';
   }
 
   /** `mayDiffer`: the two quorums may keep away from each other, so that nodes vote that have not promised. */
@@ -145,16 +159,18 @@ class SceneDraw {
     return avoiding(written.senders, written.voters, without(nodes, losers));
   }
 
-  #proposer(order: readonly string[]): string {
+  #proposer(order: readonly string[], isElected: boolean): string {
     const { quorums, leader, trouble, isFast } = this.#setting;
     const [first] = this.#past;
+    const proposers = order.filter((node) => quorums.proposers.includes(node));
+    const [candidate] = without(proposers, this.#leaders);
+    if (isElected && candidate !== undefined) return candidate;
     if (first === undefined && leader !== null && !isFast && this.#has(policy.leaderBegins)) return leader;
     const [deposed] = this.#leaders.slice(0, -1);
     if (deposed !== undefined && this.#has(policy.deposedLeaderActs)) return deposed;
     const isAgain =
       trouble === 'late-messages' ? this.#past.length > 1 : trouble === 'proposer-restarts' && this.#past.length === 1;
     if (first !== undefined && isAgain && this.#has(policy.sameProposer)) return first.node;
-    const proposers = order.filter((node) => quorums.proposers.includes(node));
     // A proposer usually counts its own vote first, so its place decides the order of the votes.
     const near = proposers.slice(0, this.#has(policy.unawareProposer) ? 1 : Math.ceil((proposers.length + 1) / 2));
     return this.#rng.pick(near);
@@ -239,7 +255,7 @@ class SceneDraw {
   #tooFew(voters: readonly string[], path: 'fast' | 'classic'): Wave {
     const kind =
       this.#setting.trouble === 'late-messages' && this.#has(1 / 2) ? 'unheard' : this.#rng.pick(policy.fewVotes[path]);
-    if (kind === 'unheard') return { to: [], unheard: voters };
+    if (kind === 'unheard' && voters.length > 0) return { to: [], unheard: voters };
     return { to: voters.slice(0, kind === 'one short' ? -1 : this.#rng.int(0, Math.max(0, voters.length - 2))) };
   }
 

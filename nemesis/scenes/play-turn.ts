@@ -1,3 +1,4 @@
+import type { Passed } from '#interfaces';
 import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import type { PlayedWave, Turn, Wave } from './scene.ts';
@@ -88,12 +89,16 @@ async function playWave(wave: Wave, parts: WaveParts): Promise<Omit<PlayedWave, 
   for (const node of to) {
     if (goesOn) break;
     const fails = failing.includes(node);
-    if (reaches(node)) {
+    const hasAnswered = (): boolean => Object.values(gate.waiting([node]).newest).some((last) => last > count);
+    const passAnswers = (): Passed => gate.pass({ from: [node], to: senders, ...own });
+    const isReached = reaches(node);
+    if (isReached) {
       reached.push(node);
-      const hasAnswered = (): boolean => Object.values(gate.waiting([node]).newest).some((last) => last > count);
       await (fails ? stage.until(hasAnswered, hopMs, 1) : stage.sleep(hopMs));
     }
-    const answers = gate.pass({ from: [node], to: senders, ...own });
+    let answers = passAnswers();
+    // A real node is sometimes slower than usual.
+    if (isReached && answers.messages === 0 && (await stage.until(hasAnswered, 2 * hopMs))) answers = passAnswers();
     if (answers.messages === 0) continue;
     heard.push(node);
     copies += answers.copies;

@@ -118,7 +118,7 @@ export const scenePolicy: ScenePolicy = {
     fast: ['one short', 'fewer', 'fewer', 'fewer', 'fewer', 'unheard'],
   },
   sameProposer: 4 / 5,
-  restartAfterPromises: { classic: 4 / 5, fast: 1 / 2 },
+  restartAfterPromises: { classic: 4 / 5, fast: 1 / 3 },
   lateWave: 2 / 3,
   shortWave: 1 / 6,
   keepsLeader: { atFirst: 3 / 4, later: 1 / 4 },

@@ -82,7 +82,9 @@ export class SceneSeries {
   #draw(draws: SceneDraws, given: Readonly<{ leader: string | null; trouble: Trouble }>, rng: Rng): Scene {
     const { quorums } = this.#parts;
     const ending = draws.ending === 'power' && rng.fraction() < scenePolicy.power ? 'power' : 'kill';
-    const isFast = quorums.has('fast') && (draws.isFast ?? rng.fraction() < scenePolicy.fast);
+    const isFast =
+      quorums.has('fast') &&
+      (draws.isFast ?? (given.trouble !== 'proposer-restarts' && rng.fraction() < scenePolicy.fast));
     return drawScene({ ...given, quorums, ending, isFast, tripsSeen: this.#tripsSeen }, rng);
   }
 
