@@ -94,21 +94,26 @@ class SceneDraw {
       few ?? this.#wave(voters, promisers, senders),
     ];
     const [, via] = senders;
-    const turn: Turn = { kind: 'turn', node, request: act === 'resumes' ? 'resume' : request, waves };
-    this.#steps.push(
-      this.#withFailure(
-        { ...turn, ...(via !== undefined && { via }), ...((few !== null || isBrief) && { stops: true }) },
-        voters,
-      ),
+    const more = { ...(via !== undefined && { via }), ...((few !== null || isBrief) && { stops: true }) };
+    const turn = this.#withFailure(
+      { kind: 'turn', node, request: act === 'resumes' ? 'resume' : request, waves, ...more },
+      voters,
     );
+    this.#steps.push(turn);
+    // The next turns prefer a node that has lost its power, as if it knew nothing.
+    const knowing = (nodes: readonly string[]): readonly string[] =>
+      without(
+        joined(senders, nodes),
+        turn.waves.flatMap(({ failing = [] }) => failing),
+      );
     if (resumed !== undefined) this.#past.splice(this.#past.indexOf(resumed), 1);
     this.#past.push({
       node,
       senders,
       request: resumed?.request ?? request,
       isOpen: few !== null,
-      promisers: joined(senders, promising ?? []),
-      voters: joined(senders, few === null ? voters : joined(few.to, few.unheard ?? [])),
+      promisers: knowing(promising ?? []),
+      voters: knowing(few === null ? voters : joined(few.to, few.unheard ?? [])),
     });
   }
 

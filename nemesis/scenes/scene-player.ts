@@ -24,6 +24,8 @@ const waitMs = {
   leftOver: 600,
   election: 10_000,
   askForLeader: 150,
+  /** A new leader may take no request before its first heartbeat. */
+  heartbeat: 200,
   /** For leaders to hear of each other, and to open a fast round. */
   settle: 500,
 } as const;
@@ -156,10 +158,12 @@ export class ScenePlayer {
       patienceMs: 0,
       isOver,
     });
+    if (leads) await this.#untilSending([turn.node], waitMs.heartbeat);
     if (leads || turn.stops === true) return { outcome: leads ? 'ok' : 'open', waves };
     const members = membersOf(turn);
     this.#hold(members);
     const winner = await this.leader(members.filter((node) => this.#quorums.proposers.includes(node)));
+    if (winner !== null) await this.#untilSending([winner], waitMs.heartbeat);
     return { ...outcomeOf(winner !== null), waves, hasTalked: true, ...(winner !== null && { winner }) };
   }
 
@@ -168,10 +172,7 @@ export class ScenePlayer {
     const startMs = stage.nowMs;
     this.#hold(without(stage.cluster.nodes, nodes));
     await stage.sleep(waitMs.askForLeader); // they still answer what they have got
-    const { count } = stage.gate.waiting([]);
-    const hasSent = (node: string): boolean =>
-      Object.values(stage.gate.waiting([node]).newest).some((last) => last > count);
-    const haveSent = await stage.until(() => nodes.every(hasSent), waitMs.election, 10 * stage.hopMs);
+    const haveSent = await this.#untilSending(nodes, waitMs.election);
     if (haveSent) this.#electionMs = Math.max(this.#electionMs, stage.nowMs - startMs);
     return outcomeOf(haveSent);
   }
@@ -186,6 +187,14 @@ export class ScenePlayer {
     await stage.sleep(lonelyElections * this.#electionMs);
     await active.heal(signal);
     return outcomeOf(Object.values(stage.gate.waiting(nodes).newest).some((last) => last > count));
+  }
+
+  /** Whether each of the nodes sends a further message in time. */
+  #untilSending(nodes: readonly string[], limitMs: number): Promise<boolean> {
+    const { gate, hopMs } = this.#stage;
+    const { count } = gate.waiting([]);
+    const hasSent = (node: string): boolean => Object.values(gate.waiting([node]).newest).some((last) => last > count);
+    return this.#stage.until(() => nodes.every(hasSent), limitMs, 4 * hopMs);
   }
 
   #hold(talking: readonly string[]): void {

@@ -177,9 +177,13 @@ function lateVoters(old: Attempt, late: Attempt | undefined): Nodes {
 }
 
 /** After its first answers it gave up, or began again. With a leader, only an old one is known to have the lower round. */
-function isRefused({ waves: [first, second], resumes, outcome }: Attempt, hasLeader: boolean): boolean {
+function isRefused(
+  { waves: [first, second], resumes, outcome, hasLed, promisers }: Attempt,
+  hasLeader: boolean,
+): boolean {
   if (resumes !== null) return first?.goesOn === true && (outcome === 'failed' || second !== undefined);
-  return !hasLeader && outcome === 'ok' && second?.trip === 0;
+  if (hasLeader) return hasLed && promisers.length === 0 && (outcome === 'failed' || second !== undefined);
+  return outcome === 'ok' && second?.trip === 0;
 }
 
 /** A leader that finds a vote in a log proposes it again, and puts its own request behind it. */
