@@ -62,6 +62,15 @@ test.each(paxosRules)('$id counts only if its situation was seen and a read succ
   expect([scene, scene.replace(text, replacement), unread].map(isCounted)).toEqual([true, false, false]);
 });
 
+test.each([
+  ['3/3/1', 'write 1 ok 23+; read 2 ok 31+'],
+  ['3/3/2', 'write 1 ok 23+ 3+; read 2 ok 31+ 3+'],
+])('in %s, a node that has only promised has missed the write', (sizes, scene) => {
+  expect(rulesOf(scene, sizes)).toEqual(expect.arrayContaining(['adopt-value', 'read-quorum']));
+  // A further round trip may have brought the value.
+  expect(rulesOf(scene.replace('23+', '23+ 23+'), sizes)).not.toContain('adopt-value');
+});
+
 test('with a leader, the promises are those of the election', () => {
   const scene = 'write 1 open 2; lead 5 ok 43+; write 5 ok 43+; lead 2 ok 13+; read 2 ok 13+';
   expect(rulesOf(scene, '5/3/3', 'n1')).toContain('highest-round');

@@ -25,6 +25,8 @@ export type Attempt = Readonly<{
   /** All nodes that may have heard from it, and all from which it may have heard. */
   told: Nodes;
   asked: Nodes;
+  /** The nodes that may know its value: those of `told`, unless they were only asked for a promise. */
+  knowing: Nodes;
   /** The nodes that have restarted since the attempt before it, and those of them that lost their power. */
   restarted: Nodes;
   powerless: Nodes;
@@ -57,6 +59,7 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
     const { node } = step;
     const { outcome, waves = [] } = seen;
     const { told, asked } = contacts(step, seen);
+    const toldBefore = since.told;
     since = { ...since, told: union(since.told, told), asked: union(since.asked, asked) };
     if (step.request === 'lead') {
       if (outcome !== 'ok') continue;
@@ -78,7 +81,9 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
               promisers: leaders.at(-1) === node ? since.promisers : [],
             };
     const [senders, hasLed, readers] = [sendersOf(step), leaders.includes(node), readersFrom(played, place)];
-    attempts.push({ ...since, ...phases, node, senders, request, outcome, resumes, hasLed, waves, readers });
+    const hasPromises = leader === undefined && phases.promisers.length > 0;
+    const knowing = union(toldBefore, hasPromises ? toldAfterPromises(step, seen, quorums) : told);
+    attempts.push({ ...since, ...phases, knowing, node, senders, request, outcome, resumes, hasLed, waves, readers });
     since = nothingSince;
   }
   return attempts.filter(({ readers }) => readers.length > 0);
@@ -160,6 +165,17 @@ function contacts(turn: Turn, { waves = [], hasTalked }: Step): Pick<Attempt, 't
     told: union(sendersOf(turn), ...waves.flatMap(({ lateTo = [], reached }) => [lateTo, reached]), talking),
     asked: union(sendersOf(turn), ...waves.flatMap(({ lateFrom = [], heard }) => [lateFrom, heard]), talking),
   };
+}
+
+/** The first wave has no value if a request has succeeded with one round trip for each phase that needs other nodes. */
+function toldAfterPromises(turn: Turn, seen: Step, quorums: NamedQuorums): Nodes {
+  const { outcome, waves = [] } = seen;
+  const isPlain =
+    outcome === 'ok' &&
+    !quorums.has('fast') &&
+    !quorums.hold('leader-change', [turn.node]) &&
+    waves.length === (quorums.hold('classic', [turn.node]) ? 1 : 2);
+  return contacts(turn, isPlain ? { ...seen, waves: waves.slice(1) } : seen).told;
 }
 
 function readersFrom({ scene, steps }: PlayedScene, first: number): Nodes {

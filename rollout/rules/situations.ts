@@ -58,7 +58,7 @@ export const unawareProposer: Situation = ([write, next]) =>
   witnessesOf(write, next).length > 0 &&
   next !== undefined &&
   next.promisers.length > 0 &&
-  !meets(next.senders, write.told);
+  !meets(next.senders, write.knowing);
 
 /** Only the last promise of a phase-1 quorum reports a successful write. */
 export const lastPromiseMatters: Situation = ([write, next], { quorums }) =>
@@ -66,7 +66,7 @@ export const lastPromiseMatters: Situation = ([write, next], { quorums }) =>
   next !== undefined &&
   next.promisers.length > 1 &&
   isMinimal(quorums, 'leader-change', next.promisers) &&
-  !meets(next.promisers.slice(0, -1), write.told);
+  !meets(next.promisers.slice(0, -1), write.knowing);
 
 /** Only the last voter of a successful write can tell the next request of it. */
 export const lastVoteMatters: Situation = ([write, next], { quorums }) =>
@@ -138,7 +138,7 @@ export const splitVotes: Situation = ([one, next, last], around) => {
 
 /** A node that has missed a successful write gets a read. */
 export const unawareReader: Situation = ([write, read]) =>
-  isWritten(write) && read?.request === 'read' && read.resumes === null && !write.told.includes(read.node);
+  isWritten(write) && read?.request === 'read' && read.resumes === null && !write.knowing.includes(read.node);
 
 /** A read finds an unfinished write, and the next read asks none of its voters. */
 export const unfinishedWriteIsRead: Situation = ([write, read, next], around) =>
@@ -158,7 +158,7 @@ function isWritten({ request, outcome, resumes }: Attempt): boolean {
 /** The nodes from which a successful read can have learned of the write before it. A later write may cover a loss up. */
 function witnessesOf(write: Attempt, next: Attempt | undefined): Nodes {
   if (!isWritten(write) || next?.outcome !== 'ok' || next.request !== 'read' || next.resumes !== null) return [];
-  return common(next.promisers.length > 0 ? next.promisers : next.asked, write.told);
+  return common(next.promisers.length > 0 ? next.promisers : next.asked, write.knowing);
 }
 
 /** A request that succeeds after a phase 1 has a higher round than each one that has asked for votes before. */
