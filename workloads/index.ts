@@ -22,7 +22,7 @@ export { keepReaders } from './generator/keep-readers.ts';
 export { type ListedOp, listed } from './generator/listed.ts';
 export { reserve } from './generator/reserve.ts';
 export { retirement } from './generator/retirement.ts';
-export { needsFinalRead, SceneRequests } from './generator/scene-requests.ts';
+export { isSceneKey, needsFinalRead, SceneRequests } from './generator/scene-requests.ts';
 export { stagger } from './generator/stagger.ts';
 export { until } from './generator/until.ts';
 export { untilOk } from './generator/until-ok.ts';

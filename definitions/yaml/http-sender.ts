@@ -55,13 +55,21 @@ export class HttpSender {
     this.#connection = sharesAll ? this.#asking : new HttpConnection(rules.tls);
   }
 
-  /** The last answer. @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster */
-  async send(request: Request, kind: RequestKind): Promise<HttpAnswer> {
+  /**
+   * The last answer. `beginsAtHome`: the client's own node is asked first, even if another one has taken its last writes.
+   * @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster
+   */
+  async send(
+    request: Request,
+    kind: RequestKind,
+    { beginsAtHome }: Readonly<{ beginsAtHome: boolean }>,
+  ): Promise<HttpAnswer> {
     const home = this.#home;
     const routes = this.#routes;
     const { fail, notLeader, missing = null } = this.#rules;
     const isWrite = kind === 'write';
-    const order = isWrite || kind === 'read' ? routes.order(home, { isWrite }) : routes.from(home, home.name);
+    const followsLeader = !beginsAtHome && (isWrite || kind === 'read');
+    const order = followsLeader ? routes.order(home, { isWrite }) : routes.from(home, home.name);
     let last: HttpAnswer | Error = new NotConnected(`${home.name} has no address`);
     for (const node of kind === 'own' ? [home] : order) {
       last = await this.#follow(request, kind, node).catch((error: unknown) => {

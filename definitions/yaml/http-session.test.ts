@@ -53,11 +53,11 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     addresses,
     prepare: async () => system.prepare?.(last),
     /** Uses a new client of the last node, as a run does after an unknown outcome. */
-    perform: async (f: string, value: unknown = null): Promise<Completion> => {
+    perform: async (f: string, value: unknown = null, key = 'r0'): Promise<Completion> => {
       seen.length = 0;
       await using client = system.connect(last);
       return await client.attempt(
-        { client: 'c', sequence: 1, acknowledged: 1, f, key: 'r0', value, isReadOnly: f === 'read' },
+        { client: 'c', sequence: 1, acknowledged: 1, f, key, value, isReadOnly: f === 'read' },
         5000,
       );
     },
@@ -104,6 +104,15 @@ test('a read that its own node refuses goes on at the node that took the last wr
   const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, follower, store, follower);
   await perform('write', 1);
   expect([await perform('read'), seen]).toMatchObject([{ value: 1 }, ['n3 GET', 'n2 GET']]);
+});
+
+test('the write of a scene goes to its own node, although another one took the last write', async () => {
+  let own = follower;
+  const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, store, (...args) => own(...args));
+  await perform('write', 1);
+  own = store;
+  expect([await perform('write', 2), seen]).toMatchObject([{ kind: 'ok' }, ['n1 PUT']]);
+  expect([await perform('write', 1, 'r1000000'), seen]).toMatchObject([{ kind: 'ok' }, ['n2 PUT']]);
 });
 
 test('a redirect to another port of this machine is not followed', async () => {

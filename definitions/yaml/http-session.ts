@@ -1,6 +1,7 @@
 import { countAsGiven, type ExactCount, exactCount } from '#checker';
 import { errorMessage, type Secrets } from '#foundation';
 import type { ClusterNode } from '#interfaces';
+import { isSceneKey } from '#workloads';
 import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
@@ -255,7 +256,7 @@ export class HttpSession implements WitnessedSession {
       },
       body: line.body === null ? null : filled(line.body, values, { encode: isForm ? encodeURIComponent : undefined }),
     };
-    const answer = await this.#sender.send(request, kind);
+    const answer = await this.#sender.send(request, kind, { beginsAtHome: isSceneKey(given['key']) });
     const { revision = null } = this.#parts.register;
     this.revision = revision === null ? undefined : (countAsGiven(literalIn(answer, revision)) ?? undefined);
     this.hasSeenRevision ||= this.revision !== undefined;

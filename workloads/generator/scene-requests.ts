@@ -121,6 +121,14 @@ export class SceneRequests {
 
 /** A scene ends with its own reads. The key of every tenth one is read again at the end of the run, like those of the workload. */
 export function needsFinalRead({ key }: Pick<Op, 'key'>): boolean {
-  const number = Number(/^r(\d+)$/.exec(String(key))?.[1] ?? 0);
-  return number < firstKey || number % 10 === 0;
+  return !isSceneKey(key) || numberOf(key) % 10 === 0;
+}
+
+/** A request for such a key has to reach the node that the scene has chosen. */
+export function isSceneKey(key: unknown): boolean {
+  return numberOf(key) >= firstKey;
+}
+
+function numberOf(key: unknown): number {
+  return Number(/^r(\d+)$/.exec(String(key))?.[1] ?? 0);
 }
