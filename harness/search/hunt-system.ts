@@ -65,8 +65,10 @@ export type WholeHunt = Readonly<{
 
 export type OpenedHunt = OfferedFaults & Readonly<{ combinations: Combinations; isSimulated: boolean; title: string }>;
 
-const withoutPower =
-  'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"';
+const withoutPower = {
+  usual: 'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"',
+  withScenes: 'no power failures outside of scenes; to try them, add "hunt: { faults: [power] }"',
+} as const;
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(
@@ -237,7 +239,8 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   const title = `${system.name} on ${environment}`;
   say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (entries.join(', ') || 'none')}`);
-  if (combinations.lacksPower(first)) say(withoutPower);
+  if (combinations.lacksPower(first))
+    say(withoutPower[isSimulated && combinations.hasQuorums ? 'withScenes' : 'usual']);
   if (combinations.settings.length > 0) say(`settings: ${[...new Set(combinations.settings.flat())].join(', ')}`);
   // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
   const offered = (system.hunt?.faults ?? [])

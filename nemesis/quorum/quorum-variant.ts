@@ -63,11 +63,6 @@ export const quorumVariants: readonly QuorumVariant[] = Object.keys(variants).fi
 /** The variants of `quorum` if none is named. */
 export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter((variant) => variants[variant]);
 
-/** The other variants. They stage the moments in which a wrong rule of Paxos shows. */
-export const stagedQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter(
-  (variant) => !variants[variant] && variant !== 'scenes',
-);
-
 export function isQuorumVariant(word: string): word is QuorumVariant {
   return Object.hasOwn(variants, word);
 }

@@ -30,6 +30,7 @@ export function sceneStory({ played, operations }: FailedScene): readonly (reado
       .filter(({ begins }) => begins === place)
       .flatMap((one) => [requestPart(one), ...answers(place, [one])]),
   ];
+  const hasWrongAnswer = operations.some(({ isBlamed }) => isBlamed);
   const released = note([], 'all held messages arrive', 'All held messages arrive.');
   const steps = played.scene.steps.flatMap((step, place, all) => {
     const seen = played.steps[place];
@@ -47,7 +48,7 @@ export function sceneStory({ played, operations }: FailedScene): readonly (reado
     );
     const parts = step.kind === 'turn' ? turnParts(step, seen) : [faultPart(step, seen)];
     const end = left?.length ? [note([], 'by the end of the scene', 'By the end of the scene:'), ...left] : [];
-    return [[...requests, ...parts, ...(own ?? []), ...end]];
+    return [[...requests, ...parts, ...(own ?? []), ...(isLast && !hasWrongAnswer ? [released] : []), ...end]];
   });
   const later = freely(played.steps.length);
   return later.length === 0 ? steps : [...steps, [note([], 'after the scene', 'After the scene:'), ...later]];
@@ -92,9 +93,14 @@ function faultPart({ kind, nodes }: Exclude<SceneStep, { kind: 'turn' | 'free' }
 }
 
 function turnParts(
-  { node, request, via, stops }: Turn,
+  { node, request, via, stops, waves: planned }: Turn,
   { waves = [], outcome, hasTalked }: PlayedStep,
 ): readonly StoryPart[] {
+  // If another node than the candidate has won, the turn names the winner, and the waves were not its own.
+  if (request === 'lead' && hasTalked === true && outcome === 'ok') {
+    const voters = and.format(new Set([node, ...planned.flatMap(({ to }) => to)]));
+    return [note([node], 'elected', `${voters} talk freely, and ${node} becomes the leader.`)];
+  }
   // A node that tries again and again has many waves that look alike.
   const looks = waves.map((wave) => JSON.stringify(waveParts(node, wave, '')));
   const firsts = [...waves.entries()].filter(([place]) => looks[place] !== looks[place - 1]);

@@ -20,16 +20,17 @@ export type ExplainSceneRequest = LaboratoryContext & Pick<ExplainRequest, 'viol
 
 type Confirmed = Readonly<{ scene: Scene; rounds: number; runs: readonly SceneRun[] }>;
 
-/** A run that shows only its first failure allows one cut, so more runs with fewer plays get further. Real plays take real time. */
+/** A run that shows only its first failure allows one cut, so more runs with fewer plays get further. Real plays and elections take long. */
 const efforts = {
   inAnswers: { runsMax: 4, times: 6 },
   firstOnly: { runsMax: 6, times: 3 },
+  withLeader: { runsMax: 4, times: 2, stepsMax: 120 },
   real: { runsMax: 4, times: 3 },
 } as const;
 const realSearchMs = 120_000;
 const freshSeeds = [1, 2, 3];
 /** A run in a fresh cluster has enough plays for so many failures. */
-const plays = { failures: 8, least: 12, most: 100 } as const;
+const plays = { failures: 8, least: 12, most: 100, withLeader: 8 } as const;
 
 /**
  * Finds the scene of a violation, reduces it, and measures how often that fails in a fresh cluster. The explanation is stored like any
@@ -57,7 +58,10 @@ export async function explainScene(run: FailingRun, request: ExplainSceneRequest
   });
   const original = withLaterReads(found);
   const searchEnd = traitsOf(plan.environment).isVirtual ? undefined : AbortSignal.timeout(realSearchMs);
-  const effort = efforts[searchEnd ? 'real' : isInAnswers ? 'inAnswers' : 'firstOnly'];
+  const effort =
+    efforts[
+      original.leader !== undefined ? 'withLeader' : searchEnd ? 'real' : isInAnswers ? 'inAnswers' : 'firstOnly'
+    ];
   const smaller = await smallerScenes(original, (scenes, times) => runs.together(scenes, times, searchEnd), effort);
   const isSearchCut = searchEnd?.aborted === true;
   // A form may have failed only because of what other forms had left behind.
@@ -127,7 +131,10 @@ function withLaterReads({ played: { scene, isViolated }, operations }: FailedSce
 /** The first of these scenes that fails alone in its first run, with the further runs that give its rate. */
 async function firstConfirmed(candidates: readonly RatedScene[], player: SceneRuns): Promise<Confirmed | null> {
   for (const { scene, ...rate } of candidates) {
-    const rounds = Math.min(plays.most, Math.max(plays.least, Math.ceil((plays.failures * rate.plays) / rate.failed)));
+    const rounds = Math.min(
+      scene.leader === undefined ? plays.most : plays.withLeader,
+      Math.max(plays.least, Math.ceil((plays.failures * rate.plays) / rate.failed)),
+    );
     const runs: SceneRun[] = [];
     for (const seed of freshSeeds) {
       const run = await player.alone(scene, rounds, seed);

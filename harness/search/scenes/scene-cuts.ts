@@ -6,8 +6,8 @@ export type Cut = (step: SceneStep, place: number) => SceneStep | null;
 
 const troubles = ['late', 'twice', 'failing', 'unheard'] as const;
 
-/** `milder`: those that decide the sort of the trigger. `coarse`: a whole step goes. `fine`: a part of one does. Pure. */
-export function sceneCuts({ steps }: Scene): Readonly<Record<'milder' | 'coarse' | 'fine', readonly Cut[]>> {
+/** `milder`: those that decide the sort of the trigger. `coarse`: whole steps go. `fine`: a part of one does. Pure. */
+export function sceneCuts({ leader, steps }: Scene): Readonly<Record<'milder' | 'coarse' | 'fine', readonly Cut[]>> {
   const only =
     (place: number, cut: Cut): Cut =>
     (step, at) =>
@@ -21,7 +21,7 @@ export function sceneCuts({ steps }: Scene): Readonly<Record<'milder' | 'coarse'
       (step) => (step.kind === 'power' ? { ...step, kind: 'kill' } : step),
       (step) => (step.kind === 'power' || step.kind === 'kill' ? null : step),
     ],
-    coarse: steps.map((_, place) => only(place, () => null)),
+    coarse: [...(leader === undefined ? [] : actCuts(steps)), ...steps.map((_, place) => only(place, () => null))],
     fine: steps.flatMap((step, place) => parts(step).map((cut) => only(place, cut))),
   };
 }
@@ -41,6 +41,23 @@ export function sceneSize({ steps }: Scene): number {
       : [step.kind === 'power' ? 16 : 8, step.nodes.length],
   );
   return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+/**
+ * With a leader, a request is of no use without the election before it, and together they are an *act*. These cuts drop one act, or keep
+ * only a few that follow each other, and the last reads.
+ */
+function actCuts(steps: readonly SceneStep[]): readonly Cut[] {
+  const endsAct = (step: SceneStep): boolean => 'request' in step && step.request !== 'lead';
+  const acts = steps.map((_, place) => steps.slice(0, place).filter(endsAct).length);
+  const keeping =
+    (isKept: (act: number) => boolean): Cut =>
+    (step, place) =>
+      step.kind === 'cut-off' || (step.kind === 'free' && place > 0) || isKept(acts[place] ?? 0) ? step : null;
+  return [...new Set(acts)].flatMap((first) => [
+    keeping((act) => act !== first),
+    ...[2, 3].map((length) => keeping((act) => first <= act && act < first + length)),
+  ]);
 }
 
 function inWaves(change: (waves: readonly Wave[]) => readonly Wave[]): Cut {

@@ -16,7 +16,7 @@ test('only nodes with the same part in the quorums swap their names', () => {
 test.each([
   ['power', { plan: { scenes: { ending: 'kill' } } }],
   ['restart', { plan: { scenes: { ending: null } } }],
-  ['link', { plan: { scenes: { ending: 'power', troubles: expect.not.arrayContaining(['repeats']) } } }],
+  ['link', { plan: { scenes: { ending: 'power' } } }],
   ['network', { isMuted: true }],
 ])('a hunt avoids only the scenes of the sort %s', (sort, wanted) => {
   const scenes = { seed: 1, count: 1, ending: 'power' } as const;
@@ -27,5 +27,6 @@ test.each([
   };
   const [step] = avoiding(drawn as RunPlan, [avoidedScenes(['network', sort])]).schedule;
   expect(step).toMatchObject(wanted);
+  expect(/troubles(?!.*repeats)/.test(JSON.stringify(step))).toBe(sort === 'link');
   expect(step?.isMuted === true).toBe(sort === 'network');
 });

@@ -91,9 +91,11 @@ export class SceneRuns {
       lab.settle(directory, true);
     const records = await runRecords(judged.files, judged.judgement);
     const [shown = null] = same.flatMap((one) => failedScene(one, records, plan.nodes) ?? []);
+    // A play must show wrong answers by itself, because few keys get a final read.
+    const isOfAnswers = isInAnswers && shown?.operations.some(({ isBlamed }) => isBlamed) === true;
     const outcomes = timedScenes(records.ops)
       .slice(0, isInAnswers ? undefined : shown?.number)
-      .map(({ played }, place) => (isInAnswers ? played.isViolated : place + 1 === shown?.number));
+      .map(({ played }, place) => (isInAnswers && played.isViolated) || (!isOfAnswers && place + 1 === shown?.number));
     return { seed: plan.seed, directory, shown, outcomes };
   }
 }

@@ -43,6 +43,24 @@ test.each([
   expect(sceneSorts(smallest?.scene ?? drawn)).toEqual(sorts);
 });
 
+test('with a leader, a request goes together with its election, and no run is longer than allowed', async () => {
+  const act = (turn: Turn): Scene['steps'] => [
+    { kind: 'alone', nodes: [turn.node] },
+    { ...turn, request: 'lead' },
+    turn,
+  ];
+  const other = act({ ...read, node: 'n2' });
+  const needed = [...act(write), ...act(read)];
+  const playAll: PlayAll = async (scenes, plays) => {
+    expect(plays * scenes.flatMap(({ steps }) => steps).length).toBeLessThanOrEqual(60);
+    const fails = ({ steps }: Scene): boolean => JSON.stringify(steps).includes(JSON.stringify(needed).slice(1, -1));
+    return scenes.map((scene) => ({ plays, failed: Number(fails(scene)) }));
+  };
+  const long = { leader: 'n2', steps: [...other, ...other, ...needed, ...other] };
+  const [smallest] = await smallerScenes(long, playAll, { runsMax: 2, times: 2, stepsMax: 60 });
+  expect(smallest?.scene.steps).toEqual(needed);
+});
+
 test('a scene that never fails again has no smaller form', async () => {
   expect(await smallerScenes(drawn, losingAt([]), effort)).toEqual([]);
 });

@@ -7,8 +7,8 @@ export type SceneRate = Readonly<{ failed: number; plays: number }>;
 /** Plays each scene up to `times` times, in one run. Null: there is no time left. */
 export type PlayAll = (scenes: readonly Scene[], times: number) => Promise<readonly SceneRate[] | null>;
 
-/** `runsMax`, `times`: the most runs, and the least plays of each candidate in one. */
-export type SceneEffort = Readonly<{ runsMax: number; times: number }>;
+/** `runsMax`, `times`: the most runs, and the least plays of each candidate in one. `stepsMax`: of all plays of a run (default: any). */
+export type SceneEffort = Readonly<{ runsMax: number; times: number; stepsMax?: number }>;
 
 export type RatedScene = SceneRate & Readonly<{ scene: Scene }>;
 
@@ -29,6 +29,7 @@ export async function smallerScenes(
 ): Promise<readonly RatedScene[]> {
   const { milder, coarse, fine } = sceneCuts(original);
   const found: RatedScene[] = [];
+  const passed = new Set<string>();
   const refuted = new Set<Cut>();
   let made: readonly Cut[] = [];
   let harmless: readonly Cut[] = [];
@@ -37,9 +38,11 @@ export async function smallerScenes(
     // The sort of the trigger must not rest on the luck of one run, so the milder cuts come again.
     const singles = [...milder, ...[...coarse, ...(found.length > 0 ? fine : [])].filter((cut) => !refuted.has(cut))];
     const combined = harmless.flatMap((_, at) => [harmless.slice(0, at + 1), harmless.slice(at)]);
-    const candidates = candidatesOf(original, made, [[], ...singles.map((cut) => [cut]), ...combined]).filter(
-      ({ cuts }) => cuts.length > 0 || found.length === 0,
-    );
+    let stepsLeft = effort.stepsMax ?? Number.POSITIVE_INFINITY;
+    const candidates = candidatesOf(original, made, [[], ...singles.map((cut) => [cut]), ...combined])
+      .filter(({ cuts }) => cuts.length > 0 || found.length === 0)
+      .filter(({ scene }) => !passed.has(JSON.stringify(scene)))
+      .filter(({ scene }) => (stepsLeft -= times * scene.steps.length) >= 0);
     const rates =
       candidates.length === 0
         ? null
@@ -52,6 +55,11 @@ export async function smallerScenes(
     const most = Math.max(...rated.map(({ failed }) => failed));
     const [best, ...others] = rated.filter(({ failed }) => failed > 0 && failed >= most * rateShareMin);
     if (best === undefined) {
+      if (stepsLeft < 0) {
+        // The larger forms had no room, and get the next run.
+        for (const { scene } of candidates) passed.add(JSON.stringify(scene));
+        continue;
+      }
       if (run > 0) break;
       times *= timesFactorMax;
       continue;
