@@ -17,6 +17,7 @@ import { ImageRoot } from '../roots/image-root.ts';
 import { Stall } from '../stalls/stall.ts';
 import { rescheduleTimers } from '../system-calls/timers.ts';
 import type { ControlChannel, World } from '../world.ts';
+import { answerBytes } from './ask.ts';
 import { Executions } from './executions.ts';
 
 const standardOutput = 1;
@@ -31,6 +32,7 @@ export class Controller implements ControlChannel {
   readonly #world: World;
   readonly #control: Control;
   readonly #events: number;
+  /** The part that did not fit into the buffer of its request. */
   #answer: Buffer = Buffer.alloc(0);
 
   constructor(world: World) {
@@ -44,7 +46,11 @@ export class Controller implements ControlChannel {
   takeRequest(thread: Thread, { bufferAt, size }: Arguments<'write'>): void {
     const [name, ...values] = JSON.parse(thread.memory.read(bufferAt, size).toString());
     const answer = (this.#control[name as keyof Control] as (...values: unknown[]) => unknown)(...values);
-    this.#answer = Buffer.from(JSON.stringify(answer ?? null));
+    const bytes = Buffer.from(' '.repeat(answerBytes.size) + JSON.stringify(answer ?? null));
+    bytes.writeUInt32LE(bytes.length - answerBytes.size);
+    const room = answerBytes.size + answerBytes.text;
+    if (bytes.length > room) this.#answer = bytes.subarray(room);
+    thread.memory.write(bufferAt, bytes.length > room ? bytes.subarray(0, room) : bytes);
     thread.answer(size);
   }
 

@@ -67,7 +67,7 @@ export function receiveDatagrams(thread: Thread, own: DatagramSocket): void {
     if (error !== 0 || inbox.next === undefined) thread.answer(error === 0 ? ifEmpty : -error);
     else thread.answer(forMessages(thread, (message) => receiveOne(thread, message, own)));
   };
-  if (!descriptor.blocks || (flags & MSG_DONTWAIT) !== 0) take(-ERRNO.EAGAIN);
+  if (inbox.next !== undefined || (flags & MSG_DONTWAIT) !== 0 || !descriptor.blocks) take(-ERRNO.EAGAIN);
   else thread.waitUntil(streamWait(thread, descriptor, 'in', () => take(0))); // only `shutdown` wakes it for nothing
 }
 

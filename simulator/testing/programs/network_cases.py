@@ -43,6 +43,13 @@ def is_silent(link, seconds=5):
 
 
 @simulated
+def test_long_requests_and_answers_of_the_controller_stay_whole():
+    for count in [1, 32767, 32768, 50000]:
+        path = '/proc/' + 'é' * (count - 3)
+        equal(ask('pathOf', 'n1', path), path)
+
+
+@simulated
 def test_a_name_an_address_and_a_loopback_port_lead_to_the_node():
     serve('n2')
     equal([socket.gethostbyname(name) for name in ['n1', 'n3', 'localhost']], ['10.0.0.1', '10.0.0.3', '127.0.0.1'])
