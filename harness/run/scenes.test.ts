@@ -8,7 +8,7 @@ import type { Mistake, Protocol } from './testing/model-paxos.ts';
 import { type Play, playScenes } from './testing/play-scenes.ts';
 
 async function verdictOf(play: Omit<Play, 'count'>): Promise<string> {
-  return (await playScenes({ ...play, count: 1500 })).verdict;
+  return (await playScenes({ ...play, count: 5000 })).verdict;
 }
 
 const mistakes: readonly Mistake[] = [
@@ -52,6 +52,7 @@ test.each<readonly [Protocol, string, Mistake]>([
   ['register', '5/3/3', 'reads without writing back'],
   ['register', '5/3/3', 'tries a write again'],
   ['register', '5/3/3', 'forgets its rounds'],
+  ['register', '3/2/2', 'keeps the old round when it votes for the same value'],
   ['fast', '5/3/3/4', 'picks any value of a fast round'],
   ['fast', '5/3/3/4', 'votes twice in a fast round'],
   ['fast', '5/3/3/4', 'is one fast vote short'],
@@ -61,6 +62,12 @@ test.each<readonly [Protocol, string, Mistake]>([
   ['window', '5/4/2', 'forgets promises'],
 ])('clients convict a %s store with %s if it %s', async (protocol, setting, mistake) => {
   expect(await verdictOf({ protocol, setting, mistake })).toBe('invalid');
+});
+
+test('a proposer that forgets only its own votes fails more than one scene in 125', async () => {
+  const store = { protocol: 'register', setting: '3/2/2', mistake: 'forgets its own votes' } as const;
+  const { scenes } = await playScenes({ ...store, count: 2500, goesOn: true });
+  expect(scenes.filter(({ isViolated }) => isViolated).length).toBeGreaterThan(20);
 });
 
 test('a request for a vote can overtake the request for a promise, and the scenes end at the wrong answer', async () => {

@@ -64,7 +64,7 @@ class SceneDraw {
     return { ...(leader !== null && { leader }), steps: this.#steps };
   }
 
-  #addTurn({ does: act, request, followsRestart = false }: Act, next: Act | undefined): void {
+  #addTurn({ does: act, request, followsRestart = false, finds }: Act, next: Act | undefined): void {
     const { leader, trouble, isFast } = this.#setting;
     // With a leader only an election brings promises, and only the old leader can profit if they are forgotten.
     const testsPromises = leader !== null && trouble === 'witnesses-restart' && !isFast;
@@ -74,7 +74,7 @@ class SceneDraw {
     const earlier = this.#past.filter(({ node }) => node !== this.#past.at(-1)?.node);
     const resumed = act === 'resumes' ? (earlier.find(({ isOpen }) => isOpen) ?? earlier.at(-1)) : undefined;
     if (act === 'resumes' && resumed === undefined) return;
-    const order = this.#order(act, request);
+    const order = finds === undefined ? this.#order(act, request, followsRestart) : this.#orderToFind(finds);
     const node = resumed?.node ?? deposed ?? this.#proposer(order, isElected);
     // A rival that goes on for longer learns what has happened, and repairs the harm of its old messages.
     const isBrief = resumed !== undefined && this.#past.some(({ isOpen }) => !isOpen) && this.#has(policy.briefResume);
@@ -143,7 +143,7 @@ class SceneDraw {
   }
 
   /** All nodes, and first those that know least. A read keeps away from the last write, and prefers the votes that have lost against it. */
-  #order(act: Act['does'], request: SceneRequest): readonly string[] {
+  #order(act: Act['does'], request: SceneRequest, followsRestart: boolean): readonly string[] {
     const { nodes } = this.#setting.quorums;
     const last = this.#past.at(-1);
     if (last === undefined) return preferredOrder(nodes, [this.#leaders], this.#rng);
@@ -160,8 +160,23 @@ class SceneDraw {
       const [reader = '', ...others] = avoiding(last.senders, without(nodes, last.voters));
       return joined([reader], last.voters, others);
     }
+    if (followsRestart && this.#has(policy.proposerIsWitness))
+      return avoiding(without(written.voters, written.senders), written.senders);
     const losers = this.#past.filter((past) => past !== written).flatMap(({ voters }) => voters);
     return avoiding(written.senders, written.voters, without(nodes, losers));
+  }
+
+  /** All nodes, and first the voters of the first `count` turns. A proposer with an open request may be busy, so another node begins. */
+  #orderToFind(count: number): readonly string[] {
+    const { nodes } = this.#setting.quorums;
+    const wanted = this.#past.slice(0, count).flatMap(({ voters }) => voters);
+    const avoided = without(
+      this.#past.flatMap(({ voters }) => voters),
+      wanted,
+    );
+    const order = preferredOrder(nodes, [avoided, without(nodes, wanted)], this.#rng);
+    const busy = this.#past.filter(({ isOpen }) => isOpen).map(({ node }) => node);
+    return joined(without(order, [...busy, ...avoided]).slice(0, 1), order);
   }
 
   #proposer(order: readonly string[], isElected: boolean): string {

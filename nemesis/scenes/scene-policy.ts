@@ -24,9 +24,10 @@ export type Trouble =
  * - `successive`: a rival finishes, and then a write does.
  * - `overtaken`: a write stops halfway, then a rival does, and the write goes on.
  * - `unfinished`: a write stops halfway, and a read finds it.
+ * - `revived`: a write stops halfway, and so does a rival that has missed it. A read finds only the write, and the next one finds both.
  * - `any`: up to five requests in any order, for the mistakes that nobody has thought of.
  */
-type Plot = 'contested' | 'successive' | 'overtaken' | 'unfinished' | 'any';
+type Plot = 'contested' | 'successive' | 'overtaken' | 'unfinished' | 'revived' | 'any';
 
 type ByPath<Value> = Readonly<Record<'classic' | 'fast', Value>>;
 
@@ -71,6 +72,8 @@ type ScenePolicy = Readonly<{
   restartAfterPromises: ByPath<number>;
   lateWave: number;
   shortWave: number;
+  /** The voter that restarts before a read is the proposer, which often stores its own vote with other code. */
+  proposerIsWitness: number;
   /** A request in a fast round goes through the leader, before and after one has finished. Otherwise its node is elected. */
   keepsLeader: Readonly<{ atFirst: number; later: number }>;
   /** The first request goes to the leader. */
@@ -94,7 +97,18 @@ export const scenePolicy: ScenePolicy = {
   collision: 1 / 3,
   firstWrite: 1 / 2,
   plots: {
-    none: ['contested', 'contested', 'contested', 'successive', 'overtaken', 'unfinished', 'unfinished', 'any', 'any'],
+    none: [
+      'contested',
+      'contested',
+      'contested',
+      'successive',
+      'overtaken',
+      'unfinished',
+      'unfinished',
+      'revived',
+      'any',
+      'any',
+    ],
     'late-messages': ['contested', 'contested', 'successive', 'successive', 'overtaken', 'any'],
     repeats: ['contested', 'successive', 'any'],
     'witnesses-restart': ['contested', 'contested', 'contested', 'overtaken', 'overtaken', 'any'],
@@ -121,6 +135,7 @@ export const scenePolicy: ScenePolicy = {
   restartAfterPromises: { classic: 4 / 5, fast: 1 / 3 },
   lateWave: 2 / 3,
   shortWave: 1 / 6,
+  proposerIsWitness: 1 / 3,
   keepsLeader: { atFirst: 3 / 4, later: 1 / 4 },
   leaderBegins: 3 / 4,
   deposedLeaderActs: 1 / 4,

@@ -9,9 +9,10 @@ export type Mistake =
   | 'picks any value of a fast round'
   | `is one ${'promise' | 'vote' | 'fast vote'} short`
   | `counts ${'a repeated' | 'an old'} answer`
-  | `forgets ${'promises' | 'votes' | 'its rounds'}`
+  | `forgets ${'promises' | 'votes' | 'its own votes' | 'its rounds'}`
   | 'votes without a promise for that round'
   | 'lowers its promise'
+  | 'keeps the old round when it votes for the same value'
   | 'votes twice in a fast round'
   | 'counts a promise as a vote'
   | 'tries a write again'
@@ -64,7 +65,9 @@ export class ModelNode {
     if (this.#makes('forgets its rounds')) this.#counters.clear();
     for (const [name, cell] of this.#cells) {
       if (this.#makes('forgets promises')) this.#cells.set(name, { ...cell, promised: Math.max(0, cell.voted) });
-      if (this.#makes('forgets votes')) this.#cells.set(name, { ...empty, promised: cell.promised });
+      const isOwn = [...this.#nodes.keys()][cell.voted % 100] === this.#name;
+      if (this.#makes('forgets votes') || (isOwn && this.#makes('forgets its own votes')))
+        this.#cells.set(name, { ...empty, promised: cell.promised });
     }
   }
 
@@ -230,10 +233,9 @@ export class ModelNode {
       const claim = { [this.#setting.protocol === 'register' ? 'key' : 'instance']: names[place], round };
       const vote = { event: 'vote', kind: round === 0 ? 'fast' : 'classic', value };
       this.claims.push({ ...claim, ...(kind === 'accept' ? vote : { event: 'promise' }) });
-      this.#cells.set(
-        names[place] ?? '',
-        kind === 'accept' ? { promised, voted: round, value } : { ...cell, promised },
-      );
+      const isSame = cell.voted >= 0 && cell.value === value;
+      const voted = isSame && this.#makes('keeps the old round when it votes for the same value') ? cell.voted : round;
+      this.#cells.set(names[place] ?? '', kind === 'accept' ? { promised, voted, value } : { ...cell, promised });
     }
     return { from: this.#name, question, isOk, cells, chosen };
   }
