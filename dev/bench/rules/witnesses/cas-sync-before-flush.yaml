@@ -1,0 +1,10 @@
+# Lost write: r1000000 was null in every final read, although the write of 1 had been acknowledged 2.1 s earlier.
+system: ../../../../examples/systems/cas-paxos.yaml
+workload: register
+options: { quorums: 3/2/2, rate: 10 }
+scene:
+  - { write: n1, waves: [ n3, { to: n3, failing: n3 } ] }
+  - { read: n3, waves: [ n2 ] }
+rounds: 12
+failure: Lost or stale data
+failed: 3 of 3 runs
