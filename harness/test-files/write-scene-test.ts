@@ -1,5 +1,5 @@
 import { existsSync, writeFileSync } from 'node:fs';
-import { traitsOf } from '../plan/environment-traits.ts';
+import { environmentNames, traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import type { Explained } from '../report/explained.ts';
 import { runFiles } from '../run/run-store.ts';
@@ -18,8 +18,8 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
     kind,
     directories: { result },
   } = explained;
-  if (scene === undefined || enough === null || result === null || !existsSync(result) || !system.runsIn('sim'))
-    return null;
+  const canBeSimulated = environmentNames.some((name) => traitsOf(name).isVirtual && system.runsIn(name));
+  if (scene === undefined || enough === null || result === null || !existsSync(result) || !canBeSimulated) return null;
   const files = runFiles(result);
   const [plan, path] = [readPlan(files), wantedPath ?? files.scene.test];
   const draft = sceneDraft(system.open(plan), { path, system, explained });

@@ -1,0 +1,13 @@
+# Lost write: r1000000 was 1 in every final read, although the write of 2 had been acknowledged 2.0 s earlier.
+system: ../../../../examples/systems/cas-paxos.yaml
+workload: register
+options: { quorums: 3/2/2, rate: 10 }
+scene:
+  - { write: n2 }
+  - { read: n1, waves: [ nobody ], stops: true }
+  - { write: n3, waves: [ n1 n2 ] }
+  - { read: n2, waves: [ n1 ] }
+  - { read: n1 }
+rounds: 24
+failure: Lost or stale data
+failed: 1 of 1 runs
