@@ -36,7 +36,7 @@ const roundsDefault = 4;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
 /** The shares of the budget that scenes get beside real nodes, and with a leader, where the other tests and the controls cost more. */
-const budgetShare = { beside: 1 / 5, withLeader: 2 / 3 } as const;
+const budgetShare = { beside: 1 / 5, withLeader: 3 / 5 } as const;
 
 /**
  * Plays the scenes. Then tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only

@@ -4,7 +4,7 @@ import { type PlayedScene, policy } from '#nemesis';
  * The simulated scenes of a certificate may cost as much as so many starts of a run with its nodes. The other tests get dearer with that
  * start too, so the scenes keep their share of the CPU time.
  */
-export const sceneBudgetStarts = 65;
+export const sceneBudgetStarts = 80;
 
 /** The windows of the first runs, which show what a window costs. */
 export const firstSceneRuns: readonly number[] = [1, 1];
