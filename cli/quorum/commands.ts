@@ -152,7 +152,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .description('test a change of the quorums, and write a page for its reviewers')
     .option(
       '--time-limit <time>',
-      'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 13m, or 20m without a leader)',
+      'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 20m)',
     )
     .option('--environment <name>', environmentHelp)
     .option('--system <name or file>', 'your definition, which needs "quorums" (default: the built-in node)')

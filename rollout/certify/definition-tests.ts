@@ -54,7 +54,7 @@ export async function definitionTests(
     hasLeader,
     obstacle: obstacleOf(definition, options),
     // On real nodes, the scenes for proposers and their controls take several minutes.
-    defaultTimeLimit: hasLeader ? '13m' : '20m',
+    defaultTimeLimit: '20m',
     drawn: { seed: String(firstSeed) },
     defaultEnvironment: async () => {
       invariant(system !== null, 'only definitions with quorums need an environment');
