@@ -245,4 +245,84 @@ export const brokenStores: readonly BrokenStore[] = [
     quorums: '3/2/2/3',
     batch: 2,
   },
+  {
+    name: 'cas-vote-without-promise',
+    store: 'cas-paxos',
+    rule: 'vote-is-promise',
+    patches: [
+      ['promised=round, voted=round,', 'voted=round,'],
+      ['register["promised"] != round', 'register["promised"] > round'],
+      // Over TCP, a node has to reconnect within one phase to get a proposal without its prepare. Longer timeouts are safe.
+      ['= 0.4, 1.5, 0.2', '= 2, 3, 0.2'],
+    ],
+    quorums: '3/2/2',
+    batch: 2,
+  },
+  {
+    name: 'cas-reports-promised-round',
+    store: 'cas-paxos',
+    rule: 'report-votes',
+    patches: [
+      [
+        'def on_prepare(self, sender, key, round):',
+        'def on_prepare(self, sender, key, round):\n        last = self.registers[key]["promised"]',
+      ],
+      [
+        'to="prepare", key=key, round=round, register=dict(self.registers[key]',
+        'to="prepare", key=key, round=round, register=dict(self.registers[key], voted=last',
+      ],
+    ],
+    quorums: '3/2/2',
+    batch: 2,
+  },
+  {
+    name: 'cas-round-without-node',
+    store: 'cas-paxos',
+    rule: 'unique-rounds',
+    patches: [['+ 1, args.node]', '+ 1, ""]']],
+    quorums: '3/2/2',
+    batch: 2,
+  },
+  {
+    name: 'cas-unsynced-round',
+    store: 'cas-paxos',
+    rule: 'round-survives-power',
+    patches: [
+      ['import random\n', 'import random\nimport re\n'],
+      [
+        '        self.phases = {}',
+        '        self.rounds = open(os.path.join(args.data, "rounds"), "a+")\n        self.rounds.seek(0)\n        self.seen.update((key, int(counter)) for key, counter in re.findall(r"<(\\S+) (\\d+)>", self.rounds.read()))\n        self.phases = {}',
+      ],
+      [
+        'max(self.seen[key], acceptor.registers[key]["promised"][0]) + 1, args.node]',
+        'self.seen[key] + 1, args.node]\n            print(f" <{key} {round[0]}>", file=self.rounds, flush=True)',
+      ],
+    ],
+    quorums: '3/2/2',
+    batch: 2,
+  },
+  {
+    name: 'cas-retried-write',
+    store: 'cas-paxos',
+    rule: 'apply-once',
+    patches: [
+      ['if value != picked["value"]:', 'if loop.time() >= deadline:'],
+      ['return 503, None', 'return 504, None'],
+    ],
+    quorums: '3/2/2',
+    batch: 2,
+  },
+  {
+    name: 'cas-local-read',
+    store: 'cas-paxos',
+    rule: 'read-quorum',
+    patches: [
+      [
+        '    status, old = await',
+        '    own = acceptor.registers[url.path.removeprefix("/kv/")]\n    if method == "GET" and own["value"] is not None and own["voted"] == own["promised"]:\n        return 200, own["value"]\n    status, old = await',
+      ],
+    ],
+    quorums: '3/2/2',
+    batch: 2,
+  },
 ];
