@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -116,6 +117,7 @@ export async function nodeStarter(
 async function freePort(): Promise<number> {
   for (;;) {
     const port = 10_100 + Math.floor(Math.random() * 9_900);
+    if (!(await claim(port))) continue;
     const server = createServer();
     const isFree = new Promise<boolean>((resolve) => {
       server.once('error', () => resolve(false));
@@ -125,5 +127,17 @@ async function freePort(): Promise<number> {
     server.close();
     await once(server, 'close');
     return port;
+  }
+}
+
+/** Nodes listen only later. So the UDP port of the same number stays bound, which keeps this test and all others from drawing it again. */
+async function claim(port: number): Promise<boolean> {
+  const socket = createSocket('udp4').unref();
+  try {
+    await once(socket.bind(port, '127.0.0.1'), 'listening');
+    return true;
+  } catch {
+    socket.close();
+    return false;
   }
 }
