@@ -40,7 +40,7 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         simulated seconds per CPU second of three etcd members, and the supervisor's memory after each minute;
                         --seconds is simulated time (default: 60; for the memory: 10m); exit status 1: under 3
        npm run bench -- bugs [BUG…] [--time-limit SECONDS | --cpu-limit SECONDS] [--seed NUMBER,…] [--explain]
-                             [--system FILE]… [--set NAME=VALUE]… [--checkout DIR]… [--workers NUMBER]
+                             [--system FILE]… [--set NAME=VALUE]… [--workload NAME] [--checkout DIR]… [--workers NUMBER]
                         hunts for each bug that is planted in a Multi-Paxos store (default: all, 3m each), or in each --system;
                         prints the CPU time by phase and by process, for each --checkout by turns (default: this one);
                         BUG is a number, or none for the correct store; exit status 1: a false alarm

@@ -17,11 +17,13 @@ test('the default is three minutes for each bug, and names select', () => {
 });
 
 test('a system replaces the planted bugs', () => {
-  expect(parseBugsOptions('--system a.yaml --set a=b --cpu-limit 1m --workers 2 --explain'.split(' '))).toMatchObject({
+  expect(
+    parseBugsOptions('--system a.yaml --set a=b --workload set --cpu-limit 1m --workers 2 --explain'.split(' ')),
+  ).toMatchObject({
     bugs: [],
     systems: ['a.yaml'],
     limit: { clock: 'cpu', seconds: 60 },
-    huntArgs: ['--workers=2', '--set=a=b'],
+    huntArgs: ['--workers=2', '--set=a=b', '--workload=set'],
   });
 });
 

@@ -24,6 +24,7 @@ export function parseBugsOptions(args: readonly string[]): BugsOptions {
       system: { type: 'string', multiple: true, default: [] },
       set: { type: 'string', multiple: true, default: [] },
       checkout: { type: 'string', multiple: true, default: [join(import.meta.dirname, '../../..')] },
+      workload: { type: 'string' },
       'time-limit': { type: 'string' },
       'cpu-limit': { type: 'string' },
       seed: { type: 'string', default: '1' },
@@ -46,6 +47,7 @@ export function parseBugsOptions(args: readonly string[]): BugsOptions {
     huntArgs: [
       `--workers=${count('workers', values.workers)}`,
       ...values.set.map((setting) => `--set=${setting}`),
+      ...(values.workload === undefined ? [] : [`--workload=${values.workload}`]),
       ...(values.explain ? [] : ['--no-explain']),
     ],
   };
