@@ -1,5 +1,6 @@
 import { visibleText } from '#foundation';
 import { decodePayload, payloadBytesMax } from './formats/decode-payload.ts';
+import { textOf } from './formats/value.ts';
 import { valuesLine, valuesLines } from './formats/value-text.ts';
 import type { Row } from './timeline.ts';
 
@@ -8,17 +9,25 @@ const labelLength = 200;
 const fieldsLengthMax = 4000;
 /** Limits the time of decoding to some seconds. A payload counts at least `rowBytes`, or more if the search for a format fails. */
 const work = { budgetBytes: 12_000_000, rowBytes: 50, failureBytes: 250 } as const;
+/** After so many binary payloads of one size without a format, only one in so many is tried, until one has a format. */
+const triesInVain = 16;
 
 /** Shows the fields of payloads with a known format. Of a long run it decodes those that are nearest to `focusMs`. */
 export function withFields(rows: readonly Row[], focusMs: number): readonly Row[] {
   const distance = ({ atMs }: Row): number => Math.abs(atMs - focusMs);
   const whole = rows.filter(({ caption }) => caption !== undefined);
   const decoded = new Map<Row, Row>();
+  const misses = new Map<string, number>();
   let usedBytes = 0;
   for (const row of whole.toSorted((one, other) => distance(one) - distance(other))) {
     const { data, caption = '' } = row;
     if (data === undefined || usedBytes > work.budgetBytes) break;
+    const sort = `${row.kind} ${data.length}`;
+    const missed = misses.get(sort) ?? 0;
+    misses.set(sort, missed + 1);
+    if (missed > triesInVain && missed % triesInVain !== 0 && textOf(data) === null) continue;
     const found = fieldsOf(data);
+    if (found !== null) misses.set(sort, Number.NEGATIVE_INFINITY);
     usedBytes += Math.min(data.length, payloadBytesMax) + (found === null ? work.failureBytes : work.rowBytes);
     if (found !== null) decoded.set(row, { ...row, ...found, text: `${caption}${found.text}` });
   }

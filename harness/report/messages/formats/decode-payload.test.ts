@@ -101,3 +101,12 @@ test('of a long run, the payloads near the focus are decoded, and never a part o
   const texts = withFields([...rows, part], 300).map(({ text }) => text.slice(0, 11));
   expect([texts[0], texts[299], texts[300]]).toEqual(['raw', 'write: {a:"', 'raw']);
 });
+
+test('after many payloads of one size without a format, decoding pauses, and resumes at the first that has one', () => {
+  const known = Buffer.from('83a47465726d03a5696e64657807a46e6f646501', 'hex');
+  const rows = Array.from({ length: 60 }, (_, atMs): Row => {
+    const data = atMs < 20 ? Buffer.alloc(known.length, 0xc1) : known;
+    return { atMs, kind: 'message', lane: 'n1', text: 'raw', caption: '', data };
+  });
+  expect(withFields(rows, 0).findLastIndex(({ text }) => text === 'raw')).toBe(31);
+});
