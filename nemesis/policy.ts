@@ -336,6 +336,14 @@ export const policy = {
     /** The search for rare functions costs a tenth of a run, so only one run in so many has it. */
     functionsEvery: 4,
   },
+
+  /** With a baseline, a hunt prefers the functions that differ. A change can also break code far from it, so the rest keeps a share. */
+  change: {
+    /** If only some runs reach a changed function, one dense run in so many takes the workload, settings and kinds of fault of such a run. */
+    runsEvery: 2,
+    /** A place in a changed function comes first, and then gets so many times the faults of another. */
+    placeFactor: 4,
+  },
 } as const;
 
 /** A number of intervals, or a range of them. */

@@ -11,6 +11,8 @@ const bugs = {
   neverSyncs: ['is_written && fsync(journal) == 0', 'is_written'],
   forgets: ['== 2) put(key, value);', '== 2) continue;'],
   abortsAtRestart: ['journal = fileno(file);', 'journal = fileno(file); if (ftell(file) > 0) abort();'],
+  readsLess: ['%63s %63s', '%62s %62s'],
+  asksWhy: ['how?', 'why?'],
 } as const;
 const load = '--environment sim --rate 10 --concurrency 2 --nemesis-interval 1';
 
@@ -40,11 +42,24 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     };
     const unchanged = await hunt(baseline);
     expect(unchanged.stdout).toMatch(/^VALID: no new finding in .*\nAlso on the baseline: /);
+    expect(unchanged.stdout).toContain('Change of kv: none, the baseline runs the same program.');
     const changed = await hunt(built('neverSyncs', 'forgets'));
     expect(changed.stdout).toMatch(
       /^INVALID: 1 new finding\.\nNew: .*\n +fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
     );
     expect([unchanged.status, changed.status]).toEqual([0, 1]);
+  });
+
+  test('names the one of two changed functions that never ran', { tags: ['x64'] }, async () => {
+    const { store, built } = inNewFolder();
+    const systems = `--system ${built('neverSyncs', 'readsLess', 'asksWhy')} --baseline ${built('neverSyncs')}`;
+    const words = `hunt ${systems} ${load} --nemesis none --seed 1 --seeds 1 --json --store ${store}`;
+    const { coverage, page } = JSON.parse((await startBallotproof(...words.split(' ')).ended).stdout);
+    expect(coverage.changes[0].functions).toEqual([
+      { name: 'load', isNew: false, state: 'ran', runs: 1 },
+      { name: 'never_called', isNew: false, state: 'untested', runs: 0 },
+    ]);
+    expect(readFileSync(page, 'utf8')).toContain('Untested: never_called.');
   });
 
   test('tells a night that a lost write with another trigger, or a crash, is not the known one', async ({ signal }) => {

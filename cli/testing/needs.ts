@@ -40,6 +40,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     ps: fromDebian('procps', 'ps'),
     cc: fromDebian('gcc libc6-dev', 'cc', '/usr/include/stdio.h'),
     'c++': fromDebian('g++', 'c++'),
+    x64: unless(process.arch === 'x64', 'run the tests on x86-64'),
     'gcc-x64': compilerFor('x64', 'gcc-x86-64-linux-gnu libc6-dev-amd64-cross'),
     'gcc-arm64': compilerFor('arm64', 'gcc-aarch64-linux-gnu libc6-dev-arm64-cross'),
     go: fromDebian('golang-go', 'go'),

@@ -15,7 +15,7 @@ type Reading = {
 };
 
 /** objdump reads about 2 MB of code a second. */
-const codeBytesMax = 24 * 2 ** 20;
+export const codeBytesMax: number = 24 * 2 ** 20;
 const { disassembly } = architecture;
 
 /** The basic blocks of functions, for a program without lines. `functions` ascend, and do not overlap. @throws NotCoverable */

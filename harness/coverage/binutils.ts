@@ -6,15 +6,16 @@ const timeoutMs = 120_000;
 
 export type ToolCall = Readonly<{
   args: readonly string[];
+  input?: string;
   signal: AbortSignal;
   onLine(line: string): void;
 }>;
 
 /** Runs a tool of binutils, whose output may be very long. @throws NotCoverable; the reason of `signal` */
-export async function binutils(tool: 'readelf' | 'objdump', call: ToolCall): Promise<void> {
-  const { args, signal, onLine } = call;
+export async function binutils(tool: 'readelf' | 'objdump' | 'addr2line', call: ToolCall): Promise<void> {
+  const { args, input = '', signal, onLine } = call;
   const running = execa(tool, args, {
-    stdin: 'ignore',
+    input,
     // Otherwise a tool may look for debug information on the network.
     env: { LC_ALL: 'C', DEBUGINFOD_URLS: '' },
     buffer: false,

@@ -1,11 +1,14 @@
 import { counted, textTable } from '#foundation';
 import type { Blocks, ProgramBlocks } from './blocks.ts';
+import type { ProgramChange } from './change/change-report.ts';
 import { programParts } from './program-parts.ts';
 
 /** `lcov`: the path of a file with all lines; null: none are known. `obstacle` continues a sentence that begins with the name. */
 export type CoverageReport = Readonly<{
   programs: readonly (CoveredProgram | Readonly<{ name: string; obstacle: string }>)[];
   lcov: string | null;
+  /** Only with a baseline. */
+  changes?: readonly ProgramChange[];
 }>;
 
 /** The numbers are in the `unit` of the program. */

@@ -6,6 +6,7 @@ import type { CoverageOption } from '../plan/tested-system.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { NotCoverable, type ProgramBlocks } from './blocks.ts';
 import { cachedBlocks, cachedList } from './cached-blocks.ts';
+import type { Change } from './change/change.ts';
 import { type CoverageReport, coveredProgram } from './coverage-report.ts';
 import { classesHash } from './jvm-classes.ts';
 import { jvmLines } from './jvm-lines.ts';
@@ -23,13 +24,15 @@ const harmed = 'ran differently with breakpoints; it may check or copy its own c
 
 /** The code that the runs of a hunt have reached, by program. A new build is another program. */
 export class Coverage {
+  /** Set it before the first run. Null: there is no baseline. */
+  change: Change | null = null;
   /** Of servers, by id. That is the hash of a program that has one. */
   readonly #known: Map<string, Known>;
   readonly #listed = new Map<string, Listed>();
   readonly #listings = new Map<string, Promise<void>>();
   /** By `NewProgram.file`. */
   readonly #hashes = new Map<string, string>();
-  /** The addresses of the blocks that are not reached, by id. */
+  /** The addresses of the blocks that are not reached, and the marks of the change, by id. */
   readonly #open = new Map<string, Int32Array>();
 
   /** `saved`: results of `save`, from earlier hunts or other workers. */
@@ -37,7 +40,7 @@ export class Coverage {
     this.#known = knownPrograms(saved);
   }
 
-  /** For `SimulationOptions.coverage`. The run gets breakpoints only at blocks that no added run has reached. */
+  /** For `SimulationOptions.coverage`. The run gets breakpoints only at blocks that no added run has reached, and in changed functions. */
   readonly option: CoverageOption = async (program, abandon) => {
     const id = await this.#idOf(program);
     // A run that is abandoned ends its listing, also for those that wait for it.
@@ -114,7 +117,7 @@ export class Coverage {
       .toSorted(([id, one], [otherId, other]) => (`${one.name} ${id}` < `${other.name} ${otherId}` ? -1 : 1))
       .map(([id, listed]) => {
         const { reached, isHarmed } = this.#knownOf(id, listed);
-        return { name: listed.name, blocks: isHarmed ? harmed : listed.blocks, reached };
+        return { id, name: listed.name, blocks: isHarmed ? harmed : listed.blocks, reached };
       });
     if (programs.length === 0) return null;
     const text = programs
@@ -125,11 +128,13 @@ export class Coverage {
       writeFileSync(lcov, text);
       return lcov;
     };
+    const { change } = this;
     return {
       programs: programs.map(({ name, blocks, reached }) =>
         typeof blocks === 'string' ? { name, obstacle: blocks } : coveredProgram(name, blocks, reached),
       ),
       lcov: text === '' ? null : orElse(write, null), // a full store must not hide a finding
+      ...(change && { changes: programs.map(({ id, name, blocks }) => change.report(id, name, blocks)) }),
     };
   }
 
@@ -146,7 +151,8 @@ export class Coverage {
     return hash;
   }
 
-  async #list(id: string, { name, path, classPath }: NewProgram, signal: AbortSignal): Promise<void> {
+  async #list(id: string, program: NewProgram, signal: AbortSignal): Promise<void> {
+    const { name, path, classPath } = program;
     const obstacle =
       name === 'java'
         ? withoutProbes
@@ -160,6 +166,7 @@ export class Coverage {
     const blocks = await (id === name ? Promise.resolve(obstacle) : list()).catch((error: unknown) =>
       error instanceof NotCoverable ? error.message : `${obstacle} (${errorMessage(error)})`,
     );
+    if (typeof blocks !== 'string') await this.change?.compare(id, program, blocks, signal);
     if (!signal.aborted) this.#listed.set(id, { name: basename(name).replaceAll(/\p{Cc}/gu, '?'), blocks });
   }
 
@@ -177,12 +184,18 @@ export class Coverage {
     const { blocks = '' } = this.#listed.get(id) ?? {};
     const { reached = [], isHarmed = false } = this.#known.get(id) ?? {};
     if (typeof blocks === 'string' || isHarmed) return new Int32Array();
-    const open = this.#open.get(id) ?? blocks.addresses.filter((_, place) => reached[blocks.blockAt[place] ?? 0] !== 1);
+    const isOpen = (_: number, place: number): boolean => reached[blocks.blockAt[place] ?? 0] !== 1;
+    const open = this.#open.get(id) ?? withMarks(blocks.addresses.filter(isOpen), this.change?.marks(id) ?? []);
     this.#open.set(id, open);
     return open;
   }
 }
 
-function reachedIn({ coverage }: RunFiles): readonly ReachedProgram[] {
+function withMarks(addresses: Int32Array, marks: readonly number[]): Int32Array {
+  return marks.length === 0 ? addresses : Int32Array.from([...addresses, ...marks]).sort();
+}
+
+/** The programs of a run that had a `CoverageOption`. */
+export function reachedIn({ coverage }: RunFiles): readonly ReachedProgram[] {
   return orElse((): readonly ReachedProgram[] => JSON.parse(fileTextOrNull(coverage) ?? '[]'), []);
 }

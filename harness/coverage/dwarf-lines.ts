@@ -4,7 +4,7 @@ import { LineRows } from './blocks.ts';
 import type { LeftOut, LeftOutKind } from './left-out.ts';
 import { inFolder, type LineTable } from './line-tables.ts';
 
-const standardLibrary = new RegExp(
+export const standardLibrary: RegExp = new RegExp(
   [
     String.raw`^/usr/include/(?:[^/]+$|(?:(?:x86_64|aarch64)-[\w-]+|bits|sys|linux)/)|^/rustc/|^/rust/deps/|^library/(?:std|core|alloc)/|/lib/rustlib/`,
     String.raw`/include/c\+\+/|/lib/(?:gcc|clang)/|/sysroot/|/(?:libgcc|libstdc\+\+-v3|libsanitizer|compiler-rt|sysdeps)/`,

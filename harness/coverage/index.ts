@@ -1,12 +1,14 @@
 /**
  * Which code of the nodes' programs the simulated runs of a hunt have reached. The programs are unmodified; breakpoints that fire once tell.
  *
- * Entry point: `Coverage`.
+ * Entry point: `Coverage`. With a baseline, its `Change` tells which functions differ, and which of them ran.
  *
  * Invariant: a run is the same with and without coverage, and a program that cannot be covered is reported with its reason, not with a share.
  */
 
-export { Coverage } from './coverage.ts';
+export { Change } from './change/change.ts';
+export { changeLines, type ProgramChange } from './change/change-report.ts';
+export { Coverage, reachedIn } from './coverage.ts';
 export {
   type CoverageReport,
   type CoveredProgram,

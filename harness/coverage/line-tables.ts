@@ -166,7 +166,7 @@ function sequence(program: Reader, { step, isStatement: isUsual, lineBase, lineR
 }
 
 /** Empty: the program lacks it. @throws NotCoverable */
-function debugSection(sections: Sections, name: string): Buffer {
+export function debugSection(sections: Sections, name: string): Buffer {
   const section = sections.get(`.debug_${name}`);
   const old = sections.get(`.zdebug_${name}`);
   if (old !== undefined) return zlib.inflateSync(old.bytes().subarray(compression.oldHeaderBytes));

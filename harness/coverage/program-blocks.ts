@@ -44,19 +44,19 @@ export async function programBlocks(path: string, signal: AbortSignal): Promise<
   const leftOut = new LeftOut();
   const blocks = isGoProgram(path) ? goBlocks(path, leftOut) : await nativeBlocks(path, leftOut, signal);
   if (blocks.count === 0) throw new NotCoverable('has no table of its functions');
-  for (const name of read(path, (sections) => sections.get('.dynstr')?.bytes().toString().split('\0') ?? []))
+  for (const name of readSections(path, (sections) => sections.get('.dynstr')?.bytes().toString().split('\0') ?? []))
     if (/^lib[^/:]+\.so[.\d]*$/.test(name) && !standardLibraries.test(name)) leftOut.add('shared', name);
   return { ...blocks, leftOut: leftOut.phrases };
 }
 
 function goBlocks(path: string, leftOut: LeftOut): Blocks {
   const main = programFunctions(path).functions.find(({ name }) => name === 'main.main')?.address;
-  const { rows, functions } = read(path, (sections, entry) => goLines(sections, entry, main, leftOut));
+  const { rows, functions } = readSections(path, (sections, entry) => goLines(sections, entry, main, leftOut));
   return rows.blocks('go', functions);
 }
 
 async function nativeBlocks(path: string, leftOut: LeftOut, signal: AbortSignal): Promise<Blocks> {
-  const { entry, sections, has } = read(path, (all, at) => {
+  const { entry, sections, has } = readSections(path, (all, at) => {
     const texts = ['.rodata', '.dynstr', '.comment'].flatMap((name) => all.get(name)?.bytes() ?? []);
     return { entry: at, sections: all, has: (text: string) => texts.some((bytes) => bytes.includes(text)) };
   });
@@ -91,7 +91,7 @@ function wholeFunctions<One extends Readonly<{ name: string }>>(functions: reado
 /** Without lines, a program still has its basic blocks. */
 function readableTables(path: string, leftOut: LeftOut): readonly LineTable[] {
   try {
-    return read(path, lineTables);
+    return readSections(path, lineTables);
   } catch (error) {
     if (!(error instanceof NotCoverable)) throw error;
     leftOut.addPhrase(`its lines, because it ${error.message}`);
@@ -100,7 +100,10 @@ function readableTables(path: string, leftOut: LeftOut): readonly LineTable[] {
 }
 
 /** In ascending order, with one symbol for each. */
-function ownFunctions({ path, entry, isCode }: CodeFile, language: Blocks['language']): readonly ProgramFunction[] {
+export function ownFunctions(
+  { path, entry, isCode }: CodeFile,
+  language: Blocks['language'],
+): readonly ProgramFunction[] {
   const all = programFunctions(path).functions.toSorted((one, other) => one.address - other.address);
   // In a static program, the linker puts the C library last, and one of these first in it. Before the entry point, it mixes all.
   const isStatic = all.some(({ name }) => name === '__libc_start_main');
@@ -112,7 +115,8 @@ function ownFunctions({ path, entry, isCode }: CodeFile, language: Blocks['langu
     .filter(({ name }) => !ofLibrary.test(functionName(name, false)));
 }
 
-function read<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result {
+/** @throws NotCoverable */
+export function readSections<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result {
   const result = withSections(path, use);
   if (result === null) throw new NotCoverable('has damaged tables');
   return result;

@@ -1,5 +1,6 @@
 /** What a hunt does with its failing runs: it finds out what is new in them, explains them, and decides whether to go on. */
 
+import type { Change } from '../coverage/index.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
@@ -38,12 +39,12 @@ export class HuntFindings {
   #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
 
   /** @throws UsageError if the baseline cannot run */
-  static async open(parts: HuntFindingsParts): Promise<HuntFindings> {
+  static async open(parts: HuntFindingsParts, change: Change | null): Promise<HuntFindings> {
     const { baseline: old, combinations, memory, system, say } = parts;
     if (old === undefined) return new HuntFindings(parts, null, null);
     say(`findings are compared with the baseline ${old.title}`);
     const baseline = new Baseline({ ...parts, system: old });
-    const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)));
+    const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)), change);
     for (const { kind, fingerprints } of memory?.from ? readKnownTriggers(memory.from, system.name) : [])
       if (name !== null && fingerprints.includes(name)) baseline.kinds.add(kind);
     return new HuntFindings(parts, baseline, name);

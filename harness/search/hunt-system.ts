@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
 import { policy, printFault } from '#nemesis';
+import { Change } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -102,10 +103,15 @@ export async function huntSystem(
   });
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
-  const findings = await HuntFindings.open({ ...context, ...opened, system, record, lab, deadline, leftMs, say, log });
+  using change = isSimulated && baseline !== undefined ? new Change() : null;
+  const findings = await HuntFindings.open(
+    { ...context, ...opened, system, record, lab, deadline, leftMs, say, log },
+    change,
+  );
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
   using learning = new HuntLearning(system.name, isSimulated ? context.memory : undefined, say);
   const { memory, coverage } = learning;
+  memory.coverage.change = change;
   const circumstances = { sizes, memory, untriedFaults: () => record.wantedFaults, say };
   const draws = new HuntDraws(combinations, circumstances);
   const runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });

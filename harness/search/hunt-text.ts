@@ -1,5 +1,5 @@
 import { counted, spanText, visibleText } from '#foundation';
-import { coverageHead, coverageLines } from '../coverage/index.ts';
+import { changeLines, coverageHead, coverageLines } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { explainedLines, labelled, runLines } from '../report/explained.ts';
 import { isTooLongToPrint } from '../report/reproduce-line.ts';
@@ -13,6 +13,7 @@ import type { WatchedHunt } from './page/hunt-watch.ts';
 import { triedLines } from './tried.ts';
 
 const lostShownMax = 10;
+const changedShownMax = 20;
 
 /** The report of a hunt. If it has findings, only the file says what else was tried. */
 export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
@@ -28,6 +29,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
     ...(alone.length > 0 ? [...alone, ''] : []),
     runsLine(hunted),
     ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
+    ...changedLines(hunted, reader === 'file' ? Number.POSITIVE_INFINITY : changedShownMax),
     ...(reader === 'file' ? [reachedLine(hunted)] : []),
     ...(isWhole
       ? [
@@ -96,6 +98,13 @@ function standingLines({ baseline, failures }: HuntedSystem): readonly string[] 
     `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${sentence}`,
     ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
   ]);
+}
+
+/** Says which functions differ from the baseline, and which of them ran. Empty: the hunt had no baseline. */
+export function changedLines({ baseline, coverage }: HuntedSystem, namesMax: number): readonly string[] {
+  if (baseline === undefined) return [];
+  const unknown = 'The changed functions are not known: that takes a finished run in the simulator.';
+  return coverage?.changes?.flatMap((change) => changeLines(change, namesMax)) ?? [unknown];
 }
 
 function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {

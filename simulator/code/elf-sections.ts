@@ -47,13 +47,14 @@ function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer):
   return new Map(names === undefined ? [] : sections.map((section) => [textAt(names, section.nameAt), section]));
 }
 
-/** The pointer that the loader writes to `address`, before it adds the base of the program; 0: it writes none. Some linkers leave 0 in the file. */
-export function relocatedPointer(sections: Sections, address: number): number {
-  const found = rows(sections.get('.rela.dyn')?.bytes() ?? Buffer.alloc(0), Elf64_Rela.sizeof).find(
-    (row) =>
-      Elf64_Rela.r_offset.get(row) === address && Elf64_Rela.r_info.get(row) === architecture.elf.relativeRelocation,
+/** The pointers that the loader writes, by their address, before it adds the base of the program. Some linkers leave 0 in the file. */
+export function relocatedPointers(sections: Sections): ReadonlyMap<number, number> {
+  const table = (sections.get('.rela.dyn') ?? sections.get('.rela'))?.bytes() ?? Buffer.alloc(0);
+  return new Map(
+    rows(table, Elf64_Rela.sizeof)
+      .filter((row) => Elf64_Rela.r_info.get(row) === architecture.elf.relativeRelocation)
+      .map((row) => [Elf64_Rela.r_offset.get(row), Elf64_Rela.r_addend.get(row)]),
   );
-  return found === undefined ? 0 : Elf64_Rela.r_addend.get(found);
 }
 
 export function rows(table: Buffer, size: number): readonly Buffer[] {

@@ -1,10 +1,14 @@
-import { relocatedPointer, type Sections, textAt } from './elf-sections.ts';
+import { relocatedPointers, type Sections, textAt } from './elf-sections.ts';
 
 /** The table of functions and lines that even a stripped Go program has. No tool reads it without Go itself. */
 export type GoTable = Readonly<{
   /** The address from which the functions count; 0: the program does not tell. */
   codeStart: number;
   functions: readonly GoFunction[];
+  /** Whether a function has this name, also one that is inlined everywhere. */
+  hasName: (name: string) => boolean;
+  /** Call it while the file is open. Its result gives the functions that are inlined in one, the innermost first. Null: they are not known. */
+  inlining: () => ((one: GoFunction) => readonly Span<readonly string[]>[]) | null;
 }>;
 
 /** `files`: paths, or null for code without one. */
@@ -12,6 +16,8 @@ export type GoFunction = Readonly<{
   name: string;
   offset: number;
   size: number;
+  /** The offset of its `_func` in the table. */
+  at: number;
   files(): readonly Span<string | null>[];
   lines(): readonly Span<number>[];
 }>;
@@ -32,8 +38,15 @@ const pcHeader = {
   sizeof: 72,
 } as const;
 const functab = { funcoff: 4, sizeof: 8 } as const;
-const goFunc = { entryOff: 0, nameOff: 4, pcfile: 20, pcln: 24, cuOffset: 32 } as const;
+const goFunc = { entryOff: 0, nameOff: 4, pcfile: 20, pcln: 24, npcdata: 28, cuOffset: 32 } as const;
 const moduledata = { text: 176 } as const;
+/** What Go 1.20 has moved: the size of `_func`, the offset of `gofunc` in `moduledata`, and the fields of `inlinedCall`. */
+const layouts = {
+  old: { funcBytes: 40, gofunc: 304, call: { name: 12, parentPc: 16, sizeof: 20 } },
+  new: { funcBytes: 44, gofunc: 320, call: { name: 4, parentPc: 8, sizeof: 16 } },
+} as const;
+/** `PCDATA_InlTreeIndex` and `FUNCDATA_InlTree`. */
+const inlineTree = { pcdata: 2, funcdata: 3 } as const;
 /** How the tables of Go 1.18 and of Go 1.20 and later begin, for instructions that are multiples of one byte or of four. */
 const beginnings = ['f0', 'f1'].flatMap((version) =>
   ['01', '04'].map((unit) => Buffer.from(`${version}ffffff0000${unit}08`, 'hex')),
@@ -62,6 +75,7 @@ export function goTable(sections: Sections): GoTable | null {
       field(name) === 0 ? [] : spans(table, valuesAt + field(name));
     return {
       name: textAt(table, namesAt + field('nameOff')),
+      at,
       offset: field('entryOff'),
       // One more row has the end of the code.
       size: table.readUInt32LE(row + functab.sizeof) - field('entryOff'),
@@ -73,7 +87,61 @@ export function goTable(sections: Sections): GoTable | null {
       lines: () => valuesOf('pcln'),
     };
   });
-  return { codeStart: codeStart(sections, table, address), functions };
+  const names = table.subarray(namesAt, header('cu'));
+  return {
+    codeStart: codeStart(sections, table, address),
+    functions,
+    hasName: (name) => ['\0', '['].some((end) => names.includes(`\0${name}${end}`)),
+    inlining: () => inlining(sections, found, names, functions),
+  };
+}
+
+function inlining(
+  sections: Sections,
+  { table, address }: Readonly<{ table: Buffer; address: number }>,
+  names: Buffer,
+  functions: readonly GoFunction[],
+): ReturnType<GoTable['inlining']> {
+  const { funcBytes, gofunc, call } = layouts[table[0] === 0xf0 ? 'old' : 'new'];
+  const trees = moduleField(sections, address, gofunc);
+  const inlinedIn = ({ at }: GoFunction): readonly Span<readonly string[]>[] => {
+    const count = table.readUInt32LE(at + goFunc.npcdata);
+    const listed = (place: number): number => table.readUInt32LE(at + funcBytes + 4 * place);
+    if (count <= inlineTree.pcdata || listed(inlineTree.pcdata) === 0) return [];
+    const indexes = spans(table, word(table, pcHeader.pctab) + listed(inlineTree.pcdata));
+    const chain = (index: number): readonly string[] => {
+      if (index < 0) return [];
+      const row = listed(count + inlineTree.funcdata) + call.sizeof * index;
+      const [nameAt, parentPc] = [trees.readUInt32LE(row + call.name), trees.readUInt32LE(row + call.parentPc)];
+      const parent = indexes.find(({ end }) => parentPc < end)?.value ?? index;
+      if (names[nameAt - 1] !== 0 || parent >= index) throw new RangeError('a tree of inlined calls is damaged');
+      return [textAt(names, nameAt), ...chain(parent)];
+    };
+    return indexes.map(({ end, value }) => ({ end, value: chain(value) }));
+  };
+  // A later Go may have another layout. Then the functions of its runtime give nonsense.
+  try {
+    for (const one of functions.slice(0, 200)) inlinedIn(one);
+    return inlinedIn;
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** The bytes that a field of `moduledata` points to; empty: they were not found. The module begins with the address of the table. */
+function moduleField(sections: Sections, tableAt: number, field: number): Buffer {
+  const { address = 0, bytes } = sections.get('.go.module') ?? sections.get('.noptrdata') ?? {};
+  const [data, relocated] = [bytes?.() ?? Buffer.alloc(0), relocatedPointers(sections)];
+  const pointer = (at: number): number => relocated.get(address + at) ?? word(data, at);
+  for (let at = 0; at + field + 8 <= data.length; at += 8) {
+    if (pointer(at) !== tableAt) continue;
+    const target = pointer(at + field);
+    for (const one of sections.values())
+      if (one.address > 0 && target >= one.address && target < one.address + one.size)
+        return one.bytes().subarray(target - one.address);
+  }
+  return Buffer.alloc(0);
 }
 
 function findTable(sections: Sections): Readonly<{ table: Buffer; address: number }> | null {
@@ -100,8 +168,8 @@ function codeStart(sections: Sections, table: Buffer, address: number): number {
   const told =
     word(table, pcHeader.textStart) ||
     (module === undefined
-      ? relocatedPointer(sections, address + pcHeader.textStart)
-      : word(module.bytes(), moduledata.text) || relocatedPointer(sections, module.address + moduledata.text));
+      ? relocatedPointers(sections).get(address + pcHeader.textStart)
+      : word(module.bytes(), moduledata.text) || relocatedPointers(sections).get(module.address + moduledata.text));
   // Without code in C, which brings the table for unwinding, it is the start of the section.
   return told || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
 }

@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import { STT_FUNC } from '#simulator/tracer/constants';
+import { STT_FUNC, STT_OBJECT } from '#simulator/tracer/constants';
 import { Elf64_Sym } from '#simulator/tracer/structures';
 import type { Process } from '../processes/process.ts';
 import { rows, type Sections, textAt, withSections } from './elf-sections.ts';
@@ -94,18 +94,28 @@ export function namedFunctions(sections: Sections): readonly ProgramFunction[] {
   return symbols(sections, '.dynsym', '.dynstr') ?? [];
 }
 
+/** The variables and named constants of a program that is not stripped. */
+export function dataSymbols(sections: Sections): readonly ProgramFunction[] {
+  return symbols(sections, '.symtab', '.strtab', STT_OBJECT) ?? [];
+}
+
 function allFunctions(sections: Sections): readonly ProgramFunction[] {
   const named = symbols(sections, '.symtab', '.strtab');
   return named ?? (sections.has('.go.buildinfo') ? goFunctions(sections) : unwoundFunctions(sections));
 }
 
 /** Null: the program is stripped. */
-function symbols(sections: Sections, tableName: string, namesName: string): readonly ProgramFunction[] | null {
+function symbols(
+  sections: Sections,
+  tableName: string,
+  namesName: string,
+  type: number = STT_FUNC,
+): readonly ProgramFunction[] | null {
   const table = sections.get(tableName)?.bytes();
   const names = sections.get(namesName)?.bytes();
   if (table === undefined || names === undefined) return null;
   return rows(table, Elf64_Sym.sizeof)
-    .filter((row) => (Elf64_Sym.st_info.get(row) & 0xf) === STT_FUNC && Elf64_Sym.st_size.get(row) > 0)
+    .filter((row) => (Elf64_Sym.st_info.get(row) & 0xf) === type && Elf64_Sym.st_size.get(row) > 0)
     .map((row) => ({
       name: textAt(names, Elf64_Sym.st_name.get(row)),
       address: Elf64_Sym.st_value.get(row),

@@ -402,6 +402,7 @@ export const STATX_BASIC_STATS = 0x7ff;
 
 export const STB_GLOBAL = 1;
 
+export const STT_OBJECT = 1;
 export const STT_FUNC = 2;
 
 export const TCP_ESTABLISHED = 1;

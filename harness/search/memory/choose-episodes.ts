@@ -40,6 +40,7 @@ export function chooseEpisodes(
   const choice: Choice = {
     isAllowed: (needs) => allowsOutcome(faults, needs),
     isUsable: (cell) => isCommon(cell) || Object.keys(cell.causes).some(isPossible),
+    changed: memory.coverage.change?.hosts,
     rng,
   };
   const errors = memory.places.chooseForErrors(Math.round(count * errorShare), choice);

@@ -1,9 +1,10 @@
 import { counted } from '#foundation';
-import type { Coverage, CoverageReport } from '../../coverage/index.ts';
+import { type Coverage, type CoverageReport, reachedIn } from '../../coverage/index.ts';
 import { readPlaces } from '../../run/reached-places.ts';
 import { runFiles } from '../../run/run-store.ts';
 import type { PlanAttempt } from '../hunt-runs.ts';
 import type { Reach } from '../page/timeline.ts';
+import type { RunChoices } from './change-runs.ts';
 import { HuntMemory } from './hunt-memory.ts';
 import { MemoryFile } from './memory-file.ts';
 import { type MemoryReport, memoryReport } from './memory-report.ts';
@@ -40,11 +41,22 @@ export class HuntLearning implements Disposable {
   }
 
   /** Call it in the order of the runs, while their files are there. */
-  learnFrom({ directory, performed }: Pick<PlanAttempt, 'directory' | 'performed'>): RunStatistics {
+  learnFrom({
+    directory,
+    performed,
+    one,
+  }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: RunChoices }>): RunStatistics {
     const files = directory === null ? null : runFiles(directory);
     const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
     const places = files === null || performed === undefined ? [] : readPlaces(files);
-    const statistics = statisticsOf(performed, { places, freshNs }, this.memory);
+    const changed = files === null ? [] : (this.coverage?.change?.add(reachedIn(files)) ?? []);
+    if (one !== undefined)
+      this.memory.changeRuns.learn(
+        one,
+        changed.map(({ name }) => name),
+      );
+    const changedNs = changed.map(({ atNs }) => atNs);
+    const statistics = statisticsOf(performed, { places, freshNs, changedNs }, this.memory);
     (this.#file ?? this.memory).learn(statistics);
     return statistics;
   }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { policy } from '#nemesis';
 import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
+import { ChangeRuns } from './change-runs.ts';
 import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
 import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
 import type { RunStatistics } from './run-statistics.ts';
@@ -29,6 +30,8 @@ const schema = z.object({
 /** What the runs of a system have tried and reached, in this hunt and in those that it goes on from. */
 export class HuntMemory {
   readonly coverage: Coverage = new Coverage();
+  /** It is not saved, because the next hunt has another change. */
+  readonly changeRuns: ChangeRuns = new ChangeRuns();
   pairs: PairTable = new PairTable();
   places: PlaceTable = new PlaceTable();
   runs = 0;

@@ -17,8 +17,12 @@ export type PerformedFaults = Pick<RunStatistics, 'failoversMs' | 'aims'> &
     changes: readonly Readonly<{ family: string; atNs: number }>[];
   }>;
 
-/** What the nodes have done in the run. `freshNs`: when they reached code that is new to the hunt. */
-export type Reach = Readonly<{ places: readonly ReachedPlace[]; freshNs: readonly number[] }>;
+/** What the nodes have done in the run. `freshNs`: when they reached code that is new to the hunt. `changedNs`: when they first reached each changed function. */
+export type Reach = Readonly<{
+  places: readonly ReachedPlace[];
+  freshNs: readonly number[];
+  changedNs?: readonly number[];
+}>;
 
 const noFaults = { episodes: [], changes: [], failoversMs: [], aims: [] } as const;
 const { afterEpisodes, episodesPerRarePlace } = policy.pairs.novelty;
@@ -67,7 +71,7 @@ export function performedFaults(ops: readonly Op[], { schedule }: Pick<RunPlan, 
 /** `memory` has not learned it yet. Pure. */
 export function statisticsOf(
   performed: PerformedFaults | undefined,
-  { places, freshNs }: Reach,
+  { places, freshNs, changedNs = [] }: Reach,
   memory: HuntMemory,
 ): RunStatistics {
   const { episodes, changes, failoversMs: failovers, aims } = performed ?? noFaults;
@@ -77,6 +81,8 @@ export function statisticsOf(
     ...freshNs,
     ...places.filter(isRare).flatMap(({ occurrences }) => occurrences.map(({ atNs }) => atNs)),
   ];
+  // At first all code is new, so only the change counts.
+  const tellingNs = [...changedNs, ...(memory.episodes >= afterEpisodes ? novelNs : [])];
   const causesAt = (atNs: number): readonly string[] => {
     const episode = episodes.find(({ startNs, endNs }) => atNs >= startNs && atNs < endNs);
     const change = changes.findLast((one) => one.atNs <= atNs);
@@ -87,7 +93,7 @@ export function statisticsOf(
     episodes: episodes.map(({ name, startNs, endNs, isEffective }) => ({
       name,
       isEffective,
-      isNovel: memory.episodes >= afterEpisodes && novelNs.some((atNs) => atNs >= startNs && atNs < endNs),
+      isNovel: tellingNs.some((atNs) => atNs >= startNs && atNs < endNs),
     })),
     places: places.map(({ place, fingerprint, count, occurrences }) => ({
       place,

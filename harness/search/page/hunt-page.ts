@@ -3,11 +3,13 @@ import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanTex
 import { explainedList } from '../../report/page/explained-section.ts';
 import { pageLink } from '../../report/store-index.ts';
 import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
-import { doubtLines, reachedLine, runsLine, standingLabels } from '../hunt-text.ts';
+import { changedLines, doubtLines, reachedLine, runsLine, standingLabels } from '../hunt-text.ts';
 import { triedLines } from '../tried.ts';
 import type { WatchedHunt } from './hunt-watch.ts';
 import { timelineCharts } from './timeline-svg.ts';
 import { assertionsSection, codeSection, pairsSection, placesSection } from './tried-sections.ts';
+
+const changedShownMax = 500;
 
 /** A hunt that has not ended. `leftMs` null: it has no time limit. `suspected`: the failures that it is running again. */
 export type StillRunning = Readonly<{ leftMs: number | null; suspected: readonly string[]; updatedAt: Date }>;
@@ -32,6 +34,10 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
         hunt.baseline !== undefined && standingHeading(failure),
         findingSection(failure, link(failure), linkTo),
       ]),
+    ],
+    hunt.baseline !== undefined && [
+      markup`<h2>The change</h2>`,
+      changedLines(hunt, changedShownMax).map((line) => markup`<p>${line.trim()}</p>`),
     ],
     unknown.length > 0 && [
       markup`<h2>Runs that ended unknown</h2>`,

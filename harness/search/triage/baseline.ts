@@ -7,9 +7,11 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { counted, errorLine, orElse, UsageError } from '#foundation';
 import { tellingSorts } from '#nemesis';
+import { type Change, reachedIn } from '../../coverage/index.ts';
 import { faultSubject } from '../../judge/proofs.ts';
 import { isSameViolation, saysLittle, type Violation } from '../../judge/violation.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';
+import { simulatedWith } from '../../plan/tested-system.ts';
 import { type RunResults } from '../../report/write-report.ts';
 import { programsOf } from '../../run/kept-programs.ts';
 import { readJson, runFiles } from '../../run/run-store.ts';
@@ -53,14 +55,16 @@ export class Baseline {
     this.#parts = parts;
   }
 
-  /** Makes one short run. Returns a name that changes with any file of its programs; null: they are not known. @throws UsageError */
-  async identify(calm: RunPlan): Promise<string | null> {
+  /** Makes one short run, which shows its programs to `change`. Returns a name that changes with any file of its programs; null: they are not known. @throws UsageError */
+  async identify(calm: RunPlan, change: Change | null): Promise<string | null> {
     const { system, lab } = this.#parts;
-    const trial = await lab.run(calm, system.open);
+    const options = change === null ? {} : { coverage: change.baselineOption };
+    const trial = await lab.run(calm, async (plan) => simulatedWith(await system.open(plan), options));
     if (trial === null) return null;
     if (trial.judged === null)
       throw new UsageError(`the baseline ${system.source} cannot run: ${errorLine(trial.error)}`);
     const { files } = trial.judged;
+    change?.addBaseline(reachedIn(files));
     const record = readSimulationRecord(files);
     if (record === null) return null;
     const digests = [...programsOf(record)].map(([, digest]) => digest).toSorted();

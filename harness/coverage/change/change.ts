@@ -1,0 +1,126 @@
+import { closeSync, openSync } from 'node:fs';
+import { errorMessage, fileHash, orElse } from '#foundation';
+import type { NewProgram, ReachedProgram } from '#simulator';
+import type { CoverageOption } from '../../plan/tested-system.ts';
+import { NotCoverable, type ProgramBlocks } from '../blocks.ts';
+import { readBuild } from './build.ts';
+import type { ProgramChange } from './change-report.ts';
+import { type BuildDifference, changedFunctions } from './changed-functions.ts';
+
+/** A changed function that a run has reached. `atNs`: the first time, in its history. */
+export type ReachedChange = Readonly<{ name: string; atNs: number }>;
+
+/** A program of the baseline. It is kept open, because its path leads nowhere once its process has ended. */
+type OldProgram = { readonly name: string; readonly descriptor: number; isServer: boolean };
+
+/** `runs`: how many have reached each function. `likely`: the functions of which a likely copy has run. */
+type Compared = BuildDifference & Readonly<{ runs: Map<string, number>; likely: Set<string> }>;
+
+const noDifference: BuildDifference = { functions: [], removed: [], lacks: null };
+
+/** The functions that differ from the baseline, and the runs of this hunt that have reached them. */
+export class Change implements Disposable {
+  /** By hash. */
+  readonly #old = new Map<string, OldProgram>();
+  /** By the id of a tested program. A string says why it was not compared. */
+  readonly #compared = new Map<string, Compared | string>();
+  /** The names of the compiled functions that have changed code. */
+  readonly hosts: Set<string> = new Set();
+
+  /** Give this to one simulation of the baseline, before any of the tested program. It sets no breakpoint. */
+  readonly baselineOption: CoverageOption = async ({ name, path, classPath }) => {
+    const hash = classPath === undefined ? await fileHash(path).catch(() => null) : null;
+    if (hash !== null && !this.#old.has(hash))
+      orElse(() => this.#old.set(hash, { name, descriptor: openSync(path, 'r'), isServer: false }), null);
+    return { id: hash ?? name, addresses: new Int32Array() };
+  };
+
+  /** Takes the programs of that simulation. */
+  addBaseline(programs: readonly ReachedProgram[]): void {
+    for (const [hash, old] of this.#old) old.isServer = programs.some(({ id, isServer }) => id === hash && isServer);
+  }
+
+  /** Compares a tested program with its earlier build. `id` is its hash. */
+  async compare(id: string, program: NewProgram, blocks: ProgramBlocks, signal: AbortSignal): Promise<void> {
+    try {
+      const found = this.#old.has(id) ? noDifference : await this.#difference(program, blocks, signal);
+      this.#compared.set(id, { ...found, runs: new Map(), likely: new Set() });
+    } catch (error) {
+      this.#compared.set(id, error instanceof NotCoverable ? error.message : `cannot be read (${errorMessage(error)})`);
+    }
+  }
+
+  /** The addresses that need a breakpoint in every run. */
+  marks(id: string): readonly number[] {
+    const compared = this.#compared.get(id);
+    return typeof compared === 'object' ? compared.functions.flatMap((one) => [...one.marks, ...one.likelyMarks]) : [];
+  }
+
+  /** Takes the programs of a run that had those breakpoints. */
+  add(programs: readonly ReachedProgram[]): readonly ReachedChange[] {
+    return programs.flatMap(({ id, isServer, addresses, timesNs }) => {
+      const compared = this.#compared.get(id);
+      if (typeof compared !== 'object' || !isServer) return [];
+      const timeAt = new Map(addresses.map((address, hit) => [address, timesNs[hit] ?? 0]));
+      return compared.functions.flatMap(({ name, marks, likelyMarks, hosts }) => {
+        for (const host of hosts) this.hosts.add(host);
+        if (likelyMarks.some((address) => timeAt.has(address))) compared.likely.add(name);
+        const [atNs] = marks.flatMap((address) => timeAt.get(address) ?? []).toSorted((one, other) => one - other);
+        if (atNs === undefined) return [];
+        compared.runs.set(name, (compared.runs.get(name) ?? 0) + 1);
+        return { name, atNs };
+      });
+    });
+  }
+
+  /** A string in place of `blocks` says why the program has no coverage. */
+  report(id: string, name: string, blocks: ProgramBlocks | string): ProgramChange {
+    if (typeof blocks === 'string') return { name, obstacle: blocks };
+    const compared = this.#compared.get(id) ?? 'was not compared';
+    if (typeof compared === 'string') return { name, obstacle: compared };
+    const { removed, lacks, likely } = compared;
+    const functions = compared.functions.map((one) => {
+      const runs = compared.runs.get(one.name) ?? 0;
+      const state = runs > 0 ? 'ran' : likely.has(one.name) ? 'unknown' : 'untested';
+      return { name: one.name, isNew: one.isNew, state, runs } as const;
+    });
+    const leftOut = blocks.leftOut.filter((phrase) => /^\d+ shared librar|^its code in C/.test(phrase));
+    return { name, isSameFile: this.#old.has(id), functions, removed, lacks, leftOut };
+  }
+
+  [Symbol.dispose](): void {
+    for (const { descriptor } of this.#old.values()) closeSync(descriptor);
+    this.#old.clear();
+  }
+
+  /** @throws NotCoverable; the reason of `signal` */
+  async #difference(
+    { name, path }: NewProgram,
+    { language }: ProgramBlocks,
+    signal: AbortSignal,
+  ): Promise<BuildDifference> {
+    if (language !== 'c' && language !== 'go') throw new NotCoverable('is not written in C, C++ or Go');
+    if (process.arch !== 'x64') throw new NotCoverable('is not built for x86-64');
+    const all = [...this.#old.values()];
+    const named = all.filter((one) => one.name === name);
+    const [old] =
+      [named, named.filter(({ isServer }) => isServer), all.filter(({ isServer }) => isServer)].find(
+        ({ length }) => length === 1,
+      ) ?? [];
+    if (old === undefined) throw new NotCoverable('has no program of the same name in the baseline');
+    const descriptor = openSync(path, 'r');
+    try {
+      const now = await readBuild(pathOf(descriptor), signal);
+      const before = await readBuild(pathOf(old.descriptor), signal).catch((error: unknown) => {
+        throw error instanceof NotCoverable ? new NotCoverable(`has a baseline that ${error.message}`) : error;
+      });
+      return await changedFunctions(before, now);
+    } finally {
+      closeSync(descriptor);
+    }
+  }
+}
+
+function pathOf(descriptor: number): string {
+  return `/proc/${process.pid}/fd/${descriptor}`;
+}
