@@ -20,7 +20,8 @@ test('a benchmark measures the disk and a cluster, and leaves no processes or fi
     },
     (measurement) => {
       measurements.push(measurement);
-      seen ||= dataDirectory.exec(commandLines())?.[0] ?? '';
+      // Other benchmarks may run at the same time, and their folders have such names too.
+      seen ||= dataDirectory.exec(commandLines(process.pid))?.[0] ?? '';
     },
   );
   expect(measurements.map(({ system }) => system)).toEqual(['raw append and sync', 'fast']);
@@ -31,11 +32,13 @@ test('a benchmark measures the disk and a cluster, and leaves no processes or fi
   expect(readdirSync('node_modules/.cache')).not.toContain(seen);
 });
 
-/** The command lines of all readable processes of this machine. */
-function commandLines(): string {
+/** The command lines of all readable processes of this machine, or only of the children of `parent`. */
+function commandLines(parent?: number): string {
   const read = (pid: string): string => {
     try {
-      return readFileSync(`/proc/${pid}/cmdline`, 'utf8');
+      const isWanted =
+        parent === undefined || readFileSync(`/proc/${pid}/status`, 'utf8').includes(`PPid:\t${parent}\n`);
+      return isWanted ? readFileSync(`/proc/${pid}/cmdline`, 'utf8') : '';
     } catch {
       return ''; // the process has exited
     }
