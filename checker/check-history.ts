@@ -226,7 +226,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     writesFollowReads,
     ...asLimits
   } = rest;
-  const limits = { memoryLimitBytes: defaultMemoryBytes(), ...asLimits };
+  const limits = { ...asLimits, memoryLimitBytes: asLimits.memoryLimitBytes ?? defaultMemoryBytes() };
   const assumptions = { linearizableKeys, sequentialKeys, writesFollowReads };
   const model = modelOf(given, options);
   const isNamed = typeof model === 'string';

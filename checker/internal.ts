@@ -35,7 +35,7 @@ export { pairOps } from './history/pair-ops.ts';
 export { readHistory } from './history/read-history.ts';
 export { readTable } from './history/read-table.ts';
 export { TableBuilder } from './history/table-builder.ts';
-export { operationOfRow, opsOfTable } from './history/table-rows.ts';
+export { operationOfRow, opsOfTable, tableOfOps } from './history/table-rows.ts';
 export { ednLines, ednOfMinimal, jsonLines } from './history/write-table.ts';
 export { historyModels, knownModel } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';

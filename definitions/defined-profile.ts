@@ -1,8 +1,10 @@
 import { SupervisedEnvironment } from '#harness/environments';
 import type { GivenOption, SystemProfile } from '#interfaces';
+import { plannedWords } from '#nemesis';
 import { usualAliases } from '#workloads';
 import { setUpProfile } from './antithesis/set-up-profile.ts';
 import { type AuditedPlan, auditDefined, definedTitle } from './audit/audit-defined.ts';
+import { alarmTest } from './audit/audit-logs.ts';
 import { acceptorsOf } from './nodes/roles.ts';
 import { quorumsArgument, quorumsOfRun } from './quorums/declared-quorums.ts';
 
@@ -41,6 +43,7 @@ export function definedProfile(
       allowedAssertions: system.allowedAssertions ?? [],
       leaderLog: system.leaderLog,
     },
+    alarmTest: () => alarmTest({ ...system, faults: plan.schedule.flatMap((step) => plannedWords(step.plan)) }),
     audit: async (files, record) => {
       const audit = await auditDefined(plan, files, record.ops, record.writesInTurn);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };

@@ -16,6 +16,8 @@ export type FaultActionsParts = Readonly<{
   signal: AbortSignal;
   /** Its result is aborted while the system asks for a time without faults. Faults are then healed, and new ones wait. Absent: it never asks. */
   calm?: (() => AbortSignal) | undefined;
+  /** It aborts when the calm will never end (default: each may end). */
+  ended?: AbortSignal | undefined;
 }>;
 
 const calmEveryMs = 100;
@@ -121,11 +123,14 @@ export class FaultActions {
     }
   }
 
+  /** It returns early if the schedule has `ended`. */
   async sleepUntil(timeNs: number): Promise<void> {
-    const { cluster, signal } = this.#parts;
+    const { cluster, signal, ended } = this.#parts;
     signal.throwIfAborted();
     const delayMs = (timeNs - cluster.clock.nowNs()) / 1e6;
-    if (delayMs > 0) await cluster.clock.sleep(delayMs, signal);
+    if (delayMs <= 0) return;
+    if (ended === undefined) await cluster.clock.sleep(delayMs, signal);
+    else await cluster.clock.sleep(delayMs, AbortSignal.any([signal, ended])).catch(() => signal.throwIfAborted());
   }
 
   /** Like `sleepUntil`, for a fault in force: a calm ends it early. */
@@ -136,6 +141,10 @@ export class FaultActions {
     await cluster.clock.sleep(delayMs, AbortSignal.any([signal, calm()])).catch(() => signal.throwIfAborted());
   }
 
+  get hasEnded(): boolean {
+    return this.#parts.ended?.aborted === true;
+  }
+
   get isCalm(): boolean {
     return this.#parts.calm?.().aborted === true;
   }
@@ -143,7 +152,8 @@ export class FaultActions {
   /** Waits for the end of a calm. False: it lasts beyond `timeNs`. */
   async outlastCalm(timeNs: number): Promise<boolean> {
     const { cluster, signal } = this.#parts;
-    while (this.isCalm && cluster.clock.nowNs() < timeNs) await cluster.clock.sleep(calmEveryMs, signal);
+    while (this.isCalm && !this.hasEnded && cluster.clock.nowNs() < timeNs)
+      await cluster.clock.sleep(calmEveryMs, signal);
     return !this.isCalm;
   }
 

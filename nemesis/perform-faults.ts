@@ -25,8 +25,11 @@ const patience = { afterStartMs: 10_000, intervals: 20 } as const;
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
   { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs }: PlannedFaults,
-  { isVirtual, judgesProgress = false, ...surroundings }: FaultSurroundings,
+  { isVirtual, judgesProgress = false, ...given }: FaultSurroundings,
 ): Promise<void> {
+  const { ended } = given;
+  // An early end is a calm that lasts. Unlike an abort, it lets each fault be probed and healed.
+  const surroundings = ended === undefined ? given : { ...given, calm: () => ended };
   if (when === undefined) return performSchedule({ ...surroundings, schedule, isRealTime: !isVirtual });
   const probeMs = isVirtual ? probeMsMax.simulated : probeMsMax.real;
   const givesUpOnRenames = isVirtual && when === 'any';

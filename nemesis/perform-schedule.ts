@@ -40,6 +40,7 @@ export type SchedulePerformance = Readonly<{
   isRealTime?: boolean;
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
+  ended?: FaultActionsParts['ended'];
   /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
   onLostNode?: (() => void) | undefined;
 }>;
@@ -77,13 +78,14 @@ class Performer {
     isRealTime = false,
     signal,
     calm,
+    ended,
     onLostNode,
   }: SchedulePerformance) {
     this.#onLostNode = onLostNode;
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
-    this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm });
+    this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm, ended });
     this.#directClients = directClients;
     this.#sceneClients = sceneClients;
     this.#isRealTime = isRealTime;
@@ -96,6 +98,7 @@ class Performer {
     try {
       for (const [window, step] of this.#schedule.entries()) {
         await this.#actions.sleepUntil(Math.max(startNs + step.atMs * 1e6, restedNs));
+        if (this.#actions.hasEnded) return;
         if (this.#actions.isCalm && !(await this.#actions.outlastCalm(startNs + (step.atMs + step.healAfterMs) * 1e6)))
           continue;
         await this.#performStep(window, step, startNs);

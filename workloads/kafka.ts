@@ -5,7 +5,7 @@ import { sendAndPoll } from './generator/send-and-poll.ts';
 import { checkLogs, log, logPlantingsWithout } from './log.ts';
 import type { Workload } from './workload.ts';
 
-const { kept: _kept, atLeastOnce: _atLeastOnce, ...shared } = log;
+const { kept: _kept, earlyCheck: _earlyCheck, atLeastOnce: _atLeastOnce, ...shared } = log;
 
 /** The workload `log` with the rules of Maelstrom. */
 export const kafka: Workload = {

@@ -30,6 +30,7 @@ const exactlyOnce: Workload = {
   kept: { kind: 'retired' },
   ending: finalPolls(rules),
   check: (ops, limits) => checkToTheEnd(ops, { delivery: 'exactly-once', ...limits }),
+  earlyCheck: { model: 'log', delivery: 'exactly-once' },
   plantings: logPlantingsWithout([]),
   writeOf: (value) => ({ f: 'send', key: 'cut', value }),
 };
@@ -39,6 +40,7 @@ export const log: Workload = {
   ...exactlyOnce,
   atLeastOnce: {
     check: (ops, limits) => checkToTheEnd(ops, { delivery: 'at-least-once', ...limits }),
+    earlyCheck: { model: 'log', delivery: 'at-least-once' },
     plantings: logPlantingsWithout(['duplicate']),
   },
 };

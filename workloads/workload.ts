@@ -36,12 +36,14 @@ export type Workload = Readonly<{
   ending?: Generator;
   /** A data model of `check --model`, or a function. */
   check: HistoryQuestion | ((ops: readonly Op[], limits: HistoryLimits) => Promise<HistoryVerdict>);
+  /** If `check` is a function: the model that can already convict the beginning of a history (default: none). */
+  earlyCheck?: HistoryQuestion;
   /** The name of the check in the summary (default: the name of the workload). */
   checker?: string;
   /** Functions that plant a violation which the check must find, by name. */
   plantings: Readonly<Record<string, (ops: readonly Op[], choose: Choice) => Planting>>;
-  /** What replaces these two if the system promises only at-least-once delivery (default: nothing). */
-  atLeastOnce?: Pick<Workload, 'check' | 'plantings'>;
+  /** What replaces these if the system promises only at-least-once delivery (default: nothing). */
+  atLeastOnce?: Pick<Workload, 'check' | 'earlyCheck' | 'plantings'>;
   /** The plantings that only consistency models with real-time order forbid. Present if `--consistency` applies. */
   realTimePlantings?: readonly string[];
   /** An operation that writes `value`. `systems check` cuts its connection (default: that is not tried). */

@@ -30,16 +30,8 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
 
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
   if (log === null) return { alarms: [], findings: [], leaders: [] };
-  const { allowedAlarms, leaderLog, faults, ops, timeoutMs = 30_000 } = run;
-  // Runs of earlier releases keep their rule: only alarms count, and all of them are texts.
-  const isEarlier = allowedAlarms === undefined;
-  const alarms = [...run.alarms, processEndAlarm].map((entry) =>
-    isEarlier ? (line: string) => line.includes(entry) : logPattern(entry),
-  );
-  const allowed = (allowedAlarms ?? []).map(logPattern);
-  const excused = faults.some(mayFailMappedFiles) ? busError : null;
-  const reportIn = crashReader();
-  const isEcho = echoTest(ops);
+  const { leaderLog, timeoutMs = 30_000 } = run;
+  const signIn = signReader(run);
   const messages = new Set<string>();
   const crashes = new Map<string, Readonly<{ quoted: string; lines: number[] }>>();
   const allowedLines = [] as string[];
@@ -49,16 +41,15 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     ({ number } = place);
     const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
     if (term !== null) leaders.push({ node, ...term, line: number, source: `in line ${number} of its log` });
-    const report = isEarlier || !place.isStart ? null : reportIn(line);
-    const isAlarm = alarms.some((matches) => matches(line));
-    if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return;
+    const sign = signIn(line, place.isStart);
+    if (sign === null) return;
     const quoted = `in line ${number} of its log: ${line.trim().slice(0, quotedLengthMax)}`;
-    if (allowed.some((matches) => matches(line))) allowedLines.push(quoted);
-    else if (isAlarm) messages.add(line.trim().slice(0, alarmLengthMax));
-    else if (report !== null) {
-      const crash = crashes.get(report.what) ?? { quoted, lines: [] };
+    if (sign === 'allowed') allowedLines.push(quoted);
+    else if (sign === 'alarm') messages.add(line.trim().slice(0, alarmLengthMax));
+    else {
+      const crash = crashes.get(sign.what) ?? { quoted, lines: [] };
       if (crash.lines.length < reportsMax) crash.lines.push(number);
-      crashes.set(report.what, crash);
+      crashes.set(sign.what, crash);
     }
   });
   const findings = [...crashes].map(
@@ -90,6 +81,36 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     })),
     findings,
     leaders,
+  };
+}
+
+/** For a run that is still going on. It does not know what the clients have sent, so `auditLogs` may still excuse a line. */
+export function alarmTest(run: Omit<LoggedRun, 'ops'>): (line: string) => boolean {
+  const signIn = signReader({ ...run, ops: [] });
+  return (line) => (signIn(line, true) ?? 'allowed') !== 'allowed';
+}
+
+/** `what`: the line reports a crash of this kind. */
+type Sign = 'alarm' | 'allowed' | Readonly<{ what: string }>;
+
+/** Reads the lines of one log in their order. `isStart`: the text is no later part of a long line. */
+function signReader(run: LoggedRun): (line: string, isStart: boolean) => Sign | null {
+  const { allowedAlarms, faults, ops } = run;
+  // Runs of earlier releases keep their rule: only alarms count, and all of them are texts.
+  const isEarlier = allowedAlarms === undefined;
+  const alarms = [...run.alarms, processEndAlarm].map((entry) =>
+    isEarlier ? (line: string) => line.includes(entry) : logPattern(entry),
+  );
+  const allowed = (allowedAlarms ?? []).map(logPattern);
+  const excused = faults.some(mayFailMappedFiles) ? busError : null;
+  const reportIn = crashReader();
+  const isEcho = echoTest(ops);
+  return (line, isStart) => {
+    const report = isEarlier || !isStart ? null : reportIn(line);
+    const isAlarm = alarms.some((matches) => matches(line));
+    if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return null;
+    if (allowed.some((matches) => matches(line))) return 'allowed';
+    return isAlarm ? 'alarm' : report;
   };
 }
 

@@ -491,6 +491,13 @@ const cases: readonly Case[] = [
     'no transaction that succeeded touched several lists, so atomicity was not tested',
   ],
   [
+    'ended at a sign of a violation',
+    { endedEarlyMs: 2500 },
+    'unknown',
+    2,
+    'the run ended early, at a sign of a violation after 2.5 s, so it shows no later one',
+  ],
+  [
     'cut short before the check of recovery',
     { skipsRecovery: true },
     'unknown',

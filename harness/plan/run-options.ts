@@ -55,6 +55,8 @@ export type OptionFields = Readonly<{
   pipeline: { pipeline?: number };
   opTimeout: { opTimeoutMs: number };
   timeLimit: { timeLimitMs: number };
+  /** Whether the run ends soon after its first violation. Absent: only a dense run ends early, at a crash or when an oracle objects. */
+  endAt: { endsAtViolation?: boolean };
   /** The wall time at which a simulation of a definition begins, in UTC. Absent: `usualStartDate`. */
   startDate: { startDate?: string };
   seed: { seed: number };
@@ -333,6 +335,18 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     default: '60',
     parse: (text) => ({ timeLimitMs: wholeMs('--time-limit', text) }),
     print: ({ timeLimitMs }) => timeLimitMs / 1000,
+  },
+  endAt: {
+    group: 'Clients',
+    flag: '--end-at <event>',
+    help: 'time-limit, or violation: a simulated definition is checked while it runs, and ends soon after its first violation, as in a hunt',
+    default: 'time-limit',
+    parse: (text, { system }) => {
+      if (oneOf('--end-at', text, ['time-limit', 'violation']) === 'time-limit') return {};
+      if (system.can.has('supervision')) return { endsAtViolation: true };
+      throw new UsageError('--end-at violation works only for a definition with --environment sim; leave it out.');
+    },
+    print: ({ endsAtViolation }) => (endsAtViolation === true ? 'violation' : null),
   },
   startDate: {
     group: 'Repetition and output',

@@ -47,6 +47,11 @@ export type RunPlan = Readonly<
   }
 >;
 
+/** The plan of a run that goes on after a violation, so that it also shows the later ones. */
+export function withoutEarlyEnd({ endsAtViolation: _, ...plan }: RunPlan): RunPlan {
+  return plan;
+}
+
 /** The intersection of the members of a union. */
 type AllOf<Union> = (Union extends unknown ? (member: Union) => void : never) extends (all: infer All) => void
   ? All

@@ -36,6 +36,7 @@ const combination = z.strictObject({
   episodes: z.optional(z.array(episode)),
   intervalMs: z.number(),
   timeLimitMs: number,
+  endsAtViolation: z.optional(z.boolean()),
   nodes: number,
   linkDelayMs: number,
   rate: number,
@@ -135,6 +136,7 @@ export class HuntPlans {
       nodes: this.#sizes.find((size) => size === nodes.length),
       rate: ratePerSecond === 'max' ? undefined : ratePerSecond,
       clientsPerNode: Number.isInteger(concurrency / nodes.length) ? concurrency / nodes.length : undefined,
+      endsAtViolation: plan.endsAtViolation,
       valueBytes: plan.valueBytes,
       omitted: runOptions.omit.print(plan)?.toString().split(','),
     };

@@ -12,14 +12,17 @@ type FinalReads = Readonly<{
   timeLimitMs: number;
   /** After it has aborted, no further batch begins. */
   stop: AbortSignal;
-  hasLostNode?: boolean;
+  /** Whether a node that only fails gets fewer and fewer reads, as in every dense run (default: false). */
+  backsOff?: boolean;
+  /** The nodes that are known to be dead. Their reads count as missing (default: none). */
+  skipped?: readonly string[];
   signal: AbortSignal;
 }>;
 
 /** Reads everything through every node, and then performs the ending of the workload. Returns the number of planned reads and the time they took. */
 export async function readAllKeys(
   stage: RunStage,
-  { processes, timeLimitMs, hasLostNode = false, stop, signal }: FinalReads,
+  { processes, timeLimitMs, backsOff = false, skipped = [], stop, signal }: FinalReads,
 ): Promise<NonNullable<RunObservations['final']>> {
   const { cluster, workload, recorder, receipts, clients, rng, keys } = stage;
   const { clock } = cluster;
@@ -28,7 +31,8 @@ export async function readAllKeys(
   const shared = { clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
   let idle = processes;
   let endNs = startNs;
-  for (const batch of workload.finalReads([...keys], nodes, hasLostNode)) {
+  const asked = nodes.filter((node) => !skipped.includes(node));
+  for (const batch of workload.finalReads([...keys], asked, backsOff)) {
     const batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
     endNs += timeLimitMs * 1e6;
     idle = await interpret({

@@ -1,5 +1,6 @@
 import {
   checkInWorker,
+  type HistoryQuestion,
   type HistoryVerdict,
   isModelFile,
   ModelError,
@@ -18,15 +19,8 @@ export async function judgeHistory(
   limits: HistoryLimits,
 ): Promise<HistoryVerdict> {
   if (typeof check === 'function') return check(ops, limits);
-  // Clients answer null only if an object does not exist.
   const verdict = await checkInWorker(withOwnKeys(check.model === 'total-queue' ? withUndrainedInDoubt(ops) : ops), {
-    nilReads: 'value',
-    initial: null,
-    // A workload chooses its model, and may return more than that needs. The verdict says so.
-    ignoreResults: true,
-    ...check,
-    // A store that never answers null may start its registers at another value.
-    ...(check.unwrittenReads === 'garbage-read' && !ops.some(readsNull) && { unwrittenReads: 'initial-state' }),
+    ...questionAbout(ops, check),
     ...limits,
   }).catch((error: unknown): HistoryVerdict => {
     if (error instanceof ModelError && isModelFile(check.model))
@@ -43,6 +37,20 @@ export async function judgeHistory(
   const named = withAnomaly(operations, verdict);
   const others = otherAnomalies(operations, named);
   return others.length === 0 ? named : { ...named, otherAnomalies: others };
+}
+
+/** The check of a workload, with what holds for the histories of all runs. */
+export function questionAbout(ops: readonly Op[], check: HistoryQuestion): HistoryQuestion {
+  return {
+    // Clients answer null only if an object does not exist.
+    nilReads: 'value',
+    initial: null,
+    // A workload chooses its model, and may return more than that needs. The verdict says so.
+    ignoreResults: true,
+    ...check,
+    // A store that never answers null may start its registers at another value.
+    ...(check.unwrittenReads === 'garbage-read' && !ops.some(readsNull) && { unwrittenReads: 'initial-state' }),
+  };
 }
 
 function readsNull({ type, value }: Op): boolean {

@@ -15,6 +15,8 @@ export type RunObservations = Readonly<{
   isInterrupted: boolean;
   /** Whether an interrupted run still had the time to see if its cluster recovers. Absent: no. */
   hasCheckedRecovery?: boolean;
+  /** The time at which the run saw a violation, and began to end. Absent: it did not end for that reason. */
+  endedEarlyMs?: number;
   /** Whether the cluster failed its start or its first requests, which ended the run. Absent: no. */
   isRefused?: boolean;
   /** The outcome of each step of the played scenario; null if there was none. */

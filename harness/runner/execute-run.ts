@@ -1,8 +1,9 @@
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { NoRoute, OperatingError, storeFull, UsageError } from '#foundation';
 import type { Environment } from '#interfaces';
 import { CheckMistake } from '#workloads';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '../judge/judge-run.ts';
+import { withoutEarlyEnd } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { keepPrograms } from '../run/kept-programs.ts';
 import type { RunObserver } from '../run/run-event.ts';
@@ -38,6 +39,15 @@ export type ExecutedRun = Readonly<{ judgement: Judgement; files: RunFiles }>;
  * harness itself failed
  */
 export async function executeRun(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
+  const run = await executeOnce(test, options);
+  const { verdict, facts } = run.judgement;
+  if (facts.endedEarlyMs === undefined || verdict === 'invalid' || facts.isInterrupted) return run;
+  // The judge has not confirmed the sign at which the run ended, so only the whole run can tell.
+  rmSync(run.files.directory, { recursive: true, force: true });
+  return executeOnce({ ...test, plan: withoutEarlyEnd(test.plan) }, options);
+}
+
+async function executeOnce(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
   const { plan, profile } = test;
   const { store, timeUp, abandon, observe = () => undefined } = options;
   const stop = timeUp === undefined ? options.stop : AbortSignal.any([options.stop, timeUp]);

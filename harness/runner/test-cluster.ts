@@ -31,6 +31,7 @@ import { whileWatching } from '../run/while-watching.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
 import { isConvicted } from './is-convicted.ts';
+import { ViolationWatch } from './violation-watch.ts';
 
 /** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
 export type RunExecution = PlannedTest &
@@ -121,8 +122,13 @@ async function observeCluster(
   if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
   const samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);
   const used = oracles?.hasLocalReads === true ? new UsedKeys(workload) : null;
+  // Scenes are checked one by one anyway, and say themselves when they end.
+  using violations =
+    plan.endsAtViolation === true && reports !== null && !playsScenes(plan.schedule)
+      ? new ViolationWatch({ plan, profile, cluster, workload, reports })
+      : null;
   const observeAll: RunObserver = (event) => {
-    if (event.kind === 'op') for (const taker of [reports, samples, used]) taker?.take(event.op);
+    if (event.kind === 'op') for (const taker of [reports, samples, used, violations]) taker?.take(event.op);
     if (event.kind === 'op' && nemesisEvent(event.op)?.phase === 'stop') execution.onStuck?.();
     observe(event);
   };
@@ -132,7 +138,8 @@ async function observeCluster(
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad();
-  const isDecided = (): boolean => plan.when !== undefined && reports !== null && isConvicted(cluster, reports);
+  const isDecided = (): boolean =>
+    (plan.when !== undefined || violations?.seen.aborted === true) && reports !== null && isConvicted(cluster, reports);
 
   // The nemesis of a dense run asks the nodes of a definition for their roles anyway, and each question costs as much as an operation.
   const overhears = plan.when !== undefined && reports !== null && traitsOf(plan.environment).isVirtual;
@@ -153,6 +160,7 @@ async function observeCluster(
           firstProcess: script?.operations ?? 0,
           readyTimeoutMs: timeoutsOf(execution).readyMs,
           isDecided,
+          ended: violations?.seen,
           onLostNode: () => void (hasLostNode = true),
           signal: stopOrAbandon,
         }),
@@ -161,6 +169,8 @@ async function observeCluster(
     ? perform()
     : withNodeLog(cluster, perform, { system, signal: abandon }));
   abandon.throwIfAborted();
+  const endedEarlyMs = violations?.finish() ?? null;
+  const hasEndedEarly = endedEarlyMs !== null;
 
   observe({ kind: 'phase', phase: 'heal' });
   const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
@@ -189,7 +199,8 @@ async function observeCluster(
   const final = await readAllKeys(stage, {
     processes: idle,
     timeLimitMs: finalReadsMs,
-    hasLostNode,
+    backsOff: hasLostNode || violations !== null,
+    skipped: hasEndedEarly && notReady !== null ? cluster.unexpectedExits().map(({ node }) => node) : [],
     stop,
     signal: abandon,
   });
@@ -199,7 +210,7 @@ async function observeCluster(
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);
   await watch.look();
-  if (reports !== null && notReady === null)
+  if (reports !== null && notReady === null && !hasEndedEarly)
     await waitForAnswers(cluster, reports, { timeoutMs: digestsMs - waitMs, signal: abandon });
   guard.look();
 
@@ -216,6 +227,7 @@ async function observeCluster(
     version: 1,
     isInterrupted: stop.aborted,
     ...(stop.aborted && !isCutShort && { hasCheckedRecovery: true }),
+    ...(hasEndedEarly && { endedEarlyMs }),
     steps,
     final,
     notReady,

@@ -21,6 +21,8 @@ export type Combination = Readonly<{
   intervalMs: number;
   /** Absent: the run has as many windows as fit. */
   timeLimitMs?: number;
+  /** Whether the run ends soon after its first violation (default: false). */
+  endsAtViolation?: boolean;
   nodes?: number;
   linkDelayMs?: number;
   /** Operations a second. */
@@ -51,6 +53,7 @@ export function optionsOf(one: Combination): RunRequest & Readonly<{ nodes?: str
     linkDelay: one.linkDelayMs,
     valueSize: one.valueBytes,
     omit: one.omitted?.join(','),
+    endAt: one.endsAtViolation === true ? 'violation' : undefined,
     seed: one.seed,
   };
   return Object.fromEntries(

@@ -58,6 +58,8 @@ export class Combinations {
   readonly hasQuorums: boolean;
   /** As in `HuntOffer`. */
   readonly keepsLoad: boolean;
+  /** Whether a run can end at its first violation. The commands of a set-up decide themselves when they end. */
+  readonly canEndEarly: boolean;
   /** Whether the definition lets a hunt crash a node in its first start. */
   readonly strikesFirstStart: boolean;
   /** The names of the system's operator actions. */
@@ -101,6 +103,7 @@ export class Combinations {
     const { workloads, customFaults = {}, actions = {}, defaults, can } = system.plan(fixed, 'register');
     this.actions = Object.keys(actions);
     this.keepsLoad = system.hunt?.keepsLoad === true;
+    this.canEndEarly = can.has('supervision') && !this.keepsLoad;
     this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName);
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;

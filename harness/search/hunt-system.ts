@@ -98,9 +98,10 @@ export async function huntSystem(
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const opened = await openHunt(system, fixed, context);
   const { combinations, isSimulated } = opened;
-  const record = new HuntRecord(system.name, opened, {
-    continues: continues || known.length > 0 || baseline !== undefined,
-  });
+  const passesFindings = continues || known.length > 0 || baseline !== undefined;
+  // A run that ended at an old violation would hide a new one that comes later.
+  const earlyEnd = combinations.canEndEarly && !passesFindings && { endsAtViolation: true };
+  const record = new HuntRecord(system.name, opened, { continues: passesFindings });
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   using change = isSimulated && baseline !== undefined ? new Change() : null;
@@ -147,7 +148,7 @@ export async function huntSystem(
   const uncounted = new Map<number, PlanAttempt>();
   await huntCases<Combination, PlanAttempt>(
     {
-      draw: (seed) => values.withoutRefused(avoiding(draws.draw(seed))),
+      draw: (seed) => values.withoutRefused(avoiding({ ...draws.draw(seed), ...earlyEnd })),
       run: async (drawn, { number, unwanted }) => {
         if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;

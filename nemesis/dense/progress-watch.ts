@@ -16,6 +16,8 @@ export type ProgressParts = Readonly<{
   progress?: Readonly<{ quorums: QuorumFamily; patienceMs: number }> | undefined;
   intervalMs: number;
   signal: AbortSignal;
+  /** After it has aborted, no change waits. */
+  ended?: AbortSignal | undefined;
 }>;
 
 type Stop = Extract<NemesisEvent, { phase: 'stop' }>;
@@ -110,8 +112,8 @@ export class ProgressWatch implements Disposable {
   }
 
   async #waitForWrite(stop: Stop, over: AbortSignal): Promise<void> {
-    const { cluster, burst, signal } = this.#parts;
-    const either = AbortSignal.any([signal, over]);
+    const { cluster, burst, signal, ended = signal } = this.#parts;
+    const either = AbortSignal.any([signal, ended, over]);
     for (let count = 0; count < burstsPerWait && !either.aborted; count += 1) {
       burst(stop.quorum, 1);
       await cluster.clock.sleep(stop.forMs / burstsPerWait, either).catch(() => undefined);

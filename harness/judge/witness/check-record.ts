@@ -34,7 +34,7 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
   const isWhole = observations?.isInterrupted === false && observations.isRefused !== true;
   const { waives = [] } = profile;
   const ofSchedule = (): readonly string[] =>
-    waives.includes('whole-schedule')
+    waives.includes('whole-schedule') || observations?.endedEarlyMs !== undefined
       ? checkSchedule(
           ops,
           { ...plan, schedule: plan.schedule.map((step) => ({ ...step, healAfterMs: 0 })) },

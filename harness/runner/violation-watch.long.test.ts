@@ -1,0 +1,70 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { readHistory } from '#checker';
+import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readPlan } from '../run/stored-run.ts';
+
+/** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
+function system({ script = 'true', keptWrites = 1e6 }) {
+  const store = mkdtempSync(join(tmpdir(), 'violation-watch-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const file = join(store, 'store.mjs');
+  writeFileSync(
+    file,
+    `const values = new Map(), elements = [];
+     let writes = 0, gaps = 0;
+     const register = async (f, value, key) =>
+       f === 'write' ? void (++writes > ${keptWrites} || values.set(key, value)) : (values.get(key) ?? null);
+     const set = async (f, value) =>
+       f === 'add' ? void elements.push(value) : elements.slice(elements.length > 30 && gaps++ === 0 ? 1 : 0);
+     export default {
+       nodes: 1,
+       process: () => 'sleep 5; ${script}; exec sleep 1000',
+       ready: async () => true,
+       without: ['cas'],
+       alarms: ['FATAL'],
+       allowedAlarms: ['harmless'],
+       workloads: { register: () => ({ perform: register }), set: () => ({ perform: set }) },
+     };`,
+  );
+  const call = async (words: string) => {
+    const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
+    const files = runFiles(join(store, 'latest'));
+    const seconds = ((await readHistory(files.history)).ops.at(-1)?.timeNs ?? 0) / 1e9;
+    return { stdout, seconds, plan: readPlan(files), hash: readSimulationRecord(files)?.hash };
+  };
+  const common = `--system ${file} --environment sim --nemesis pause --rate 10 --seed 1`;
+  const run = (options: string) => call(`run ${common} --time-limit 40 --end-at violation ${options}`);
+  return { call, run, common };
+}
+
+describe('a run that ends at its first violation', { tags: ['simulator'] }, () => {
+  test.for([
+    ['an alarm', 'echo FATAL two votes', '--when any', /^INVALID: .*two votes/],
+    ['a crash', 'exit 3', '--nemesis-interval 4', /^INVALID: n1 /],
+  ] as const)('ends soon after %s', async ([, script, options, text]) => {
+    const { stdout, seconds } = await system({ script }).run(options);
+    expect(stdout).toMatch(text);
+    expect(seconds).toBeLessThan(20);
+  });
+
+  test('is made by a hunt, unless that goes on, and its command repeats it', async () => {
+    const { call, common } = system({ keptWrites: 30 });
+    const hunt = `hunt ${common} --workload register --nemesis-interval 16 --seeds 1 --workers 1 --no-explain`;
+    const found = await call(hunt);
+    expect(found.seconds).toBeLessThan(20);
+    const again = await call(/^Reproduce: npx ballotproof (.*--seed 1)/m.exec(found.stdout)?.[1] ?? '');
+    expect([again.hash, again.seconds]).toEqual([found.hash, found.seconds]);
+    expect((await call(`${hunt} --continue`)).seconds).toBeGreaterThan(32);
+  });
+
+  test('is made again in full if the judge does not confirm the sign', async () => {
+    const { stdout, seconds, plan } = await system({ script: 'echo FATAL but harmless' }).run('--workload set');
+    expect([stdout, plan.endsAtViolation]).toEqual([expect.not.stringMatching(/INVALID|ended early/), undefined]);
+    expect(seconds).toBeGreaterThan(40);
+  });
+});
