@@ -34,6 +34,8 @@ export type Explained = Readonly<{
   notNeeded: readonly string[];
   /** Why it is incomplete, as a sentence; null: every question was asked. */
   gap: string | null;
+  /** The experiments with their answers, if they were stopped before they had shown both `trigger` and `enough`. */
+  soFar?: readonly string[];
   runs: number;
   /** The directories of the runs that show it. In the file they are relative to its own. */
   directories: Readonly<{
@@ -51,7 +53,7 @@ export type Trigger = Readonly<{
   text: string;
   atMs: number;
   twins: readonly string[];
-  /** The step is one of the run in a fresh cluster, because the last step of the explained run has only shifted the timing. */
+  /** The step is one of the run in a fresh cluster, because the explained run is long, or its last step has only shifted the timing. */
   isOfShortRun?: true;
 }>;
 
@@ -71,7 +73,7 @@ export type ExplainedPart = Readonly<{ label: string; lines: readonly string[] }
 export const dataLossSentence = 'So the failure needs the loss of data that was written but not synced.';
 
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
-  const { needsNoFault, trigger, enough, freshRunsInVain, notNeeded, gap } = explained;
+  const { needsNoFault, trigger, enough, freshRunsInVain, notNeeded, soFar, gap } = explained;
   const part = (label: string, ...lines: readonly string[]): ExplainedPart => ({ label, lines });
   if (explained.scene !== undefined)
     return [
@@ -85,7 +87,7 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
       : [
           part(
             'Trigger',
-            `${trigger.text}, at ${(trigger.atMs / 1000).toFixed(2)} s${trigger.isOfShortRun ? ' of the short run' : ''}.`,
+            `${trigger.text}, at ${(trigger.atMs / 1000).toFixed(2)} s${trigger.isOfShortRun ? ' of a short run' : ''}.`,
             ...trigger.twins,
           ),
         ]),
@@ -101,6 +103,7 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
           ),
         ]),
     ...(notNeeded.length === 0 ? [] : [part('Not needed', `${notNeeded.join(', and ')}.`)]),
+    ...(soFar === undefined ? [] : [part('So far', ...soFar.map((line) => `${line}.`))]),
     ...(gap === null ? [] : [part('Not known', gap)]),
   ];
 }

@@ -42,19 +42,20 @@ export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; summar
 /**
  * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains an invalid
  * history in `violation.html` and the related files. `aroundMs`: the time at which the page shows the messages, if the run has them.
+ * With `hasPages` false it draws nothing.
  */
 export async function writeReport(
-  run: Pick<JudgedRun, 'files' | 'profile'>,
+  run: Pick<JudgedRun, 'files' | 'profile'> & Readonly<{ hasPages?: boolean }>,
   judgement: Judgement,
   commit: string | null,
   aroundMs?: number,
 ): Promise<WrittenReport> {
-  const { files, profile } = run;
+  const { files, profile, hasPages = true } = run;
   const { directory } = files;
   const reproduce = reproduceLine({ plan: judgement.plan, profile }, commit, directory);
   const explanations = judgement.facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
   const named = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
-  const explanation = explanationForms(explanations, named?.verdict.anomaly);
+  const explanation = hasPages ? explanationForms(explanations, named?.verdict.anomaly) : null;
   const violation = writeViolation(files, explanation);
   const { ops, blamed, data, logs } = await runRecords(files, judgement);
   const explained = readExplained(files);
@@ -78,24 +79,26 @@ export async function writeReport(
   };
   // The judgement may be the results of an earlier report.
   const results = { ...heading, ...judgement, sentence: cause.sentence, ...ofFailure };
-  writeFileSync(
-    files.report.html,
-    reportPage({
-      judgement,
-      data,
-      logs,
-      messages,
-      cause,
-      reproduce,
-      explanation,
-      explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
-      twins,
-      drawing: drawingOf(run, judgement, ops),
-    }),
-  );
-  writeFileSync(files.report.svg, overviewSvg(data).text);
-  const scene = explained?.scene?.shown ?? cause.scene;
-  if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
+  if (hasPages) {
+    writeFileSync(
+      files.report.html,
+      reportPage({
+        judgement,
+        data,
+        logs,
+        messages,
+        cause,
+        reproduce,
+        explanation,
+        explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
+        twins,
+        drawing: drawingOf(run, judgement, ops),
+      }),
+    );
+    writeFileSync(files.report.svg, overviewSvg(data).text);
+    const scene = explained?.scene?.shown ?? cause.scene;
+    if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
+  }
   const summaryFor = (reader: Reader): string =>
     summaryText(judgement, { directory, reproduce, cause, explained, page: files.report.html, violation }, reader);
   writeJson(files.results, results);
@@ -105,8 +108,8 @@ export async function writeReport(
 
 /** Null: it is the same run, or is gone. */
 function linkBetween(from: string, to: string, text: string): Content {
-  const { html } = runFiles(to).report;
-  return from === to || !existsSync(html) ? null : pageLink(relative(from, html), text);
+  const { results, report } = runFiles(to);
+  return from === to || !existsSync(results) ? null : pageLink(relative(from, report.html), text);
 }
 
 /** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */

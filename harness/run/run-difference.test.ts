@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { beginningDifference, changedInputs, runDifference } from './run-difference.ts';
+import { beginningDifference, changedInputs, isSameBefore, runDifference } from './run-difference.ts';
 import { type RunFiles, runFiles, writeJson } from './run-store.ts';
 
 function simulated(log: string, record: object = {}): RunFiles {
@@ -30,6 +30,23 @@ test('a run that was stopped may lack the end of a log, but nothing else', () =>
   const stored = simulated('up\nterm 3\n');
   expect(beginningDifference(stored, simulated('up\nte'), ['n1'])).toBeNull();
   expect(beginningDifference(stored, simulated('down\n'), ['n1'])).toMatchObject({ one: 'up', other: 'down' });
+});
+
+test('twins are compared only up to a time', async () => {
+  const twin = (log: string, value: number): RunFiles => {
+    const files = simulated(log);
+    writeJson(join(files.nodes, 'n1', 'log-times.json'), { version: 1, lateMs: null, marks: [[log.length, 20]] });
+    writeFileSync(
+      files.history,
+      `${JSON.stringify({ index: 0, timeNs: 20e6, process: 0, type: 'invoke', f: 'write', value })}\n`,
+    );
+    return files;
+  };
+  const sameAt = (other: RunFiles) =>
+    Promise.all([10, 30].map((ms) => isSameBefore([twin('a\n', 1), other], ['n1'], ms)));
+  expect(await sameAt(twin('a\n', 1))).toEqual([true, true]);
+  expect(await sameAt(twin('b\n', 1))).toEqual([true, false]);
+  expect(await sameAt(twin('a\n', 2))).toEqual([true, false]);
 });
 
 test('every input that differs is named', () => {

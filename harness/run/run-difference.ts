@@ -1,8 +1,11 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { readHistory } from '#checker';
 import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
 import { firstDifference, relocatedPath } from '#simulator';
 import { programsOf } from './kept-programs.ts';
+import { LogLines } from './log-lines.ts';
 import { type RunFiles, readJson } from './run-store.ts';
 import { architectureOf, modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
@@ -28,6 +31,28 @@ export function beginningDifference(whole: RunFiles, begun: RunFiles, nodes: rea
   const inTrace = traceDifference(whole, begun, nodes);
   if (inTrace !== null && inTrace.other !== null) return inTrace;
   return textDifference(whole, begun, nodes, (text, beginning) => (text.startsWith(beginning) ? beginning : text));
+}
+
+/** Whether two simulated runs have the same calls, packets, operations and logs before a time of their histories. Their plans may differ. */
+export async function isSameBefore(
+  runs: readonly [RunFiles, RunFiles],
+  nodes: readonly string[],
+  ms: number,
+): Promise<boolean> {
+  const beginningOf = async (files: RunFiles): Promise<unknown> => {
+    const { ops } = await readHistory(files.history);
+    const logs = nodes.map((node) => join(files.nodes, node, 'node.log')).filter(existsSync);
+    const lines = logs.map((path) => {
+      using log = new LogLines(path);
+      return log.texts(0, log.firstAfter(ms));
+    });
+    // A muted step has other events, which shift the indexes.
+    return [lines, ops.flatMap((op) => (op.process !== 'nemesis' && op.timeNs < ms * 1e6 ? { ...op, index: 0 } : []))];
+  };
+  const [one, other] = runs;
+  // A trace begins a little before its history, so a little less of it is compared.
+  const partedNs = firstDifference(one.trace, other.trace, nodes)?.atNs ?? Number.POSITIVE_INFINITY;
+  return partedNs >= ms * 1e6 && isDeepStrictEqual(await beginningOf(one), await beginningOf(other));
 }
 
 /** The inputs besides the plan in which two simulated runs differ, in words. `commit`: that of `other`. */

@@ -26,6 +26,8 @@ export type RunOptions = Readonly<{
   /** Replaces the one that the plan names. */
   environment?: Environment;
   observe?: RunObserver;
+  /** Whether its report is drawn too. Most experiments are removed unseen (default: true). */
+  hasPages?: boolean;
 }>;
 
 const roomEveryMs = 2000;

@@ -10,9 +10,10 @@ export type ReportedRun = ExecutedRun & WrittenReport;
 
 /** Executes a plan and writes its report: step 10 of "A run in ten steps". @throws the errors of `executeRun` */
 export async function runAndReport(test: PlannedTest, options: RunOptions): Promise<ReportedRun> {
+  const { hasPages = true } = options;
   try {
     const { judgement, files } = await executeRun(test, options);
-    const report = await writeReport({ files, profile: test.profile }, judgement, await sourceCommit());
+    const report = await writeReport({ files, profile: test.profile, hasPages }, judgement, await sourceCommit());
     addToIndex(resolve(options.store), report.results);
     return { judgement, files, ...report };
   } catch (error) {

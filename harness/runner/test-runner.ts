@@ -24,6 +24,6 @@ export type TestRunner = Readonly<{
   /** @throws like `runAndReport` */
   run: (
     test: PlannedTest,
-    options?: Partial<Pick<RunOptions, 'store' | 'environment' | 'observe' | 'abandon' | 'timeUp'>>,
+    options?: Partial<Pick<RunOptions, 'store' | 'environment' | 'observe' | 'abandon' | 'timeUp' | 'hasPages'>>,
   ) => Promise<ReportedRun>;
 }>;

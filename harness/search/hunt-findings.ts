@@ -6,6 +6,7 @@ import type { TestedSystem } from '../plan/tested-system.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
 import { hasTrigger } from '../subcommand/known-findings.ts';
 import type { Combination } from './combination.ts';
+import type { Confirmation, ConfirmRequest } from './explain/confirm-failure.ts';
 import { HuntExplainer } from './explain/hunt-explainer.ts';
 import { readKnownTriggers } from './explain/known-triggers.ts';
 import type { Finding } from './findings.ts';
@@ -14,6 +15,7 @@ import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type SideFailure } from './laboratory/side-failures.ts';
+import type { Attempt } from './search.ts';
 import { Baseline } from './triage/baseline.ts';
 import { isNew } from './triage/suspect.ts';
 import { Triage } from './triage/triage.ts';
@@ -27,7 +29,7 @@ export type HuntFindingsParts = HuntContext &
 /** If experiments have to decide whether a failure is new, no run begins in this last share of the time. */
 const decidingShare = 1 / 5;
 
-export class HuntFindings {
+export class HuntFindings implements Disposable {
   readonly #parts: HuntFindingsParts;
   readonly #baseline: Baseline | null;
   /** Null: every violation is new. */
@@ -84,6 +86,18 @@ export class HuntFindings {
   /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */
   setAside(failure: SideFailure): boolean {
     return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
+  }
+
+  /** Confirms a failure by the beginning of its explanation. Null: it needs a second run. */
+  async confirm(ended: Attempt, request: ConfirmRequest): Promise<Confirmation | null> {
+    const { continues = false, record } = this.#parts;
+    // If the hunt may go on, it is not known yet which violation gets an explanation.
+    if (continues || this.#triage !== null || record.hasDiffered) return null;
+    return (await this.#explainer?.confirm(ended, request)) ?? null;
+  }
+
+  [Symbol.dispose](): void {
+    this.#explainer?.[Symbol.dispose]();
   }
 
   /** The run, in which each violation has its standing. */

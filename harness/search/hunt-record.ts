@@ -56,6 +56,11 @@ export class HuntRecord {
     return [...(faults.length > 0 ? faults : this.#unproved.retried), ...this.#unproved.declared];
   }
 
+  /** Whether two runs of one plan have differed. */
+  get hasDiffered(): boolean {
+    return this.#repeats.different > 0;
+  }
+
   isNewFailure(ended: Omit<PlanAttempt, 'reached'>): boolean {
     return this.findings.isNew(ended);
   }

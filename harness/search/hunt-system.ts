@@ -105,7 +105,7 @@ export async function huntSystem(
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   using change = isSimulated && baseline !== undefined ? new Change() : null;
-  const findings = await HuntFindings.open(
+  using findings = await HuntFindings.open(
     { ...context, ...opened, system, record, lab, deadline, leftMs, say, log },
     change,
   );
@@ -138,8 +138,9 @@ export async function huntSystem(
     return { ...record.report(sum.hunted, ending), ...learning.report(), ...findings.avoidance };
   };
   using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
+  const isRepeated = (number: number): boolean => policy.order.repeated.some((row) => isTurn(row, number));
   const runsTwice = (number: number, ended: PlanAttempt): boolean => {
-    if (!record.isNewFailure(ended)) return policy.order.repeated.some((row) => isTurn(row, number));
+    if (!record.isNewFailure(ended)) return isRepeated(number);
     say(`run ${number} has failed, and runs again to confirm it: ${ended.sentence}`);
     watch.suspect(number, ended.sentence);
     return true;
@@ -153,8 +154,9 @@ export async function huntSystem(
         if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
         if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));
+        const confirm = (first: PlanAttempt) => findings.confirm(first, { mustRepeat: isRepeated(number), unwanted });
         const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
-          isSimulated ? runs.twice(plan, matters, unwanted) : runs.once(plan, unwanted);
+          isSimulated ? runs.twice(plan, { matters, confirm }, unwanted) : runs.once(plan, unwanted);
         const run = (one: Combination): Promise<PlanAttempt | null> =>
           perform(combinations.plan(one), (ended) => runsTwice(number, ended));
         const ended = await values.run(drawn, {

@@ -45,6 +45,7 @@ test('equal traces have no difference', () => {
 test('the first different records are named, also if only their last byte differs', () => {
   expect(differenceOf([futex, data(0x1000000), futex], [futex, data(0x2000000), reset])).toEqual({
     number: 2,
+    atNs: 1.25e9,
     one: 'at 1.2500000 s, 12 bytes (checksum 1000000) from n1 to n2',
     other: 'at 1.2500000 s, 12 bytes (checksum 2000000) from n1 to n2',
   });
@@ -53,11 +54,13 @@ test('the first different records are named, also if only their last byte differ
 test('a trace that ends early differs at its end', () => {
   expect(differenceOf([futex], [futex, reset])).toEqual({
     number: 2,
+    atNs: 1.25e9,
     one: null,
     other: 'at 1.2500000 s, RST from clients to n1',
   });
   expect(differenceOf([futex], [])).toEqual({
     number: 1,
+    atNs: 1.25e9,
     one: 'at 1.2500000 s, thread 1001 of n2 calls futex',
     other: null,
   });

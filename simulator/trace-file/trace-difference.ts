@@ -4,8 +4,8 @@ import { clientsSender } from '#nemesis';
 import { callName } from '#simulator/tracer/call-numbers';
 import { noReceiver, packetKinds, record } from './trace-record.ts';
 
-/** The first records that differ, in words; null: that trace has ended. `number` counts from 1. */
-export type TraceDifference = Readonly<{ number: number; one: string | null; other: string | null }>;
+/** The first records that differ, in words; null: that trace has ended. `number` counts from 1. `atNs`: the time of the earlier one. */
+export type TraceDifference = Readonly<{ number: number; atNs: number; one: string | null; other: string | null }>;
 
 /** Compares two trace files of runs with these nodes. Null: they are equal. @throws if a file cannot be read */
 export function firstDifference(onePath: string, otherPath: string, nodes: readonly string[]): TraceDifference | null {
@@ -17,7 +17,10 @@ export function firstDifference(onePath: string, otherPath: string, nodes: reado
   const index = Math.floor(at / record.size);
   const textIn = (trace: Buffer): string | null =>
     trace.length < (index + 1) * record.size ? null : recordText(trace.subarray(index * record.size), nodes);
-  return { number: index + 1, one: textIn(one), other: textIn(other) };
+  const times = [one, other].flatMap((trace) =>
+    textIn(trace) === null ? [] : trace.readDoubleLE(index * record.size + record.timeNs),
+  );
+  return { number: index + 1, atNs: Math.min(...times), one: textIn(one), other: textIn(other) };
 }
 
 function recordText(bytes: Buffer, nodes: readonly string[]): string {

@@ -2,7 +2,7 @@ import { tellingSorts, triggerSorts } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { type BegunStep } from './begun-steps.ts';
 import type { EnoughSteps } from './enough-steps.ts';
-import { type Experiment } from './experiments.ts';
+import { type Experiment, type Failed } from './experimenter.ts';
 import { liveSteps } from './fresh-plans.ts';
 import { type LastStep } from './last-step.ts';
 import { losesData, type MilderTwins } from './milder-twins.ts';
@@ -18,8 +18,31 @@ export type TriggerAnswers = {
   struck: Readonly<{ step: BegunStep; call: StruckCall | null }> | null;
 };
 
-/** What the questions have found so far. `short`: the trigger of the short run, if that of the stored run was a coincidence. */
-export type Answers = { stored: TriggerAnswers; fresh: EnoughSteps | null; short: TriggerAnswers | null };
+/** What the questions have found so far. */
+export type Answers = {
+  /** It stays empty if the last episodes of a long run have failed alone. */
+  stored: TriggerAnswers;
+  fresh: EnoughSteps | null;
+  /** The trigger of the short run, if that of the stored run was a coincidence or was not looked for. */
+  short: TriggerAnswers | null;
+  /** The stored run without any fault. */
+  calm: Experiment | null;
+  /** Whether the questions have ended at a suspected trigger. */
+  hasEndedEarly: boolean;
+};
+
+export function unanswered(): Answers {
+  return { stored: noAnswers(), fresh: null, short: null, calm: null, hasEndedEarly: false };
+}
+
+/** If a run without faults has failed, the steps have only shifted the timing, and all answers about them are void. */
+export function withoutVoidAnswers(answers: Answers): Answers {
+  const { calm, fresh, short } = answers;
+  const ofShort = short?.last?.kept.length === 0 ? short.last.failing : null;
+  const failing = calm?.outcome === 'fails' ? calm : (fresh?.withoutFault ?? ofShort);
+  if (failing === null) return answers;
+  return { ...unanswered(), stored: { ...noAnswers(), last: { kept: [], failing, passing: null } } };
+}
 
 export function noAnswers(): TriggerAnswers {
   return { last: null, milder: null, withKills: null, struck: null };
@@ -45,11 +68,13 @@ function keptSorts(answers: TriggerAnswers): readonly (readonly string[])[] {
 }
 
 /** Whether the failure needs the loss of unsynced data, in any of its steps. Null: it had no power failure, or no run has told. */
-export function isDataLossNeeded(answers: Answers): boolean | null {
-  const { stored, fresh } = answers;
+export function isDataLossNeeded(answers: Answers, found: Failed): boolean | null {
+  const { stored, fresh, short } = answers;
   const mildest = fresh?.best?.run.plan ?? mildestPlan(stored);
-  if (mildest === undefined || stored.last?.failing.plan.schedule.some(losesData) !== true) return null;
-  if (!mildest.schedule.some(losesData)) return false;
+  const harsh =
+    stored.last?.failing.plan.schedule ?? found.steps.flatMap(({ index }) => found.plan.schedule[index] ?? []);
+  if (mildest === undefined || !harsh.some(losesData)) return null;
+  if ([mildest, short?.milder?.failing.plan].some((plan) => plan?.schedule.some(losesData) === false)) return false;
   const isShownByTwin = stored.milder?.needsDataLoss === true && !isCoincidence(answers);
   return isShownByTwin || fresh?.needsDataLoss === true ? true : null;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import type { Answers } from './answers.ts';
+import { type Answers, unanswered } from './answers.ts';
 import { avoiding } from './avoidance.ts';
 import { avoidedIn, conclusion } from './conclusion.ts';
 import { lastStep } from './last-step.ts';
@@ -15,17 +15,14 @@ async function concluded(plan: RunPlan, sentence = 'a write is lost') {
   if (last === null || step === undefined) throw new Error('the run has not failed');
   const milder = await milderTwins(last.failing, step.index, { lab, mayRun: () => true });
   const answers: Answers = {
+    ...unanswered(),
     stored: { last, milder, withKills: null, struck: { step, call: null } },
-    fresh: null,
-    short: null,
   };
   const violation = { ...last.failing.violation, sentence };
   const { explained } = conclusion(answers, {
-    violation,
-    steps,
+    found: { ...last.failing, violation, steps },
     isCutShort: false,
-    hasEndedEarly: false,
-    runs: 0,
+    lines: [],
     remedy: '',
   });
   return { ...explained, avoided: avoidedIn(answers, explained) };

@@ -1,45 +1,42 @@
 import { counted } from '#foundation';
 import { type Violation } from '../../judge/violation.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
 import { dataLossSentence, type Explained } from '../../report/explained.ts';
 import { type Answers, isCoincidence, isDataLossNeeded, neededSorts, type TriggerAnswers } from './answers.ts';
 import { type Avoided, avoidedOf, widened } from './avoidance.ts';
-import { type BegunStep } from './begun-steps.ts';
+import type { Failed } from './experimenter.ts';
 import { liveSteps } from './fresh-plans.ts';
-import { type LastStep } from './last-step.ts';
 import { dataLoss, losesData, passesWithKill } from './milder-twins.ts';
 import { roundWords, triggerWords } from './step-words.ts';
 import { asHappened } from './without-cues.ts';
 
-type Circumstances = Readonly<{
-  violation: Violation;
-  steps: readonly BegunStep[];
-  isCutShort: boolean;
-  hasEndedEarly: boolean;
-  runs: number;
-  remedy: string;
-}>;
+/** `lines`: each question that was asked, with its answer. */
+type Circumstances = Readonly<{ found: Failed; isCutShort: boolean; remedy: string; lines: readonly string[] }>;
 
 const withoutIt = 'Without this step, and with everything before it unchanged, the run passes.';
 
 /** `twin`: the sentence about the nearest passing twin; null: there is none. Pure. */
 export function conclusion(
   answers: Answers,
-  { violation, steps, isCutShort, hasEndedEarly, runs, remedy }: Circumstances,
+  { found, isCutShort, remedy, lines }: Circumstances,
 ): Readonly<{ explained: Explained; twin: string | null }> {
-  const { stored, fresh, short } = answers;
+  const { stored, fresh, short, calm, hasEndedEarly } = answers;
+  const { violation, steps } = found;
   const { last, milder, struck } = shownAnswers(answers);
   const best = fresh?.best ?? null;
   const failing = milder?.failing ?? last?.failing ?? null;
   const muted = last?.passing ? { run: last.passing, sentence: withoutIt } : null;
-  const isIdle = isCoincidence(answers) && last === stored.last;
+  const isIdle = isCoincidence(answers) && last !== null && last === stored.last;
   const nearest = struck === null || isIdle ? null : (milder?.nearest ?? muted);
   const needsNoFault = last?.kept.length === 0;
   const faults = steps.filter(({ isIdle }) => !isIdle).length;
-  const spared = last === null || needsNoFault ? 0 : faults - (best?.round.live.length ?? last.kept.length);
+  const spared = needsNoFault ? 0 : faults - (best?.round.live.length ?? last?.kept.length ?? faults);
   const seeds = (some: readonly Readonly<{ plan: Readonly<{ seed: number }> }>[]): readonly number[] =>
     some.map(({ plan }) => plan.seed);
+  const hasControl =
+    calm?.outcome === 'passes' || (last?.kept.length === 1 && muted !== null) || (fresh?.passedWithoutFault ?? 0) > 0;
   const gap = isCutShort
-    ? `A time limit or Ctrl-C has stopped the experiments. ${remedy}`
+    ? `A time limit or Ctrl-C has stopped the experiments. ${hasControl ? '' : 'The failure may need no fault at all. '}${remedy}`
     : hasEndedEarly
       ? 'The experiments ended when the sort of the trigger was clear. "shrink" makes them all.'
       : last === null
@@ -48,7 +45,7 @@ export function conclusion(
           ? null
           : 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
   const needs = neededSorts(answers);
-  const needsDataLoss = isDataLossNeeded(answers);
+  const needsDataLoss = isDataLossNeeded(answers, found);
   const isOfShortRun = last === short?.last;
   const explained: Explained = {
     version: 1,
@@ -65,7 +62,7 @@ export function conclusion(
             atMs: Math.round(struck.step.effectMs),
             ...(isOfShortRun && { isOfShortRun }),
             twins: [
-              ...(failing === null || isOfShortRun ? [] : otherCaseLines(violation, failing.violation)),
+              ...(failing === null ? [] : otherCaseLines(violation, failing.violation, isOfShortRun)),
               ...(muted === null ? [] : [muted.sentence]),
               ...(milder?.sentences ?? []).flatMap((line) =>
                 line === passesWithKill && needsDataLoss === true ? [line, dataLossSentence] : line,
@@ -79,7 +76,7 @@ export function conclusion(
       failedSeeds: seeds(fresh?.measured.filter(({ outcome }) => outcome === 'fails') ?? []),
       passedWithoutFault: fresh?.passedWithoutFault ?? 0,
     },
-    episodes: episodesOf(stored.last, best?.round.live),
+    episodes: episodesOf(found.plan, best?.round.live ?? stored.last?.kept.slice(-1).map(({ index }) => index) ?? []),
     freshRunsInVain: fresh !== null && best === null && !isCutShort ? fresh.inVain : null,
     notNeeded: [
       ...(needsDataLoss === false ? [dataLoss] : []),
@@ -87,7 +84,8 @@ export function conclusion(
       ...(spared > 0 ? [`${counted(spared, best === null ? 'later fault' : 'other fault')} of the run`] : []),
     ],
     gap,
-    runs,
+    ...(isCutShort && lines.length > 0 && (nearest === null || best === null) && { soFar: lines }),
+    runs: lines.length,
     directories: {
       failingTwin: failing?.files.directory ?? null,
       passingTwin: nearest?.run.files.directory ?? null,
@@ -98,7 +96,8 @@ export function conclusion(
 }
 
 /** A run may lose several writes. Its first line names one of them, and the shortest run that fails may have only another. */
-function otherCaseLines(named: Violation, shown: Violation): readonly string[] {
+function otherCaseLines(named: Violation, shown: Violation, isOfShortRun: boolean): readonly string[] {
+  if (isOfShortRun) return named.family === 'data' ? [`In that run, the failure is: ${shown.sentence}`] : [];
   const isSameCase =
     named.sentence === shown.sentence || named.operations?.some((index) => shown.operations?.includes(index));
   return named.family !== 'data' || isSameCase === true
@@ -106,10 +105,7 @@ function otherCaseLines(named: Violation, shown: Violation): readonly string[] {
     : [`With no fault after this step, the failure is: ${shown.sentence}`];
 }
 
-/** `live`: the indexes of the steps that are enough; undefined: only the last step is known. */
-function episodesOf(last: LastStep | null, live: readonly number[] | undefined): readonly string[] {
-  const schedule = last?.failing.plan.schedule ?? [];
-  const indexes = live ?? last?.kept.slice(-1).map(({ index }) => index) ?? [];
+function episodesOf({ schedule }: RunPlan, indexes: readonly number[]): readonly string[] {
   const names = indexes.map(
     (index) => schedule.findLast(({ episode }, at) => at <= index && episode !== undefined)?.episode,
   );
@@ -117,7 +113,7 @@ function episodesOf(last: LastStep | null, live: readonly number[] | undefined):
 }
 
 function shownAnswers({ stored, short }: Answers): TriggerAnswers {
-  return short?.struck && short.last?.passing ? short : stored;
+  return short?.struck && (short.last?.passing || stored.last === null) ? short : stored;
 }
 
 /** The steps that a hunt should avoid, with only the conditions that were met. Null: none is known. Pure. */

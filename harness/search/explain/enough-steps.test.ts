@@ -14,10 +14,10 @@ const stored = densePlan(
 const has = (plan: RunPlan, ...kinds: readonly string[]): boolean =>
   kinds.every((kind) => faultsOf(plan).some((fault) => fault.kind === kind));
 
-async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, workers = 1, found = stored } = {}) {
+async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, found = stored } = {}) {
   const lab = modelLaboratory((plan) => (fails(plan) ? 'fails' : 'passes'), budget);
   const rounds = [0, 1].map((earlier) => lastEpisodes(found, stepsOf(found), earlier));
-  const search = new EnoughSteps({ stored: found, rounds, last: found.schedule.length - 1, lab, workers });
+  const search = new EnoughSteps({ stored: found, rounds, last: found.schedule.length - 1, lab });
   await search.find();
   await search.measure();
   return { search, plans: lab.plans };
@@ -48,12 +48,7 @@ test('measures with seeds that played no part in the choice', async () => {
   const { search, plans } = await searched((plan) => has(plan, 'kill') && plan.seed % 2 === 0);
   const seeds = plans.filter((plan) => faultsOf(plan).length > 0).map(({ seed }) => seed);
   expect(new Set(seeds).size).toBe(seeds.length);
-  expect(
-    search.measured
-      .map(({ outcome }) => outcome)
-      .toSorted()
-      .join(),
-  ).toBe('fails,fails,fails,fails,passes,passes,passes,passes');
+  expect(search.measured.map(({ outcome }) => outcome)).toEqual(['passes', 'fails', 'passes']);
 });
 
 test('drops the last step too if it was a coincidence', async () => {
@@ -65,18 +60,19 @@ test('names no steps if nothing fails in a fresh cluster', async () => {
   expect((await searched(() => false)).search).toMatchObject({ best: null, inVain: 4, measured: [] });
 });
 
-test('makes the same runs with any number of workers, and keeps near its budget', async () => {
-  const [one, many] = await Promise.all(
-    [1, 8].map((workers) => searched((plan) => has(plan, 'stop', 'kill'), { budget: 9, workers })),
-  );
-  expect(many?.plans).toEqual(one?.plans);
-  expect(one?.plans.length).toBeLessThanOrEqual(10);
+test('keeps near its budget', async () => {
+  expect((await searched((plan) => has(plan, 'stop', 'kill'), { budget: 9 })).plans.length).toBeLessThanOrEqual(10);
+});
+
+test('a run that only tries to drop steps has few repetitions', async () => {
+  const { plans } = await searched((plan) => has(plan, 'kill'));
+  expect(plans.slice(0, 2).map(({ schedule }) => schedule.length / 3)).toEqual([8, 3]);
 });
 
 test('a rare failure that needs no fault is tried without faults more than once', async () => {
   let calmRuns = 0;
-  const { search } = await searched((plan) => (faultsOf(plan).length === 0 ? ++calmRuns === 3 : plan.seed % 2 === 0));
-  expect([search.withoutFault?.outcome, search.passedWithoutFault]).toEqual(['fails', 2]);
+  const { search } = await searched((plan) => (faultsOf(plan).length === 0 ? ++calmRuns === 2 : plan.seed % 2 === 0));
+  expect([search.withoutFault?.outcome, search.passedWithoutFault]).toEqual(['fails', 1]);
   expect((await searched((plan) => has(plan, 'kill'))).search).toMatchObject({
     withoutFault: null,
     passedWithoutFault: 1,

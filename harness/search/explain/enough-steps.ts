@@ -1,8 +1,8 @@
-import { inOrder, type Job } from '#foundation';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withMuted } from '../laboratory/edit-plan.ts';
-import type { Experiment, Experimenter, Failed } from './experiments.ts';
+import { type Experiment, type Experimenter, type Failed, odds } from './experimenter.ts';
 import { freshPlan, liveSteps, type Round, withFreshWaits } from './fresh-plans.ts';
+import { courseOf, likelySteps } from './last-step.ts';
 import { losesData, withoutDataLoss } from './milder-twins.ts';
 import { asHappened, atAnyMoment } from './without-cues.ts';
 
@@ -12,13 +12,20 @@ export type FreshSearch = Readonly<{
   rounds: readonly Round[];
   last: number;
   lab: Experimenter;
-  workers: number;
+  /** Whether no twin has shown that `last` is needed. Each candidate then gets only one run (default: false). */
+  isGuess?: boolean;
+  /** Whether the result runs without faults in any case, and each run has all its repetitions (default: false). */
+  isThorough?: boolean;
+  /** Whether a twin has passed with a kill in place of `last` (default: false). */
+  isLossShown?: boolean;
   /** Whether kills must not take the place of power failures, because they would lead to another bug (default: false). */
   keepsDataLoss?: boolean;
 }>;
 
-/** So many runs measure how often the result fails: as many as the budget allows, within these limits. */
-const measuring = { least: 3, most: 8 } as const;
+type Try = Readonly<{ failing: number; seed: number; isWhole: boolean }>;
+
+/** So many runs measure how often the result fails: `quick` if those fail early, and up to `most` while none has failed. */
+const measuring = { quick: 2, least: 3, most: 8, firstSeed: 1000 } as const;
 /** A result with more steps is hard to understand, so dropping steps comes before the measurement. */
 const stepsWanted = 4;
 /** Steps that are not needed mislead. So the first cuts, which are the largest, come before the measurement too. */
@@ -28,6 +35,8 @@ const firstCuts = 2;
 export class EnoughSteps {
   /** The smallest round that has failed, with that run. */
   best: Readonly<{ round: Round; run: Failed; rounds: number }> | null = null;
+  /** The cheapest failing run of that round. */
+  cheapest: Failed | null = null;
   /** The runs before the first failure. */
   inVain = 0;
   /** The runs of `best` with seeds that played no part in choosing it. */
@@ -41,6 +50,8 @@ export class EnoughSteps {
   readonly #search: FreshSearch;
   #seedsUsed = 0;
   #cuts = 0;
+  /** The most repetitions that a run has needed to fail. */
+  #slowest = 0;
 
   constructor(search: FreshSearch) {
     this.#search = search;
@@ -48,12 +59,18 @@ export class EnoughSteps {
 
   /** @throws OutOfTime */
   async find(): Promise<void> {
-    await this.#findAny();
+    await this.findAny();
     await this.#dropSteps();
-    await this.#tryWithoutFault(this.best?.run.plan);
-    if (this.withoutFault !== null) return;
     await this.#dropDataLoss();
-    await this.#dropCues();
+    // A run that passes with kills shows as much as one that passes without faults.
+    if (!this.needsDataLoss || this.#search.isThorough === true) await this.#tryWithoutFault(this.best?.run.plan.seed);
+    if (this.withoutFault === null) await this.#dropCues();
+  }
+
+  /** Whether all measured runs have failed, and a run without the faults or without their loss of data has passed. */
+  get isReliable(): boolean {
+    const hasControl = this.needsDataLoss || this.passedWithoutFault > 0;
+    return hasControl && this.measured.length >= measuring.quick && this.measured.every(hasFailed);
   }
 
   /** Whether the budget has room for so many more runs like the best, beside those that measure it. */
@@ -64,41 +81,50 @@ export class EnoughSteps {
   /** Runs the best round with new seeds. @throws OutOfTime */
   async measure(): Promise<void> {
     const { best } = this;
-    const { stored, lab, workers } = this.#search;
-    if (best === null) return;
-    const job = (): Job<Experiment> => {
-      const { plan } = freshPlan(stored, best.round, this.#nextSeed());
-      return () => lab.run(plan, `those faults with seed ${plan.seed}`);
-    };
-    // A run that fails ends early, so a passing one may cost much more. The batches do not depend on the number of workers.
-    for (let batch = 2; batch > 0 && this.withoutFault === null; ) {
-      for await (const ended of inOrder(Array.from({ length: batch }, job).values(), workers))
-        this.measured.push(ended);
+    const { stored, lab } = this.#search;
+    const { measured } = this;
+    const wantsMore = (): boolean =>
+      measured.length <
+      (measured.every(hasFailedEarly) ? measuring.quick : measured.some(hasFailed) ? measuring.least : measuring.most);
+    while (
+      best !== null &&
+      this.withoutFault === null &&
+      wantsMore() &&
+      (measured.length < measuring.quick || lab.left() > 0)
+    ) {
+      const { plan, rounds } = freshPlan(stored, best.round, this.#seed(measuring.firstSeed + measured.length));
+      const run = await lab.run(plan, `those faults with seed ${plan.seed}`, { failing: odds.likely });
+      measured.push(run);
+      if (run.outcome === 'fails' && run.cost < (this.cheapest ?? run).cost) this.cheapest = run;
+      // The short run is the cheapest of those with all repetitions, because a fix has to survive them all.
+      const shown = this.best ?? best;
+      if (run.outcome === 'fails' && (shown.rounds < rounds || run.cost < shown.run.cost))
+        this.best = { ...best, run, rounds };
       // The rarer a failure is, the less does one passing run without faults prove.
-      for (const { outcome, plan } of this.measured.slice(-batch))
-        if (outcome === 'passes') await this.#tryWithoutFault(plan);
-      const meanCost = this.measured.reduce((sum, { cost }) => sum + cost, 0) / this.measured.length;
-      batch = Math.min(2, measuring.most - this.measured.length, Math.floor(lab.left() / meanCost));
+      if (run.outcome === 'passes') await this.#tryWithoutFault(plan.seed);
     }
   }
 
-  async #findAny(): Promise<void> {
-    const { rounds, lab } = this.#search;
+  /** The first part of `find`. True: a candidate has failed. @throws OutOfTime */
+  async findAny(): Promise<boolean> {
+    const { rounds, lab, isGuess = false } = this.#search;
     // Each candidate gets a second seed if there is time for it, and the first gets one run in any case.
     // The clients write more during some waits, so the second try keeps those that were in vain.
-    for (const round of [...rounds.map(asHappened), ...rounds]) {
-      if (this.inVain > 0 && lab.left() <= 0) return;
+    for (const round of [...rounds.map(asHappened), ...(isGuess ? [] : rounds)]) {
+      if (this.inVain > 0 && lab.left() <= 0) break;
       if (
         await this.#fails(
           round,
           round.live.length === 1
             ? 'only the last fault, in a fresh cluster'
             : `only the last ${round.live.length} faults, in a fresh cluster`,
+          odds.likely,
         )
       )
-        return;
+        return true;
       this.inVain += 1;
     }
+    return false;
   }
 
   /** Large cuts come first. The last step goes last: if a run fails without it, it was only a coincidence. */
@@ -111,6 +137,7 @@ export class EnoughSteps {
         await this.#fails(
           { ...this.best.round, live },
           `only ${live.length} of these ${this.best.round.live.length} faults`,
+          dropped.includes(last) ? odds.unlikely : odds.likely,
         );
     };
     for (let size = Math.ceil(others().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
@@ -123,10 +150,13 @@ export class EnoughSteps {
   }
 
   /** A rare failure that needs no fault comes with any steps, sooner or later. */
-  async #tryWithoutFault(plan: RunPlan | undefined): Promise<void> {
-    if (plan === undefined || this.withoutFault !== null) return;
-    const calm = withMuted(plan, () => true);
-    const run = await this.#search.lab.run(calm, 'a fresh cluster without any fault', { keepsMessages: true });
+  async #tryWithoutFault(seed: number | undefined): Promise<void> {
+    if (seed === undefined || this.best === null || this.withoutFault !== null) return;
+    const calm = withMuted(freshPlan(this.#search.stored, this.best.round, seed).plan, () => true);
+    const run = await this.#search.lab.run(calm, 'a fresh cluster without any fault', {
+      keepsMessages: true,
+      failing: odds.rare,
+    });
     if (run.outcome === 'fails') this.withoutFault = run;
     if (run.outcome === 'passes') this.passedWithoutFault += 1;
   }
@@ -137,12 +167,16 @@ export class EnoughSteps {
     const { round, run } = this.best;
     if (!liveSteps(round).some(losesData)) return;
     const steps = round.steps.map((one) => ({ ...one, step: withoutDataLoss(one.step) }));
-    const outcome = await this.#try({ ...round, steps }, 'with kills in place of these power failures', run.plan.seed);
+    const { isLossShown = false, isGuess = false, last } = this.#search;
+    // A twin asks the same about the trigger, so a shorter run is enough then.
+    const hasTwin = isGuess ? round.live.length === 1 : isLossShown && round.live.includes(last);
+    const how = { failing: odds.unlikely, seed: run.plan.seed, isWhole: !hasTwin };
+    const outcome = await this.#try({ ...round, steps }, 'with kills in place of these power failures', how);
     this.needsDataLoss = outcome === 'passes';
   }
 
   async #dropCues(): Promise<void> {
-    const { best } = this;
+    const { best, cheapest } = this;
     if (best === null) return;
     const happened = asHappened(best.round);
     const loose = atAnyMoment(happened, Math.ceil(this.#search.stored.nemesisIntervalMs / 2));
@@ -150,9 +184,14 @@ export class EnoughSteps {
       // A cue that makes the failure much more likely is worth keeping, so one failure without it is too little.
       const question = 'these faults at other moments';
       if ((await this.#fails(loose, question)) && (await this.#fails(loose, question))) return;
-      this.best = best;
+      [this.best, this.cheapest] = [best, cheapest];
     }
-    if (happened !== best.round) await this.#try(happened, 'without the events that never came', best.run.plan.seed);
+    if (happened !== best.round)
+      await this.#try(happened, 'without the events that never came', {
+        failing: odds.likely,
+        seed: best.run.plan.seed,
+        isWhole: true,
+      });
   }
 
   #mayDrop(): boolean {
@@ -161,19 +200,40 @@ export class EnoughSteps {
     return this.hasRoomFor(isLong ? 1 - measuring.least : isFirst ? 2 - measuring.least : 1);
   }
 
-  async #fails(round: Round, question: string): Promise<boolean> {
-    return (await this.#try(round, question, this.#nextSeed())) === 'fails';
+  async #fails(round: Round, question: string, failing: number = odds.likely): Promise<boolean> {
+    return (
+      (await this.#try(round, question, { failing, seed: this.#seed(++this.#seedsUsed), isWhole: false })) === 'fails'
+    );
   }
 
-  async #try(round: Round, question: string, seed: number): Promise<Experiment['outcome']> {
-    const { plan, rounds } = freshPlan(this.#search.stored, round, seed);
-    const run = await this.#search.lab.run(plan, question);
-    if (run.outcome === 'fails') this.best = { round: withFreshWaits(round, run.waits), run, rounds };
+  /** A passing run costs all its repetitions. So unless it `isWhole`, it gets only about twice as many as a failure has needed. */
+  async #try(round: Round, question: string, { failing, seed, isWhole }: Try): Promise<Experiment['outcome']> {
+    const { stored, lab, isThorough = false } = this.#search;
+    const most = isWhole || isThorough || this.best === null ? undefined : 2 * this.#slowest + 1;
+    const { plan, rounds } = freshPlan(stored, round, seed, most);
+    const run = await lab.run(plan, question, { failing });
+    if (run.outcome !== 'fails') return run.outcome;
+    this.best = { round: withFreshWaits(round, run.waits), run, rounds };
+    this.cheapest = run;
+    this.#slowest = Math.max(this.#slowest, 1 + Math.floor(rounds * shareBeforeFailure(run)));
     return run.outcome;
   }
 
   /** Far from the stored seed, whose neighbours the hunt has used. */
-  #nextSeed(): number {
-    return (this.#search.stored.seed + 500_000 + ++this.#seedsUsed) % 2 ** 31;
+  #seed(number: number): number {
+    return (this.#search.stored.seed + 500_000 + number) % 2 ** 31;
   }
+}
+
+/** The share of its schedule that a run had behind it when its last step before the violation began. */
+function shareBeforeFailure(run: Failed): number {
+  return (likelySteps(courseOf(run)).at(-1)?.index ?? 0) / run.plan.schedule.length;
+}
+
+function hasFailedEarly(run: Experiment): boolean {
+  return run.outcome === 'fails' && shareBeforeFailure(run) < 1 / 2;
+}
+
+function hasFailed({ outcome }: Experiment): boolean {
+  return outcome === 'fails';
 }

@@ -68,7 +68,13 @@ function liveEpisodes({ steps, live }: Round): Round['steps'] {
   return [...episodes.values()].filter((own) => own.some(({ index }) => live.includes(index))).flat();
 }
 
-export function freshPlan(stored: RunPlan, round: Round, seed: number): Readonly<{ plan: RunPlan; rounds: number }> {
+/** `most` limits the repetitions of a dense round. */
+export function freshPlan(
+  stored: RunPlan,
+  round: Round,
+  seed: number,
+  most: number = repeats.most,
+): Readonly<{ plan: RunPlan; rounds: number }> {
   const base = { ...stored, seed, isEdited: true };
   const steps = performedSteps(round);
   if (stored.when === undefined) {
@@ -78,7 +84,7 @@ export function freshPlan(stored: RunPlan, round: Round, seed: number): Readonly
     const rounds = windows.every(isRepeatable) ? repeats.ofWindows : 1;
     return { plan: repeatedWindows(once, rounds), rounds };
   }
-  const rounds = Math.min(repeats.most, Math.max(repeats.least, Math.floor(repeats.steps / steps.length)));
+  const rounds = Math.min(most, repeats.most, Math.max(repeats.least, Math.floor(repeats.steps / steps.length)));
   let atMs = 0;
   const schedule = Array.from({ length: rounds }, (_, number) =>
     steps.map((step, at): FaultStep => {

@@ -13,9 +13,19 @@ import type { HuntedPlan } from '../hunt-report.ts';
 import { removeRun } from '../laboratory/remove-run.ts';
 import { type SideFailure } from '../laboratory/side-failures.ts';
 import type { MemoryFolders } from '../memory/hunt-learning.ts';
+import { storedScene } from '../scenes/explain-scene.ts';
+import type { Attempt } from '../search.ts';
 import { isNew, type Triaged } from '../triage/suspect.ts';
 import { type Avoided, widened } from './avoidance.ts';
-import { discardOthers, type ExplainedFailure, explainFailure } from './explain-failure.ts';
+import { type Confirmation, type ConfirmRequest, confirmFailure } from './confirm-failure.ts';
+import type { Experiments } from './experiments.ts';
+import {
+  discardOthers,
+  type ExplainedFailure,
+  explainFailure,
+  type FailingRun,
+  openExperiments,
+} from './explain-failure.ts';
 import { keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
 
 export type ExplainerParts = Readonly<{
@@ -48,12 +58,14 @@ const checkingEvery = 8;
 const frequent = { times: 3, runs: 6 } as const;
 
 /** Explains the findings of a simulated hunt, and tells the later runs which steps to avoid. */
-export class HuntExplainer {
+export class HuntExplainer implements Disposable {
   readonly #parts: ExplainerParts;
   readonly #startMs = performance.now();
   /** By the first kind of a finding. */
   readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
   readonly #tries = new Map<Finding, number>();
+  /** The experiments that were made to confirm a failure, by the directory of its run. */
+  readonly #begun = new Map<string, Experiments>();
   #spentMs = 0;
   /** The runs since the first trigger is known. */
   #drawn = 0;
@@ -82,6 +94,23 @@ export class HuntExplainer {
   avoiding({ avoided: _earlier, ...one }: Combination): Combination {
     const avoided = [...this.#avoided.values()].flatMap((finding) => finding.avoided);
     return avoided.length === 0 || ++this.#drawn % checkingEvery === 0 ? one : { ...one, avoided };
+  }
+
+  /** Begins the explanation of a run that will end the hunt. Null: that has not confirmed its first violation. */
+  async confirm(
+    { directory, violations: [violation] = [] }: Attempt,
+    request: ConfirmRequest,
+  ): Promise<Confirmation | null> {
+    if (directory === null || violation === undefined) return null;
+    const run = this.#failingRun(directory);
+    if ((await storedScene(run, violation)) !== null) return null;
+    const experiments = await openExperiments(run, { ...this.#parts, violation, ignored: [] });
+    this.#begun.set(directory, experiments);
+    return confirmFailure(experiments, request);
+  }
+
+  [Symbol.dispose](): void {
+    for (const experiments of this.#begun.values()) experiments[Symbol.dispose]();
   }
 
   /** Explains the findings of a run that are new, or that came although their trigger was avoided. `goesOn`: whether the hunt will. */
@@ -113,34 +142,39 @@ export class HuntExplainer {
     finding: Finding,
     { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Violation }>,
   ): Promise<ExplainedFailure | null> {
-    const { system, record, runner, store, workers, deadline, say } = this.#parts;
-    if (run.directory === null || runner.stop.aborted || deadline.aborted) return null;
+    const { record, runner, store, workers, deadline, say } = this.#parts;
+    if (run.directory === null) return null;
+    const begun = this.#begun.get(run.directory);
+    const isOver = runner.stop.aborted || deadline.aborted;
+    if (isOver && begun === undefined) return null;
     const tries = this.#tries.get(finding) ?? 0;
     this.#tries.set(finding, tries + 1);
     say(`${tries === 0 ? 'found' : 'found again, although its trigger was avoided'}: ${violation.sentence}`);
     if (finding.first === run) say(`  ${run.directory}`);
-    say('  experiments now look for its trigger; Ctrl-C ends with what is known');
+    if (!isOver) say('  experiments now look for its trigger; Ctrl-C ends with what is known');
     const startMs = performance.now();
     const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(Math.ceil(this.#leftMs(0)))] : [];
-    const files = runFiles(run.directory);
-    const failure = await explainFailure(
-      { files, plan: readPlan(files), open: async (plan) => system.open(plan) },
-      {
-        violation,
-        runner,
-        store,
-        workers,
-        isOwnPage,
-        deadline: AbortSignal.any([deadline, ...share]),
-        ignored: record.findings.unavoidable,
-        knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
-        // Of an old finding the hunt needs only the trigger, to avoid it.
-        ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
-      },
-    );
+    const failure = await explainFailure(this.#failingRun(run.directory), {
+      violation,
+      runner,
+      store,
+      workers,
+      isOwnPage,
+      begun,
+      deadline: AbortSignal.any([deadline, ...share]),
+      ignored: record.findings.unavoidable,
+      knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
+      // Of an old finding the hunt needs only the trigger, to avoid it.
+      ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
+    });
     this.#spentMs += performance.now() - startMs;
     discardOthers(failure, this.#parts.takeOther, runner.say);
     return failure;
+  }
+
+  #failingRun(directory: string): FailingRun {
+    const files = runFiles(directory);
+    return { files, plan: readPlan(files), open: async (plan) => this.#parts.system.open(plan) };
   }
 
   #learn(

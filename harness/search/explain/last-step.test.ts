@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import type { Experiment } from './experiments.ts';
+import type { Experiment } from './experimenter.ts';
 import { lastStep } from './last-step.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
 
@@ -24,14 +24,14 @@ test.each([1, 2, 13, 29, 30])(
   },
 );
 
-test('asks first whether it fails without any fault, and then asks nothing more', async () => {
-  const { last, plans } = await searched(() => 'fails');
-  expect([last?.kept, last?.passing, plans.length]).toEqual([[], null, 1]);
+test('keeps no step if it fails without any fault', async () => {
+  const { last } = await searched(() => 'fails');
+  expect([last?.kept, last?.passing]).toEqual([[], null]);
 });
 
-test('takes three runs if the last step before the violation is the trigger', async () => {
+test('takes two runs if the last step before the violation is the trigger', async () => {
   const { last, plans } = await searched((faults) => (faults >= 14 ? 'fails' : 'passes'), 14_200);
-  expect([last?.kept.length, plans.length]).toEqual([14, 3]);
+  expect([last?.kept.length, plans.length]).toEqual([14, 2]);
 });
 
 test('goes on to the later steps if those before the first sign do not suffice', async () => {

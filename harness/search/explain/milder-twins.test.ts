@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
-import type { Failed } from './experiments.ts';
+import type { Failed } from './experimenter.ts';
 import { milderTwins } from './milder-twins.ts';
 import { densePlan, faultsOf, modelLaboratory, on } from './testing/model-laboratory.ts';
 

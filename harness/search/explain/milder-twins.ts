@@ -1,7 +1,7 @@
 import type { CallRule, Fault } from '#interfaces';
 import { type FaultPlan, type FaultStep, placeOutcomes, triggerSorts } from '#nemesis';
 import { withReplaced } from '../laboratory/edit-plan.ts';
-import type { Experiment, Experimenter, Failed, Passed } from './experiments.ts';
+import type { Experiment, Experimenter, Failed, Passed } from './experimenter.ts';
 
 /**
  * A fault that differs from the trigger in one respect. `instead`: the beginning of a sentence about it. `spares`: what is not needed if it

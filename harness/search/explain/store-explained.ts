@@ -1,4 +1,5 @@
 import { renameSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { pairOps } from '#checker';
 import { type Explained, writeExplained } from '../../report/explained.ts';
 import { messagesOf } from '../../report/messages/messages.ts';
@@ -6,6 +7,7 @@ import { readCapture } from '../../report/messages/read-capture.ts';
 import { type Row, timelineOf } from '../../report/messages/timeline.ts';
 import { twinsOf } from '../../report/messages/twins.ts';
 import { runRecords } from '../../report/run-records.ts';
+import { writeIndex } from '../../report/store-index.ts';
 import { type RunResults, writeReport } from '../../report/write-report.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../../run/run-store.ts';
 import { writeFoundPlan } from '../found-plan.ts';
@@ -13,12 +15,18 @@ import { type RepeatableRun } from '../laboratory/repeatable-run.ts';
 import { rawCapture } from '../replay-messages.ts';
 
 /** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */
-type Stored = Readonly<{ explained: Explained; difference: string | null; isOwnPage: boolean }>;
+type Stored = Readonly<{
+  explained: Explained;
+  difference: string | null;
+  isOwnPage: boolean;
+  /** Further experiments that are kept, and so need their pages (default: none). */
+  others?: readonly (string | null)[];
+}>;
 
 /** Puts an explanation into the failing runs that it names, and writes their reports again. The failing twin also gets its messages. */
 export async function storeExplained(
   { files: original, plan, open }: Pick<RepeatableRun, 'files' | 'plan' | 'open'>,
-  { explained, difference, isOwnPage }: Stored,
+  { explained, difference, isOwnPage, others = [] }: Stored,
 ): Promise<void> {
   const { failingTwin, passingTwin, result } = explained.directories;
   const [failing, passing] = [failingTwin, passingTwin].map((directory) =>
@@ -34,13 +42,18 @@ export async function storeExplained(
   }
   if (showsMessages && failing) renameSync(rawCapture(failing), failing.messages.capture);
   for (const files of [failing, passing]) if (files) rmSync(rawCapture(files), { force: true });
-  for (const directory of new Set([failingTwin, result, isOwnPage ? original.directory : null])) {
+  const explaining = [failingTwin, result, isOwnPage ? original.directory : null];
+  for (const directory of new Set([passingTwin, ...others, ...explaining])) {
     if (directory === null) continue;
     const files = runFiles(directory);
-    writeExplained(files, explained);
-    writeFoundPlan(files, { files: original, plan });
+    if (explaining.includes(directory)) {
+      writeExplained(files, explained);
+      writeFoundPlan(files, { files: original, plan });
+    }
     const judged = readJson(files.results) as RunResults;
     await writeReport({ files, profile: (await open(judged.plan)).profile }, judged, judged.commit);
+    // An index lists only the runs that have a page.
+    if (directory !== original.directory) writeIndex(dirname(dirname(directory)));
   }
 }
 

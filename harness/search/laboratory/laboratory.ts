@@ -25,6 +25,8 @@ export type TrialOptions = Readonly<{
   unwanted?: AbortSignal | undefined;
   /** Whether a refusal of the plan is thrown. Otherwise the run counts as `unknown` (default: false). */
   mustStart?: boolean;
+  /** False: the caller writes the report again if it keeps the run (default: true). */
+  hasPages?: boolean;
 }>;
 
 /** One run. The verdict of `attempt` is that of a short run. `judged` is null if `error` has ended the run before its verdict. */
@@ -49,12 +51,15 @@ export class Laboratory implements Disposable {
   /** Runs a plan to its end. Null: the run was interrupted, and says nothing. @throws StoreFull */
   async run(plan: RunPlan, open: OpenTest, options: TrialOptions = {}): Promise<Trial | null> {
     const { runner, deadline } = this.#context;
-    const { unwanted = deadline, mustStart = false } = options;
+    const { unwanted = deadline, mustStart = false, hasPages = true } = options;
     const isOver = (): boolean => this.isOver || unwanted.aborted;
     if (isOver()) return null;
     // After Ctrl-C, real nodes still have to be healed.
     const stops = traitsOf(plan.environment).isVirtual ? [runner.stop] : [];
-    const trial = await this.perform(plan, open, { abandon: AbortSignal.any([deadline, unwanted, ...stops]) });
+    const trial = await this.perform(plan, open, {
+      abandon: AbortSignal.any([deadline, unwanted, ...stops]),
+      hasPages,
+    });
     if (isOver()) return null;
     const { judged, error, attempt } = trial;
     if (judged !== null) return trial;
@@ -67,7 +72,7 @@ export class Laboratory implements Disposable {
   async perform(
     plan: RunPlan,
     open: OpenTest,
-    signals: Readonly<{ abandon?: AbortSignal; timeUp?: AbortSignal }> = {},
+    options: Readonly<{ abandon?: AbortSignal; timeUp?: AbortSignal; hasPages?: boolean }> = {},
   ): Promise<Trial> {
     const { runner, store } = this.#context;
     const startMs = performance.now();
@@ -78,7 +83,7 @@ export class Laboratory implements Disposable {
       this.#owned.add(directory);
     };
     try {
-      const judged = await runner.run(await open(plan), { ...signals, store: join(store, triesFolder), observe });
+      const judged = await runner.run(await open(plan), { ...options, store: join(store, triesFolder), observe });
       return { attempt: attemptOf(judged, performance.now() - startMs), judged };
     } catch (error) {
       // After a second interrupt, `clean` may need the directory to find real nodes.

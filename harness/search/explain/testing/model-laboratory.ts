@@ -5,7 +5,7 @@ import type { FaultStep } from '#nemesis';
 import type { RunPlan } from '../../../plan/run-plan.ts';
 import { runFiles } from '../../../run/run-store.ts';
 import type { BegunStep } from '../begun-steps.ts';
-import type { Experiment, Experimenter } from '../experiments.ts';
+import type { Experiment, Experimenter } from '../experimenter.ts';
 
 const violation = { kind: 'lost', family: 'data', sentence: 'a write is lost', check: '', atMs: null } as const;
 
