@@ -14,7 +14,7 @@ export type FreshSearch = Readonly<{
   lab: Experimenter;
   /** Whether no twin has shown that `last` is needed. Each candidate then gets only one run (default: false). */
   isGuess?: boolean;
-  /** Whether the result runs without faults in any case, and each run has all its repetitions (default: false). */
+  /** Whether each run has all its repetitions (default: false). */
   isThorough?: boolean;
   /** Whether a twin has passed with a kill in place of `last` (default: false). */
   isLossShown?: boolean;
@@ -26,6 +26,8 @@ type Try = Readonly<{ failing: number; seed: number; isWhole: boolean }>;
 
 /** So many runs measure how often the result fails: `quick` if those fail early, and up to `most` while none has failed. */
 const measuring = { quick: 2, least: 3, most: 8, firstSeed: 1000 } as const;
+/** Up to `most` runs without faults are made, until luck explains their passing with at most this `chance`. */
+const controls = { most: 4, chance: 0.1, firstSeed: 2000 } as const;
 /** A result with more steps is hard to understand, so dropping steps comes before the measurement. */
 const stepsWanted = 4;
 /** Steps that are not needed mislead. So the first cuts, which are the largest, come before the measurement too. */
@@ -62,15 +64,13 @@ export class EnoughSteps {
     await this.findAny();
     await this.#dropSteps();
     await this.#dropDataLoss();
-    // A run that passes with kills shows as much as one that passes without faults.
-    if (!this.needsDataLoss || this.#search.isThorough === true) await this.#tryWithoutFault(this.best?.run.plan.seed);
+    await this.#tryWithoutFault(this.best?.run.plan.seed);
     if (this.withoutFault === null) await this.#dropCues();
   }
 
-  /** Whether all measured runs have failed, and a run without the faults or without their loss of data has passed. */
+  /** Whether all measured runs have failed, and too soon for a failure that needs no fault. */
   get isReliable(): boolean {
-    const hasControl = this.needsDataLoss || this.passedWithoutFault > 0;
-    return hasControl && this.measured.length >= measuring.quick && this.measured.every(hasFailed);
+    return !this.#mayBeChance() && this.measured.length >= measuring.quick && this.measured.every(hasFailed);
   }
 
   /** Whether the budget has room for so many more runs like the best, beside those that measure it. */
@@ -103,6 +103,16 @@ export class EnoughSteps {
       // The rarer a failure is, the less does one passing run without faults prove.
       if (run.outcome === 'passes') await this.#tryWithoutFault(plan.seed);
     }
+    for (let count = this.passedWithoutFault; count < controls.most && this.#mayBeChance() && lab.left() > 0; count++)
+      await this.#tryWithoutFault(this.#seed(controls.firstSeed + count));
+  }
+
+  /** If the faults do not matter, each failure falls into the measured runs with their share of all repetitions that were made. */
+  #mayBeChance(): boolean {
+    const { measured, passedWithoutFault } = this;
+    const rounds = this.best?.rounds ?? 1;
+    const made = measured.reduce((sum, run) => sum + (run.outcome === 'fails' ? roundsToFail(run, rounds) : rounds), 0);
+    return (made / (made + passedWithoutFault * rounds)) ** measured.filter(hasFailed).length > controls.chance;
   }
 
   /** The first part of `find`. True: a candidate has failed. @throws OutOfTime */
@@ -215,7 +225,7 @@ export class EnoughSteps {
     if (run.outcome !== 'fails') return run.outcome;
     this.best = { round: withFreshWaits(round, run.waits), run, rounds };
     this.cheapest = run;
-    this.#slowest = Math.max(this.#slowest, 1 + Math.floor(rounds * shareBeforeFailure(run)));
+    this.#slowest = Math.max(this.#slowest, roundsToFail(run, rounds));
     return run.outcome;
   }
 
@@ -228,6 +238,10 @@ export class EnoughSteps {
 /** The share of its schedule that a run had behind it when its last step before the violation began. */
 function shareBeforeFailure(run: Failed): number {
   return (likelySteps(courseOf(run)).at(-1)?.index ?? 0) / run.plan.schedule.length;
+}
+
+function roundsToFail(run: Failed, rounds: number): number {
+  return 1 + Math.floor(rounds * shareBeforeFailure(run));
 }
 
 function hasFailedEarly(run: Experiment): boolean {
