@@ -75,6 +75,18 @@ describe('the lines of C and C++', { tags: ['simulator', 'python3', 'cc', 'c++']
     expect([lineOf('main')?.file, lineOf('replicate')]).toEqual([join(programs, 'covered.c'), null]);
   });
 
+  test('are listed for an experiment although the one that began the list was aborted', async () => {
+    const path = built('cc -O0 -g -pthread covered.c');
+    const lines = new SourceLines();
+    const program = { kind: 'program', name: 'store', path, file: path } as const;
+    await Promise.all([
+      lines.option({ ...program, path: `${path}-of-ended-process` }, AbortSignal.abort()),
+      lines.option(program, new AbortController().signal),
+    ]);
+    const main = programFunctions(path).functions.find(({ name }) => name === 'main');
+    expect(lines.at('store', (main?.address ?? 0) + 4)?.file).toBe(join(programs, 'covered.c'));
+  });
+
   test('name the code that is not counted', async () => {
     const library = built('cc -shared -fPIC -Wl,-soname,libwire.so.2 -x c -', 'int encode(void) { return 0; }');
     const object = built('cc -c -x c -', 'int encode(void); int replicate(void) { return encode(); }');

@@ -7,7 +7,7 @@ import { interpreters } from './coverage.ts';
 
 /** Finds the source lines of addresses in the programs of a run. It uses the lists of the coverage, and sets no breakpoint. */
 export class SourceLines {
-  readonly #byName = new Map<string, Promise<Blocks | null>>();
+  readonly #byName = new Map<string, Promise<void>>();
   readonly #listed = new Map<string, Blocks | null>();
 
   /** Give this to a simulation, because a program can be read only while it runs. */
@@ -18,10 +18,14 @@ export class SourceLines {
       const hash = await fileHash(path);
       return hash === null ? null : cachedBlocks(path, hash, abandon);
     };
-    const listing =
-      this.#byName.get(name) ?? (interpreters.test(name) ? Promise.resolve(null) : list().catch(() => null));
+    // One run lists at a time. If it is aborted, the next one begins again.
+    const listing = Promise.resolve(this.#byName.get(name)).then(async () => {
+      if (this.#listed.has(name) || interpreters.test(name)) return;
+      const blocks = await list().catch(() => null);
+      if (blocks !== null || !abandon.aborted) this.#listed.set(name, blocks);
+    });
     this.#byName.set(name, listing);
-    this.#listed.set(name, await listing);
+    await listing;
     return { id: name, addresses: new Int32Array() };
   };
 
