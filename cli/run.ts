@@ -19,8 +19,10 @@ export type RunCommandOptions = Omit<TestRequest, 'preset'> &
 export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
   const { store, json, ...request } = withoutChoice(options);
   const system = await chosenSystem(options);
-  const tests = await prepareTests(system, { ...request, preset }, { store, say });
   const known = knownFindings();
+  // A suite may have the `Reproduce:` command of a hunt. If that ended at a known violation, it would hide a new one.
+  const toTheEnd = (known ?? []).length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };
+  const tests = await prepareTests(system, { ...request, ...toTheEnd, preset }, { store, say });
   return runTests(tests, { store, json }, async (test, run, runner) => {
     if (known === null || run.judgement.verdict !== 'invalid') return;
     const findings = await findingsOfRun(test, run, { runner, store, known, open: async (plan) => system.open(plan) });

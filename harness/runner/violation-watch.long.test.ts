@@ -1,12 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
+import { knownVariable } from '../subcommand/known-findings.ts';
 
 /** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
 function system({ script = 'true', keptWrites = 1e6 }) {
@@ -39,7 +40,7 @@ function system({ script = 'true', keptWrites = 1e6 }) {
   };
   const common = `--system ${file} --environment sim --nemesis pause --rate 10 --seed 1`;
   const run = (options: string) => call(`run ${common} --time-limit 40 --end-at violation ${options}`);
-  return { call, run, common };
+  return { call, run, common, store, file };
 }
 
 describe('a run that ends at its first violation', { tags: ['simulator'] }, () => {
@@ -60,6 +61,24 @@ describe('a run that ends at its first violation', { tags: ['simulator'] }, () =
     const again = await call(/^Reproduce: npx ballotproof (.*--seed 1)/m.exec(found.stdout)?.[1] ?? '');
     expect([again.hash, again.seconds]).toEqual([found.hash, found.seconds]);
     expect((await call(`${hunt} --continue`)).seconds).toBeGreaterThan(32);
+  });
+
+  test('does not let retest overlook that the new build refuses most writes', async () => {
+    const { call, common, store, file } = system({ keptWrites: 10 });
+    await call(`run ${common.replace('pause', 'none')} --time-limit 40 --end-at violation`);
+    const refusing = "f === 'write' && ++writes > 10 && writes % 4 > 0 ? Promise.reject(new Error('busy')) : $&";
+    const text = readFileSync(file, 'utf8').replace('++writes > 10 || ', '');
+    writeFileSync(file, text.replace("f === 'write'", refusing));
+    const { stdout } = await call(`retest ${join(store, 'latest')} --seeds 1 --workers 1`);
+    expect(stdout).toMatch(/^UNKNOWN: .*"write" succeeded \d+ times before, and only/);
+  });
+
+  test('goes on to a later crash in a night with known findings', async () => {
+    vi.stubEnv(knownVariable, 'any');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { call, common } = system({ script: 'sleep 25; exit 3', keptWrites: 10 });
+    const { stdout } = await call(`run ${common.replace('pause', 'none')} --time-limit 40 --end-at violation`);
+    expect(stdout).toMatch(/n1 .*(status|code) 3/);
   });
 
   test('is made again in full if the judge does not confirm the sign', async () => {

@@ -15,7 +15,7 @@ import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 import { cachePath } from '../environments/user-cache.ts';
 import { type WantedViolation } from '../judge/violation.ts';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
 import { readExplained, readShortPlan } from '../report/explained.ts';
 import { definitionPlace } from '../run/definition-place.ts';
@@ -156,7 +156,8 @@ export async function retest(
         );
   function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
-      const seeded = { ...one, seed: laterSeed(plan, choice.runsMax + count) };
+      // An old program that ended at its violation would do too little work to compare the new one with it.
+      const seeded = { ...withoutEarlyEnd(one), seed: laterSeed(plan, choice.runsMax + count) };
       yield async (unwanted) => [
         seeded.seed,
         await lab.run(seeded, old, { unwanted }).then(servedAttempt),
