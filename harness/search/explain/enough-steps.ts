@@ -1,3 +1,4 @@
+import { policy } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withMuted } from '../laboratory/edit-plan.ts';
 import { type Experiment, type Experimenter, type Failed, odds } from './experimenter.ts';
@@ -49,7 +50,7 @@ export class EnoughSteps {
   passedWithoutFault = 0;
   /** Whether `best` has passed with kills in place of its power failures. */
   needsDataLoss = false;
-  readonly #search: FreshSearch;
+  #search: FreshSearch;
   #seedsUsed = 0;
   #cuts = 0;
   /** The most repetitions that a run has needed to fail. */
@@ -62,6 +63,7 @@ export class EnoughSteps {
   /** @throws OutOfTime */
   async find(): Promise<void> {
     await this.findAny();
+    await this.#dropLoad();
     await this.#dropSteps();
     await this.#dropDataLoss();
     await this.#tryWithoutFault(this.best?.run.plan.seed);
@@ -135,6 +137,16 @@ export class EnoughSteps {
       this.inVain += 1;
     }
     return false;
+  }
+
+  /** Most failures of a busy run do not need its operations, which would make each later experiment several times as dear. */
+  async #dropLoad(): Promise<void> {
+    const busy = this.#search;
+    const { ratePerSecond, nemesisIntervalMs, when } = busy.stored;
+    const usual = Math.ceil((Math.max(...policy.clients.opsPerInterval) * 1000) / nemesisIntervalMs);
+    if (this.best === null || when === undefined || ratePerSecond === 'max' || ratePerSecond <= 2 * usual) return;
+    this.#search = { ...busy, stored: { ...busy.stored, ratePerSecond: usual } };
+    if (!(await this.#fails(this.best.round, `these faults with only ${usual} operations a second`))) this.#search = busy;
   }
 
   /** Large cuts come first. The last step goes last: if a run fails without it, it was only a coincidence. */
