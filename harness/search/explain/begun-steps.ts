@@ -2,6 +2,7 @@ import type { Op } from '#checker';
 import type { WindowFault } from '#interfaces';
 import type { CueOutcome } from '#nemesis';
 import { type FaultWindow, faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
+import type { Violation } from '../../judge/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 
 /** A step of the schedule that a run has begun. An action counts even if its request failed, because a node may have acted on it. */
@@ -56,4 +57,12 @@ export function waitsIn(ops: readonly Op[]): Waits {
   return new Map(
     events.flatMap((event) => (event?.phase === 'inject' && event.cue ? [[event.window, event.cue]] : [])),
   );
+}
+
+/** Data is lost in the longest time between the operations of its violation. This is when that time began; null: there is none. Pure. */
+export function lastIntactMs(ops: readonly Op[], { operations = [] }: Violation): number | null {
+  const indexes = new Set(operations);
+  const timesMs = ops.filter(({ index }) => indexes.has(index)).map(({ timeNs }) => timeNs / 1e6);
+  const gapsMs = timesMs.slice(1).map((ms, at) => ms - (timesMs[at] ?? 0));
+  return timesMs[gapsMs.indexOf(Math.max(...gapsMs))] ?? null;
 }

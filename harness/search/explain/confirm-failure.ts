@@ -1,7 +1,7 @@
 import { isSameBefore } from '../../run/run-difference.ts';
 import { type Experimenter, OutOfTime } from './experimenter.ts';
 import type { Experiments } from './experiments.ts';
-import { courseOf, firstTwin, likelySteps } from './last-step.ts';
+import { courseOf, firstTwin, guesses, likelySteps } from './last-step.ts';
 import { shortcut } from './questions.ts';
 
 /** `twin`: the directory of a run that was the same up to the last step before the violation; null: a fresh cluster has failed. */
@@ -19,16 +19,18 @@ export async function confirmFailure(
   { mustRepeat, unwanted }: ConfirmRequest,
 ): Promise<Confirmation | null> {
   const { found } = experiments;
-  const course = courseOf(found);
   const lab: Experimenter = { left: () => 0, run: (plan) => experiments.prepare({ plan }, unwanted) };
   try {
     // Without a budget, only the first candidate runs.
     if (!mustRepeat && (await shortcut({ found }, lab)?.findAny()) === true) return { twin: null };
-    const twin = await experiments.prepare(firstTwin(course), unwanted);
-    if (twin.outcome !== 'fails') return null;
-    const untilMs = Math.min(...[likelySteps(course).at(-1)?.effectMs, course.signMs].flatMap((ms) => ms ?? []));
-    const isSame = await isSameBefore([found.files, twin.files], found.plan.nodes, untilMs);
-    return isSame ? { twin: twin.files.directory } : null;
+    for (const course of guesses(courseOf(found))) {
+      const twin = await experiments.prepare(firstTwin(course), unwanted);
+      if (twin.outcome !== 'fails') continue;
+      const untilMs = Math.min(...[likelySteps(course).at(-1)?.effectMs, course.signMs].flatMap((ms) => ms ?? []));
+      const isSame = await isSameBefore([found.files, twin.files], found.plan.nodes, untilMs);
+      return isSame ? { twin: twin.files.directory } : null;
+    }
+    return null;
   } catch (error) {
     if (error instanceof OutOfTime) return null;
     throw error;

@@ -101,3 +101,22 @@ test.each([
   const { best } = (await searched((plan) => has(plan, 'kill') && (waits(plan) || !needsWait), { found })).search;
   expect(best && [roundWords(best.round, found.nodes), waits(best.run.plan)]).toEqual([[words], needsWait]);
 });
+
+test.each([true, false])('keeps the load of a busy run only if the failure needs it: %s', async (needsLoad) => {
+  const found = { ...stored, ratePerSecond: 500 };
+  const { search } = await searched((plan) => has(plan, 'kill') && (!needsLoad || plan.ratePerSecond === 500), {
+    found,
+  });
+  expect([search.best?.round.live, search.best?.run.plan.ratePerSecond === 500]).toEqual([[7], needsLoad]);
+});
+
+test('does not blame the loss of data for a failure that often passes anyway', async () => {
+  const found = densePlan([on('power', 'n1')]);
+  const rare = await searched((plan) => has(plan, 'power') && plan.seed % 2 === 0, { found });
+  const sure = await searched((plan) => has(plan, 'power'), { found });
+  expect([rare.search.best?.round.live, rare.search.needsDataLoss, sure.search.needsDataLoss]).toEqual([
+    [0],
+    false,
+    true,
+  ]);
+});

@@ -1,8 +1,7 @@
-import { policy } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withMuted } from '../laboratory/edit-plan.ts';
 import { type Experiment, type Experimenter, type Failed, odds } from './experimenter.ts';
-import { freshPlan, liveSteps, type Round, withFreshWaits } from './fresh-plans.ts';
+import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, likelySteps } from './last-step.ts';
 import { losesData, withoutDataLoss } from './milder-twins.ts';
 import { asHappened, atAnyMoment } from './without-cues.ts';
@@ -31,8 +30,8 @@ const measuring = { quick: 2, least: 3, most: 8, firstSeed: 1000 } as const;
 const controls = { most: 4, chance: 0.1, firstSeed: 2000 } as const;
 /** A result with more steps is hard to understand, so dropping steps comes before the measurement. */
 const stepsWanted = 4;
-/** Steps that are not needed mislead. So the first cuts, which are the largest, come before the measurement too. */
-const firstCuts = 2;
+/** Steps that are not needed mislead. So the first cuts, which are the largest, are made in any case. */
+const firstCuts = 3;
 
 /** Looks for steps that suffice in a fresh cluster. Its fields hold what is known so far, also after an interrupt. */
 export class EnoughSteps {
@@ -48,8 +47,7 @@ export class EnoughSteps {
   withoutFault: Failed | null = null;
   /** The number of such runs that have passed. */
   passedWithoutFault = 0;
-  /** Whether `best` has passed with kills in place of its power failures. */
-  needsDataLoss = false;
+  #hasPassedWithKills = false;
   #search: FreshSearch;
   #seedsUsed = 0;
   #cuts = 0;
@@ -68,6 +66,11 @@ export class EnoughSteps {
     await this.#dropDataLoss();
     await this.#tryWithoutFault(this.best?.run.plan.seed);
     if (this.withoutFault === null) await this.#dropCues();
+  }
+
+  /** Whether `best` has passed with kills in place of its power failures. That proves nothing if it sometimes passes with them too. */
+  get needsDataLoss(): boolean {
+    return this.#hasPassedWithKills && this.measured.every(hasFailed);
   }
 
   /** Whether all measured runs have failed, and too soon for a failure that needs no fault. */
@@ -139,14 +142,12 @@ export class EnoughSteps {
     return false;
   }
 
-  /** Most failures of a busy run do not need its operations, which would make each later experiment several times as dear. */
   async #dropLoad(): Promise<void> {
     const busy = this.#search;
-    const { ratePerSecond, nemesisIntervalMs, when } = busy.stored;
-    const usual = Math.ceil((Math.max(...policy.clients.opsPerInterval) * 1000) / nemesisIntervalMs);
-    if (this.best === null || when === undefined || ratePerSecond === 'max' || ratePerSecond <= 2 * usual) return;
-    this.#search = { ...busy, stored: { ...busy.stored, ratePerSecond: usual } };
-    if (!(await this.#fails(this.best.round, `these faults with only ${usual} operations a second`))) this.#search = busy;
+    const stored = withUsualLoad(busy.stored);
+    if (this.best === null || stored === busy.stored) return;
+    this.#search = { ...busy, stored };
+    if (!(await this.#fails(this.best.round, 'these faults with fewer operations'))) this.#search = busy;
   }
 
   /** Large cuts come first. The last step goes last: if a run fails without it, it was only a coincidence. */
@@ -194,7 +195,7 @@ export class EnoughSteps {
     const hasTwin = isGuess ? round.live.length === 1 : isLossShown && round.live.includes(last);
     const how = { failing: odds.unlikely, seed: run.plan.seed, isWhole: !hasTwin };
     const outcome = await this.#try({ ...round, steps }, 'with kills in place of these power failures', how);
-    this.needsDataLoss = outcome === 'passes';
+    this.#hasPassedWithKills = outcome === 'passes';
   }
 
   async #dropCues(): Promise<void> {
@@ -219,7 +220,7 @@ export class EnoughSteps {
   #mayDrop(): boolean {
     const isLong = (this.best?.round.live.length ?? 0) > stepsWanted;
     const isFirst = this.#cuts++ < firstCuts;
-    return this.hasRoomFor(isLong ? 1 - measuring.least : isFirst ? 2 - measuring.least : 1);
+    return isFirst || this.hasRoomFor(isLong ? 1 - measuring.least : 1);
   }
 
   async #fails(round: Round, question: string, failing: number = odds.likely): Promise<boolean> {

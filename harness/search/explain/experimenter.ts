@@ -35,6 +35,8 @@ export type Failed = Made &
     violation: Violation;
     steps: readonly BegunStep[];
     waits: Waits;
+    /** As in `lastIntactMs` (default: null). */
+    intactMs?: number | null;
     /** The call at which a step has struck. Only a run that keeps its messages has it. */
     callOf?: (step: BegunStep) => Promise<StruckCall | null>;
   }>;

@@ -75,7 +75,7 @@ export class Experiments implements Disposable {
       known: (asked) => this.#runs.known(asked)?.experiment,
       guessed: ({ plan }, outcome) => ({
         ...found,
-        ...(plan.seed !== found.plan.seed && { steps: [], waits: new Map() }),
+        ...(plan.seed !== found.plan.seed && { steps: [], waits: new Map(), intactMs: null }),
         plan,
         outcome,
         cost: [...costs.values()].at(-1) ?? found.cost,

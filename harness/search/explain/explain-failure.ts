@@ -10,7 +10,7 @@ import { simulationCost } from '../run-cost.ts';
 import { explainScene } from '../scenes/explain-scene.ts';
 import { isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
 import { type Avoided } from './avoidance.ts';
-import { begunSteps, waitsIn } from './begun-steps.ts';
+import { begunSteps, lastIntactMs, waitsIn } from './begun-steps.ts';
 import { avoidedIn, conclusion } from './conclusion.ts';
 import { type Failed, OutOfTime } from './experimenter.ts';
 import { Experiments, type ExperimentsParts } from './experiments.ts';
@@ -82,7 +82,13 @@ export async function openExperiments(
   request: ExperimentsRequest,
 ): Promise<Experiments> {
   const { ops } = await readHistory(files.history);
-  const course = { steps: begunSteps(ops, plan), waits: waitsIn(ops), violation: request.violation };
+  const { violation } = request;
+  const course = {
+    steps: begunSteps(ops, plan),
+    waits: waitsIn(ops),
+    violation,
+    intactMs: lastIntactMs(ops, violation),
+  };
   const found: Failed = { outcome: 'fails', plan, files, cost: simulationCost(files), ...course };
   return new Experiments({ ...request, open, found, budget: Math.max(budget.least, budget.runs * found.cost) });
 }

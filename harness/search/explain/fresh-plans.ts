@@ -2,7 +2,7 @@
  * Removing an early step of a run shifts everything after it, so nearly every step looks needed. These plans avoid that: they take only
  * the last episodes of a run, and repeat them in a fresh cluster, so that the timing of no single round matters.
  */
-import type { CueOutcome, FaultStep } from '#nemesis';
+import { type CueOutcome, type FaultStep, policy } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from '../laboratory/edit-plan.ts';
 import { isRepeatable, repeatedWindows, rotated } from '../laboratory/repeated-steps.ts';
@@ -94,6 +94,15 @@ export function freshPlan(
   );
   const timeLimitMs = Math.ceil(rounds * 2 * (round.spanMs + recoveryIntervals * stored.nemesisIntervalMs));
   return { plan: { ...withWindows(base, schedule.flat()), timeLimitMs }, rounds };
+}
+
+/** Most failures of a busy run do not need its operations, which make each experiment several times as dear. Other plans stay the same object. */
+export function withUsualLoad(plan: RunPlan): RunPlan {
+  const { ratePerSecond, nemesisIntervalMs, when } = plan;
+  const usual = Math.ceil((Math.max(...policy.clients.opsPerInterval) * 1000) / nemesisIntervalMs);
+  return when === undefined || ratePerSecond === 'max' || ratePerSecond <= 2 * usual
+    ? plan
+    : { ...plan, ratePerSecond: usual };
 }
 
 /** A round begins when the cluster has recovered from the one before. */

@@ -53,3 +53,12 @@ test('has no passing twin if the run without the step proves nothing', async () 
 test('has no answer if the run does not fail again', async () => {
   expect((await searched(() => 'passes')).last).toBeNull();
 });
+
+test.each([
+  [9, 2],
+  [30, 3],
+])('first tries the episode after the lost write, and finds step %i with %i runs', async (needed, runs) => {
+  const lab = modelLaboratory((varied) => (faultsOf(varied).length >= needed ? 'fails' : 'passes'));
+  const last = await lastStep({ plan, steps: stepsOf(plan), signMs: null, intactMs: 7500 }, lab);
+  expect([last?.kept.length, lab.plans.length]).toEqual([needed, runs]);
+});

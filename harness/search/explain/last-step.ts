@@ -10,8 +10,16 @@ import { type Asked, type Experiment, type Experimenter, type Failed, odds, type
  */
 export type LastStep = Readonly<{ kept: readonly BegunStep[]; failing: Failed; passing: Passed | null }>;
 
-/** `signMs`: the time from which the stored run shows its violation; null: only its end does. */
-export type StoredSteps = Readonly<{ plan: RunPlan; steps: readonly BegunStep[]; signMs: number | null }>;
+/** `signMs`: the time from which the stored run shows its violation; null: only its end does. `intactMs`: as in `Failed`. */
+export type StoredSteps = Readonly<{
+  plan: RunPlan;
+  steps: readonly BegunStep[];
+  signMs: number | null;
+  intactMs?: number | null;
+}>;
+
+/** A guess costs a run if it is wrong, so it has to spare so many steps. */
+const sparedStepsMin = 3;
 
 /**
  * Finds the last step that a failure needs. Each experiment keeps the first steps and mutes the rest, so it is the stored run until the
@@ -21,7 +29,7 @@ export async function lastStep(course: StoredSteps, lab: Experimenter): Promise<
   const { plan, steps } = course;
   // A cluster may be stuck for a while by chance, and for good only after a later step.
   const tries = [
-    { whole: untilSign(course), all: likelySteps(course) },
+    ...guesses(course).map((guess) => ({ whole: untilSign(guess), all: likelySteps(guess) })),
     { whole: plan, all: steps },
   ];
   for (const { whole, all } of tries) {
@@ -39,11 +47,25 @@ export async function lastStep(course: StoredSteps, lab: Experimenter): Promise<
   return null;
 }
 
-export function courseOf({ plan, steps, violation }: Failed): StoredSteps {
-  return { plan, steps, signMs: violation.atMs };
+export function courseOf({ plan, steps, violation, intactMs = null }: Failed): StoredSteps {
+  return { plan, steps, signMs: violation.atMs, intactMs };
 }
 
-/** The first run that `lastStep` asks for. */
+/**
+ * The beginnings of a run that may fail alone, the likeliest first. A write is mostly lost by the episode that follows it, however late a
+ * read shows that. A write that has come before all steps tells nothing.
+ */
+export function guesses(course: StoredSteps): readonly [StoredSteps, ...StoredSteps[]] {
+  const steps = likelySteps(course);
+  const next = steps.find(({ effectMs }) => effectMs >= (course.intactMs ?? 0));
+  if (next === undefined || next === steps[0]) return [course];
+  const end = course.plan.schedule.findIndex(({ isOpening }, at) => at > next.index && isOpening === true);
+  const timesMs = steps.filter(({ index }) => index < end).map(({ window }) => window.injectedNs / 1e6);
+  const early = { ...course, signMs: Math.max(...timesMs) };
+  return end >= 0 && likelySteps(early).length <= steps.length - sparedStepsMin ? [early, course] : [course];
+}
+
+/** The first run that `lastStep` asks for with one of its `guesses`. */
 export function firstTwin(course: StoredSteps): Asked {
   return { plan: keeping(untilSign(course), likelySteps(course)), keepsMessages: true };
 }

@@ -14,8 +14,8 @@ import {
 import { candidateRounds, withoutSteps } from './candidate-rounds.ts';
 import { EnoughSteps } from './enough-steps.ts';
 import { type Experimenter, type Failed, odds } from './experimenter.ts';
-import { liveSteps, type Round } from './fresh-plans.ts';
-import { courseOf, lastStep, likelySteps, type StoredSteps, withoutFault } from './last-step.ts';
+import { liveSteps, type Round, withUsualLoad } from './fresh-plans.ts';
+import { courseOf, guesses, lastStep, likelySteps, type StoredSteps, withoutFault } from './last-step.ts';
 import { losesData, milderTwins, withoutDataLoss } from './milder-twins.ts';
 
 export type Questions = Readonly<{
@@ -53,14 +53,18 @@ export async function askQuestions(questions: Questions, answers: Answers, lab: 
 /** The search in a fresh cluster with which the explanation of a long run begins. Null: it begins with the run itself. */
 export function shortcut({ found, suspected }: Questions, lab: Experimenter): EnoughSteps | null {
   const { plan, cost, violation } = found;
-  const steps = likelySteps(courseOf(found));
+  const steps = likelySteps(guesses(courseOf(found))[0]);
   const last = steps.at(-1)?.index;
   // Only twins show whether the words of a failed start matter. A list of operations fits only its own run.
   if (suspected !== undefined || violation.isAtStart === true || plan.operations !== undefined) return null;
   if (last === undefined || cost < long.starts * policy.cost.start) return null;
-  const short = candidateRounds(plan, steps, null).filter(({ live }) => live.length <= steps.length * long.share);
+  const short = candidateRounds(plan, steps, null).filter(
+    ({ live }) => live.length <= likelySteps(courseOf(found)).length * long.share,
+  );
   const rounds = withWaits(short.slice(0, long.tries), found);
-  return rounds.length === 0 ? null : new EnoughSteps({ stored: plan, rounds, last, lab, isGuess: true });
+  return rounds.length === 0
+    ? null
+    : new EnoughSteps({ stored: withUsualLoad(plan), rounds, last, lab, isGuess: true });
 }
 
 /** False: the last episodes alone have not failed. */
