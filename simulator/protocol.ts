@@ -208,6 +208,11 @@ export type ThreadStack = Readonly<{
   call: string | null;
   /** `holds`: others wait for their mutex. `deadlock`: they wait for a mutex whose owner waits for them, or that they hold themselves. */
   lock: 'waits' | 'holds' | 'deadlock' | null;
+  /** Absent: a lock of native code, or nothing. */
+  waitsFor?: 'a monitor' | 'a sync.Mutex' | 'a read lock' | 'a write lock' | 'a send on a channel';
+  /** The innermost frames of the thread that holds the lock. Absent: it is not known. */
+  holder?: readonly StackFrame[] | 'itself';
+  isGoroutine?: boolean;
   frames: readonly StackFrame[];
 }>;
 

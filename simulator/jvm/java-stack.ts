@@ -56,8 +56,7 @@ function knownOf(jvm: Jvm): Known {
 
 /** A thread that leaves Java for native code notes its last frame in an anchor. 0: it is no thread of Java. */
 function anchorOf(vm: VmMemory, thread: Thread): number {
-  const isIt = (javaThread: number): boolean =>
-    vm.int(vm.pointer(javaThread, 'JavaThread::_osthread', 'Thread::_osthread'), 'OSThread::_thread_id') === thread.tid;
+  const isIt = (javaThread: number): boolean => tidOf(vm, javaThread) === thread.tid;
   const known = javaThreads.get(thread);
   const found = known !== undefined && isIt(known) ? known : threadsOf(vm).find(isIt);
   if (found === undefined) return 0;
@@ -65,7 +64,11 @@ function anchorOf(vm: VmMemory, thread: Thread): number {
   return found + vm.offset('JavaThread::_anchor');
 }
 
-function threadsOf(vm: VmMemory): readonly number[] {
+export function tidOf(vm: VmMemory, javaThread: number): number {
+  return vm.int(vm.pointer(javaThread, 'JavaThread::_osthread', 'Thread::_osthread'), 'OSThread::_thread_id');
+}
+
+export function threadsOf(vm: VmMemory): readonly number[] {
   if (vm.has('ThreadsSMRSupport::_java_thread_list')) {
     const list = vm.static('ThreadsSMRSupport::_java_thread_list');
     const length = Math.min(vm.int(list, 'ThreadsList::_length'), threadsMax);

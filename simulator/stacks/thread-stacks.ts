@@ -1,9 +1,12 @@
 import { basename } from 'node:path';
+import { orElse } from '#foundation';
 import { jvmOf } from '../aim/own-code.ts';
 import { javaStack } from '../jvm/java-stack.ts';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { StackFrame, ThreadStack } from '../protocol.ts';
+import { restingGoroutines } from './goroutines.ts';
+import { monitorOwners } from './java-monitors.ts';
 import { allFrames, ownFrames, type RawStack, type StackReader } from './stack-reader.ts';
 import { stackTop } from './unwind.ts';
 
@@ -11,14 +14,27 @@ import { stackTop } from './unwind.ts';
 type SeenThread = Pick<ThreadStack, 'node' | 'program' | 'call'> &
   Readonly<{ tid: number; owner: number | null; stack: RawStack; methods: readonly StackFrame[] | null }>;
 
+type SeenGoroutines = Pick<ThreadStack, 'node' | 'program' | 'count'> & Readonly<{ stack: RawStack }>;
+
 /** The offset of `__owner` in a `pthread_mutex_t`. */
 const ownerAt = 8;
 const threadsMax = 300;
 const methodsMax = 12;
+const holderFrames = 2;
+/** The first match counts, because a write lock begins with a mutex. Idle goroutines receive and select, so those waits say nothing. */
+const goWaits = [
+  [/^sync\.\W*RWMutex\W+Lock$/, 'a write lock'],
+  [/sync\.\W*Mutex\W+lockSlow$/, 'a sync.Mutex'],
+  // The compiler inlines `RLock`.
+  [/^sync\.runtime_Semacquire(?:Mutex|RWMutexR)$/, 'a read lock'],
+  [/^runtime\.chansend$/, 'a send on a channel'],
+] as const;
 
 /** Where the threads of the nodes stood when the cluster was first seen to be stuck. */
 export class ThreadStacks {
   readonly #reader: StackReader;
+  readonly #goroutines: SeenGoroutines[] = [];
+  readonly #monitorOwners = new Map<number, number | null>();
   #seen: readonly SeenThread[] | null = null;
 
   constructor(reader: StackReader) {
@@ -26,12 +42,11 @@ export class ThreadStacks {
   }
 
   look(nodes: readonly Host[]): void {
-    this.#seen ??= nodes.flatMap((host) =>
-      [...host.threads()]
-        .filter(({ process }) => !process.isBeside && !process.isPaused)
-        .slice(0, threadsMax)
-        .map((thread) => this.#read(thread)),
-    );
+    this.#seen ??= nodes.flatMap((host) => {
+      const threads = [...host.threads()].filter(({ process }) => !process.isBeside && !process.isPaused);
+      for (const thread of new Map(threads.map((one) => [one.process, one])).values()) this.#readRuntime(thread);
+      return threads.slice(0, threadsMax).map((thread) => this.#read(thread));
+    });
   }
 
   /** Equal threads are given once. */
@@ -40,19 +55,41 @@ export class ThreadStacks {
     const isIn = ({ stack, call }: SeenThread, pattern: RegExp): boolean =>
       call === 'futex' && allFrames(stack).some(({ name, isOwn }) => !isOwn && pattern.test(name ?? ''));
     const owners = new Map(seen.filter((one) => isIn(one, /pthread_mutex_lock/)).map(({ tid, owner }) => [tid, owner]));
+    for (const [tid, owner] of this.#monitorOwners) owners.set(tid, owner);
     const held = new Set(owners.values());
     const lockOf = (one: SeenThread): ThreadStack['lock'] => {
       if (waitsForItself(one.tid, owners)) return 'deadlock';
-      if (isIn(one, /pthread_(?:mutex|rwlock)_\w*lock|_contended$/)) return 'waits';
+      if (owners.has(one.tid) || isIn(one, /pthread_(?:mutex|rwlock)_\w*lock|_contended$/)) return 'waits';
       return held.has(one.tid) ? 'holds' : null;
     };
-    const stacks = seen.map((one) => {
-      const { node, program, call, methods, stack } = one;
-      return { node, program, call, lock: lockOf(one), frames: methods ?? ownFrames(stack) };
+    const framesOf = ({ methods, stack }: SeenThread): readonly StackFrame[] => methods ?? ownFrames(stack);
+    const threads = seen.map((one): ThreadStack => {
+      const { node, program, call, tid } = one;
+      const holder = seen.find((other) => other.tid === owners.get(tid));
+      return {
+        node,
+        program,
+        call,
+        lock: lockOf(one),
+        frames: framesOf(one),
+        count: 1,
+        ...(this.#monitorOwners.has(tid) && { waitsFor: 'a monitor' }),
+        ...(holder && { holder: holder === one ? 'itself' : framesOf(holder).slice(0, holderFrames) }),
+      };
     });
-    return [...Map.groupBy(stacks, (one) => JSON.stringify(one)).values()].flatMap((same) =>
-      same.slice(0, 1).map((one) => ({ ...one, count: same.length })),
+    const stacks = [...threads, ...this.#goroutines.flatMap(blockedGoroutines)];
+    return [...Map.groupBy(stacks, (one) => JSON.stringify({ ...one, count: 0 })).values()].flatMap((same) =>
+      same.slice(0, 1).map((one) => ({ ...one, count: same.reduce((sum, { count }) => sum + count, 0) })),
     );
+  }
+
+  /** Reads what Go or a JVM knows about the process of the thread. */
+  #readRuntime(thread: Thread): void {
+    const { host, process } = thread;
+    const { jvm } = process.space;
+    for (const [tid, owner] of jvm === undefined ? [] : monitorOwners(thread, jvm)) this.#monitorOwners.set(tid, owner);
+    for (const { top, count } of orElse(() => restingGoroutines(thread), []))
+      this.#goroutines.push({ node: host.name, program: process.name, count, stack: this.#reader.read(thread, top) });
   }
 
   #read(thread: Thread): SeenThread {
@@ -69,6 +106,15 @@ export class ThreadStacks {
     const stack = jvm === null ? this.#reader.read(thread, stackTop(registers)) : [];
     return { node: host.name, program: process.name, call, tid, owner, stack, methods };
   }
+}
+
+/** Go does not record who holds a lock, so no cycle can be proved. */
+function blockedGoroutines({ stack, ...seen }: SeenGoroutines): readonly ThreadStack[] {
+  const names = allFrames(stack).map(({ name }) => name ?? '');
+  const [, waitsFor] = goWaits.find(([pattern]) => names.some((name) => pattern.test(name))) ?? [];
+  if (names[0] !== 'runtime.gopark' || waitsFor === undefined) return [];
+  const frames = ownFrames(stack).filter(({ name }) => name?.startsWith('sync.') !== true);
+  return [{ ...seen, call: null, lock: 'waits', waitsFor, isGoroutine: true, frames }];
 }
 
 function waitsForItself(tid: number, owners: ReadonlyMap<number, number | null>): boolean {

@@ -7,11 +7,7 @@ import type { PageLogs } from '../page/page-logs.ts';
 import { quoted } from './server-errors.ts';
 
 const repeats = { timesMin: 5, linesPerNode: 2, lengthMax: 240 } as const;
-const lockTexts = {
-  deadlock: 'in a deadlock, waiting for a mutex',
-  holds: 'holding a mutex that others wait for',
-  waits: 'waiting for a lock',
-} as const;
+const lockOrder = ['deadlock', 'holds', 'waits'] as const;
 
 /** Threads at locks, then the lines that repeat from `fromMs` on, then the other threads. `node`: the only one that is stuck. Pure. */
 export function stuckNodes(
@@ -22,7 +18,7 @@ export function stuckNodes(
   const isMeant = (one: string): boolean => one === (node ?? one);
   const others = threads.filter((one) => one.lock === null && isMeant(one.node));
   return [
-    ...threadSentences(Object.keys(lockTexts).flatMap((lock) => threads.filter((one) => one.lock === lock))),
+    ...threadSentences(lockOrder.flatMap((lock) => threads.filter((one) => one.lock === lock))),
     ...(logs?.nodes.filter(isMeant).flatMap((one) => repeatedLines(one, logs, fromMs)) ?? []),
     ...threadSentences(others.toSorted((one, other) => other.frames.length - one.frames.length)),
   ];
@@ -35,14 +31,25 @@ export function deadlockPlace(threads: readonly ThreadStack[] = []): string | nu
 }
 
 function threadSentences(threads: readonly ThreadStack[]): readonly string[] {
-  const textOf = ({ count, program, call, lock, frames }: ThreadStack): string => {
-    const deed = lock === null ? (call === null ? 'running' : `waiting in the call ${call}`) : lockTexts[lock];
-    return `${counted(count, 'thread')} of ${program} ${count === 1 ? 'is' : 'are'} ${deed}${frames.length === 0 ? '' : `, in ${stackText(frames)}`}`;
-  };
   return Array.from(
-    Map.groupBy(threads, textOf),
+    Map.groupBy(threads, threadText),
     ([text, same]) => `${same.map(({ node }) => node).join(', ')}: ${text}`,
   );
+}
+
+function threadText(thread: ThreadStack): string {
+  const { count, program, frames, holder, isGoroutine = false } = thread;
+  const who = `${counted(count, isGoroutine ? 'goroutine' : 'thread')} of ${program} ${count === 1 ? 'is' : 'are'}`;
+  const text = `${who} ${deedOf(thread)}${frames.length === 0 ? '' : `, in ${stackText(frames)}`}`;
+  if (holder === 'itself') return `${text}. It holds that lock itself`;
+  return holder === undefined || holder.length === 0 ? text : `${text}. The thread in ${stackText(holder, 1)} holds it`;
+}
+
+function deedOf({ lock, call, waitsFor }: ThreadStack): string {
+  if (lock === 'deadlock') return `in a deadlock, waiting for ${waitsFor ?? 'a mutex'}`;
+  if (lock === 'waits') return `waiting for ${waitsFor ?? 'a lock'}`;
+  if (lock === 'holds') return 'holding a lock that others wait for';
+  return call === null ? 'running' : `waiting in the call ${call}`;
 }
 
 /** A line that the node has also logged while it worked says less, so it comes later. */
