@@ -14,11 +14,13 @@ const server = `${python()} -S ${join(programs, 'wasteful_server.py')} {port} no
 function simulated(
   keys: object,
   builds: Readonly<Record<string, string>> = {},
-): RunResults & Readonly<{ stdout: string }> {
+  prepare?: (cwd: string) => void,
+): RunResults & Readonly<{ stdout: string; summary: string }> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-stacks-'));
   const cwd = folder.path;
   for (const [name, flags] of Object.entries(builds))
     execFileSync('c++', [...flags.split(' '), '-pthread', '-o', name, join(programs, 'crashing.cpp')], { cwd });
+  prepare?.(cwd);
   writeFileSync(join(cwd, 'kv.yaml'), JSON.stringify({ nodes: 1, register, promisesRecovery: true, ...keys }));
   const words =
     'run register --system ./kv.yaml --store store --environment sim --seed 1 --nemesis none --rate 10 --concurrency 1 --time-limit 3';
@@ -28,7 +30,8 @@ function simulated(
     timeout: 280_000,
   });
   expect(stdout, stderr).toMatch(/^[A-Z]+: /);
-  return { ...JSON.parse(readFileSync(join(cwd, 'store/latest/results.json'), 'utf8')), stdout };
+  const stored = (name: string): string => readFileSync(join(cwd, 'store/latest', name), 'utf8');
+  return { ...JSON.parse(stored('results.json')), stdout, summary: stored('summary.txt') };
 }
 
 describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 300_000 }, () => {
@@ -60,13 +63,27 @@ describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 3
     expect(stdout).toMatch(/\(and 1 more on n[12]\): SIGSEGV, in store \(crashing.cpp:19\) < serve /);
   });
 
-  test('that is stuck shows its deadlock, to which a thread that only waits does not belong', () => {
-    const { symptoms, stdout } = simulated(
-      { process: `${server} & sleep 2; kill $!; exec ./plain deadlock` },
+  test('that is stuck shows who waits for whom, and only the cycles name the finding', { tags: ['go', 'jdk'] }, () => {
+    const { symptoms, summary } = simulated(
+      { process: `${server} & sleep 2; kill $!; ./stuck & java -cp . Stuck & exec ./plain deadlock` },
       { plain: '-g' },
+      (cwd) => {
+        execFileSync('go', ['build', '-ldflags=-s', join(programs, 'stuck.go')], { cwd });
+        execFileSync('javac', ['-d', '.', join(programs, 'Stuck.java')], { cwd });
+      },
     );
-    expect(symptoms).toMatchObject([{ kind: 'deadlock in append and greet' }]);
-    expect(stdout).toContain('n1: 1 thread of plain is waiting for a lock, in inspect (crashing.cpp:26)');
+    expect(symptoms).toMatchObject([
+      { kind: 'deadlock in Stuck.append and Stuck.greet and append and greet', earlierKinds: ['stuck'] },
+    ]);
+    expect(summary).toContain('n1: 1 thread of plain is waiting for a lock, in inspect (crashing.cpp:26)');
+    expect(summary).toContain('in append (crashing.cpp:24). The thread in greet (crashing.cpp:25) holds it');
+    expect(summary).toContain('in Stuck.append (Stuck.java:7). The thread in Stuck.greet (Stuck.java:8) holds it');
+    expect(summary.match(/\d+ goroutine.*? main\.\w+/g)?.toSorted()).toEqual([
+      '1 goroutine of stuck is waiting for a read lock, in main.get',
+      '1 goroutine of stuck is waiting for a send on a channel, in main.publish',
+      '1 goroutine of stuck is waiting for a write lock, in main.put',
+      '2 goroutines of stuck are waiting for a sync.Mutex, in main.save',
+    ]);
   });
 
   test('is started again after an exit that its definition allows, and after no other', () => {

@@ -1,4 +1,4 @@
-import { busError, crashReader, type Op, type SeenLeader } from '#checker';
+import { busError, crashReader, memoryLeak, type Op, type SeenLeader } from '#checker';
 import { isCutLog } from '#foundation';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
@@ -6,6 +6,7 @@ import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { forEachLine } from './for-each-line.ts';
 import { logPattern } from './log-pattern.ts';
+import { ReportLines } from './report-lines.ts';
 import { termAfter } from './term-after.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
@@ -15,7 +16,6 @@ export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'le
 type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
 
 const quotedLengthMax = 300;
-const reportsMax = 1000;
 const alarmLengthMax = 10_000;
 
 /** Searches the logs for the alarms of the definition, for elections, and for the reports of crashes. */
@@ -33,7 +33,7 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   const { leaderLog, timeoutMs = 30_000 } = run;
   const signIn = signReader(run);
   const messages = new Set<string>();
-  const crashes = new Map<string, Readonly<{ quoted: string; lines: number[] }>>();
+  const crashes = new Map<string, Readonly<{ quoted: string; lines: ReportLines }>>();
   const allowedLines = [] as string[];
   const leaders: SeenLeader[] = [];
   let number = 0;
@@ -42,13 +42,16 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
     if (term !== null) leaders.push({ node, ...term, line: number, source: `in line ${number} of its log` });
     const sign = signIn(line, place.isStart);
-    if (sign === null) return;
+    if (sign === null) {
+      for (const { lines } of crashes.values()) lines.follow(number, line);
+      return;
+    }
     const quoted = `in line ${number} of its log: ${line.trim().slice(0, quotedLengthMax)}`;
     if (sign === 'allowed') allowedLines.push(quoted);
     else if (sign === 'alarm') messages.add(line.trim().slice(0, alarmLengthMax));
     else {
-      const crash = crashes.get(sign.what) ?? { quoted, lines: [] };
-      if (crash.lines.length < reportsMax) crash.lines.push(number);
+      const crash = crashes.get(sign.what) ?? { quoted, lines: new ReportLines() };
+      crash.lines.begin(number, line);
       crashes.set(sign.what, crash);
     }
   });
@@ -58,7 +61,7 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
       verdict: 'invalid',
       sentence: `${node} has ${what} ${quoted}`,
       node,
-      lines,
+      lines: lines.finish(),
     }),
   );
   if (!isSearched) {
@@ -87,7 +90,11 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
 /** For a run that is still going on. It does not know what the clients have sent, so `auditLogs` may still excuse a line. */
 export function alarmTest(run: Omit<LoggedRun, 'ops'>): (line: string) => boolean {
   const signIn = signReader({ ...run, ops: [] });
-  return (line) => (signIn(line, true) ?? 'allowed') !== 'allowed';
+  return (line) => {
+    const sign = signIn(line, true) ?? 'allowed';
+    // A leak harms no client, so the run goes on.
+    return sign === 'alarm' || (sign !== 'allowed' && sign.what !== memoryLeak);
+  };
 }
 
 /** `what`: the line reports a crash of this kind. */

@@ -8,9 +8,16 @@ import { shortName } from '#nemesis';
 import type { CrashStack, StackFrame } from '#simulator';
 import { firstErrorLine, gistOfLine, isFatalLine, isLowLevel, messageAt } from './first-error-line.ts';
 import { loggedTrace } from './logged-trace.ts';
+import type { SanitizerReport } from './sanitizer-report.ts';
 
 /** `signal`: the one that began it, whatever a handler did next. `message`: the program's own words about it; empty: it has none. */
-export type Crash = Readonly<{ signal: string | null; frames: readonly StackFrame[]; message: string }>;
+export type Crash = Readonly<{
+  signal: string | null;
+  frames: readonly StackFrame[];
+  message: string;
+  /** The report that has announced it. It then names the crash. */
+  sanitizer?: SanitizerReport;
+}>;
 
 /** `lines`: the log up to the exit. Those from `recentFrom` on were written just before it. */
 export type CrashSources = Readonly<{ stack?: CrashStack | undefined; lines?: readonly string[]; recentFrom?: number }>;
@@ -23,6 +30,7 @@ const isHelper =
 /** One function would not tell the callers of a helper apart, and three would split a bug by the ways that lead to it. */
 const namingFrames = 2;
 const wordsMax = 16;
+const unknownCode = 'unknown code';
 
 /** The crash behind an exit. Without `sources` only the last lines of the log are known. Pure. */
 export function crashOf(
@@ -69,9 +77,30 @@ function signalOf(exit: Exit | undefined): string | null {
 
 /** Such as `SIGSEGV in post_send (peer.cc:212) < on_reply`. Without a function it is `status`. */
 export function crashText(crash: Crash, status: string): string {
+  if (crash.sanitizer !== undefined) return sanitizerText(crash.sanitizer);
   const frames = blamedFrames(crash);
   if (frames.every(({ name }) => name === null)) return status;
   return `${crash.signal ?? status} in ${stackText(frames, 1)}`;
+}
+
+/** Such as `data race on hits: read in get (kv.c:6) < serve, and write in put (kv.c:8) < serve`. `isWhole`: with all frames. */
+export function sanitizerText({ what, variable, sides }: SanitizerReport, isWhole = false): string {
+  const texts = sides.map(({ deed, frames }) => {
+    const stack = isWhole ? stackText(frames) : stackText(frames.slice(0, namingFrames), 1);
+    return `${deed} in ${stack || unknownCode}`;
+  });
+  return `${what}${variable === undefined ? '' : ` on ${variable}`}${(sides[0]?.deed ?? '') === '' ? '' : ': '}${texts.join(', and ')}`;
+}
+
+/** As `crashKey`. Either access of a race may come first, and an increment is caught at its read or at its write. */
+export function sanitizerKey({ what, variable, sides }: SanitizerReport): ReturnType<typeof crashKey> {
+  // The name of a variable tells the uses of a helper apart better than its callers do.
+  const depth = variable === undefined ? namingFrames : 1;
+  const places = sides.map(({ frames }) => frames.slice(0, depth).map(stableName).join(' < ') || unknownCode);
+  return {
+    words: variable === undefined ? what : `${what} on ${variable}`,
+    functions: places.every((place) => place === unknownCode) ? null : [...new Set(places)].toSorted().join(' and '),
+  };
 }
 
 /** The innermost frame comes first, and the first `withLines` have their lines. */
@@ -104,13 +133,15 @@ export function crashKey(
 
 /** The names of the innermost functions, without the numbers of closures. Null: they point to no place. */
 export function framesKey(frames: readonly StackFrame[]): string | null {
-  const names = frames
-    .slice(0, namingFrames)
-    .map(({ name }) => name && shortName(name).replaceAll(/(\$|\.func|closure#)[\d.]*\d/g, '$1'));
+  const names = frames.slice(0, namingFrames).map(stableName);
   const [first = null] = names;
   return first === null || /^(?:\w+(?:\.|::))?main$/.test(first)
     ? null
     : names.filter((name) => name !== null).join(' < ');
+}
+
+function stableName({ name }: StackFrame): string | null {
+  return name && shortName(name).replaceAll(/(\$|\.func|closure#)[\d.]*\d/g, '$1');
 }
 
 function blamedFrames({ frames, signal }: Crash): readonly StackFrame[] {

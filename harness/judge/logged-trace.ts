@@ -3,10 +3,11 @@ import type { StackFrame } from '#simulator';
 /** How a runtime prints a stack. `trace` cuts it out of the text below its error, and `foreign` matches the frames of the runtime itself. */
 type Format = Readonly<{ trace: RegExp; frame: RegExp; foreign: RegExp }>;
 
+export const goForeign: RegExp =
+  /^ *(?:panic\(|(?:runtime|internal|sync|reflect|bytes|strings|slices|maps|sort|log|fmt|net|os|io|bufio|encoding|container)[./]|\S*(?:go\.uber\.org|google\.golang\.org)\/)/;
 const goFrames = {
   frame: /^ *(?<name>\S+)\([^()\n]*\)\n\s+(?<file>.+?):(?<line>\d+)/gm,
-  foreign:
-    /^ *(?:panic\(|(?:runtime|internal|sync|reflect|bytes|strings|slices|maps|sort|log|fmt|net|os|io|bufio|encoding|container)[./]|\S*(?:go\.uber\.org|google\.golang\.org)\/)/,
+  foreign: goForeign,
 };
 
 const formats: readonly Format[] = [

@@ -2,9 +2,10 @@ import { orElse } from '#foundation';
 import type { CollectedNode } from '#interfaces';
 import type { CrashStack } from '#simulator';
 import { LogLines } from '../run/log-lines.ts';
-import { type Crash, crashKey, crashOf, shellStatus } from './crash.ts';
+import { type Crash, crashKey, crashOf, sanitizerText, shellStatus } from './crash.ts';
 import { loggedTrace, traceLinesMax } from './logged-trace.ts';
 import type { RunFacts } from './run-facts.ts';
+import { reportLinesMax, type SanitizerReport, sanitizerReports } from './sanitizer-report.ts';
 
 /** The report of a runtime or a sanitizer in a log. `row`: that of its finding. `line` counts from 1. */
 export type LoggedCrash = Crash & Readonly<{ row: string; node: string; line: number; atMs: number | null }>;
@@ -17,6 +18,8 @@ const reportedWithinNs = 150e6;
 const recentMs = { simulated: 50, real: 2000 } as const;
 /** A Go program that dies may print the stacks of all its goroutines. */
 const linesMax = 20_000;
+/** Sanitizers exit with these under `halt_on_error=1`. */
+const haltStatus = { undefined: 1, race: 66 } as const;
 
 /** Adds what the logs and the simulator's stacks say about each crash. The log of a node without a crash is not read. */
 export function withCrashes(
@@ -41,13 +44,28 @@ export function withCrashes(
       );
       const atNs = stack?.atNs ?? exit.atNs;
       const withinMs = facts.simulation === undefined ? recentMs.real : recentMs.simulated;
-      crashes.set(exit, crashOf(exit, { stack, ...(log && linesUntil(log, atNs, withinMs)) }));
+      const crash = crashOf(exit, { stack, ...(log && linesUntil(log, atNs, withinMs)) });
+      const sanitizer =
+        log &&
+        fatalReport(
+          exit,
+          log,
+          reports.map(({ line }) => line - 1),
+          withinMs,
+        );
+      crashes.set(exit, { ...crash, ...(sanitizer && { sanitizer }) });
     }
     for (const { row, line } of reports) {
       if (log === null) break;
-      const crash = reportedIn(log, line - 1);
-      const key = JSON.stringify([node, row, crashKey(crash, nodes)]);
-      if (!logged.has(key)) logged.set(key, { ...crash, row, node, line, atMs: log.atMs(line - 1) });
+      for (const crash of reportedIn(log, line - 1)) {
+        const key = JSON.stringify([
+          node,
+          row,
+          crashKey(crash, nodes),
+          crash.sanitizer && sanitizerText(crash.sanitizer),
+        ]);
+        if (!logged.has(key)) logged.set(key, { ...crash, row, node, line, atMs: log.atMs(line - 1) });
+      }
     }
   }
   return {
@@ -75,17 +93,48 @@ function linesUntil(
   withinMs: number,
 ): Readonly<{ lines: readonly string[]; recentFrom: number }> {
   const isTimed = log.times !== null && atNs !== undefined;
-  // The last lines may have been sampled after the exit.
-  const end = isTimed ? log.firstAfter(atNs / 1e6 + 1 + (log.times.lateMs ?? 0)) : log.count;
+  const end = endAt(log, atNs);
   const from = Math.max(0, end - linesMax);
   return { lines: log.texts(from, end), recentFrom: isTimed ? log.firstAfter(atNs / 1e6 - withinMs) - from : 0 };
 }
 
-function reportedIn(log: LogLines, line: number): Crash {
+/** The last lines may have been sampled after the exit. */
+function endAt(log: LogLines, atNs: number | undefined): number {
+  return log.times === null || atNs === undefined
+    ? log.count
+    : log.firstAfter(atNs / 1e6 + 1 + (log.times.lateMs ?? 0));
+}
+
+/** The report with which a sanitizer has ended the node. Most reports end nothing, and a later crash is a bug of its own. */
+function fatalReport(
+  { exit, logTail, atNs }: NodeExit,
+  log: LogLines,
+  starts: readonly number[],
+  withinMs: number,
+): SanitizerReport | undefined {
+  const end = endAt(log, atNs);
+  const start = Math.max(...starts.filter((line) => line < end));
+  if (start < 0 || exit === undefined) return undefined;
+  const [aborted] = /==\d+==(?=ABORTING(?:\n.*Aborted.*)?\s*$)/.exec(logTail) ?? [];
+  const [first, status, tail] = [log.text(start), shellStatus(exit), logTail.trimEnd()];
+  const isRecent = atNs === undefined || atNs / 1e6 - (log.atMs(start) ?? atNs) <= withinMs;
+  const isFatal = first.includes(': runtime error: ')
+    ? status === haltStatus.undefined && isRecent && /(?:: runtime error:| #\d+|SUMMARY:) .*$/.test(tail)
+    : (aborted !== undefined && first.includes(aborted)) || (status === haltStatus.race && /={18}$/.test(tail));
+  return isFatal ? sanitizerReports(linesFrom(log, start))[0] : undefined;
+}
+
+function reportedIn(log: LogLines, line: number): readonly Crash[] {
   const from = Math.max(0, line - traceLinesMax);
-  return {
+  const crash = {
     signal: null,
     frames: loggedTrace(log.texts(from, line + traceLinesMax), line - from),
     message: log.text(line).trim(),
   };
+  const reports = sanitizerReports(linesFrom(log, line));
+  return reports.length === 0 ? [crash] : reports.map((sanitizer) => ({ ...crash, sanitizer }));
+}
+
+function* linesFrom(log: LogLines, start: number): Generator<string> {
+  for (let line = start; line < Math.min(log.count, start + reportLinesMax); line++) yield log.text(line);
 }

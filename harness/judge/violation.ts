@@ -14,6 +14,8 @@ export type Violation = Readonly<{
    * Fingerprints are made from it, so its words must not follow a change of the report.
    */
   kind: string;
+  /** The kinds that earlier releases gave it. Suites and stored runs may still have them (default: none). */
+  earlierKinds?: readonly string[];
   family: ViolationFamily;
   sentence: string;
   /** Its `failedCheck`, as if it were the only violation. */
@@ -40,6 +42,7 @@ export type WantedViolation = Pick<Violation, 'kind' | 'check' | 'place'> & Read
 /** Whether a violation of some run is the wanted one. Earlier releases had other kinds, so only the check can be compared with theirs. */
 export function isSameViolation(wanted: WantedViolation, other: Violation): boolean {
   if (wanted.kind === other.kind || (wanted.isAnyFailedStart === true && other.isAtStart === true)) return true;
+  if (!saysLittle(wanted) && other.earlierKinds?.includes(wanted.kind) === true) return true;
   return wanted.place === undefined && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
 }
 

@@ -44,13 +44,15 @@ export function entriesFor(
   system: string | null,
   known: readonly string[],
 ): readonly KnownEntry[] {
-  const own = fingerprintOf(violation, system);
+  const own = [violation.kind, ...(violation.earlierKinds ?? [])].map((kind) => fingerprintOf({ kind }, system));
   const possible = [noFault, ...(violation.after ?? [])];
   const withTrigger = known
-    .filter((fingerprint) => fingerprint.startsWith(`${own}-`))
-    .map((fingerprint) => ({ fingerprint, sorts: fingerprint.slice(own.length + 1).split('+') }))
+    .filter((fingerprint) => own.some((one) => fingerprint.startsWith(`${one}-`)))
+    .map((fingerprint) => ({ fingerprint, sorts: fingerprint.slice(fingerprint.indexOf('-') + 1).split('+') }))
     .filter(({ sorts }) => sorts.some((sort) => possible.includes(sort)));
-  const plain = [own, fingerprintOfCheck(violation.check, system)].filter((fingerprint) => known.includes(fingerprint));
+  const plain = [...own, fingerprintOfCheck(violation.check, system)].filter((fingerprint) =>
+    known.includes(fingerprint),
+  );
   return [...withTrigger, ...plain.map((fingerprint) => ({ fingerprint, sorts: null }))];
 }
 

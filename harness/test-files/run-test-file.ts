@@ -99,10 +99,10 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   }
   if (shown?.attempt.verdict !== 'invalid') return { ...result, verdict: 'unknown', sentence: '', ...doubt };
   if (shown.judged !== null) await context.onFailure?.(shown.judged);
-  const violations = (shown.attempt.violations ?? []).map(({ kind, sentence }) => ({
+  const violations = (shown.attempt.violations ?? []).map(({ kind, earlierKinds = [], sentence }) => ({
     kind,
     sentence,
-    isRecorded: kind === file.failure,
+    isRecorded: [kind, ...earlierKinds].some((one) => one === file.failure),
   }));
   const isRecorded = violations.some((one) => one.isRecorded);
   const how = file.failure === null ? '' : isRecorded ? ' in the recorded way' : ', but not in the recorded way';

@@ -122,40 +122,40 @@ type Sign = Readonly<{ trouble: Trouble; violation: Violation }>;
 
 /** The first violation of each kind. The earliest comes first. One without a time shows only at the end of the run. */
 function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources): readonly Sign[] {
-  const signs = splitJudgement(whole).flatMap(
-    ({ kind, family, judgement, place = null, isCustom }): readonly Sign[] => {
-      const trouble = troubleOf(judgement, course, sources);
-      if (trouble === null) return [];
-      const { moment } = trouble;
-      const words =
-        trouble.isTypical === true && place === null ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
-      const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
-      const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
-      const sorts = [
-        ...earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))),
-        ...timedScenes(course.ops).flatMap(({ played, fromMs }) =>
-          fromMs <= (atMs ?? fromMs) ? sceneSorts(played.scene) : [],
-        ),
-      ];
-      const violation: Violation = {
-        kind: `${kind}${words}`,
-        family,
-        sentence: sentenceOf(
-          family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock on a mutex in ${place}` } : trouble,
-          judgement,
-        ),
-        check: failedCheck(judgement),
-        place,
-        atMs,
-        ...(moment?.node !== undefined && { node: moment.node }),
-        operations: moment?.operations.map(({ invokeIndex }) => invokeIndex) ?? [],
-        after: [...new Set(sorts)],
-        ...(trouble.isAtStart === true && { isAtStart: true }),
-        ...(isCustom === true && { isCustom }),
-      };
-      return [{ trouble, violation }];
-    },
-  );
+  const parts = splitJudgement(whole);
+  const signs = parts.flatMap(({ kind, family, judgement, place = null, isCustom }): readonly Sign[] => {
+    const trouble = troubleOf(judgement, course, sources);
+    if (trouble === null) return [];
+    const { moment } = trouble;
+    const words = trouble.isTypical === true ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
+    const earlierKinds = new Set(parts.flatMap((part) => (part.kind === kind ? (part.earlierKinds ?? []) : [])));
+    const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
+    const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
+    const sorts = [
+      ...earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))),
+      ...timedScenes(course.ops).flatMap(({ played, fromMs }) =>
+        fromMs <= (atMs ?? fromMs) ? sceneSorts(played.scene) : [],
+      ),
+    ];
+    const violation: Violation = {
+      kind: place === null ? `${kind}${words}` : kind,
+      ...(earlierKinds.size > 0 && { earlierKinds: Array.from(earlierKinds, (one) => `${one}${words}`) }),
+      family,
+      sentence: sentenceOf(
+        family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock in ${place}` } : trouble,
+        judgement,
+      ),
+      check: failedCheck(judgement),
+      place,
+      atMs,
+      ...(moment?.node !== undefined && { node: moment.node }),
+      operations: moment?.operations.map(({ invokeIndex }) => invokeIndex) ?? [],
+      after: [...new Set(sorts)],
+      ...(trouble.isAtStart === true && { isAtStart: true }),
+      ...(isCustom === true && { isCustom }),
+    };
+    return [{ trouble, violation }];
+  });
   const timeOf = ({ violation }: Sign): number => violation.atMs ?? Number.MAX_VALUE;
   // The audit of a system that reports its protocol has an order of its own.
   const isByTime = whole.facts.isExitViolation === true;

@@ -1,4 +1,4 @@
-import { crashKey, crashOf, stackText } from '../../judge/crash.ts';
+import { crashKey, crashOf, sanitizerText, stackText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import { serverWords } from './server-errors.ts';
 import { isReportOf, type JudgedViolations } from './split-judgement.ts';
@@ -19,13 +19,19 @@ export function crashList({ facts, plan }: JudgedViolations): readonly string[] 
       .filter((report) => !exits.some((exit) => isReportOf(exit, report)))
       .map((report) => ({ ...report, how: 'a report in its log' })),
   ];
-  const groups = Map.groupBy(all, (crash) => JSON.stringify([crash.how, crashKey(crash, plan.nodes)]));
+  const groups = Map.groupBy(all, (crash) =>
+    JSON.stringify([
+      crash.how,
+      crash.sanitizer === undefined ? crashKey(crash, plan.nodes) : sanitizerText(crash.sanitizer),
+    ]),
+  );
   return [...groups.values()].flatMap(([first, ...more]) => {
     if (first === undefined) return [];
-    const { node, atMs, how, frames, message } = first;
+    const { node, atMs, how, frames, message, sanitizer } = first;
     const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
     const again =
       more.length === 0 ? '' : ` (and ${more.length} more on ${[...new Set(more.map((one) => one.node))].join(', ')})`;
+    if (sanitizer !== undefined) return `${node}${when}${again}: ${sanitizerText(sanitizer, true)}`;
     const where = frames.length === 0 ? '' : `, in ${stackText(frames)}`;
     return `${node}${when}${again}: ${how}${where}${message === '' ? '' : `: ${serverWords(gistOfLine(message))}`}`;
   });

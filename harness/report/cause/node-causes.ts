@@ -36,7 +36,8 @@ const isUsualError =
 
 export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: Course): Trouble {
   const { node, atNs, startsAfter, crash = crashOf(exit) } = exit;
-  const [status, quote] = [crashText(crash, exit.status), gistOfLine(crash.message)];
+  const text = crashText(crash, exit.status);
+  const [status, quote] = crash.sanitizer === undefined ? [text, gistOfLine(crash.message)] : [exit.status, text];
   const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
   if (startsAfter !== undefined)
     return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment };
@@ -52,9 +53,10 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
 
 /** The report of a runtime or a sanitizer in a log. */
 export function loggedTrouble(report: LoggedCrash): Trouble {
-  const { row, node, line, atMs, message } = report;
+  const { row, node, line, atMs, message, sanitizer } = report;
+  const what = sanitizer === undefined ? row.replace(/ in a log$/, '') : 'the report of a sanitizer';
   return {
-    what: `${node} has ${row.replace(/ in a log$/, '')} in line ${line} of its log`,
+    what: `${node} has ${what} in line ${line} of its log`,
     quote: crashText(report, message),
     moment: momentAt(atMs ?? undefined, node),
   };

@@ -5,7 +5,7 @@
 
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
-import { type Crash, crashKey, crashOf } from '../../judge/crash.ts';
+import { type Crash, crashKey, crashOf, sanitizerKey, sanitizerText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
@@ -17,7 +17,7 @@ import { deadlockPlace } from './stuck-nodes.ts';
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
 /** A judgement with a single violation. */
-export type JudgementPart = Pick<Violation, 'kind' | 'family' | 'place' | 'isCustom'> &
+export type JudgementPart = Pick<Violation, 'kind' | 'earlierKinds' | 'family' | 'place' | 'isCustom'> &
   Readonly<{ judgement: JudgedViolations }>;
 
 /** One lost write has each of these names, depending on which operations happen to see it. */
@@ -55,6 +55,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
   const exits = facts.unexpectedExits
     .filter((exit) => isCrash(exit, facts))
     .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
+  const oldWords = ({ message }: Crash): string => maskedText(gistOfLine(message), plan.nodes);
   const stuck = invalid.filter(({ row }) => stuckRows.includes(row));
   const place = deadlockPlace(facts.threads);
   const others = invalid.filter(
@@ -86,13 +87,18 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         const key = crashKey(one.crash, plan.nodes);
         const status = one.exit !== undefined && 'code' in one.exit ? `status ${one.exit.code}` : 'without an exit';
         const sort = key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash';
-        return { ...kindOfReport(sort, key), judgement: inRow('crash of a node', { unexpectedExits: [one] }) };
+        return {
+          ...bySanitizer(one.crash, kindOfReport(sort, key), `crash ${oldWords(one.crash) || one.status}`),
+          judgement: inRow('crash of a node', { unexpectedExits: [one] }),
+        };
       }),
     ...(stuck.length === 0
       ? []
       : [
           {
             kind: place === null ? 'stuck' : `deadlock in ${place}`,
+            ...(place !== null &&
+              facts.threads?.some(({ waitsFor }) => waitsFor === 'a monitor') === true && { earlierKinds: ['stuck'] }),
             place,
             family: 'stuck' as const,
             judgement: only(stuck),
@@ -107,8 +113,11 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
           const key = crashKey(report, plan.nodes);
           // A runtime has the same words for many bugs.
           return {
-            ...kindOfReport(one.row, key),
-            place: key.functions,
+            ...bySanitizer(
+              report,
+              { ...kindOfReport(one.row, key), place: key.functions },
+              `${one.row} ${oldWords(report)}`,
+            ),
             judgement: only([one], { loggedCrashes: [report] }),
           };
         });
@@ -128,8 +137,20 @@ function isReasonOf({ node, crash }: CrashedNode, alarm: Readonly<{ node: string
 export function isReportOf({ node, atNs, crash }: CrashedNode, report: LoggedCrash): boolean {
   const [own, reported] = [crash, report].map(({ frames }) => frames[0]?.name);
   if (node !== report.node) return false;
+  if (report.sanitizer !== undefined)
+    return crash.sanitizer !== undefined && sanitizerText(crash.sanitizer) === sanitizerText(report.sanitizer);
   if (own !== undefined && reported !== undefined) return own === reported;
   return atNs === undefined || report.atMs === null || Math.abs(atNs / 1e6 - report.atMs) <= reportMs;
+}
+
+/**
+ * The report of a sanitizer has one kind, whether or not it ends the node. `plain`: the kind that the crash has without it.
+ * `oldKind`: its kind in the releases that read no stacks.
+ */
+function bySanitizer({ sanitizer }: Crash, plain: Omit<JudgementPart, 'judgement'>, oldKind: string): typeof plain {
+  if (sanitizer === undefined) return plain;
+  const key = sanitizerKey(sanitizer);
+  return { ...kindOfReport('sanitizer', key), place: key.functions, earlierKinds: [plain.kind, oldKind] };
 }
 
 function kindOfReport(
