@@ -337,6 +337,25 @@ export const policy = {
     functionsEvery: 4,
   },
 
+  /** Runs that hold threads all the time. They come between those of `order`, once a run has shown that the program has busy threads. */
+  races: {
+    /** A single node has no protocol, so most of its bugs are races. In a cluster, most other bugs show in the first runs. */
+    turns: {
+      alone: [
+        { first: 2, every: 3 },
+        { first: 3, every: 3 },
+      ],
+      cluster: [{ first: 4 }, { first: 8 }, { first: 12, every: 3 }],
+    },
+    /** Real races often lie in an election, a snapshot or a shutdown, so one of so many such runs has faults too. */
+    faultsEvery: { alone: 3, cluster: 2 },
+    /** Runtimes take other paths with one processor, and start more workers with many. */
+    processors: [1, 2, 4, 4],
+    /** Threads meet only if operations overlap. So these runs are busy, and short. */
+    calm: { timeLimitMs: 6000, rate: 200, clients: 8, opTimeoutMs: 2000 },
+    withFaults: { rate: 40, timeLimitMsMax: 20_000, lengthMin: 8 },
+  },
+
   /** With a baseline, a hunt prefers the functions that differ. A change can also break code far from it, so the rest keeps a share. */
   change: {
     /** If only some runs reach a changed function, one dense run in so many takes the workload, settings and kinds of fault of such a run. */

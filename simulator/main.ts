@@ -36,7 +36,15 @@ const core = new CoreChoice();
 const watchdog = new Watchdog(() => {
   if (input.look().hasEnded) throw new Abandoned();
 });
-const world = new World(request, watchdog, (own) => new Controller(own));
+const world = new World(
+  request,
+  watchdog,
+  (own) => new Controller(own),
+  (question) => {
+    tellCommand(question);
+    return input.answer() !== null;
+  },
+);
 if (request.coverage !== undefined)
   world.reached = new ReachedCode(world, request.coverage, (program) => {
     tellCommand(program);
@@ -55,6 +63,7 @@ for (const { disk } of world.nodes) disk?.save();
 world.reached?.save();
 const offDisk = world.nodes.flatMap(({ uses }) => uses.offDisk);
 const threads = world.threadStacks.named();
+const holds = world.holds.summary();
 tellCommand({
   kind: 'ended',
   reason,
@@ -72,6 +81,8 @@ tellCommand({
   ...(world.wantsCrashStacks && { crashes: world.crashStacks.named() }),
   ...(threads.length > 0 && { threads }),
   ...(world.chatter.loop !== null && { messageLoop: world.chatter.loop }),
+  ...(holds !== null && { holds, holdLog: world.holds.log }),
+  ...(world.holds.hasBusyThreads && { hasBusyThreads: true }),
   ...(offDisk.length > 0 && { offDisk }),
   ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
   machine: { processor: processor.seen(), lowLimits },

@@ -19,6 +19,7 @@ import type {
   Strike,
 } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
+import type { Hold, HoldLimits, HoldSummary, SitesQuestion } from './holds/site-list.ts';
 import type { UserFolders } from './user-folders.ts';
 
 /** The first line of the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
@@ -49,6 +50,9 @@ export type SimulationRequest = Readonly<{
   needsFolderSync?: boolean | undefined;
   /** The time that a node needs to read its clock (default: 100 ns, and more in .NET). */
   clockStepNs?: number | undefined;
+  /** The number that nodes see. One thread runs at a time in any case (default: 1). */
+  processors?: number | undefined;
+  holds?: HoldLimits;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   folders: UserFolders;
@@ -140,7 +144,11 @@ export type HostNetworks = Readonly<
 >;
 
 /** A line of the supervisor's standard output. `message` comes from the controller, and `ended` is the last line. */
-export type SupervisorMessage = Readonly<{ kind: 'message'; message: unknown }> | NewProgram | SimulationEnd;
+export type SupervisorMessage =
+  | Readonly<{ kind: 'message'; message: unknown }>
+  | NewProgram
+  | SitesQuestion
+  | SimulationEnd;
 
 export type SimulationEnd = Readonly<{
   kind: 'ended';
@@ -174,6 +182,11 @@ export type SimulationEnd = Readonly<{
   /** Only after `Control.readThreadStacks`. */
   threads?: readonly ThreadStack[];
   messageLoop?: MessageLoop;
+  /** Only if a fault has asked for holds. */
+  holds?: HoldSummary;
+  holdLog?: readonly Hold[];
+  /** Absent: no process that can be held has had several threads at work. */
+  hasBusyThreads?: true;
   /** Only with an inspection. Its times are those of the history. */
   inspected?: Readonly<{ endNs: number; cores: readonly Core[] }>;
 }>;

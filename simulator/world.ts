@@ -5,6 +5,8 @@ import type { Arguments } from '#simulator/tracer';
 import { Aim } from './aim/aim.ts';
 import { Agenda } from './clock/agenda.ts';
 import type { ReachedCode } from './code/reached-code.ts';
+import { Holds } from './holds/holds.ts';
+import type { AskForSites } from './holds/site-files.ts';
 import { Inspector } from './inspection/inspector.ts';
 import { WovenClasses } from './jvm/woven-classes.ts';
 import { Host } from './machine/host.ts';
@@ -53,6 +55,7 @@ export class World {
   readonly crashStacks: CrashStacks = new CrashStacks(this.#stackReader);
   readonly threadStacks: ThreadStacks = new ThreadStacks(this.#stackReader);
   readonly chatter: Chatter;
+  readonly holds: Holds;
   readonly turns: Turns;
   readonly trace: Trace;
   readonly network: Network;
@@ -81,12 +84,18 @@ export class World {
   /** Whether the controller has seen an exit that no fault explains. */
   wantsCrashStacks = false;
 
-  constructor(request: SimulationRequest, watchdog: Watchdog, controlOf: (world: World) => ControlChannel) {
+  constructor(
+    request: SimulationRequest,
+    watchdog: Watchdog,
+    controlOf: (world: World) => ControlChannel,
+    ask: AskForSites,
+  ) {
     this.request = request;
     this.watchdog = watchdog;
     this.wovenClasses = request.weavesClasses === true ? new WovenClasses() : null;
     this.rng = seededRng(request.seed).fork('supervisor');
     this.chatter = new Chatter(request.nodes.length);
+    this.holds = new Holds(this, ask);
     this.turns = new Turns(this.rng.fork('turns'));
     this.trace = new Trace(`${places.run}/${request.trace}`);
     this.nodes = request.nodes.map((name, index) => new Host(this, name, index));

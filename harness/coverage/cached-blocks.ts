@@ -11,7 +11,7 @@ export const blocksVersion = 4;
 
 /** Raise it when the lists get another field. Saved coverage stays valid then. */
 const fieldsVersion = 2;
-const cachedMax = 40;
+const cachedMax = 100;
 
 /** `programBlocks`, from the user's cache if that has them. `hash`: of the program. @throws NotCoverable; the reason of `signal` */
 export function cachedBlocks(path: string, hash: string, signal: AbortSignal): Promise<ProgramBlocks> {
@@ -22,12 +22,12 @@ export function cachedBlocks(path: string, hash: string, signal: AbortSignal): P
   });
 }
 
-/** The same for blocks that `list` makes. */
-export async function cachedList(hash: string, list: () => Promise<ProgramBlocks>): Promise<ProgramBlocks> {
+/** The same for anything that `list` makes. */
+export async function cachedList<List>(hash: string, list: () => Promise<List>): Promise<List> {
   const folder = cachePath('blocks');
   const name = `${hash}-${blocksVersion}.${fieldsVersion}`;
   const cached = await readFile(join(folder, name))
-    .then((bytes): ProgramBlocks => deserialize(bytes))
+    .then((bytes): List => deserialize(bytes))
     .catch(() => null);
   if (cached !== null) return cached;
   const blocks = await list();
@@ -36,7 +36,7 @@ export async function cachedList(hash: string, list: () => Promise<ProgramBlocks
 }
 
 /** Also removes the oldest lists. */
-async function keep(folder: string, name: string, blocks: ProgramBlocks): Promise<void> {
+async function keep(folder: string, name: string, blocks: unknown): Promise<void> {
   const part = join(await madeFolder(folder), `.saving-${randomUUID()}`);
   try {
     await writeFile(part, serialize(blocks));

@@ -16,5 +16,6 @@ export {
   coverageLines,
   percentText,
 } from './coverage-report.ts';
+export { programSites } from './program-sites.ts';
 export { mergedCoverage, type SavedCoverage } from './saved-coverage.ts';
 export { SourceLines } from './source-lines.ts';

@@ -55,13 +55,21 @@ function goBlocks(path: string, leftOut: LeftOut): Blocks {
   return rows.blocks('go', functions);
 }
 
-async function nativeBlocks(path: string, leftOut: LeftOut, signal: AbortSignal): Promise<Blocks> {
-  const { entry, sections, has } = readSections(path, (all, at) => {
-    const texts = ['.rodata', '.dynstr', '.comment'].flatMap((name) => all.get(name)?.bytes() ?? []);
-    return { entry: at, sections: all, has: (text: string) => texts.some((bytes) => bytes.includes(text)) };
-  });
+/** Returns a test for the texts of a program that may get breakpoints. @throws NotCoverable for any other */
+export function refuseBreakpoints(sections: Sections): (text: string) => boolean {
+  const texts = ['.rodata', '.dynstr', '.comment'].flatMap((name) => sections.get(name)?.bytes() ?? []);
+  const has = (text: string): boolean => texts.some((bytes) => bytes.includes(text));
   if (ofRuntimes.some(has)) throw new NotCoverable('contains an interpreter or a virtual machine');
   if (ofSelfChecks.some(has)) throw new NotCoverable('checks its own code');
+  return has;
+}
+
+async function nativeBlocks(path: string, leftOut: LeftOut, signal: AbortSignal): Promise<Blocks> {
+  const { entry, sections, has } = readSections(path, (all, at) => ({
+    entry: at,
+    sections: all,
+    has: refuseBreakpoints(all),
+  }));
   // Tables of jumps to libraries are no code of the program.
   const code = [...sections].flatMap(([name, section]) => (section.isCode && !name.includes('plt') ? section : []));
   const isCode = (at: number): boolean => code.some(({ address, size }) => at >= address && at < address + size);

@@ -14,7 +14,11 @@ const words: Readonly<Record<Interference['variant'], Readonly<{ noun: string; d
   reset: { ...held, deed: 'reset' },
   sync: { noun: 'sync', deed: 'stalled', miss: 'the nodes made no sync' },
   calls: { noun: 'system call', deed: 'stalled', miss: 'the nodes made no system call' },
-  code: { noun: 'function call', deed: 'stalled', miss: 'no thread reached a breakpoint in the programs of the nodes' },
+  code: {
+    noun: 'thread',
+    deed: 'held',
+    miss: 'no program with several threads reached a place at which it can be held',
+  },
 };
 
 /** Held or reset connections, and stalled threads. The proof is a connection or a thread of the nodes that was hit; without one, it is idle. */

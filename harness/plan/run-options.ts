@@ -43,6 +43,10 @@ export type OptionFields = Readonly<{
   episodes: { episodes?: string };
   nemesisInterval: { nemesisIntervalMs: number };
   clock: object;
+  /** The functions or sites in which threads are held during the whole workload. Absent: only `stall:code` holds threads. */
+  races: { races?: 'all' | readonly string[] };
+  /** The number that simulated nodes see. Absent: 1. */
+  processors: { processors?: number };
   /** The zones that faults can hit, by their names. Absent: none. */
   zones: { zones?: Readonly<Record<string, readonly string[]>> };
   /** The additional delay of each message between nodes, or of each link from the node of the row to the node of the column. */
@@ -86,6 +90,8 @@ export type RunOption<Fields> = OptionHelp &
 /** Clients per register: enough for overlapping operations, but few enough to keep the checker's search small. */
 const clientsPerKey = 3;
 const opsPerKey = 300;
+/** A race needs two operations on one key at once, and many lie in the first use of a key. */
+const racingKeys = { keysInUse: 2, opsPerKey: 24 } as const;
 /** A node sends up to 512 values to another in one frame of at most 16 MB. */
 const valueBytesMax = 16_384;
 
@@ -127,6 +133,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       const register = {
         keysInUse: Math.max(1, Math.floor(read('concurrency').concurrency / clientsPerKey)),
         opsPerKey,
+        ...(read('races').races !== undefined && racingKeys),
         values: oneOf('--values', text, ['unique', 'repeated']),
         ...(request.keys === 'skewed' && ({ keys: 'skewed' } as const)),
         ...(lacksCas && { hasCas: false }),
@@ -250,6 +257,30 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     parse: () => ({}),
     print: ({ clock }) => clock,
   },
+  races: {
+    group: 'Faults',
+    flag: '--races <functions>',
+    help: 'hold threads as stall:code does, but on all nodes and beside all other faults: in "all" functions, or in these, with commas (default: none)',
+    parse: (text, { system, request }) => {
+      if (request.races === undefined) return {};
+      requireSupervisor('--races', system);
+      const names = text.split(',').map((name) => name.trim());
+      if (names.includes('')) throw new UsageError('--races lacks a name; give "all", or functions such as put,get.');
+      return text === 'none' ? {} : { races: names.includes('all') ? 'all' : names };
+    },
+    print: ({ races }) => races?.toString() ?? null,
+  },
+  processors: {
+    group: 'Cluster',
+    flag: '--processors <n>',
+    help: 'number of processors that the nodes of a simulated definition see (default: 1, and 4 with --races)',
+    parse: (text, { system, request, read }) => {
+      if (request.processors === undefined) return read('races').races === undefined ? {} : { processors: 4 };
+      requireSupervisor('--processors', system);
+      return { processors: wholeNumber('--processors', text, 1, 32) };
+    },
+    print: ({ processors }) => processors ?? null,
+  },
   zones: {
     group: 'Cluster',
     flag: '--zones <zones>',
@@ -343,8 +374,8 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     default: 'time-limit',
     parse: (text, { system }) => {
       if (oneOf('--end-at', text, ['time-limit', 'violation']) === 'time-limit') return {};
-      if (system.can.has('supervision')) return { endsAtViolation: true };
-      throw new UsageError('--end-at violation works only for a definition with --environment sim; leave it out.');
+      requireSupervisor('--end-at violation', system);
+      return { endsAtViolation: true };
     },
     print: ({ endsAtViolation }) => (endsAtViolation === true ? 'violation' : null),
   },
@@ -367,6 +398,11 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     print: ({ seed }) => seed,
   },
 };
+
+function requireSupervisor(option: string, { can }: OptionContext['system']): void {
+  if (!can.has('supervision'))
+    throw new UsageError(`${option} works only for a definition with --environment sim; leave it out.`);
+}
 
 function wholeMs(option: string, text: string): number {
   return Math.round(durationMs(option, text, { bare: 'seconds' }));

@@ -42,6 +42,8 @@ export type RunPlan = Readonly<
     hasCommits?: boolean;
     /** What the system does not offer to the workloads `ranges` and `leases`, in the words of `without` (default: nothing). */
     lacked?: readonly string[];
+    /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
+    holds?: Readonly<{ without?: readonly string[]; most?: number }>;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }

@@ -37,6 +37,8 @@ const combination = z.strictObject({
   intervalMs: z.number(),
   timeLimitMs: number,
   endsAtViolation: z.optional(z.boolean()),
+  holdsThreads: z.optional(z.boolean()),
+  processors: number,
   nodes: number,
   linkDelayMs: number,
   rate: number,
@@ -137,6 +139,8 @@ export class HuntPlans {
       rate: ratePerSecond === 'max' ? undefined : ratePerSecond,
       clientsPerNode: Number.isInteger(concurrency / nodes.length) ? concurrency / nodes.length : undefined,
       endsAtViolation: plan.endsAtViolation,
+      holdsThreads: plan.races !== undefined,
+      processors: plan.processors,
       valueBytes: plan.valueBytes,
       omitted: runOptions.omit.print(plan)?.toString().split(','),
     };

@@ -22,6 +22,8 @@ export type Explained = Readonly<{
   needsDataLoss?: boolean;
   /** The `triggerSorts` of the steps that are enough, or else of the last step that it needs. Absent: they are not known. */
   needs?: readonly string[];
+  /** Only for a race: the functions in which threads have to wait. */
+  racing?: readonly string[];
   trigger: Trigger | null;
   enough: Enough | null;
   /** Only if it failed in a scene. `script`: the reduced scene, and `shown`: a play of it. Without `enough`, both are as the run played it. */
@@ -49,6 +51,7 @@ export type Explained = Readonly<{
 
 /** The last step that a failure needs. `twins`: how runs ended that are the same until that step, and differ in it, as sentences. */
 export type Trigger = Readonly<{
+  /** 0: it is a hold of a thread. */
   window: number;
   text: string;
   atMs: number;
@@ -65,6 +68,8 @@ export type Enough = Readonly<{
   failedSeeds: readonly number[];
   /** The number of runs with these steps muted. None of them failed. Absent in the files of earlier releases. */
   passedWithoutFault?: number;
+  /** The same for the holds of a race. */
+  passedWithoutHolds?: number;
 }>;
 
 /** A label, such as `Trigger`, and its sentences. */
@@ -111,7 +116,7 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
 /** What the steps that are enough were compared with, if the other lines leave a doubt. */
 function controlLines(
   { needsDataLoss, trigger }: Explained,
-  { seeds, failedSeeds, passedWithoutFault = 0 }: Enough,
+  { seeds, failedSeeds, passedWithoutFault = 0, passedWithoutHolds = 0 }: Enough,
 ): readonly string[] {
   const isRare = failedSeeds.length <= seeds.length / 2;
   const isLossUntold = needsDataLoss === true && trigger?.twins.includes(dataLossSentence) !== true;
@@ -119,6 +124,7 @@ function controlLines(
     ...(isRare && passedWithoutFault > 0
       ? [`Without any fault, ${counted(passedWithoutFault, 'such run')} passed.`]
       : []),
+    ...(passedWithoutHolds > 0 ? [`Without any hold, ${counted(passedWithoutHolds, 'such run')} passed.`] : []),
     ...(isLossUntold ? ['With kills in place of the power failures, the run passes.', dataLossSentence] : []),
   ];
 }

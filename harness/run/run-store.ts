@@ -27,6 +27,8 @@ export type RunFiles = Readonly<{
   trace: string;
   /** Only in such a run, if it was asked to list them: the places that it has reached. */
   places: string;
+  /** Only in such a run, if it has held threads: where and when. */
+  holds: string;
   /** Only in such a run of a hunt: the code that it reached and the hunt had not. */
   coverage: string;
   /** Only in such a run, if it has images: their ids, by container. */
@@ -65,6 +67,7 @@ export function runFiles(directory: string): RunFiles {
     foundPlan: inside('found-plan.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
+    holds: inside('holds.json'),
     places: inside('places.json'),
     coverage: inside('coverage.json'),
     images: inside('images.json'),

@@ -9,7 +9,7 @@ import { assertVersion1 } from './stored-run.ts';
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
 export type SimulationRecord = Omit<
   SimulationEnd,
-  'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected' | 'seen'
+  'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected' | 'seen' | 'holdLog'
 > &
   Readonly<{
     version: 1;
@@ -57,6 +57,7 @@ export async function simulationRecord(
     inspected: _inspected,
     seen: _seen,
     places: _places,
+    holdLog: _holdLog,
     files: paths,
     gaps,
     ...figures

@@ -1,6 +1,7 @@
 import { errorLine, orElse, seededRng, UsageError } from '#foundation';
 import { ask, places } from '#simulator';
 import { ControllerEvents, SupervisedEnvironment } from '../environments/simulated/index.ts';
+import { supervisedInterferences } from '../environments/simulated/supervised-faults.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
@@ -45,6 +46,7 @@ export async function controlSimulation(
         stop,
         abandon: new AbortController().signal,
         observe,
+        interferences: supervisedInterferences,
         onStuck: () => ask('readThreadStacks'),
       },
     );

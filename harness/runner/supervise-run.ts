@@ -15,6 +15,7 @@ import {
   type SimulationRequest,
   type UserFolders,
 } from '#simulator';
+import { programSites } from '../coverage/index.ts';
 import { exitText } from '../environments/exit.ts';
 import {
   controllerVariables,
@@ -146,7 +147,9 @@ async function simulate(
       })),
       logBytes: system.logBytes,
       leaderLog: profile.oracles?.leaderLog,
-      restsIdleMonitors: plan.when !== undefined,
+      restsIdleMonitors: (plan.when ?? plan.races ?? plan.processors) !== undefined,
+      processors: plan.processors,
+      holds: { ...plan.holds, ...(typeof plan.races === 'object' && { only: plan.races }) },
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
       hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,
       keepsFailedPages: isOfModel6,
@@ -176,7 +179,7 @@ async function simulate(
         inspection: { capture, stop: early?.stop, cores: early?.cores },
       }),
     },
-    { onMessage, onProgram: coverage, stop, abandon },
+    { onMessage, onProgram: coverage, onSites: programSites, stop, abandon },
   );
   abandon.throwIfAborted();
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
@@ -221,6 +224,7 @@ async function simulate(
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, { ...record, clockStepNs, ...(isOfModel6 && { model: 6 }) });
+  if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
   if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
   if (place !== null && profile.keepsScripts !== false) keepScripts(files, place, { system, seen: end.files, record });
   if (refusal !== null) throw refusal;

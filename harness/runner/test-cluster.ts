@@ -1,5 +1,5 @@
 import { NodeLost } from '#foundation';
-import type { Cluster, Environment } from '#interfaces';
+import type { Cluster, Environment, Interferences } from '#interfaces';
 import { plannedNeeds, playsScenes } from '#nemesis';
 import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
@@ -41,6 +41,7 @@ export type RunExecution = PlannedTest &
     abandon: AbortSignal;
     observe: RunObserver;
     onStuck?: () => void;
+    interferences?: Interferences;
   }>;
 
 /** Time limits for the end of a run. An interrupted run ends within half a minute. */
@@ -160,6 +161,7 @@ async function observeCluster(
           firstProcess: script?.operations ?? 0,
           readyTimeoutMs: timeoutsOf(execution).readyMs,
           isDecided,
+          interferences: execution.interferences,
           ended: violations?.seen,
           onLostNode: () => void (hasLostNode = true),
           signal: stopOrAbandon,

@@ -23,6 +23,9 @@ export type Combination = Readonly<{
   timeLimitMs?: number;
   /** Whether the run ends soon after its first violation (default: false). */
   endsAtViolation?: boolean;
+  /** As `--races all` (default: false). */
+  holdsThreads?: boolean;
+  processors?: number;
   nodes?: number;
   linkDelayMs?: number;
   /** Operations a second. */
@@ -53,6 +56,8 @@ export function optionsOf(one: Combination): RunRequest & Readonly<{ nodes?: str
     linkDelay: one.linkDelayMs,
     valueSize: one.valueBytes,
     omit: one.omitted?.join(','),
+    races: one.holdsThreads === true ? 'all' : undefined,
+    processors: one.processors,
     endAt: one.endsAtViolation === true ? 'violation' : undefined,
     seed: one.seed,
   };

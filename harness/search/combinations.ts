@@ -77,7 +77,7 @@ export class Combinations {
   readonly #runMaxMs: number;
   readonly #check: ((plan: RunPlan) => void) | undefined;
   /** The rate of a busy simulation; null: all runs have that of `run`. */
-  readonly #busyRate: number | null;
+  readonly busyRate: number | null;
 
   /**
    * `huntMs`: the time limit of the hunt; null: it does not limit a run. `check` throws a UsageError for a plan that cannot run here.
@@ -108,7 +108,7 @@ export class Combinations {
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
-    this.#busyRate =
+    this.busyRate =
       rate === 0 ? null : Math.min(rate === 'max' ? windows.rate.simulatedMax : rate, windows.rate.simulatedMax);
     refuseUnknownNames(system, workloads, { custom: Object.keys(customFaults), actions: this.actions });
     const wanted =
@@ -143,8 +143,8 @@ export class Combinations {
           .shuffled(values)[seed % values.length] ?? [],
     );
     const isBusy = !isQuiet && rng.fork('load').fraction() < windows.rate.busyShare;
-    const load = this.#busyRate !== null && {
-      rate: Math.ceil(this.#busyRate * (isBusy ? 1 : windows.rate.quietFactor)),
+    const load = this.busyRate !== null && {
+      rate: Math.ceil(this.busyRate * (isBusy ? 1 : windows.rate.quietFactor)),
     };
     const base = { workload, set, faults: [], intervalMs: rng.pick(windows.lengthsMs), ...load, seed };
     const all = this.faults(base);

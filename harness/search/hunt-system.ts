@@ -15,11 +15,12 @@ import { Combinations, choicesOf, type FixedOptions, likelyCombinations, offered
 import { isDense } from './dense-draws.ts';
 import { FailingSettings } from './failing-settings.ts';
 import { huntCases } from './hunt-cases.ts';
-import { HuntDraws, isTurn } from './hunt-draws.ts';
+import { HuntDraws } from './hunt-draws.ts';
 import { HuntFindings } from './hunt-findings.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import { isTurn } from './is-turn.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { SideFailures } from './laboratory/side-failures.ts';
 import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './memory/hunt-learning.ts';
@@ -168,7 +169,7 @@ export async function huntSystem(
             if (trial?.verdict !== 'invalid') lab.settle(trial?.directory ?? null, false);
             return trial;
           },
-          asDrawn: (one) => draws.withUsableSize(one, run),
+          asDrawn: (one) => draws.withUsableSize(one, (sized) => draws.races.withUsableHolds(sized, run)),
         });
         if (ended !== null) uncounted.set(number, ended);
         return ended;
@@ -200,7 +201,9 @@ export async function huntSystem(
         (isFinding && !isSimulated ? say : log)(`  run ${number}: ${outcome}${again}`);
         const statistics = learning.learnFrom(ended);
         failing.learn(ended.one, verdict);
-        if (ended.performed && ended.cost) draws.dense.learn({ ...ended.performed, ...ended.cost });
+        draws.races.learn(ended);
+        if (ended.performed && ended.cost && ended.one.holdsThreads !== true)
+          draws.dense.learn({ ...ended.performed, ...ended.cost });
         const kept = record.keptDirectories(ended);
         const own = record.add(ended);
         sum.add(firstSeed, ended, fresh);

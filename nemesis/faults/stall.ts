@@ -2,7 +2,7 @@ import type { Rng } from '#interfaces';
 import { nodeCard, type TypeOn } from './node-fault.ts';
 import { targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
-/** `sync`: a sync waits until the heal. `calls` and `code`: threads wait briefly at system calls, or at the entries of functions. */
+/** `sync`: a sync waits until the heal. `calls` and `code`: threads wait briefly at system calls, or where they meet other threads. */
 const variants = ['sync', 'calls', 'code'] as const;
 
 /** `seed`: for the choices that the simulator makes during the fault. */

@@ -11,6 +11,8 @@ export type BreakpointOwner = Readonly<{
   isSilent: boolean;
   /** Whether a forked child keeps its breakpoints. */
   isInherited: boolean;
+  /** Whether its code may have left the memory, as after `dlclose` (default: it never does). */
+  isGone?(): boolean;
   /** The thread stands before the instruction at `address`, and the breakpoint is gone. */
   atBreakpoint(thread: Thread, address: number): void;
 }>;
@@ -18,8 +20,17 @@ export type BreakpointOwner = Readonly<{
 /** Pieces of code that have the size of a breakpoint. */
 type Units = Uint8Array | Uint32Array;
 
+/** A library lies more than 2 GiB from the entry point. */
+type Addresses = Int32Array | Float64Array;
+
 /** The breakpoints of one call of `set`. `originals` has the code that each has replaced, or `trap` if it is gone. */
-type Batch = { readonly owner: BreakpointOwner; readonly addresses: Int32Array; originals: Units; left: number };
+type Batch = {
+  readonly owner: BreakpointOwner;
+  readonly addresses: Addresses;
+  readonly isLasting: boolean;
+  originals: Units;
+  left: number;
+};
 
 type Hit = Readonly<{ batch: Batch; place: number; original: number }>;
 type Replace = (code: number, place: number, address: number) => number;
@@ -62,7 +73,31 @@ export class Breakpoints {
     this.#add(process, { owner, addresses });
   }
 
-  /** The same before the first instruction of a program. It is much faster if the same array comes again, which must be for the same file. */
+  /** The same for an owner that will call `setAgain`. */
+  setLasting(process: Process, owner: BreakpointOwner, addresses: Addresses): void {
+    this.#add(process, { owner, addresses, isLasting: true });
+  }
+
+  /** `address` is one of those that the owner has given to `setLasting`. */
+  setAgain(process: Process, owner: BreakpointOwner, address: number): void {
+    const batch = this.#batches.find((one) => one.owner === owner);
+    if (batch === undefined) return;
+    const place = lastAtMost(batch.addresses, address);
+    this.#patch(process, Float64Array.of(address), (code) => this.#cover(batch, place, code));
+  }
+
+  /** Returns the code that the address gets. */
+  #cover(batch: Batch, place: number, code: number): number {
+    const { owner, addresses, originals } = batch;
+    const shared = code === trap ? this.#at(addresses[place] ?? 0) : null;
+    if (addresses[place] === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true)
+      return code;
+    originals[place] = shared?.[0]?.original ?? code;
+    if (originals[place] !== trap) batch.left += 1;
+    return trap;
+  }
+
+  /** The same as `set`, before the first instruction of a program. It is much faster if the same array comes again, which must be for the same file. */
   setAtExec(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
     if (this.#batches.length > 0) return this.set(process, owner, addresses);
     const known = patchedAtExec.get(addresses);
@@ -77,24 +112,13 @@ export class Breakpoints {
 
   #add(
     process: Process,
-    { owner, addresses }: Pick<Batch, 'owner' | 'addresses'>,
+    { owner, addresses, isLasting = false }: Pick<Batch, 'owner' | 'addresses'> & Partial<Pick<Batch, 'isLasting'>>,
     writes?: Map<number, Buffer>,
   ): Batch {
-    const batch = { owner, addresses, originals: new Units(addresses.length).fill(trap), left: 0 };
-    const replace: Replace = (code, place, address) => {
-      const shared = code === trap ? this.#at(address) : null;
-      if (address === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true) return code;
-      batch.originals[place] = shared?.[0]?.original ?? code;
-      if (batch.originals[place] !== trap) batch.left += 1;
-      return trap;
-    };
-    this.#patch(process, addresses, replace, writes);
+    const batch = { owner, addresses, isLasting, originals: new Units(addresses.length).fill(trap), left: 0 };
+    this.#patch(process, addresses, (code, place) => this.#cover(batch, place, code), writes);
     if (batch.left > 0) this.#batches.push(batch);
     return batch;
-  }
-
-  count(owner: BreakpointOwner): number {
-    return this.#batches.reduce((sum, batch) => sum + (batch.owner === owner ? batch.left : 0), 0);
   }
 
   /** Removes all breakpoints of the owner. */
@@ -103,7 +127,7 @@ export class Breakpoints {
   }
 
   /** Removes those of the owner's breakpoints that are at `addresses`, in ascending order. */
-  remove(process: Process, owner: BreakpointOwner, addresses: Int32Array): void {
+  remove(process: Process, owner: BreakpointOwner, addresses: Addresses): void {
     const left = addresses.filter((address) => this.#at(address).some(({ batch }) => batch.owner === owner));
     this.#patch(process, left, (code, _, address) => {
       const hits = this.#at(address);
@@ -161,7 +185,7 @@ export class Breakpoints {
       batch.originals[place] = trap;
       batch.left -= 1;
     }
-    this.#batches = this.#batches.filter(({ left }) => left > 0);
+    this.#batches = this.#batches.filter(({ left, isLasting }) => left > 0 || isLasting);
   }
 
   #at(address: number): readonly Hit[] {
@@ -176,7 +200,7 @@ export class Breakpoints {
   #drop(process: Process, isDropped: (batch: Batch) => boolean): void {
     const dropped = this.#batches.filter(isDropped);
     this.#batches = this.#batches.filter((batch) => !isDropped(batch));
-    for (const { addresses, originals } of dropped)
+    for (const { addresses, originals } of dropped.filter(({ owner }) => owner.isGone?.() !== true))
       this.#patch(process, addresses, (code, place, address) => {
         const original = originals[place] ?? trap;
         return original === trap || this.#at(address).length > 0 ? code : original;
@@ -184,7 +208,7 @@ export class Breakpoints {
   }
 
   /** Replaces the code at each address. Pages that follow each other take one read and one write. */
-  #patch(process: Process, addresses: Int32Array, replace: Replace, writes?: Map<number, Buffer>): void {
+  #patch(process: Process, addresses: Addresses, replace: Replace, writes?: Map<number, Buffer>): void {
     if (addresses.length === 0) return;
     const { entry } = this;
     const pageAt = (place: number): number => Math.floor((entry + (addresses[place] ?? Number.NaN)) / pageBytes);

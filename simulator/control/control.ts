@@ -217,7 +217,9 @@ type BegunInterference = Readonly<{ effect: () => InterferenceEffect; end: () =>
 /** Begins a fault that the supervisor performs itself. */
 function interfere(world: World, fault: Interference): BegunInterference {
   if (fault.kind === 'connection') return new ConnectionTrouble(world, fault);
-  const stalls = fault.nodes.map((node) => new Stall(world.named(node), fault));
+  const stalls = fault.nodes
+    .map((node) => world.named(node))
+    .map((host) => (fault.variant === 'code' ? world.holds.begin(host) : new Stall(host, fault)));
   return {
     effect: () =>
       stalls

@@ -1,4 +1,4 @@
-/** The machine that programs see: one processor, 4 GiB, and one user. Files that tell about the real one are replaced or hidden. */
+/** The machine that programs see: usually one processor, 4 GiB, and one user. Files that tell about the real one are replaced or hidden. */
 import { architecture } from '#simulator/tracer/architecture';
 import { hostAddress } from '../network/host-address.ts';
 import { places } from '../places.ts';
@@ -7,7 +7,11 @@ import { kernelFiles } from './kernel-files.ts';
 import { userId } from './users.ts';
 
 /** The replaced files by path. `/proc/self` stands for any process. */
-export function machineFiles(nodes: readonly string[], networks?: HostNetworks): Readonly<Record<string, string>> {
+export function machineFiles(
+  nodes: readonly string[],
+  networks?: HostNetworks,
+  processors = 1,
+): Readonly<Record<string, string>> {
   const hosts = nodes.map((node, index) => `${hostAddress(node, index, networks)} ${node}\n`);
   return {
     ...kernelFiles,
@@ -16,7 +20,13 @@ export function machineFiles(nodes: readonly string[], networks?: HostNetworks):
     '/etc/resolv.conf': '',
     '/etc/passwd': `root:x:0:0::/root:/bin/sh\nballotproof:x:${userId}:${userId}::${places.home}:/bin/sh\n`,
     '/etc/group': `root:x:0:\nballotproof:x:${userId}:\n`,
-    '/proc/cpuinfo': architecture.cpuinfo,
+    '/proc/cpuinfo': Array.from({ length: processors }, (_, number) =>
+      architecture.cpuinfo.replace('0', String(number)),
+    ).join(''),
+    ...(processors > 1 &&
+      Object.fromEntries(
+        ['online', 'possible', 'present'].map((name) => [`/sys/devices/system/cpu/${name}`, `0-${processors - 1}\n`]),
+      )),
     '/proc/net/if_inet6': `${'1'.padStart(32, '0')} 01 80 10 80       lo\n`,
   };
 }

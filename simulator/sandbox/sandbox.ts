@@ -24,7 +24,14 @@ import { projectLevels } from '../user-folders.ts';
 import { bind, bindDirectory, makeReadOnly, mountMemory } from './mounts.ts';
 
 /** Makes the supervisor's new namespaces look the same in every run. Nothing of this is seen outside. */
-export function prepareSandbox({ directory, folders, nodes, networks, earlierFiles = {} }: SimulationRequest): void {
+export function prepareSandbox({
+  directory,
+  folders,
+  nodes,
+  networks,
+  processors,
+  earlierFiles = {},
+}: SimulationRequest): void {
   if (process.pid !== 1) throw new Error('the supervisor has to be the first process of its own namespaces');
   process.umask(0o022);
   showEarlierFiles(earlierFiles);
@@ -44,7 +51,7 @@ export function prepareSandbox({ directory, folders, nodes, networks, earlierFil
     closeSync(descriptor);
   }
   linkAboveProject(folders.project);
-  for (const [path, text] of Object.entries(machineFiles(nodes, networks))) {
+  for (const [path, text] of Object.entries(machineFiles(nodes, networks, processors))) {
     makeFolder(dirname(places.staged + path));
     writeFileSync(places.staged + path, text);
   }

@@ -9,7 +9,10 @@ import type { StackFrame } from '../protocol.ts';
 /** `isOwn`: it belongs to no runtime and no standard library. */
 export type NamedFrame = StackFrame & Readonly<{ isOwn: boolean }>;
 
-const runtimeFiles =
+/** `hasGoLines`: whether Go gets its lines and inlined functions too. Crashes are known by their stacks without those (default: false). */
+export type Naming = Readonly<{ hasGoLines?: boolean }>;
+
+export const runtimeFiles: RegExp =
   /^(?:ld|lib(?:c|m|dl|rt|pthread|gcc_s|stdc\+\+|c\+\+(?:abi)?|unwind|(?:a|t|l|ub)san|std|ffi|jvm|jli|java|nio|net|node|coreclr|(?:python|ruby|perl)\d*))[-.]/;
 /** The parts of the C library and of Rust's runtime that a static program has on the stack of a crash or a wait. */
 const runtimeFunctions =
@@ -23,9 +26,11 @@ export class CodeFile {
   readonly offsets: Set<number> = new Set();
   readonly #descriptor: number;
   readonly #name: string;
+  readonly #hasGoLines: boolean;
   #frames: ReadonlyMap<number, readonly NamedFrame[]> | null = null;
 
-  constructor(descriptor: number, path: string) {
+  constructor(descriptor: number, path: string, { hasGoLines = false }: Naming = {}) {
+    this.#hasGoLines = hasGoLines;
     this.#descriptor = descriptor;
     // The simulator's copy of a library has a hash before its name.
     this.#name = basename(path).replace(/^[\da-f]{8}-/, '');
@@ -47,7 +52,10 @@ export class CodeFile {
         const part = code.find(({ at, size }) => offset >= at && offset < at + size);
         return part === undefined ? 0 : part.address + offset - part.at;
       });
-      const lines = sections.has('.debug_line') && !isGo && !isRuntime ? sourceLines(this.#descriptor, addresses) : [];
+      const lines =
+        sections.has('.debug_line') && (!isGo || this.#hasGoLines) && !isRuntime
+          ? sourceLines(this.#descriptor, addresses)
+          : [];
       const frameOf = ({ symbol, path = '', line = 0 }: SourceLine): NamedFrame => {
         // The node chose the names, and they end up in a terminal.
         const [name = '', file = ''] = [functionName(symbol, isGo), basename(path)].map((text) =>

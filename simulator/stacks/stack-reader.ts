@@ -3,7 +3,7 @@ import { fileTextOrNull, orElse } from '#foundation';
 import { REGISTER } from '#simulator/tracer/architecture';
 import type { Thread } from '../processes/thread.ts';
 import type { StackFrame } from '../protocol.ts';
-import { CodeFile, type NamedFrame } from './code-file.ts';
+import { CodeFile, type NamedFrame, type Naming } from './code-file.ts';
 import { framesMax, type StackTop, unwind } from './unwind.ts';
 
 /** A stack without names, the innermost call first. */
@@ -17,6 +17,11 @@ const recursionMin = 8;
 export class StackReader {
   /** Null: it cannot be opened. */
   readonly #files = new Map<string, CodeFile | null>();
+  readonly #naming: Naming;
+
+  constructor(naming: Naming = {}) {
+    this.#naming = naming;
+  }
 
   /** The stack ends at code that has no file, such as that of a JVM. A damaged one may be empty. */
   read(thread: Thread, top: StackTop): RawStack {
@@ -42,7 +47,8 @@ export class StackReader {
 
   #fileOf({ tid }: Thread, { inode, path }: Readonly<{ inode: string; path: string }>): CodeFile | null {
     const key = `${inode} ${path}`;
-    const opened = (at: string): CodeFile | null => orElse(() => new CodeFile(openSync(at, 'r'), path), null);
+    const opened = (at: string): CodeFile | null =>
+      orElse(() => new CodeFile(openSync(at, 'r'), path, this.#naming), null);
     if (!this.#files.has(key)) this.#files.set(key, opened(`/proc/${tid}/root${path}`) ?? opened(path));
     return this.#files.get(key) ?? null;
   }

@@ -102,6 +102,7 @@ export function beginCall(thread: Thread): boolean {
     const slowedNs = Math.min(busy.lastNs, Math.ceil((thread.busyness - busy.from) * busy.stepNs));
     thread.waitUntil({ deadline: host.clock.after(Math.max(slowedNs, preemptedNs)) });
   }
+  if (isCounted && host.isNode) thread.world.holds.atCall(thread);
   if (isCounted) host.stall?.atCall(thread);
   return !isCounted || !host.isNode || host.rng.fraction() >= turnEndChance;
 }

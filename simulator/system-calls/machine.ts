@@ -29,7 +29,7 @@ export const machineCalls: Handlers = handlers({
     thread.answer(0);
   },
   sched_getaffinity: (thread, { resultAt }) => {
-    thread.memory.writeWords(resultAt, 1);
+    thread.memory.writeWords(resultAt, 2 ** (thread.host.isNode ? (thread.world.request.processors ?? 1) : 1) - 1);
     thread.answer(8);
   },
   getcpu: (thread, { cpuAt, nodeAt }) => {

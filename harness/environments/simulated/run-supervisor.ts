@@ -8,7 +8,9 @@ import { invariant, OperatingError } from '#foundation';
 import {
   type SimulationEnd,
   type SimulationRequest,
+  type SitesQuestion,
   type SupervisorMessage,
+  sitesFile,
   storeFullStatus,
   supervisorProgram,
 } from '#simulator';
@@ -20,6 +22,8 @@ export type SupervisorWatch = Readonly<{
   onMessage: (message: unknown) => void;
   /** Only with `coverage`: the id of a program, and where it gets breakpoints. */
   onProgram?: CoverageOption | undefined;
+  /** Only with holds: the serialized sites of a program. */
+  onSites?: (question: SitesQuestion, signal: AbortSignal) => Promise<Buffer>;
   /** Ends the workload early. */
   stop: AbortSignal;
   /** Ends all programs at once. */
@@ -33,7 +37,7 @@ const smallHeap = ['--max-semi-space-size=2', '--heap-growing-percent=20'];
 
 /** Runs a simulation to its end. Its programs end with the supervisor, which ends with this process. @throws OperatingError */
 export async function runSupervisor(request: SimulationRequest, watch: SupervisorWatch): Promise<SimulationEnd> {
-  const { onMessage, onProgram, stop, abandon } = watch;
+  const { onMessage, onProgram, onSites, stop, abandon } = watch;
   const found = namespaces();
   invariant('options' in found, 'the environment has checked the namespaces');
   const program = [process.execPath, ...smallHeap, fileURLToPath(supervisorProgram)];
@@ -49,6 +53,7 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
     child.stdin.end();
     deadline ??= setTimeout(() => child.kill('SIGKILL'), savingMs);
   };
+  const outside = (path: string): string => `/proc/${child.pid}/root${path}`;
   const listening = new AbortController();
   when(stop, listening.signal, () => child.stdin.write('stop\n'));
   when(abandon, listening.signal, end);
@@ -57,9 +62,15 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
       const message = JSON.parse(line) as SupervisorMessage;
       if (message.kind === 'ended') return message;
       if (message.kind === 'message') onMessage(message.message);
-      else {
+      else if (message.kind === 'sites') {
+        invariant(onSites !== undefined, 'only holds ask for sites');
+        await writeFile(
+          join(request.directory, sitesFile),
+          await onSites({ ...message, path: outside(message.path) }, abandon),
+        );
+        child.stdin.write('{}\n');
+      } else {
         invariant(onProgram !== undefined && request.coverage !== undefined, 'only coverage asks for programs');
-        const outside = (path: string): string => `/proc/${child.pid}/root${path}`;
         const { path, classPath } = message;
         const program = { ...message, path: outside(path), ...(classPath && { classPath: classPath.map(outside) }) };
         const { addresses, ...answer } = await onProgram(program, abandon);

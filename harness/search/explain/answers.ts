@@ -6,6 +6,7 @@ import { type Experiment, type Failed } from './experimenter.ts';
 import { liveSteps } from './fresh-plans.ts';
 import { type LastStep } from './last-step.ts';
 import { losesData, type MilderTwins } from './milder-twins.ts';
+import type { NeededHolds } from './needed-holds.ts';
 import { type StruckCall } from './struck-call.ts';
 
 /** The answers about the trigger of one run. */
@@ -27,12 +28,14 @@ export type Answers = {
   short: TriggerAnswers | null;
   /** The stored run without any fault. */
   calm: Experiment | null;
+  /** Null: no question was about holds. */
+  race: NeededHolds | null;
   /** Whether the questions have ended at a suspected trigger. */
   hasEndedEarly: boolean;
 };
 
 export function unanswered(): Answers {
-  return { stored: noAnswers(), fresh: null, short: null, calm: null, hasEndedEarly: false };
+  return { stored: noAnswers(), fresh: null, short: null, calm: null, race: null, hasEndedEarly: false };
 }
 
 /** If a run without faults has failed, the steps have only shifted the timing, and all answers about them are void. */

@@ -2,7 +2,7 @@ import { isSameBefore } from '../../run/run-difference.ts';
 import { type Experimenter, OutOfTime } from './experimenter.ts';
 import type { Experiments } from './experiments.ts';
 import { courseOf, firstTwin, guesses, likelySteps } from './last-step.ts';
-import { shortcut } from './questions.ts';
+import { raceShortcut, shortcut } from './questions.ts';
 
 /** `twin`: the directory of a run that was the same up to the last step before the violation; null: a fresh cluster has failed. */
 export type Confirmation = Readonly<{ twin: string | null }>;
@@ -21,6 +21,7 @@ export async function confirmFailure(
   const { found } = experiments;
   const lab: Experimenter = { left: () => 0, run: (plan) => experiments.prepare({ plan }, unwanted) };
   try {
+    if (!mustRepeat && (await raceShortcut({ found }, lab)?.begin()) === true) return { twin: null };
     // Without a budget, only the first candidate runs.
     if (!mustRepeat && (await shortcut({ found }, lab)?.findAny()) === true) return { twin: null };
     for (const course of guesses(courseOf(found))) {

@@ -1,5 +1,5 @@
 import type { RunPlan } from '../../plan/run-plan.ts';
-import { withMuted } from '../laboratory/edit-plan.ts';
+import { withMuted, withoutRaces } from '../laboratory/edit-plan.ts';
 import { type Experiment, type Experimenter, type Failed, odds } from './experimenter.ts';
 import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, likelySteps } from './last-step.ts';
@@ -61,7 +61,8 @@ export class EnoughSteps {
   /** @throws OutOfTime */
   async find(): Promise<void> {
     await this.findAny();
-    await this.#dropLoad();
+    await this.#simplify(withoutRaces, 'these faults without holds of threads');
+    await this.#simplify(withUsualLoad, 'these faults with fewer operations');
     await this.#dropSteps();
     await this.#dropDataLoss();
     await this.#tryWithoutFault(this.best?.run.plan.seed);
@@ -142,12 +143,13 @@ export class EnoughSteps {
     return false;
   }
 
-  async #dropLoad(): Promise<void> {
-    const busy = this.#search;
-    const stored = withUsualLoad(busy.stored);
-    if (this.best === null || stored === busy.stored) return;
-    this.#search = { ...busy, stored };
-    if (!(await this.#fails(this.best.round, 'these faults with fewer operations'))) this.#search = busy;
+  /** Keeps a change of the plan for all later runs, if the best round fails with it too. */
+  async #simplify(change: (plan: RunPlan) => RunPlan, question: string): Promise<void> {
+    const before = this.#search;
+    const stored = change(before.stored);
+    if (this.best === null || stored === before.stored) return;
+    this.#search = { ...before, stored };
+    if (!(await this.#fails(this.best.round, question))) this.#search = before;
   }
 
   /** Large cuts come first. The last step goes last: if a run fails without it, it was only a coincidence. */

@@ -2,6 +2,7 @@ import type { Violation } from '../../judge/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunFiles } from '../../run/run-store.ts';
 import type { BegunStep, Waits } from './begun-steps.ts';
+import type { RunHolds } from './run-holds.ts';
 import type { StruckCall } from './struck-call.ts';
 
 /** What the search for a cause needs, so that it can be rehearsed and tested without a simulator. */
@@ -35,6 +36,8 @@ export type Failed = Made &
     violation: Violation;
     steps: readonly BegunStep[];
     waits: Waits;
+    /** Default: null. */
+    holds?: RunHolds | null;
     /** As in `lastIntactMs` (default: null). */
     intactMs?: number | null;
     /** The call at which a step has struck. Only a run that keeps its messages has it. */

@@ -15,6 +15,7 @@ import { type BegunStep, begunSteps, waitsIn } from './begun-steps.ts';
 import { EarlyRuns } from './early-runs.ts';
 import { type Asked, type Experiment, type Failed, keyOf, OutOfTime } from './experimenter.ts';
 import { likelyRuns, type Rehearsal } from './likely-runs.ts';
+import { runHolds } from './run-holds.ts';
 import { type StruckCall, struckCall } from './struck-call.ts';
 
 export type ExperimentsParts = Readonly<{
@@ -142,7 +143,12 @@ export class Experiments implements Disposable {
       return calls.get(step.index) ?? null;
     };
     const { ops } = await readHistory(files.history);
-    const course = { steps: begunSteps(ops, plan), waits: waitsIn(ops), ...(keepsMessages && { callOf }) };
+    const course = {
+      steps: begunSteps(ops, plan),
+      waits: waitsIn(ops),
+      holds: runHolds(files, ops, violation),
+      ...(keepsMessages && { callOf }),
+    };
     return { attempt, experiment: { ...made, ...course, outcome: 'fails', violation } };
   }
 }

@@ -15,6 +15,8 @@ import { avoidedIn, conclusion } from './conclusion.ts';
 import { type Failed, OutOfTime } from './experimenter.ts';
 import { Experiments, type ExperimentsParts } from './experiments.ts';
 import { askQuestions, type Questions } from './questions.ts';
+import { withRace } from './race-conclusion.ts';
+import { runHolds } from './run-holds.ts';
 import { storeExplained } from './store-explained.ts';
 
 export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
@@ -69,7 +71,10 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     isCutShort = true;
   }
   const answers = withoutVoidAnswers(given);
-  const { explained, twin } = conclusion(answers, { found, isCutShort, remedy, lines });
+  const { explained, twin } = withRace(conclusion(answers, { found, isCutShort, remedy, lines }), given.race, {
+    found,
+    isCutShort,
+  });
   const others = lab.others.all.map(({ directory }) => directory);
   for (const directory of [...Object.values(explained.directories), ...others]) lab.keep(directory);
   await storeExplained(run, { explained, difference: twin, isOwnPage, others });
@@ -86,6 +91,7 @@ export async function openExperiments(
   const course = {
     steps: begunSteps(ops, plan),
     waits: waitsIn(ops),
+    holds: runHolds(files, ops, violation),
     violation,
     intactMs: lastIntactMs(ops, violation),
   };

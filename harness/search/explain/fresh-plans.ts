@@ -96,11 +96,11 @@ export function freshPlan(
   return { plan: { ...withWindows(base, schedule.flat()), timeLimitMs }, rounds };
 }
 
-/** Most failures of a busy run do not need its operations, which make each experiment several times as dear. Other plans stay the same object. */
+/** Most failures of a busy run do not need its operations, which make each experiment several times as dear. Races do. Other plans stay the same object. */
 export function withUsualLoad(plan: RunPlan): RunPlan {
   const { ratePerSecond, nemesisIntervalMs, when } = plan;
   const usual = Math.ceil((Math.max(...policy.clients.opsPerInterval) * 1000) / nemesisIntervalMs);
-  return when === undefined || ratePerSecond === 'max' || ratePerSecond <= 2 * usual
+  return when === undefined || plan.races !== undefined || ratePerSecond === 'max' || ratePerSecond <= 2 * usual
     ? plan
     : { ...plan, ratePerSecond: usual };
 }

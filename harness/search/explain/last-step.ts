@@ -92,7 +92,7 @@ function keeping(whole: RunPlan, kept: readonly BegunStep[]): RunPlan {
 }
 
 /** The last step is mostly one of the latest. So the search goes back in growing strides, and then halves the range that is left. */
-async function fewest(
+export async function fewest(
   all: Readonly<{ count: number; failing: Failed }>,
   first: (count: number) => Promise<Experiment>,
 ): Promise<Omit<LastStep, 'kept'> & Readonly<{ count: number }>> {

@@ -10,6 +10,7 @@ import {
   neededSorts,
   noAnswers,
   type TriggerAnswers,
+  withoutVoidAnswers,
 } from './answers.ts';
 import { candidateRounds, withoutSteps } from './candidate-rounds.ts';
 import { EnoughSteps } from './enough-steps.ts';
@@ -17,6 +18,7 @@ import { type Experimenter, type Failed, odds } from './experimenter.ts';
 import { liveSteps, type Round, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, guesses, lastStep, likelySteps, type StoredSteps, withoutFault } from './last-step.ts';
 import { losesData, milderTwins, withoutDataLoss } from './milder-twins.ts';
+import { calmPlan, hasOtherFaults, NeededHolds } from './needed-holds.ts';
 
 export type Questions = Readonly<{
   /** The run that is explained. */
@@ -39,6 +41,28 @@ const long = { starts: 3, share: 1 / 3, tries: 2 } as const;
 
 /** Fills in `answers` one by one, so that an interrupt loses none. @throws OutOfTime */
 export async function askQuestions(questions: Questions, answers: Answers, lab: Experimenter): Promise<void> {
+  const { found } = questions;
+  const alone = raceShortcut(questions, lab);
+  if (alone !== null && (!hasOtherFaults(found.plan) || (await alone.begin()))) answers.race = alone;
+  else {
+    await askOfFaults(questions, answers, lab);
+    const { fresh, stored } = withoutVoidAnswers(answers);
+    const isSteady = found.plan.races !== undefined;
+    const subject = fresh?.best?.run ?? (isSteady ? (stored.milder ?? stored.last)?.failing : undefined);
+    if (subject?.holds) answers.race = new NeededHolds(subject, subject.plan, lab);
+  }
+  await answers.race?.find();
+  if (answers.race?.isAlone === true) answers.calm = answers.race.withoutHolds ?? answers.calm;
+}
+
+/** The search without other faults, with which the explanation of a run for races begins. Null: it begins with the faults. */
+export function raceShortcut({ found, suspected }: Questions, lab: Experimenter): NeededHolds | null {
+  const { plan, holds } = found;
+  const isLikely = !hasOtherFaults(plan) || (plan.races !== undefined && suspected === undefined);
+  return holds && isLikely ? new NeededHolds(found, calmPlan(plan), lab) : null;
+}
+
+async function askOfFaults(questions: Questions, answers: Answers, lab: Experimenter): Promise<void> {
   const askWithoutFault = async (): Promise<boolean> => {
     answers.calm = await withoutFault(courseOf(questions.found), lab);
     return answers.calm.outcome === 'fails';

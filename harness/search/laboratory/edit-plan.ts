@@ -87,6 +87,17 @@ export function endingWith(plan: RunPlan, index: number): RunPlan {
   );
 }
 
+/** The plan without `--races`. Its keys and processors stay. It is the same object if it has none. */
+export function withoutRaces(plan: RunPlan): RunPlan {
+  const { races, ...rest } = plan;
+  return races === undefined ? plan : { ...rest, isEdited: true };
+}
+
+/** The plan in which only so many threads are held. The run is the same until the next hold would come. */
+export function withFirstHolds(plan: RunPlan, most: number): RunPlan {
+  return { ...plan, holds: { ...plan.holds, most }, isEdited: true };
+}
+
 /** The judge demands only the faults that are left. The nodes keep their kind of clock, because that is set at their start. */
 export function varied(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
   return { ...withWindows(plan, schedule), clock: plan.clock, isEdited: true };

@@ -29,6 +29,8 @@ export type RegisterOffsets = Readonly<{
   frame: number;
   /** Where a function finds its return address at its start; null: on the stack. */
   link: number | null;
+  /** Where Go keeps the goroutine that runs. */
+  goroutine: number;
   /** The result of a system call or function. */
   result: number;
   /** The number of the system call at which the thread stands; -1: it stands at none, or the kernel is to skip it. */
@@ -109,6 +111,13 @@ export type Architecture = Readonly<{
 
   /** How objdump prints instructions. `target` finds the address in a jump. `goMoves`: in hexadecimal, code that only moves values between registers and the stack. */
   disassembly: Readonly<Record<'prefixes' | 'data' | 'padding' | 'endsBlock' | 'target' | 'goMoves', RegExp>>;
+  /**
+   * The same for the instructions at which threads may meet. `call` finds its target, if that is fixed. `local` memory belongs to one thread,
+   * and so does that of `frame` in a function that has `setsFrame`, and that of `goroutine` in Go.
+   */
+  sharing: Readonly<
+    Record<'call' | 'atomic' | 'memory' | 'store' | 'local' | 'setsFrame' | 'frame' | 'goroutine', RegExp>
+  >;
   /** A breakpoint that stays at the start of a function in C. */
   hook: Readonly<{
     /** Its offset in the code of the function; null: it begins in an unknown way. */

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
 import { type HostNetworks, homeFolder, type SimulationEnd, type SimulationRequest } from '#simulator';
+import { programSites } from '../../../coverage/index.ts';
 import type { CoverageOption } from '../../../plan/tested-system.ts';
 import { nodeVariables } from '../fixed-variables.ts';
 import { runSupervisor } from '../run-supervisor.ts';
@@ -99,6 +100,7 @@ export async function simulate(program: string, options: Options = {}): Promise<
       {
         onMessage: (event) => void events.push(event),
         onProgram: coverage,
+        onSites: programSites,
         stop: new AbortController().signal,
         abandon: AbortSignal.timeout(300_000),
       },

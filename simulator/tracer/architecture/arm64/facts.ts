@@ -85,6 +85,16 @@ export const arm64: Architecture = {
     // Loads and stores at the stack pointer, alone or in pairs; `mov` between registers; `nop`; and zeros.
     goMoves: /^(?:[ef]..[37bf](?:..[37bf][9d]|[0-7].a9)|[ef].03[01].[2a]a|1f2003d5|0{8})+$/,
   },
+  sharing: {
+    call: /^(?:bl\s+(?:0x)?([\da-f]+)|blr)/,
+    atomic: /^(?:cas|swp|(?:ld|st)(?:add|clr|set|eor)|lda?x[rp]|stl?x[rp]|ldap?r|stlr|dmb)/,
+    memory: /^(?!prfm)[^/]*\[(?:x\d|sp)/,
+    store: /^(?:st|cas|swp|ld(?:add|clr|set|eor))/,
+    local: /\[sp/,
+    setsFrame: /^(?:mov|add|sub)\s+x29, sp/,
+    frame: /\[x29/,
+    goroutine: /\[x28/,
+  },
   hook: {
     offsetIn(code) {
       const at = [0, 4, 8].find((offset) => !isHint(code.readUInt32LE(offset))) ?? 0;

@@ -17,6 +17,7 @@ export const registers: RegisterOffsets = {
   stack: REGISTER.sp,
   frame: x(29),
   link: x(30),
+  goroutine: x(28),
   result: x(0),
   call: own.call,
   nextCall: x(8),

@@ -61,6 +61,7 @@ export const x64: Architecture = {
     stack: REGISTER.rsp,
     frame: REGISTER.rbp,
     link: null,
+    goroutine: REGISTER.r14,
     result: REGISTER.rax,
     call: REGISTER.orig_rax,
     nextCall: REGISTER.rax,
@@ -107,6 +108,16 @@ export const x64: Architecture = {
     target: /^j\S* +([\da-f]+)/,
     goMoves:
       /^(?:(?:66|f[23])?(?:4.)?(?:8[89ab]|0f1[01]|0fb[67])(?:[c-f].|[0-3][4c]24|[4-7][4c]24..|[89ab][4c]24.{8})|6690|(?:66)?0f1f(?:00|40..|44.{4}|80.{8}|84.{10}))+$/,
+  },
+  sharing: {
+    call: /^call\w* +(?:(?:0x)?([\da-f]+))?/,
+    atomic: /^(?:lock |xchg.*\(|mfence)/,
+    memory: /^(?!lea|j|prefetch)[^#<]*\([%,]/,
+    store: /^(?!cmp[bwlq]? |test|bt |push|i?(?:div|mul))[^#<]*\)\s*(?:#|$)/,
+    local: /\(%rsp|%fs:/,
+    setsFrame: /^mov +%rsp,%rbp/,
+    frame: /\(%rbp/,
+    goroutine: /\(%r14\)/,
   },
   hook: {
     // `push rbp`, which may follow `endbr64`

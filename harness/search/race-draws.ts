@@ -1,0 +1,85 @@
+import { seededRng } from '#foundation';
+import { policy } from '#nemesis';
+import { NotSimulated } from '../runner/supervise-run.ts';
+import type { Combination } from './combination.ts';
+import type { Combinations } from './combinations.ts';
+import { wholeSeconds } from './dense-draws.ts';
+import type { PlanAttempt } from './hunt-runs.ts';
+import { isTurn } from './is-turn.ts';
+
+const { turns, faultsEvery, processors, calm, withFaults } = policy.races;
+
+/** Gives races between threads their share of a hunt, once a run has shown that the program has busy threads. */
+export class RaceDraws {
+  readonly #combinations: Combinations;
+  readonly #say: (line: string) => void;
+  #hasThreads = false;
+  #isGivenUp = false;
+  #runs = 0;
+  #drawn = 0;
+
+  constructor(combinations: Combinations, say: (line: string) => void) {
+    this.#combinations = combinations;
+    this.#say = say;
+  }
+
+  /** Call it in the order of the runs. */
+  learn({ hasBusyThreads = false }: Pick<PlanAttempt, 'hasBusyThreads'>): void {
+    this.#hasThreads ||= hasBusyThreads;
+  }
+
+  /** Call it for each run. Null: it is not for races. `denseOf` adds faults; null: it cannot. */
+  draw(seed: number, denseOf: (plain: Combination) => Combination | null): Combination | null {
+    const { usualNodes, busyRate } = this.#combinations;
+    const size = usualNodes === 1 ? 'alone' : 'cluster';
+    const number = ++this.#runs;
+    if (!this.#hasThreads || this.#isGivenUp || !turns[size].some((row) => isTurn(row, number))) return null;
+    const plain = this.#combinations.draw(seed);
+    if (!this.#isAllowed(plain)) return null;
+    const dense = ++this.#drawn % faultsEvery[size] === 0 ? denseOf(plain) : null;
+    const { timeLimitMs, opTimeoutMs, clients } = calm;
+    const base = dense === null ? { ...plain, faults: [], timeLimitMs, opTimeoutMs } : shortened(dense);
+    const one = {
+      ...base,
+      sort: dense === null ? 'races' : 'races with faults',
+      holdsThreads: true,
+      processors: seededRng(seed).fork('races').pick(processors),
+      clientsPerNode: Math.max(base.clientsPerNode ?? 0, Math.ceil(clients / usualNodes)),
+      ...(busyRate !== null && { rate: Math.min(busyRate, (dense === null ? calm : withFaults).rate) }),
+    };
+    return this.#combinations.refusal(one) === null ? one : null;
+  }
+
+  /** Runs `one`. If its threads cannot be held, the hunt says why, and goes on without holds. */
+  async withUsableHolds(
+    one: Combination,
+    run: (one: Combination) => Promise<PlanAttempt | null>,
+  ): Promise<PlanAttempt | null> {
+    const { holdsThreads, processors: _processors, ...usual } = one;
+    if (holdsThreads !== true) return run(one);
+    const ended = await run(one).catch((error: unknown) => {
+      if (error instanceof NotSimulated) return error;
+      throw error;
+    });
+    if (!(ended instanceof Error) && (ended?.lacksHolds !== true || ended.verdict === 'invalid')) return ended;
+    if (!this.#isGivenUp)
+      this.#say(
+        `no more runs look for races between threads: ${ended instanceof Error ? ended.message : ended.sentence}`,
+      );
+    this.#isGivenUp = true;
+    return run(usual);
+  }
+
+  /** A user who fixes the faults or their timing gets no others. */
+  #isAllowed(one: Combination): boolean {
+    const { fixed, keepsLoad } = this.#combinations;
+    if (keepsLoad || (fixed.when ?? fixed.nemesisInterval) !== undefined || fixed.races === 'none') return false;
+    const stall = this.#combinations.faults(one).find(({ name }) => name === 'stall');
+    return stall?.variants.some(({ variant }) => variant === 'code') === true;
+  }
+}
+
+function shortened(dense: Combination): Combination {
+  const mostMs = Math.max(withFaults.timeLimitMsMax, wholeSeconds(withFaults.lengthMin * dense.intervalMs));
+  return { ...dense, timeLimitMs: Math.min(dense.timeLimitMs ?? mostMs, mostMs) };
+}

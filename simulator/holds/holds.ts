@@ -1,0 +1,132 @@
+/**
+ * Holds single threads in the middle of their code, as a scheduler might, while the other threads of the process run.
+ * docs/contributing/races.md has the reasons.
+ */
+import type { Rng } from '#foundation';
+import type { InterferenceEffect } from '#interfaces';
+import { interpreters } from '../aim/own-functions.ts';
+import { drawBetween } from '../draw-between.ts';
+import { MS } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
+import type { AddressSpace } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
+import type { World } from '../world.ts';
+import { HeldProcess, type HeldProcessParts } from './held-process.ts';
+import { HoldBudget } from './hold-budget.ts';
+import { HoldWatch } from './hold-watch.ts';
+import type { Site } from './loaded-code.ts';
+import { SiteChoice } from './site-choice.ts';
+import { type AskForSites, SiteFiles } from './site-files.ts';
+import { functionOfSite, type Hold, type HoldSummary } from './site-list.ts';
+
+/** `faults`: the number of those that hold its threads now. */
+type HeldNode = { faults: number; readonly budget: HoldBudget; readonly rng: Rng };
+
+/** Some programs check or copy their code when they start. */
+const startNs = 50 * MS;
+const rareChance = { min: 1 / 20, max: 1 / 2 } as const;
+const heldMaxima = [1, 1, 2];
+/** Threads are busy if one has followed another of its process so often. */
+const busyChanges = 20;
+
+export class Holds {
+  readonly log: Hold[] = [];
+  readonly #world: World;
+  readonly #rng: Rng;
+  readonly #shared: Omit<HeldProcessParts, 'budget' | 'rng'>;
+  readonly #nodes = new Map<Host, HeldNode>();
+  readonly #processes = new WeakMap<AddressSpace, HeldProcess>();
+  readonly #lastCallers = new WeakMap<AddressSpace, Thread>();
+  #changes = 0;
+  #watch: HoldWatch | null = null;
+
+  constructor(world: World, ask: AskForSites) {
+    const { holds: limits = {} } = world.request;
+    const rng = world.rng.fork('holds');
+    const choice = new SiteChoice(limits, rng.fork('sites'));
+    this.#world = world;
+    this.#rng = rng;
+    this.#shared = {
+      choice,
+      files: new SiteFiles(ask, choice, rng),
+      rareChance: drawBetween(rng, rareChance),
+      heldMax: rng.pick(heldMaxima),
+      spinning: new Set(),
+      mayHold: () => this.log.length !== limits.most,
+      onHold: (thread, site, forNs) => this.#note(thread, site, forNs),
+    };
+  }
+
+  /** Whether a process that can be held has had several threads at work. */
+  get hasBusyThreads(): boolean {
+    return this.#changes >= busyChanges;
+  }
+
+  /** Holds threads of this node until `end`, also after a restart. */
+  begin(host: Host): Readonly<{ effect(): InterferenceEffect; end(): void }> {
+    const node = this.#nodes.get(host) ?? { faults: 0, budget: new HoldBudget(), rng: this.#rng.fork(host.name) };
+    const from = this.log.length;
+    let until: number | undefined;
+    this.#nodes.set(host, node);
+    node.faults += 1;
+    return {
+      effect: () => {
+        const own = this.log.slice(from, until).filter((hold) => hold.node === host.name);
+        const first = own[0] === undefined ? null : `on ${host.name} in ${functionOfSite(own[0].site)}`;
+        return { hits: own.length, first, left: Number(until === undefined) };
+      },
+      end: () => {
+        if (until === undefined && --node.faults === 0) this.#release(host);
+        until ??= this.log.length;
+      },
+    };
+  }
+
+  /** At the stop before a call of a node that counts. */
+  atCall(thread: Thread): void {
+    const { process, host, world } = thread;
+    const { space } = process;
+    this.#watch?.atCall(thread);
+    if (process.threads.size < 2 || process.isBeside || world.agenda.nowNs - process.beganNs < startNs) return;
+    const node = this.#nodes.get(host);
+    const isOn = node !== undefined && node.faults > 0 && this.#shared.mayHold();
+    if ((!isOn && this.hasBusyThreads) || (space.jvm === undefined && interpreters.test(process.name))) return;
+    this.#changes += Number((this.#lastCallers.get(space) ?? thread) !== thread);
+    this.#lastCallers.set(space, thread);
+    if (!isOn) return;
+    const held = this.#processes.get(space) ?? new HeldProcess({ ...this.#shared, budget: node.budget, rng: node.rng });
+    this.#processes.set(space, held);
+    held.atCall(thread);
+  }
+
+  /** Undefined: its process has no breakpoints for holds. */
+  of({ process }: Thread): HeldProcess | undefined {
+    return this.#processes.get(process.space);
+  }
+
+  /** Null: no fault has asked for holds. */
+  summary(): HoldSummary | null {
+    if (this.#nodes.size === 0) return null;
+    return {
+      count: this.log.length,
+      sites: new Set(this.log.map(({ site }) => site)).size,
+      problems: [...this.#shared.files.problems],
+      ...(this.#watch !== null && { last: this.#watch.named() }),
+    };
+  }
+
+  #release({ processes }: Host): void {
+    for (const { space, threads } of processes.values()) {
+      if (threads.size > 0) this.#processes.get(space)?.end();
+      this.#processes.delete(space);
+    }
+  }
+
+  #note(thread: Thread, site: Site, forNs: number): void {
+    const { historyNs, inspector, request } = this.#world;
+    const hold = { site: site.name, node: thread.host.name, atMs: historyNs / MS, forMs: forNs / MS };
+    if (this.log.push(hold) !== request.holds?.most) return;
+    this.#watch = new HoldWatch(thread, site, hold, this.of(thread)?.code ?? []);
+    inspector?.capture?.note(thread.host, `has a thread that waits in ${functionOfSite(site.name)}`);
+  }
+}
