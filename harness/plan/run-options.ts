@@ -90,8 +90,8 @@ export type RunOption<Fields> = OptionHelp &
 /** Clients per register: enough for overlapping operations, but few enough to keep the checker's search small. */
 const clientsPerKey = 3;
 const opsPerKey = 300;
-/** A race needs two operations on one key at once, and many lie in the first use of a key. */
-const racingKeys = { keysInUse: 2, opsPerKey: 24 } as const;
+/** Most races need two operations on one key at once, some need two keys, and many lie in the first use of a key. */
+const racingKeys = (seed: number) => ({ keysInUse: 1 + (seed % 2), opsPerKey: 24 });
 /** A node sends up to 512 values to another in one frame of at most 16 MB. */
 const valueBytesMax = 16_384;
 
@@ -133,7 +133,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       const register = {
         keysInUse: Math.max(1, Math.floor(read('concurrency').concurrency / clientsPerKey)),
         opsPerKey,
-        ...(read('races').races !== undefined && racingKeys),
+        ...(read('races').races !== undefined && racingKeys(read('seed').seed)),
         values: oneOf('--values', text, ['unique', 'repeated']),
         ...(request.keys === 'skewed' && ({ keys: 'skewed' } as const)),
         ...(lacksCas && { hasCas: false }),

@@ -1,5 +1,6 @@
 import type { Delivery } from '#checker';
 import type { AppendOptions } from '#interfaces';
+import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
 
@@ -43,7 +44,7 @@ export type RunPlan = Readonly<
     /** What the system does not offer to the workloads `ranges` and `leases`, in the words of `without` (default: nothing). */
     lacked?: readonly string[];
     /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
-    holds?: Readonly<{ without?: readonly string[]; most?: number }>;
+    holds?: Omit<HoldLimits, 'only'>;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }

@@ -48,7 +48,7 @@ const lengths = {
   goAlone: { min: 20 * MS, max: 60 * MS },
 } as const;
 /** A hold with a `twin` ends when another thread comes to the same site, so that the two go on together. */
-const chances = { common: 1 / 2, brief: 1 / 4, twin: 1 / 3, ofPrivateSite: 1 / 4 } as const;
+const chances = { common: 1 / 2, brief: 1 / 4, twin: 1 / 3 } as const;
 /** A site is rare if its breakpoint has waited for this long. */
 const rareNs = 300 * MS;
 /** A store is looked at so often, to learn whether another thread uses its memory. */
@@ -89,9 +89,8 @@ export class HeldProcess {
     const [rare] = this.#rare;
     if (rare !== undefined && rng.fraction() < 1 / 2 && this.#rare.delete(rare)) setAgain(rare, nowNs);
     if (this.#held.size >= heldMax || !budget.allows(nowNs, false)) return;
-    const groups = [...this.#common.values()].filter(({ length }) => length > 0);
-    if (groups.length === 0) return;
-    const group = rng.pick(groups);
+    const group = drawGroup([...this.#common.values()], rng);
+    if (group === undefined) return;
     for (const spot of group.splice(rng.int(0, group.length - 1), 1)) setAgain(spot, nowNs);
   }
 
@@ -144,9 +143,8 @@ export class HeldProcess {
     if (spinning.has(site.name)) return;
     this.#sample(thread, spot);
     const isRare = nowNs - setNs >= rareNs || (spot.hits === 1 && choice.isFocused);
-    const isPrivate = site.traits !== 0 && (site.traits & syncTraits) === 0 && !spot.isShared;
     const isRandom = choice.isFocused || !(isRare || isNew(spot));
-    const chance = isRandom ? chances.common : rareChance * (isPrivate ? chances.ofPrivateSite : 1);
+    const chance = isRandom ? chances.common : rareChance * weightOf(spot);
     const hasRoom = this.#held.size < heldMax + Number(isRare) && budget.allows(nowNs, isRare) && mayHold();
     if (hasRoom && rng.fraction() < chance) this.#hold(thread, spot, isRare);
     else this.#putBack(spot, isRare);
@@ -198,6 +196,18 @@ export class HeldProcess {
       if (held.isOver) thread.wake();
     }
   }
+}
+
+/** A site counts less if nothing shows that threads meet there. */
+function weightOf({ site: { traits }, isShared }: Spot): number {
+  return traits === 0 || (traits & syncTraits) !== 0 || isShared ? 1 : 1 / 4;
+}
+
+/** A group counts by the root of its size, so the many stores do not outnumber the few locks. Undefined: all are empty. */
+function drawGroup(groups: readonly Spot[][], rng: Rng): Spot[] | undefined {
+  const weights = groups.map((group) => (group[0] === undefined ? 0 : weightOf(group[0]) * Math.sqrt(group.length)));
+  let left = rng.fraction() * weights.reduce((sum, weight) => sum + weight, 0);
+  return groups.find((_, at) => (left -= weights[at] ?? 0) < 0);
 }
 
 /** Whether it is not known yet how often it runs, or whether its memory is shared. */

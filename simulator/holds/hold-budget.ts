@@ -1,6 +1,6 @@
 import { MS } from '../linux.ts';
 
-/** The holds of a node take at most this share of the time, and `mostNs` more. */
+/** A node has a held thread for at most this share of the time, and `mostNs` more. */
 const share = 1 / 2;
 const mostNs = 200 * MS;
 /** Sites that run all the time leave this much for those that run rarely. */
@@ -10,17 +10,24 @@ const reserveNs = 160 * MS;
 export class HoldBudget {
   #leftNs = mostNs;
   #atNs = 0;
+  #heldUntilNs = 0;
 
+  /** A further hold during another one costs only the time by which it outlasts that. */
   allows(nowNs: number, isRare: boolean): boolean {
     this.#leftNs = Math.min(mostNs, this.#leftNs + (nowNs - this.#atNs) * share);
     this.#atNs = nowNs;
-    return this.#leftNs > (isRare ? 10 * MS : reserveNs);
+    return this.#leftNs + this.#paidNs > (isRare ? 10 * MS : reserveNs);
   }
 
   /** Call it after `allows`. Returns the part of the time that the budget has. */
   take(wantedNs: number): number {
-    const ns = Math.floor(Math.min(wantedNs, this.#leftNs));
-    this.#leftNs -= ns;
+    const ns = Math.floor(Math.min(wantedNs, this.#leftNs + this.#paidNs));
+    this.#leftNs -= Math.max(0, ns - this.#paidNs);
+    this.#heldUntilNs = Math.max(this.#heldUntilNs, this.#atNs + ns);
     return ns;
+  }
+
+  get #paidNs(): number {
+    return Math.max(0, this.#heldUntilNs - this.#atNs);
   }
 }

@@ -24,8 +24,10 @@ type HeldNode = { faults: number; readonly budget: HoldBudget; readonly rng: Rng
 
 /** Some programs check or copy their code when they start. */
 const startNs = 50 * MS;
+/** A watch stops threads at every site, so it begins only shortly before its hold. */
+const beforeHoldMs = 25;
 const rareChance = { min: 1 / 20, max: 1 / 2 } as const;
-const heldMaxima = [1, 1, 2];
+const heldMaxima = [1, 2, 3];
 /** Threads are busy if one has followed another of its process so often. */
 const busyChanges = 20;
 
@@ -37,8 +39,8 @@ export class Holds {
   readonly #nodes = new Map<Host, HeldNode>();
   readonly #processes = new WeakMap<AddressSpace, HeldProcess>();
   readonly #lastCallers = new WeakMap<AddressSpace, Thread>();
+  readonly #watches = new Map<AddressSpace, HoldWatch>();
   #changes = 0;
-  #watch: HoldWatch | null = null;
 
   constructor(world: World, ask: AskForSites) {
     const { holds: limits = {} } = world.request;
@@ -86,7 +88,8 @@ export class Holds {
   atCall(thread: Thread): void {
     const { process, host, world } = thread;
     const { space } = process;
-    this.#watch?.atCall(thread);
+    const last = world.request.holds?.last;
+    this.#watches.get(space)?.atCall(thread, last?.atMs ?? 0);
     if (process.threads.size < 2 || process.isBeside || world.agenda.nowNs - process.beganNs < startNs) return;
     const node = this.#nodes.get(host);
     const isOn = node !== undefined && node.faults > 0 && this.#shared.mayHold();
@@ -97,6 +100,7 @@ export class Holds {
     const held = this.#processes.get(space) ?? new HeldProcess({ ...this.#shared, budget: node.budget, rng: node.rng });
     this.#processes.set(space, held);
     held.atCall(thread);
+    if (last?.node === host.name && world.historyNs / MS >= last.atMs - beforeHoldMs) this.#watchOf(thread);
   }
 
   /** Undefined: its process has no breakpoints for holds. */
@@ -107,12 +111,19 @@ export class Holds {
   /** Null: no fault has asked for holds. */
   summary(): HoldSummary | null {
     if (this.#nodes.size === 0) return null;
+    const [last] = [...this.#watches.values()].flatMap((watch) => watch.named() ?? []);
     return {
       count: this.log.length,
       sites: new Set(this.log.map(({ site }) => site)).size,
       problems: [...this.#shared.files.problems],
-      ...(this.#watch !== null && { last: this.#watch.named() }),
+      ...(last !== undefined && { last }),
     };
+  }
+
+  #watchOf(thread: Thread): HoldWatch {
+    const watch = this.#watches.get(thread.process.space) ?? new HoldWatch(this.of(thread)?.code ?? []);
+    this.#watches.set(thread.process.space, watch);
+    return watch;
   }
 
   #release({ processes }: Host): void {
@@ -126,7 +137,7 @@ export class Holds {
     const { historyNs, inspector, request } = this.#world;
     const hold = { site: site.name, node: thread.host.name, atMs: historyNs / MS, forMs: forNs / MS };
     if (this.log.push(hold) !== request.holds?.most) return;
-    this.#watch = new HoldWatch(thread, site, hold, this.of(thread)?.code ?? []);
+    this.#watchOf(thread).atHold(thread, site, hold);
     inspector?.capture?.note(thread.host, `has a thread that waits in ${functionOfSite(site.name)}`);
   }
 }

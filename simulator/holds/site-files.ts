@@ -85,7 +85,7 @@ export class SiteFiles {
     const siteAt = (offset: number): Site => {
       const index = lastAtMost(list.offsets, offset);
       const [name = '', traits = 0] = [list.names[lastAtMost(list.firsts, index)], list.traits[index]];
-      const kind = [syncTraits, SITE.store].find((some) => (traits & some) !== 0) ?? 0;
+      const kind = [SITE.afterUnlock, syncTraits, SITE.store].find((some) => (traits & some) !== 0) ?? 0;
       const frames: Site['frames'] = () => {
         const file = new CodeFile(descriptor, fileName, { hasGoLines: true });
         file.offsets.add(offset);

@@ -25,9 +25,15 @@ export const sitesFile = 'sites.bin';
 
 /**
  * A site is named `FUNCTION@BUILD:NUMBER`. In another build that name stands for all sites of the function, as `FUNCTION` alone does.
- * `most`: no hold follows the one with this number, and the supervisor watches what happens during that one.
+ * `most`: no hold follows the one with this number, and the supervisor watches what happens during that one. With `last`, which says
+ * when that will come, it also sees what the thread did before.
  */
-export type HoldLimits = Readonly<{ only?: readonly string[]; without?: readonly string[]; most?: number }>;
+export type HoldLimits = Readonly<{
+  only?: readonly string[];
+  without?: readonly string[];
+  most?: number;
+  last?: Pick<Hold, 'node' | 'atMs'>;
+}>;
 
 /** `atMs` is a time of the history. */
 export type Hold = Readonly<{ site: string; node: string; atMs: number; forMs: number }>;
@@ -35,13 +41,16 @@ export type Hold = Readonly<{ site: string; node: string; atMs: number; forMs: n
 /** `problems`: why programs with several threads had no sites. */
 export type HoldSummary = Readonly<{ count: number; sites: number; problems: readonly string[]; last?: WatchedHold }>;
 
-/** `others`: where other threads ran meanwhile. `next`: where the held one went on. `sharesMemory`: those two have used the same word, and one has changed it. */
+/**
+ * `others`: where other threads ran meanwhile. With `sharesMemory`, the held thread uses the same word at `related`, and one of the two changes
+ * it. Otherwise it has come from there.
+ */
 export type WatchedHold = Hold &
   Readonly<{
     traits: number;
     stack: readonly StackFrame[];
     others: readonly StackFrame[];
-    next: StackFrame | null;
+    related: StackFrame | null;
     sharesMemory: boolean;
   }>;
 

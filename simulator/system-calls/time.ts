@@ -82,7 +82,9 @@ function wallWords({ host, process }: Thread, unitNs: number): readonly [number,
 function relative(thread: Thread, durationNs: number): Deadline {
   const { clock, isNode } = thread.host;
   const isNap = isNode && durationNs > 0 && durationNs < nap.belowNs;
-  return clock.after(isNap ? napNs(thread) : Math.max(sleepMinNs, durationNs));
+  // Go naps before it takes work from a thread. During a hold, a long nap would keep that work from running.
+  const isUrgent = thread.world.holds.of(thread)?.isHolding === true;
+  return clock.after(isNap && !isUrgent ? napNs(thread) : Math.max(sleepMinNs, durationNs));
 }
 
 function napNs({ host }: Thread): number {

@@ -19,7 +19,10 @@ export async function confirmFailure(
   { mustRepeat, unwanted }: ConfirmRequest,
 ): Promise<Confirmation | null> {
   const { found } = experiments;
-  const lab: Experimenter = { left: () => 0, run: (plan) => experiments.prepare({ plan }, unwanted) };
+  const lab: Experimenter = {
+    left: () => 0,
+    run: (plan, _question, options) => experiments.prepare({ plan, ...options }, unwanted),
+  };
   try {
     if (!mustRepeat && (await raceShortcut({ found }, lab)?.begin()) === true) return { twin: null };
     // Without a budget, only the first candidate runs.

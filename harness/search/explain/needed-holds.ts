@@ -102,18 +102,22 @@ export class NeededHolds {
   }
 
   #withFirst({ holds }: Failed, plan: RunPlan, most: number): Promise<Experiment> {
-    const { count = 0, beforeSign = 0 } = holds ?? {};
-    return this.#lab.run(withFirstHolds(plan, most), `with the first ${most} of ${counted(count, 'hold')}`, {
-      keepsMessages: true,
-      failing: most >= beforeSign ? odds.sure : odds.likely,
-    });
+    const { log = [], beforeSign = 0 } = holds ?? {};
+    return this.#lab.run(
+      withFirstHolds(plan, log.slice(0, most)),
+      `with the first ${most} of ${counted(log.length, 'hold')}`,
+      {
+        keepsMessages: true,
+        failing: most >= beforeSign ? odds.sure : odds.likely,
+      },
+    );
   }
 
   async #findTwins(run: Failed): Promise<void> {
     const { plan, holds } = run;
     for (const [whole, count] of [
       [untilSign(run), holds?.beforeSign ?? 0],
-      [plan, holds?.count ?? 0],
+      [plan, holds?.log.length ?? 0],
     ] as const) {
       const first = (most: number): Promise<Experiment> => this.#withFirst(run, whole, most);
       const all = await first(count);
@@ -139,7 +143,7 @@ export class NeededHolds {
   }
 
   async #control(seed: number): Promise<void> {
-    const plan = withFirstHolds(withoutRaces({ ...this.#plan, seed }), 0);
+    const plan = withFirstHolds(withoutRaces({ ...this.#plan, seed }), []);
     this.controls.push(await this.#lab.run(plan, 'without any hold', { keepsMessages: true, failing: odds.rare }));
   }
 }

@@ -75,7 +75,7 @@ export function withRace(
 }
 
 function raceTrigger(
-  { node, atMs, traits, stack, others, next, sharesMemory }: WatchedHold,
+  { node, atMs, traits, stack, others, related, sharesMemory }: WatchedHold,
   isOfShortRun: boolean,
 ): Trigger {
   const moment = moments.find(([trait]) => (traits & trait) !== 0)?.[1];
@@ -89,9 +89,9 @@ function raceTrigger(
       ...(places === ''
         ? []
         : [`Meanwhile ${others.length === 1 ? 'another thread runs' : 'other threads run'} ${places}.`]),
-      ...(next === null
+      ...(related === null
         ? []
-        : [`The first thread then ${sharesMemory ? 'uses the same memory' : 'goes on'} in ${stackText([next])}.`]),
+        : [`The first thread ${sharesMemory ? 'uses the same memory in' : 'has come from'} ${stackText([related])}.`]),
       withoutIt,
     ],
   };

@@ -6,7 +6,7 @@ import { readSimulationRecord } from '../../run/simulation-record.ts';
 
 /** The holds of a failing run. `sites`: the likeliest causes first. `beforeSign`: the number of holds that began before the violation showed. */
 export type RunHolds = Readonly<{
-  count: number;
+  log: readonly Hold[];
   beforeSign: number;
   sites: readonly string[];
   last: WatchedHold | null;
@@ -34,7 +34,7 @@ export function runHolds(files: RunFiles, ops: readonly Op[], violation: Violati
     (one, other) => gapMs(one) - gapMs(other) || other.forMs - one.forMs,
   );
   return {
-    count: log.length,
+    log,
     beforeSign: log.filter(({ atMs }) => atMs <= signMs).length,
     sites: [...new Set(ranked.map(({ site }) => site))],
     last: readSimulationRecord(files)?.holds?.last ?? null,

@@ -11,6 +11,7 @@ import {
   plannedKind,
   plannedWords,
 } from '#nemesis';
+import type { Hold } from '#simulator';
 import type { RunPlan } from '../../plan/run-plan.ts';
 
 /** The plan with other fault windows. The judge demands every requested fault, so the request changes too. */
@@ -93,9 +94,10 @@ export function withoutRaces(plan: RunPlan): RunPlan {
   return races === undefined ? plan : { ...rest, isEdited: true };
 }
 
-/** The plan in which only so many threads are held. The run is the same until the next hold would come. */
-export function withFirstHolds(plan: RunPlan, most: number): RunPlan {
-  return { ...plan, holds: { ...plan.holds, most }, isEdited: true };
+/** The plan with only these first holds of its run. The run is the same until the next hold would come. */
+export function withFirstHolds(plan: RunPlan, kept: readonly Hold[]): RunPlan {
+  const last = kept.at(-1);
+  return { ...plan, holds: { ...plan.holds, most: kept.length, ...(last && { last }) }, isEdited: true };
 }
 
 /** The judge demands only the faults that are left. The nodes keep their kind of clock, because that is set at their start. */
