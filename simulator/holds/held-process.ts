@@ -87,7 +87,7 @@ export class HeldProcess {
     const { nowNs } = thread.world.agenda;
     for (const code of this.#newCode(thread)) this.#trap(code, thread);
     const [rare] = this.#rare;
-    if (rare !== undefined && rng.fraction() < 1 / 2 && this.#rare.delete(rare)) setAgain(rare, nowNs);
+    if (rare !== undefined && (isNew(rare) || rng.fraction() < 1 / 2) && this.#rare.delete(rare)) setAgain(rare, nowNs);
     if (this.#held.size >= heldMax || !budget.allows(nowNs, false)) return;
     const group = drawGroup([...this.#common.values()], rng);
     if (group === undefined) return;
@@ -122,9 +122,11 @@ export class HeldProcess {
 
   #trap(code: LoadedCode, { process, world }: Thread): void {
     const spots = new Map<number, Spot>();
-    const fresh = { isGo: code.isGo, setNs: world.agenda.nowNs, hits: 0, isShared: false };
+    const fresh = { isGo: code.isGo, setNs: world.agenda.nowNs, hits: 0 };
     const traps: Traps = code.trap('hold', (thread, site, address) => {
-      const spot = spots.get(address) ?? { ...fresh, site, traps, address };
+      // A JVM does not show which memory a line uses.
+      const isShared = site.isLine && (site.traits & SITE.store) !== 0;
+      const spot = spots.get(address) ?? { ...fresh, isShared, site, traps, address };
       spots.set(address, spot);
       // After `vfork`, a child runs in this memory.
       if (thread.process === process) this.#atSite(thread, spot);
@@ -151,7 +153,7 @@ export class HeldProcess {
   }
 
   #sample(thread: Thread, spot: Spot): void {
-    const word = usedWord(thread, spot.site.traits);
+    const word = usedWord(thread, spot.site);
     if (word === null) return;
     const actor = actorOf(thread, spot.isGo);
     spot.isShared ||= (this.#lastUsers.get(word) ?? actor) !== actor;
@@ -161,7 +163,7 @@ export class HeldProcess {
 
   #hold(thread: Thread, spot: Spot, isRare: boolean): void {
     const { budget, rng, onHold } = this.#parts;
-    const forNs = budget.take(drawBetween(rng, this.#lengthAt(thread, spot, isRare)));
+    const forNs = budget.take(drawBetween(rng, this.#lengthAt(thread, spot, isRare)), isRare);
     const awaitsTwin = rng.fraction() < chances.twin;
     const held = { spot, isOver: false };
     const onEnd = (): void => void this.#held.delete(thread);
@@ -200,7 +202,7 @@ export class HeldProcess {
 
 /** A site counts less if nothing shows that threads meet there. */
 function weightOf({ site: { traits }, isShared }: Spot): number {
-  return traits === 0 || (traits & syncTraits) !== 0 || isShared ? 1 : 1 / 4;
+  return (traits & syncTraits) !== 0 || isShared ? 1 : 1 / 4;
 }
 
 /** A group counts by the root of its size, so the many stores do not outnumber the few locks. Undefined: all are empty. */

@@ -2,6 +2,7 @@ import { MS } from '../linux.ts';
 
 /** A node has a held thread for at most this share of the time, and `mostNs` more. */
 const share = 1 / 2;
+const leastNs = 3 * MS;
 const mostNs = 200 * MS;
 /** Sites that run all the time leave this much for those that run rarely. */
 const reserveNs = 160 * MS;
@@ -16,15 +17,19 @@ export class HoldBudget {
   allows(nowNs: number, isRare: boolean): boolean {
     this.#leftNs = Math.min(mostNs, this.#leftNs + (nowNs - this.#atNs) * share);
     this.#atNs = nowNs;
-    return this.#leftNs + this.#paidNs > (isRare ? 10 * MS : reserveNs);
+    return this.#freeNs(isRare) >= leastNs;
   }
 
   /** Call it after `allows`. Returns the part of the time that the budget has. */
-  take(wantedNs: number): number {
-    const ns = Math.floor(Math.min(wantedNs, this.#leftNs + this.#paidNs));
+  take(wantedNs: number, isRare = true): number {
+    const ns = Math.floor(Math.min(wantedNs, this.#freeNs(isRare)));
     this.#leftNs -= Math.max(0, ns - this.#paidNs);
     this.#heldUntilNs = Math.max(this.#heldUntilNs, this.#atNs + ns);
     return ns;
+  }
+
+  #freeNs(isRare: boolean): number {
+    return this.#paidNs + (isRare || this.#leftNs > reserveNs ? this.#leftNs : 0);
   }
 
   get #paidNs(): number {

@@ -39,7 +39,7 @@ export class HoldWatch {
     this.#traps = code.map((one) => {
       const traps: Traps = one.trap('watch', (thread, site, address) => {
         this.#passed.push([traps, address]);
-        this.#note(actorOf(thread, this.#isGo), { site, word: usedWord(thread, site.traits) });
+        this.#note(actorOf(thread, this.#isGo), { site, word: usedWord(thread, site) });
       });
       return traps;
     });
@@ -49,8 +49,8 @@ export class HoldWatch {
     const { registers } = thread;
     const actor = actorOf(thread, this.#isGo);
     const top = { ...stackTop(registers), code: registers.word(REGISTER.programCounter) + 1 };
-    const stack = site.traits === 0 ? [] : new StackReader({ hasGoLines: true }).read(thread, top);
-    const first = { site, word: usedWord(thread, site.traits) };
+    const stack = site.isLine ? [] : new StackReader({ hasGoLines: true }).read(thread, top);
+    const first = { site, word: usedWord(thread, site) };
     this.#watched = { hold, actor, stack, first, before: this.#latest.get(actor) ?? [], after: [], others: [] };
     this.#setAgain();
   }
@@ -83,7 +83,8 @@ export class HoldWatch {
       shared ?? (raw.length > 0 ? undefined : before.find((one) => functionAt(one) !== functionAt(first)));
     return {
       ...hold,
-      traits: first.site.traits,
+      // A line may do several things, and may be reached by a jump.
+      traits: first.site.isLine ? 0 : first.site.traits,
       stack: stack.length > 0 ? stack.slice(0, shownMax.stack) : [{ name: functionAt(first) }],
       others: (rival === undefined ? likelyRivals(others, own) : [rival]).flatMap(({ site }) =>
         site.frames().slice(0, 1),

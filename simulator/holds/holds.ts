@@ -27,7 +27,7 @@ const startNs = 50 * MS;
 /** A watch stops threads at every site, so it begins only shortly before its hold. */
 const beforeHoldMs = 25;
 const rareChance = { min: 1 / 20, max: 1 / 2 } as const;
-const heldMaxima = [1, 2, 3];
+const heldMaxima = [1, 2, 4, 4];
 /** Threads are busy if one has followed another of its process so often. */
 const busyChanges = 20;
 

@@ -1,8 +1,17 @@
 import type { Thread } from '../processes/thread.ts';
 import type { StackFrame } from '../protocol.ts';
 
-/** `group`: sites that share their part of the holds. `frames`: its inlined functions and the one around them, which take real time to name. */
-export type Site = Readonly<{ name: string; traits: number; group: string; frames(): readonly StackFrame[] }>;
+/**
+ * `isLine`: it belongs to a JVM. `group`: sites that share their part of the holds. `frames`: its inlined functions and the one around them,
+ * which take real time to name.
+ */
+export type Site = Readonly<{
+  name: string;
+  traits: number;
+  isLine: boolean;
+  group: string;
+  frames(): readonly StackFrame[];
+}>;
 
 /** Breakpoints at sites. Each fires once. */
 export type Traps = Readonly<{

@@ -4,7 +4,7 @@ import type { BreakpointOwner } from '../code/breakpoints.ts';
 import type { Jvm } from '../jvm/jvm.ts';
 import type { WovenMethod } from '../jvm/weave-class.ts';
 import type { LoadedCode, Site } from './loaded-code.ts';
-import { type SiteChoice, siteName } from './site-choice.ts';
+import { kindOf, type SiteChoice, siteName } from './site-choice.ts';
 
 const builds = new WeakMap<WovenMethod, string>();
 
@@ -23,7 +23,11 @@ export function loadedMethods(jvm: Jvm, methods: readonly WovenMethod[], choice:
       };
       const ids = methods.flatMap((method) => {
         const isChosen = choice.inFunction(method.name, buildOf(method));
-        return method.probes.flatMap((_, at) => (purpose === 'watch' || isChosen(at) ? method.address + at : []));
+        return method
+          .traits()
+          .flatMap((traits, at) =>
+            purpose === 'watch' || ((traits & choice.traits) !== 0 && isChosen(at)) ? method.address + at : [],
+          );
       });
       jvm.probes?.set(owner, ids);
       return {
@@ -38,11 +42,13 @@ export function loadedMethods(jvm: Jvm, methods: readonly WovenMethod[], choice:
 
 function siteOf(method: WovenMethod, number: number): Site {
   const { name, probes } = method;
+  const traits = method.traits()[number] ?? 0;
   const source = probes[number];
   return {
     name: siteName(name, buildOf(method), number),
-    traits: 0,
-    group: 'lines',
+    traits,
+    isLine: true,
+    group: `${kindOf(traits)}`,
     frames: () => [{ name, ...(source && { file: basename(source.file), line: source.line }) }],
   };
 }

@@ -1,12 +1,13 @@
 import { architecture, REGISTER } from '#simulator/tracer/architecture';
 import type { Thread } from '../processes/thread.ts';
+import type { Site } from './loaded-code.ts';
 import { SITE } from './site-list.ts';
 
 const codeBytes = 32;
 
-/** The number of the 8 bytes that a thread at a site is about to load or store; null: it does neither. */
-export function usedWord({ memory, registers }: Thread, traits: number): number | null {
-  if ((traits & (SITE.store | SITE.load)) === 0) return null;
+/** The number of the 8 bytes that a thread at a site is about to load or store; null: it does neither, or runs in a JVM. */
+export function usedWord({ memory, registers }: Thread, { traits, isLine }: Site): number | null {
+  if (isLine || (traits & (SITE.store | SITE.load)) === 0) return null;
   const code = memory.read(registers.word(REGISTER.programCounter), codeBytes);
   const address = architecture.memoryUse(code, registers)?.operands.at(-1);
   return address === undefined ? null : Math.floor(address / 8);

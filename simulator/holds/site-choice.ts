@@ -41,3 +41,8 @@ export class SiteChoice {
 export function siteName(name: string, build: string, number: number): string {
   return `${name}@${build}:${number}`;
 }
+
+/** The sites of one kind and file form a group. */
+export function kindOf(traits: number): number {
+  return [SITE.afterUnlock, syncTraits, SITE.store].find((some) => (traits & some) !== 0) ?? 0;
+}

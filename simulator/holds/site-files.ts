@@ -11,8 +11,8 @@ import type { Thread } from '../processes/thread.ts';
 import { CodeFile, runtimeFiles } from '../stacks/code-file.ts';
 import { ownFrames } from '../stacks/stack-reader.ts';
 import type { LoadedCode, Site } from './loaded-code.ts';
-import { type SiteChoice, siteName, syncTraits } from './site-choice.ts';
-import { SITE, type SiteList, type SitesQuestion, sitesFile } from './site-list.ts';
+import { kindOf, type SiteChoice, siteName, syncTraits } from './site-choice.ts';
+import { type SiteList, type SitesQuestion, sitesFile } from './site-list.ts';
 
 /** False: the run is abandoned. */
 export type AskForSites = (question: SitesQuestion) => boolean;
@@ -85,14 +85,13 @@ export class SiteFiles {
     const siteAt = (offset: number): Site => {
       const index = lastAtMost(list.offsets, offset);
       const [name = '', traits = 0] = [list.names[lastAtMost(list.firsts, index)], list.traits[index]];
-      const kind = [SITE.afterUnlock, syncTraits, SITE.store].find((some) => (traits & some) !== 0) ?? 0;
       const frames: Site['frames'] = () => {
         const file = new CodeFile(descriptor, fileName, { hasGoLines: true });
         file.offsets.add(offset);
         return ownFrames([{ file, offset }]);
       };
-      const group = `${fileName} ${isOfLibrary(name, list.isGo) ? 'library' : kind}`;
-      return { name: siteName(name, list.build, offset), traits, group, frames };
+      const group = `${fileName} ${isOfLibrary(name, list.isGo) ? 'library' : kindOf(traits)}`;
+      return { name: siteName(name, list.build, offset), traits, isLine: false, group, frames };
     };
     return { list, chosen: this.#chosen(list), siteAt };
   }

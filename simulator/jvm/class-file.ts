@@ -11,13 +11,23 @@ export type ClassFile = Readonly<{
   superName: string;
   /** The number that the next constant would get, and the offset at which it would stand. */
   pool: Readonly<{ count: number; end: number }>;
+  fields: readonly Method[];
   methods: readonly Method[];
   attributes: readonly Attribute[];
   /** The text of a constant. */
   text(index: number): string;
+  /** The field or method that a constant names. */
+  reference(index: number): Readonly<{ owner: string; name: string }>;
 }>;
 
-export const ACCESS = { private: 0x2, static: 0x8, bridge: 0x40, synthetic: 0x1000 } as const;
+export const ACCESS = {
+  private: 0x2,
+  static: 0x8,
+  synchronized: 0x20,
+  volatile: 0x40,
+  bridge: 0x40,
+  synthetic: 0x1000,
+} as const;
 export const CONSTANT = { text: 1, long: 5, double: 6, class: 7, field: 9, method: 10, nameAndType: 12 } as const;
 export const poolCountAt = 8;
 
@@ -95,8 +105,13 @@ export function readClass(bytes: Buffer): ClassFile {
   cursor.u2(); // the flags of the class
   const [name, superName] = [className(cursor.u2()), className(cursor.u2())];
   cursor.list(() => cursor.u2()); // its interfaces
-  cursor.list(member); // its fields
-  return { name, superName, pool, methods: cursor.list(member), attributes: cursor.attributes(text), text };
+  const part = (index: number, at: number): number => bytes.readUInt16BE((offsets[index] ?? -1) + at);
+  const reference: ClassFile['reference'] = (index) => ({
+    owner: className(part(index, 0)),
+    name: text(part(part(index, 2), 0)),
+  });
+  const [fields, methods] = [cursor.list(member), cursor.list(member)];
+  return { name, superName, pool, fields, methods, attributes: cursor.attributes(text), text, reference };
 }
 
 /** Collects new constants. Each method returns the number of its constant. */

@@ -1,5 +1,6 @@
 import { orElse } from '#foundation';
 import { type Attribute, NewConstants, poolCountAt, readClass, sized, words } from './class-file.ts';
+import { lineTraits } from './line-traits.ts';
 import { type MethodCode, makesCalls, readCode, withInserted } from './method-code.ts';
 import { isAdded, methodName } from './own-code.ts';
 import { bankSize, probeCalls } from './probe-class.ts';
@@ -18,6 +19,8 @@ export type WovenMethod = Readonly<{
   size: number;
   /** Whether a fault at its entry is hardly worth a try, as in a getter. */
   isMinor: boolean;
+  /** The `SITE` traits of each probe. */
+  traits(): readonly number[];
   /** `at`: an offset in its new instructions. */
   lineAt(at: number): SourceLine | null;
 }>;
@@ -58,6 +61,7 @@ export function weaveClass(original: Buffer, first: number): WovenClass {
     const { body, lines } = woven;
     parts.push(original.subarray(copied, attribute.start + 2), sized(body));
     const size = code.instructions.length;
+    let traits: readonly number[] | undefined;
     methods.push({
       name: methodName(file.name, name),
       signature: name + descriptor,
@@ -66,6 +70,7 @@ export function weaveClass(original: Buffer, first: number): WovenClass {
       size,
       isMinor:
         minorNames.test(name) || ofProtobuf.test(file.superName) || (size <= accessorBytesMax && !makesCalls(code)),
+      traits: () => (traits ??= orElse(() => lineTraits(file, method, code, [0, ...others.map(({ at }) => at)]), [])),
       lineAt: (offset) => {
         const line = lines.findLast(({ at }) => at <= offset)?.line;
         return line === undefined ? null : sourceOf(line);
