@@ -9,8 +9,8 @@ export const counter: Workload = {
   name: 'counter',
   description: 'counters that never lose or repeat an increment',
   operations: { add: update, read },
-  generator: () =>
-    onObjects({ type: 'counter', inUse: 3, opsEach: 1000 }, (_number, rng) =>
+  generator: ({ opsPerCounter = 1000 }) =>
+    onObjects({ type: 'counter', inUse: 3, opsEach: opsPerCounter }, (_number, rng) =>
       rng.fraction() < 0.5 ? { f: 'add', value: 1 } : { f: 'read', value: null },
     ),
   hasReads: true,

@@ -10,8 +10,8 @@ export const monotonic: Workload = {
   name: 'monotonic',
   description: 'clients that switch nodes and never see older state',
   operations: { increment: updateAndReturn, read },
-  generator: ({ nodes }) => {
-    const ops = onObjects({ type: 'session', inUse: 3, opsEach: 1000 }, (_number, rng) => ({
+  generator: ({ nodes, opsPerCounter = 1000 }) => {
+    const ops = onObjects({ type: 'session', inUse: 3, opsEach: opsPerCounter }, (_number, rng) => ({
       f: rng.fraction() < 0.3 ? 'increment' : 'read',
       value: null,
     }));

@@ -63,6 +63,8 @@ export type WorkloadOptions = Readonly<{
   nodes: readonly string[];
   register: RegisterOptions;
   append: AppendOptions;
+  /** After so many operations, a counter is replaced by a new one (default: 1000). */
+  opsPerCounter?: number;
   /** The kinds of operation to leave out (default: none). */
   omitted?: readonly string[];
   /** What the system does not offer to `ranges` and `leases`: kinds of operation, and `old-revisions` (default: nothing). */

@@ -44,7 +44,7 @@ export type OptionFields = Readonly<{
   nemesisInterval: { nemesisIntervalMs: number };
   clock: object;
   /** The functions or sites in which threads are held during the whole workload. Absent: only `stall:code` holds threads. */
-  races: { races?: 'all' | readonly string[] };
+  races: { races?: 'all' | readonly string[]; opsPerCounter?: number };
   /** The number that simulated nodes see. Absent: 1. */
   processors: { processors?: number };
   /** The zones that faults can hit, by their names. Absent: none. */
@@ -91,7 +91,8 @@ export type RunOption<Fields> = OptionHelp &
 const clientsPerKey = 3;
 const opsPerKey = 300;
 /** Most races need two operations on one key at once, some need two keys, and many lie in the first use of a key. */
-const racingKeys = (seed: number) => ({ keysInUse: 1 + (seed % 2), opsPerKey: 24 });
+const racingKeys = (seed: number) => ({ keysInUse: 1 + (seed % 2), opsPerKey: racingOpsPerKey });
+const racingOpsPerKey = 24;
 /** A node sends up to 512 values to another in one frame of at most 16 MB. */
 const valueBytesMax = 16_384;
 
@@ -266,7 +267,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       requireSupervisor('--races', system);
       const names = text.split(',').map((name) => name.trim());
       if (names.includes('')) throw new UsageError('--races lacks a name; give "all", or functions such as put,get.');
-      return text === 'none' ? {} : { races: names.includes('all') ? 'all' : names };
+      return text === 'none' ? {} : { races: names.includes('all') ? 'all' : names, opsPerCounter: racingOpsPerKey };
     },
     print: ({ races }) => races?.toString() ?? null,
   },

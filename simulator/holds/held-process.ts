@@ -49,7 +49,7 @@ const lengths = {
 } as const;
 /** A hold with a `twin` ends when another thread comes to the same site, so that the two go on together. */
 const chances = { common: 1 / 2, brief: 1 / 4, twin: 1 / 3 } as const;
-/** A site is rare if its breakpoint has waited for this long. */
+/** A site is rare if its breakpoint has waited for this long. The more often it has run, the longer that has to be. */
 const rareNs = 300 * MS;
 /** A store is looked at so often, to learn whether another thread uses its memory. */
 const samples = 4;
@@ -144,7 +144,7 @@ export class HeldProcess {
     spot.hits += 1;
     if (spinning.has(site.name)) return;
     this.#sample(thread, spot);
-    const isRare = nowNs - setNs >= rareNs || (spot.hits === 1 && choice.isFocused);
+    const isRare = nowNs - setNs >= rareNs * Math.sqrt(spot.hits) || (spot.hits === 1 && choice.isFocused);
     const isRandom = choice.isFocused || !(isRare || isNew(spot));
     const chance = isRandom ? chances.common : rareChance * weightOf(spot);
     const hasRoom = this.#held.size < heldMax + Number(isRare) && budget.allows(nowNs, isRare) && mayHold();

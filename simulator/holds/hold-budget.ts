@@ -1,37 +1,42 @@
 import { MS } from '../linux.ts';
 
-/** A node has a held thread for at most this share of the time, and `mostNs` more. */
-const share = 1 / 2;
-const leastNs = 3 * MS;
-const mostNs = 200 * MS;
-/** Sites that run all the time leave this much for those that run rarely. */
-const reserveNs = 160 * MS;
+/** Sites that rarely run have a part of their own, so neither sort crowds out the other. What they leave goes to the common ones. */
+const parts = {
+  rare: { share: 0.2, leastNs: 10 * MS, mostNs: 140 * MS },
+  common: { share: 0.3, leastNs: 30 * MS, mostNs: 60 * MS },
+} as const;
+const shortestNs = 3 * MS;
 
-/** The time for which the threads of one node may still be held. It keeps holds from starving the node. */
+/** A node has a held thread for at most half of the time, and 200 ms more. So holds cannot starve it. */
 export class HoldBudget {
-  #leftNs = mostNs;
+  readonly #leftNs: Record<keyof typeof parts, number> = { rare: parts.rare.mostNs, common: parts.common.mostNs };
   #atNs = 0;
   #heldUntilNs = 0;
 
-  /** A further hold during another one costs only the time by which it outlasts that. */
   allows(nowNs: number, isRare: boolean): boolean {
-    this.#leftNs = Math.min(mostNs, this.#leftNs + (nowNs - this.#atNs) * share);
+    const left = this.#leftNs;
+    const passedNs = nowNs - this.#atNs;
+    const rareNs = left.rare + passedNs * parts.rare.share;
+    left.rare = Math.min(parts.rare.mostNs, rareNs);
+    left.common = Math.min(parts.common.mostNs, left.common + passedNs * parts.common.share + rareNs - left.rare);
     this.#atNs = nowNs;
-    return this.#freeNs(isRare) >= leastNs;
+    return this.#freeNs(isRare ? 'rare' : 'common') >= shortestNs;
   }
 
   /** Call it after `allows`. Returns the part of the time that the budget has. */
-  take(wantedNs: number, isRare = true): number {
-    const ns = Math.floor(Math.min(wantedNs, this.#freeNs(isRare)));
-    this.#leftNs -= Math.max(0, ns - this.#paidNs);
+  take(wantedNs: number, isRare: boolean): number {
+    const part = isRare ? 'rare' : 'common';
+    const ns = Math.floor(Math.min(wantedNs, this.#freeNs(part)));
+    this.#leftNs[part] -= Math.max(0, ns - this.#paidNs);
     this.#heldUntilNs = Math.max(this.#heldUntilNs, this.#atNs + ns);
     return ns;
   }
 
-  #freeNs(isRare: boolean): number {
-    return this.#paidNs + (isRare || this.#leftNs > reserveNs ? this.#leftNs : 0);
+  #freeNs(part: keyof typeof parts): number {
+    return this.#paidNs + (this.#leftNs[part] >= parts[part].leastNs ? this.#leftNs[part] : 0);
   }
 
+  /** A further hold during another one costs only the time by which it outlasts that. */
   get #paidNs(): number {
     return Math.max(0, this.#heldUntilNs - this.#atNs);
   }
