@@ -16,7 +16,6 @@ const reports = {
     '==7==WARNING: MemorySanitizer: use-of-uninitialized-value',
     'log.c:12:5: runtime error: signed integer overflow',
   ],
-  'a memory leak': ['==7==ERROR: LeakSanitizer: detected memory leaks'],
   'damaged memory': ['free(): invalid pointer', '*** stack smashing detected ***: terminated'],
   'a runtime error': [
     'panic: runtime error: index out of range [3] with length 2',
@@ -66,7 +65,7 @@ test.each([
   'BrokenPipeError: [Errno 32] Broken pipe',
   'Fatal Python error: Aborted',
   '==7==ERROR: AddressSanitizer: ABRT on unknown address',
-  '==7==LeakSanitizer has encountered a fatal error.',
+  '==7==ERROR: LeakSanitizer: detected memory leaks',
   'Background saving terminated by signal 9',
   'ballotproof: shard ended during a fault, with status 1',
   '*** SIGABRT (@0x7) received by PID 7 (TID 0x7f) from PID 7; stack trace: ***',

@@ -5,8 +5,6 @@ export type CrashReport = Readonly<{ what: string; text: string }>;
 
 /** A mapped file on a broken or full disk causes it too. */
 export const busError = 'a bus error';
-/** It is reported only when a process exits. */
-export const memoryLeak = 'a memory leak';
 
 /** Recognizes the reports of runtimes, sanitizers and shells. Give the result each line of a log in turn; null: it is no report. */
 export function crashReader(): (line: string) => CrashReport | null {
@@ -65,8 +63,7 @@ const signs: readonly Sign[] = [
     what: 'a data race',
     pattern: /^(?:WARNING: (?:DATA RACE$|ThreadSanitizer: data race)|fatal error: concurrent map .*)/,
   },
-  { what: memoryLeak, pattern: /^(?:==\d+== ?)?ERROR: LeakSanitizer: detected memory leaks/ },
-  // `ABRT` is the program's own `abort`. `BUS` is a bus error.
+  // A leak harms no client, and `ABRT` is the program's own `abort`. `BUS` is a bus error.
   {
     what: 'the report of a sanitizer',
     pattern: /^(?:==\d+== ?)?(?:ERROR|WARNING): (?!Leak)\w+Sanitizer: (?!ABRT|BUS|thread leak|failed to).*/,

@@ -1,4 +1,4 @@
-import { busError, crashReader, memoryLeak, type Op, type SeenLeader } from '#checker';
+import { busError, crashReader, type Op, type SeenLeader } from '#checker';
 import { isCutLog } from '#foundation';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
@@ -90,11 +90,7 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
 /** For a run that is still going on. It does not know what the clients have sent, so `auditLogs` may still excuse a line. */
 export function alarmTest(run: Omit<LoggedRun, 'ops'>): (line: string) => boolean {
   const signIn = signReader({ ...run, ops: [] });
-  return (line) => {
-    const sign = signIn(line, true) ?? 'allowed';
-    // A leak harms no client, so the run goes on.
-    return sign === 'alarm' || (sign !== 'allowed' && sign.what !== memoryLeak);
-  };
+  return (line) => (signIn(line, true) ?? 'allowed') !== 'allowed';
 }
 
 /** `what`: the line reports a crash of this kind. */

@@ -5,7 +5,7 @@ import { LogLines } from '../run/log-lines.ts';
 import { type Crash, crashKey, crashOf, sanitizerText, shellStatus } from './crash.ts';
 import { loggedTrace, traceLinesMax } from './logged-trace.ts';
 import type { RunFacts } from './run-facts.ts';
-import { reportLinesMax, type SanitizerReport, sanitizerReports } from './sanitizer-report.ts';
+import { reportLinesMax, type SanitizerReport, sanitizerReport } from './sanitizer-report.ts';
 
 /** The report of a runtime or a sanitizer in a log. `row`: that of its finding. `line` counts from 1. */
 export type LoggedCrash = Crash & Readonly<{ row: string; node: string; line: number; atMs: number | null }>;
@@ -57,15 +57,14 @@ export function withCrashes(
     }
     for (const { row, line } of reports) {
       if (log === null) break;
-      for (const crash of reportedIn(log, line - 1)) {
-        const key = JSON.stringify([
-          node,
-          row,
-          crashKey(crash, nodes),
-          crash.sanitizer && sanitizerText(crash.sanitizer),
-        ]);
-        if (!logged.has(key)) logged.set(key, { ...crash, row, node, line, atMs: log.atMs(line - 1) });
-      }
+      const crash = reportedIn(log, line - 1);
+      const key = JSON.stringify([
+        node,
+        row,
+        crashKey(crash, nodes),
+        crash.sanitizer && sanitizerText(crash.sanitizer),
+      ]);
+      if (!logged.has(key)) logged.set(key, { ...crash, row, node, line, atMs: log.atMs(line - 1) });
     }
   }
   return {
@@ -121,18 +120,18 @@ function fatalReport(
   const isFatal = first.includes(': runtime error: ')
     ? status === haltStatus.undefined && isRecent && /(?:: runtime error:| #\d+|SUMMARY:) .*$/.test(tail)
     : (aborted !== undefined && first.includes(aborted)) || (status === haltStatus.race && /={18}$/.test(tail));
-  return isFatal ? sanitizerReports(linesFrom(log, start))[0] : undefined;
+  return isFatal ? sanitizerReport(linesFrom(log, start)) : undefined;
 }
 
-function reportedIn(log: LogLines, line: number): readonly Crash[] {
+function reportedIn(log: LogLines, line: number): Crash {
   const from = Math.max(0, line - traceLinesMax);
-  const crash = {
+  const sanitizer = sanitizerReport(linesFrom(log, line));
+  return {
     signal: null,
     frames: loggedTrace(log.texts(from, line + traceLinesMax), line - from),
     message: log.text(line).trim(),
+    ...(sanitizer && { sanitizer }),
   };
-  const reports = sanitizerReports(linesFrom(log, line));
-  return reports.length === 0 ? [crash] : reports.map((sanitizer) => ({ ...crash, sanitizer }));
 }
 
 function* linesFrom(log: LogLines, start: number): Generator<string> {

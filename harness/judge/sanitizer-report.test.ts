@@ -52,7 +52,6 @@ test.each(
     'lock-order': ['lock-order-inversion in back < main and forth < main'],
     'use-after-free': ['heap-use-after-free in drop < main and get < main'],
     overflow: ['heap-buffer-overflow in get < main'],
-    leaks: ['memory leak in fill < main', 'memory leak in name < main'],
     'undefined-with-stacks': ['signed integer overflow in add < main', 'signed integer overflow in grow < main'],
   }),
 )('%s is named by its stacks, also with other numbers and behind a prefix', async (name, kinds) => {

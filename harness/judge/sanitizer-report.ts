@@ -12,7 +12,7 @@ const opening =
   /WARNING: DATA RACE$|(?:ERROR|WARNING): \w+Sanitizer: (?<words>.*)|(?<place>[^\s/]+:\d+):\d+: runtime error: (?<behavior>.*)/;
 const closing = /SUMMARY: \w+Sanitizer|(?:^| )={18}$/;
 const sideHeading =
-  /\b(read|write) (?:of size \d+ )?at 0x\w+ (?:by|thread) |\b(freed) by thread |\bMutex \w+ (acquired) here |\b(direct|indirect) leak of \d/i;
+  /\b(read|write) (?:of size \d+ )?at 0x\w+ (?:by|thread) |\b(freed) by thread |\bMutex \w+ (acquired) here /i;
 /** These stacks only tell where memory, a thread or a mutex comes from. */
 const otherHeading = / (?:at|here|frame|sleep):?$|\b(?:allocated|acquired) by .*:$|\bvalue was created by /;
 const runtimeCode =
@@ -20,33 +20,25 @@ const runtimeCode =
 /** Clang links its copies of the C library's functions into the program. */
 const runtimeFunction =
   /^(?:__|(?:std|core|alloc)::|pthread_|(?:_start|start_thread|clone3?|free|(?:m|c|re)alloc|(?:mem|strn?)(?:cpy|move|set|cmp|len|dup|cat|chr))$)/;
-/** A stack of Go has two lines for each frame, and a report of leaks has many stacks. */
+/** A stack of Go has two lines for each frame. */
 export const reportLinesMax = 5000;
 const framesMax = 12;
 const recursionMin = 8;
 
-/** The bugs of the report that begins in the first line. Only leaks come several at once. Empty: it is no report of a sanitizer. Pure. */
-export function sanitizerReports(lines: Iterable<string>): readonly SanitizerReport[] {
+/** The report that begins in the first line. Undefined: it is no report of a sanitizer. Pure. */
+export function sanitizerReport(lines: Iterable<string>): SanitizerReport | undefined {
   const [first = '', ...body] = linesOfReport(lines);
   const found: Partial<Record<string, string>> | undefined = opening.exec(first)?.groups;
-  if (found === undefined) return [];
+  if (found === undefined) return undefined;
   const { words = 'data race', place, behavior } = found;
   const sides = sidesIn(body);
   if (place !== undefined && behavior !== undefined) {
     const what = behavior.replaceAll(/: .*| (?:(?:for|of|to) )?type '.*|(?<!\S)-?\d[\w.+-]* ?/g, '').trim();
-    return [{ what, sides: sides.length > 0 ? sides.slice(0, 1) : [{ deed: '', frames: [{ name: place }] }] }];
-  }
-  if (words.startsWith('detected memory leaks')) {
-    // An indirect leak follows from a direct one, unless its blocks form a cycle.
-    const direct = sides.filter(({ deed }) => deed === 'direct');
-    return (direct.length > 0 ? direct : sides).map(({ frames }) => ({
-      what: 'memory leak',
-      sides: [{ deed: 'allocated', frames }],
-    }));
+    return { what, sides: sides.length > 0 ? sides.slice(0, 1) : [{ deed: '', frames: [{ name: place }] }] };
   }
   const what = words.replace(/(?: on (?:unknown |address |0x|vptr)| \(|:| 0x).*/, '');
   const [, variable] = /Location is global '([A-Za-z_][\w:]*)/.exec(body.join('\n')) ?? [];
-  return [{ what, ...(variable !== undefined && { variable }), sides }];
+  return { what, ...(variable !== undefined && { variable }), sides };
 }
 
 function* linesOfReport(lines: Iterable<string>): Generator<string> {
