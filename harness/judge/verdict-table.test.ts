@@ -129,6 +129,13 @@ const cases: readonly Case[] = [
     'the function compact never ran while a fault waited for it. Add its cause: an action or a kill to --nemesis, a setting, or a higher --time-limit',
   ],
   [
+    'no thread was held',
+    { lacksHolds: true },
+    'unknown',
+    2,
+    '--races held no thread: it needs a compiled or JVM program with several threads, and functions that run and are not inlined',
+  ],
+  [
     'an action that never succeeded',
     {
       declaredFaults: ['compact'],

@@ -6,9 +6,13 @@
 
 enum { ROUNDS = 500 };
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static int is_locked, counter;
+static int is_locked, counter, stores;
 
-static void store(int value) { counter = value; }
+/* Every run holds threads at atomic instructions, whichever other sites it draws. */
+static void store(int value) {
+  __atomic_fetch_add(&stores, 1, __ATOMIC_SEQ_CST);
+  counter = value;
+}
 
 static void *count(void *unused) {
   for (int round = 0; round < ROUNDS; round++) {

@@ -47,10 +47,21 @@ def count_with_stalls(program):
         ask('start', 'n2', {'file': file, 'args': args, 'env': {}})
         time.sleep(20)
         say(ask('interferenceEffect', fault)['first'])
+        ask('endInterference', fault)
+    fault = ask('beginInterference', {'kind': 'stall', 'variant': 'code', 'nodes': ['n2'], 'seed': 0})
     ask('start', 'n2', {'file': program, 'args': ['locked'], 'env': {}})
     time.sleep(0.3)
     ask('endInterference', fault)  # a breakpoint that stays would kill the program
     time.sleep(20)
+
+
+def count_in_library(program, library):
+    """Runs loader.c on n2. The stalls end after it has unloaded the library, and before it looks at that memory."""
+    fault = ask('beginInterference', {'kind': 'stall', 'variant': 'code', 'nodes': ['n2'], 'seed': 0})
+    ask('start', 'n2', {'file': program, 'args': [library], 'env': {}})
+    time.sleep(20)
+    ask('endInterference', fault)
+    time.sleep(30)
 
 
 def multiply_datagrams():

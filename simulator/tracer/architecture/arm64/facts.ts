@@ -87,9 +87,9 @@ export const arm64: Architecture = {
   },
   sharing: {
     call: /^(?:bl\s+(?:0x)?([\da-f]+)|blr)/,
-    atomic: /^(?:cas|swp|(?:ld|st)(?:add|clr|set|eor)|lda?x[rp]|stl?x[rp]|ldap?r|stlr|dmb)/,
-    memory: /^(?!prfm)[^/]*\[(?:x\d|sp)/,
-    store: /^(?:st|cas|swp|ld(?:add|clr|set|eor))/,
+    atomic: /^(?:cas|swp|(?:ld|st)(?:add|clr|set|eor|[su]m(?:ax|in))|lda?x[rp]|stl?x[rp]|ldar|ldapu?r|stlu?r|dmb)/,
+    memory: /^(?!prf)[^/<]*\[(?:x\d|sp)/,
+    store: /^(?:st|cas|swp|ld(?:add|clr|set|eor|[su]m(?:ax|in)))/,
     local: /\[sp/,
     setsFrame: /^(?:mov|add|sub)\s+x29, sp/,
     frame: /\[x29/,
