@@ -7,9 +7,9 @@ const computing = [
   '**/*.sim',
   'checker/**/*',
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
-  'cli/{antithesis,ci-job,documented-steps,export,logs,maelstrom,node-limits}',
+  'cli/{antithesis,ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,stacks}',
   'cli/quorum/simulated-paxos',
-  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,explained,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,test-files,watching}',
+  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
@@ -20,6 +20,7 @@ const computing = [
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/{report,search}/page/*',
   'harness/run/data-bugs',
+  'harness/runner/violation-watch',
   'systems/simulated-systems',
 ].map((name) => `${name}.long.test.ts`);
 
@@ -47,7 +48,7 @@ const paced = [
 
 /** They take over a minute, so they begin first, and do not leave a core idle at the end. */
 const slowest =
-  /cli\/(?:documented-steps|maelstrom|search\/(?:crossed-checks|declared-checks|dense-runs|explained|stored-plan)|simulated-programs)\./;
+  /cli\/(?:disk-bugs|documented-steps|maelstrom|search\/(?:crossed-checks|declared-checks|explained|failed-scenes|stored-plan)|simulated-programs)\./;
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

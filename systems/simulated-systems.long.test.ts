@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { RunResults } from '#cli';
+import { slowVariants } from '../cli/testing/slow-variants.ts';
 import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
 
 const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
@@ -10,7 +11,7 @@ const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 /** Each system keeps its guarantees with these settings and faults. */
 const systems = [
   { system: 'etcd', options: 'register', faults: 'partition,kill' },
-  { system: 'etcd', options: 'ranges,leases', faults: 'partition,kill' },
+  ...slowVariants({ system: 'etcd', options: 'ranges,leases', faults: 'partition,kill' }),
   // A primary that is cut off serves reads of writes that it then loses.
   { system: 'redis', options: 'set --set appendonly=yes --set wait=2', faults: 'kill' },
   {
@@ -18,7 +19,7 @@ const systems = [
     options: 'register --set sync=write --set deletes=yes',
     faults: 'partition,kill',
   },
-  { system: 'nats', options: 'set --set deletes=yes', faults: 'partition,kill,purge' },
+  ...slowVariants({ system: 'nats', options: 'set --set deletes=yes', faults: 'partition,kill,purge' }),
 ];
 
 async function validRun({ system, options, faults }: (typeof systems)[number]): Promise<RunResults> {

@@ -15,7 +15,6 @@ const longScene = `${head}
 
 test('a failed scene is reduced to a test file that tells the bug from the fix', {
   tags: ['simulator', 'python3'],
-  timeout: 400_000,
 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-scenes-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -24,8 +24,8 @@ export type DeclaredCheck = Readonly<{
   /** Further arguments of `run`. */
   options?: readonly string[];
   workload?: string;
-  /** The row of the long test. */
-  sample: Hiding;
+  /** The row of the long test. Absent: that test has a row of a similar key. */
+  sample?: Hiding;
   /** The rows in which no run can tell the broken store from a correct one. The manual states them as limits. */
   limits?: readonly Hiding[];
 }>;
@@ -74,15 +74,14 @@ export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
     yaml: { register: { ...register, revision: 'header Revision' } },
     sample: 'late',
   },
-  'yaml register.read': { bug: 'reads', part: 'read', yaml: {}, sample: 'late' },
-  'yaml register.write': { bug: 'reads', part: 'write', yaml: {}, sample: 'late' },
+  'yaml register.read': { bug: 'reads', part: 'read', yaml: {} },
+  'yaml register.write': { bug: 'reads', part: 'write', yaml: {} },
   'yaml register.cas': { bug: 'cas', part: 'cas', yaml: cas, sample: 'late' },
   'yaml log': {
     bug: 'gap',
     part: 'poll',
     yaml: { log: { send: 'POST /send/{key}/{value}', poll: 'GET /poll/{key}/{from}' } },
     workload: 'log',
-    sample: 'late',
   },
   'yaml leases': { bug: 'gap', part: 'held', yaml: { leases }, workload: 'leases', sample: 'same' },
   'yaml actions': { ...wipe, yaml: { actions: { wipe: operate } }, sample: 'other' },
@@ -96,13 +95,13 @@ export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
     sample: 'same',
     limits: ['silent', 'late', 'other'],
   },
-  'module leader': { bug: 'leaders', part: 'leader', sample: 'other' },
-  'module digest': { bug: 'replica', part: 'digest', sample: 'late' },
-  'module localRead': { bug: 'replica', part: 'localRead', sample: 'other' },
+  'module leader': { bug: 'leaders', part: 'leader' },
+  'module digest': { bug: 'replica', part: 'digest' },
+  'module localRead': { bug: 'replica', part: 'localRead' },
   'module workloads': { bug: 'revision', part: 'revision', sample: 'other' },
-  'module actions': { ...wipe, sample: 'same' },
-  'module members': { ...replace, sample: 'same' },
-  'module claims': { bug: 'votes', part: 'claims', sample: 'same' },
+  'module actions': { ...wipe },
+  'module members': { ...replace },
+  'module claims': { bug: 'votes', part: 'claims' },
   'module customFaults': { ...wipe, sample: 'same' },
   'module customWorkloads': { bug: 'reads', part: 'read', workload: 'turns', sample: 'late' },
 };

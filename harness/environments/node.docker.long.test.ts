@@ -1,6 +1,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe } from 'vitest';
+import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { DockerEnvironment } from './docker/docker-environment.ts';
 import { engineOrThrow } from './docker/engine.ts';
 import { ensureNodeImage } from './docker/node-image.ts';
@@ -18,7 +19,7 @@ describe('in Docker', { tags: ['docker'] }, async () => {
     };
   });
 
-  describe('with Compose', { tags: ['docker', 'compose'] }, () => {
+  describe.each(slowVariants('Compose'))('with %s', { tags: ['docker', 'compose'] }, () => {
     nodeContract('services', new DockerEnvironment(), async (folder) => {
       const image = await ensureNodeImage(await engineOrThrow());
       const service = {
