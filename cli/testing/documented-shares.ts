@@ -5,7 +5,17 @@ import { documentedSteps, type Script, type Step } from './documented-steps.ts';
  * Each page is in one share, so that CI runs no command twice. The long tests run `tutorial`, `first` and `cheap`. Each other share is the
  * acceptance case `manual-SHARE`, and has to fit the time that `dev/acceptance/rota.ts` gives it.
  */
-export type Share = 'tutorial' | 'first' | 'cheap' | 'programs' | 'containers' | 'processes' | 'faults' | 'others';
+export type Share =
+  | 'tutorial'
+  | 'first'
+  | 'cheap'
+  | 'programs'
+  | 'containers'
+  | 'processes'
+  | 'faults'
+  | 'paxos'
+  | 'races'
+  | 'others';
 
 const listedPages: Readonly<Record<string, Share>> = {
   'docs/tutorial.md': 'tutorial',
@@ -13,9 +23,10 @@ const listedPages: Readonly<Record<string, Share>> = {
   'docs/your-own-system.md': 'first',
   'docs/faults.md': 'faults',
   'docs/watches.md': 'faults',
+  'docs/races.md': 'races',
   'docs/paxos/hunting.md': 'cheap',
   'docs/paxos/replay.md': 'cheap',
-  'docs/paxos/tutorial.md': 'cheap',
+  'docs/paxos/tutorial.md': 'paxos',
 };
 
 /** These start no node, and end within about a second. */

@@ -23,6 +23,8 @@ export const rota: Readonly<Record<string, number>> = {
   'manual-programs': 80,
   'manual-others': 70,
   'manual-faults': 70,
+  'manual-paxos': 45,
+  'manual-races': 30,
   'compose-endings': 100,
   'upgraded-images': 70,
   'certified-change': 80,
