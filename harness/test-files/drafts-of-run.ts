@@ -3,6 +3,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { readHistory } from '#checker';
 import { orElse } from '#foundation';
 import { faultWindows } from '../judge/fault-windows.ts';
+import { withPortableHolds } from '../plan/held-functions.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
@@ -10,7 +11,8 @@ import { type Explained, readShortPlan } from '../report/explained.ts';
 import { givenOptions } from '../report/reproduce-line.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
-import { withHarshestFaults } from '../search/laboratory/edit-plan.ts';
+import { calmPlan, hasOtherFaults } from '../search/explain/needed-holds.ts';
+import { withHarshestFaults, withoutRaces } from '../search/laboratory/edit-plan.ts';
 import type { RepeatableRun } from '../search/laboratory/repeatable-run.ts';
 import { harshestShortPlan, planBeforeShrinking } from '../search/retest-plans.ts';
 import { askedRun } from './open-test-file.ts';
@@ -21,10 +23,11 @@ import { withoutEmptySteps, writtenSteps } from './written-steps.ts';
 /** A test file that has not run yet. */
 export type Draft = Omit<TestFile, 'steps'> & Readonly<{ steps: readonly WrittenStep[] }>;
 
+type Head = Omit<Draft, 'steps'>;
 type Parts = Readonly<{ path: string; system: TestedSystem; explained: Explained | null }>;
 
 /** The steps depend on these, so a file has them even if they are today's defaults. */
-const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesis-interval'];
+const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesis-interval', 'races', 'processors'];
 /** Without a short plan, the steps of the run are repeated until they are about this many. */
 const stepsOfRun = 16;
 
@@ -35,8 +38,21 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
   const ofScene = sceneDraft(await run.open(plan), parts);
   // A shrunk plan has a list of operations instead of a rate.
   const { ratePerSecond } = planBeforeShrinking(files) ?? plan;
-  const head = headOf(await run.open({ ...plan, ratePerSecond }), parts);
-  const drafts = (of: RunPlan, count: number, rounds: number): readonly Draft[] => {
+  const headFor = async (of: RunPlan): Promise<Head> => {
+    // A race needs the load and the holds of its own plan. The default number of processors is another one with `races`.
+    const own =
+      of.races === undefined
+        ? { ...withoutRaces(plan), ratePerSecond }
+        : { processors: 1, ...of, ...(of.operations && { ratePerSecond }) };
+    return headOf(await run.open(withPortableHolds(own)), parts);
+  };
+  const calm = async (of: RunPlan): Promise<Draft> => {
+    const head = await headFor(of);
+    return { ...head, options: { ...head.options, 'time-limit': String(of.timeLimitMs / 1000) }, steps: [] };
+  };
+  const drafts = async (of: RunPlan, count: number, rounds: number): Promise<readonly Draft[]> => {
+    if (of.races !== undefined && !hasOtherFaults(of)) return [await calm(calmPlan(of))];
+    const head = await headFor(of);
     const steps = writtenSteps(of, count);
     const windows = of.when === undefined || undefined;
     return [withoutEmptySteps(steps), steps].flatMap((own) =>
@@ -44,8 +60,10 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
     );
   };
   const rounds = explained?.enough?.rounds ?? 1;
-  const [harshest = [], [mildest] = []] = [harshestShortPlan(files, plan), readShortPlan(files, plan)].map((short) =>
-    short === null ? [] : drafts(short, Math.ceil(short.schedule.length / rounds), rounds),
+  const [harshest = [], [mildest] = []] = await Promise.all(
+    [harshestShortPlan(files, plan), readShortPlan(files, plan)].map(async (short) =>
+      short === null ? [] : drafts(short, Math.ceil(short.schedule.length / rounds), rounds),
+    ),
   );
   const twin = explained?.directories.failingTwin ?? null;
   const whole =
@@ -56,13 +74,18 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
   const schedule = harsh.schedule.filter(
     (step, index) => begun.has(index) || (index < last && step.isMuted === true && step.isInFirstStart !== true),
   );
-  const calm = { ...head, options: { ...head.options, 'time-limit': String(plan.timeLimitMs / 1000) }, steps: [] };
   const all = [
     ...(ofScene === null ? [] : [ofScene]),
-    ...(explained?.needsNoFault === true || schedule.length === 0 ? [calm] : []),
+    ...(explained?.needsNoFault === true || (schedule.length === 0 && harsh.races === undefined)
+      ? [await calm(withoutRaces(plan))]
+      : []),
     ...harshest,
     ...withBoth(harshest[0], mildest),
-    ...drafts({ ...harsh, schedule }, schedule.length, Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length))),
+    ...(await drafts(
+      { ...harsh, schedule },
+      schedule.length,
+      Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length)),
+    )),
   ];
   return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
 }
@@ -72,7 +95,7 @@ export function sceneDraft(test: PlannedTest, parts: Parts): Draft | null {
   const { scene, enough } = parts.explained ?? {};
   if (!scene || !enough) return null;
   const { leader, steps } = scene.script;
-  const head = headOf(test, parts);
+  const { registers: _registers, ...head } = headOf(test, parts);
   const { 'nemesis-interval': _interval, ...options } = head.options ?? {};
   return { ...head, options, steps: [], leader, scene: steps.map(writtenSceneStep), rounds: enough.rounds };
 }
@@ -89,7 +112,8 @@ function withBoth(harsh: Draft | undefined, mild: Draft | undefined): readonly D
   return [{ ...harsh, steps: [...harsh.steps, ...later] }];
 }
 
-function headOf(test: PlannedTest, { path, system }: Parts): Omit<Draft, 'steps'> {
+function headOf(test: PlannedTest, { path, system }: Parts): Head {
+  const { processors, workload, register } = test.plan;
   const { source, isBundled } = test.profile;
   const given = givenOptions(test).filter(([, value]) => value !== null);
   const set = given.flatMap(([name, value]) => (name === 'set' ? [String(value).split(/=(.*)/s, 2)] : []));
@@ -98,12 +122,18 @@ function headOf(test: PlannedTest, { path, system }: Parts): Omit<Draft, 'steps'
   const head = {
     system: isBundled === true ? source : relative(dirname(resolve(path)), resolve(source)),
     ...(set.length > 0 && { set: Object.fromEntries(set) }),
-    workload: test.plan.workload,
+    workload,
     options: options((name) => essentialOptions.includes(name)),
   };
   const plain = (): RunPlan => prepareRun(undefined, askedRun(path, { ...head, steps: [] }, {}), system);
   const defaults = new Map(orElse(() => givenOptions(system.open(plain())), []));
   const isSpecial = (name: string, value: unknown): boolean =>
     optionNames.includes(name) && name !== 'time-limit' && defaults.get(name) !== value;
-  return { ...head, options: { ...head.options, ...options(isSpecial) } };
+  // A run for races has its own keys and processors, and keeps both if the holds turn out not to be needed.
+  const hasOwnKeys = processors !== undefined && workload.split(',').includes('register');
+  return {
+    ...head,
+    options: { ...head.options, ...options(isSpecial) },
+    ...(hasOwnKeys && { registers: { atOnce: register.keysInUse, operations: register.opsPerKey } }),
+  };
 }

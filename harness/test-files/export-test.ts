@@ -87,7 +87,8 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
       reached.push(...ended.reached);
       runs.push({ misses, shown });
       lab.settle(attempt.directory, others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the test file.'));
-      const label = `a file with ${counted(file.steps.length, 'step')}, run ${runs.length}`;
+      const holds = draft.options?.['races'] === undefined ? '' : ' and holds of threads';
+      const label = `a file with ${counted(file.steps.length, 'step')}${holds}, run ${runs.length}`;
       runner.say(visibleText(`${label}: ${attemptText(attempt, shown ?? wanted)}`));
       if (rateOf(one).failed >= enough.failed) break;
     }

@@ -59,7 +59,10 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   const late = steps.findLastIndex(({ firstStart }) => firstStart === true);
   if (opening >= 0 && late > opening) throw yaml.at('steps', late).error('steps with "firstStart" have to come first.');
   const asked = askedRun(path, file, request);
-  const base = at(yaml, () => prepareRun(undefined, asked, system));
+  const prepared = (seed: number): RunPlan =>
+    at(yaml, () => prepareRun(undefined, { ...asked, seed: String(seed) }, system));
+  const keys = file.registers && { keysInUse: file.registers.atOnce, opsPerKey: file.registers.operations };
+  const base = prepared(0);
   const planned = system.plan(asked, base.scenario);
   const head = { path, system, checks: file.checks ?? [], failure: file.failure ?? null, failed: file.failed ?? null };
   if (file.scene !== undefined) {
@@ -104,6 +107,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
     const whole: RunPlan = {
       ...withWindows({ ...base, nemesis, clock, declaredFaults: [...new Set(declared)] }, schedule),
       ...(steps.length > 0 && { timeLimitMs: Math.ceil(limitMs), ...(!hasWindows && { when: 'any' }) }),
+      // With `races`, the seed decides the usual number of keys.
+      register: { ...(base.races === undefined ? base : prepared(seed)).register, ...keys },
       seed,
       isEdited: true,
     };
@@ -118,7 +123,7 @@ function refuseMixedKeys(yaml: YamlValue, file: TestFile): void {
   if ((file.steps ?? file.scene) === undefined)
     throw yaml.error('"steps" is missing: the faults in their order, such as "[kill@leader]". Or write a "scene".');
   if (file.scene === undefined && file.leader !== undefined) throw yaml.at('leader').error('"leader" needs "scene".');
-  for (const key of ['steps', 'windows'] as const)
+  for (const key of ['steps', 'windows', 'registers'] as const)
     if (file.scene !== undefined && file[key] !== undefined)
       throw yaml.at(key).error(`"scene" and "${key}" cannot be combined; remove one.`);
 }

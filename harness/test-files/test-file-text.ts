@@ -26,7 +26,7 @@ export function testFileText(
   };
   const text = (): string =>
     `# ${visibleText(comment).replaceAll(/\s+/g, ' ')}\n${document.toString({ lineWidth: 0 })}`;
-  for (const key of ['set', 'options', 'checks']) inOneLine(document.get(key));
+  for (const key of ['set', 'options', 'registers', 'checks']) inOneLine(document.get(key));
   const list = document.get(scene ? 'scene' : 'steps');
   if ((scene || text().trimEnd().split('\n').length > linesWanted) && isSeq(list)) list.items.forEach(inOneLine);
   return text();

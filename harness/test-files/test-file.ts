@@ -14,6 +14,7 @@ export type TestFile = Readonly<{ system: string }> &
     set: Readonly<Record<string, string>>;
     workload: string;
     options: Optional<Record<string, string>>;
+    registers: Readonly<{ atOnce: number; operations: number }>;
     windows: boolean;
     rounds: number;
     failure: string;
@@ -37,7 +38,7 @@ export const usual = { rounds: 8, plays: 24, rate: '20', for: 1, within: 6, stri
 /** The fault of a step that only waits, aims or writes. */
 export const noFault = 'none';
 
-/** The options of `run` that neither choose the faults nor have a key of their own. */
+/** The options of `run` that neither choose the steps nor have a key of their own. */
 export const optionNames: readonly string[] = [
   'nodes',
   'quorums',
@@ -47,6 +48,8 @@ export const optionNames: readonly string[] = [
   'link-delay',
   'image',
   'start-date',
+  'races',
+  'processors',
   'rate',
   'concurrency',
   'pipeline',
@@ -110,6 +113,13 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
   set: is.optional(is.byName(is.text, '"mode: fast"'), 'Settings of the definition, as in `--set`.'),
   workload: is.optional(is.text, 'As `--workload` (default: `register`).'),
   options: is.optional(is.fields(options), 'Options of `run`, without their dashes.'),
+  registers: is.optional(
+    is.fields({
+      atOnce: is.required(is.wholeNumber(1, 1000), 'The number of keys that are in use at a time.'),
+      operations: is.required(count, 'The number of operations after which a fresh key replaces one.'),
+    }),
+    'The keys of the workload `register` (default: as in `run`).',
+  ),
   windows: is.optional(is.flag, 'Each step has an interval of its own, as in a run without `--when`.'),
   steps: is.optional(is.items(is.either(is.text, step)), 'The faults in their order, such as `[kill@leader]`.'),
   leader: is.optional(is.text, 'The node of `scene` that leads at its beginning (default: the first).'),
