@@ -9,6 +9,9 @@ import { type FaultPlan, faultName } from './fault-plan.ts';
 /** Each of these can take the place of those before it: a node that restarts is also away for a while. */
 const ladder: readonly string[] = ['network', 'link', 'restart', 'power'];
 
+/** The sort of the holds of threads. A fingerprint adds the function if that is known, as in `race.put`. */
+export const raceSort = 'race';
+
 /** The sorts of a fault. A power failure is a restart too. */
 export function triggerSorts(fault: WindowFault | FaultPlan): readonly string[] {
   if ('on' in fault) {

@@ -17,7 +17,7 @@ const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$/;
 /** Others write these into the archive, from the cleaned files. */
 const madeAnew =
   /^(?:(?:plan|results|simulation)\.json|summary\.txt|(?:report|violation)\.\w+|messages\.txt|packets\.pcapng|capture\.gz|nodes\/[^/]+\/log-times\.json)$/;
-const ofHunts = /^(?:places|coverage|twins)\.json$/;
+const ofHunts = /^(?:places|coverage|twins|holds)\.json$/;
 const bytesMax = 2 ** 28;
 
 /**

@@ -1,5 +1,6 @@
 import { architectureText, counted, shellQuoted } from '#foundation';
 import { firstErrorLine } from '../judge/first-error-line.ts';
+import { holdsText } from '../plan/held-functions.ts';
 import type { Cause } from '../report/cause/cause.ts';
 import { quoted } from '../report/cause/server-errors.ts';
 import { explainedParts } from '../report/explained.ts';
@@ -113,10 +114,13 @@ function steps({ steps: { lines, omitted }, shrunk, results }: PageParts): reado
       : results.verdict === 'invalid'
         ? `The run is not shrunk, so some steps may not matter. ${code(`npx ballotproof shrink ${archived.run}`)} removes those.`
         : '';
+  const { races } = results.plan;
+  const holds =
+    races === undefined ? '' : ` The steps come with ${inline(holdsText(races))}, as a scheduler might cause them.`;
   const legend = lines.some((line) => line.startsWith('!')) ? ' A `!` marks the steps of the violation.' : '';
   return [
     '## Steps',
-    `${size} The nodes start without data. Times count from the start of the run.${legend}`.trim(),
+    `${size} The nodes start without data. Times count from the start of the run.${holds}${legend}`.trim(),
     lines.length === 0 ? '' : fenced(lines),
     omitted === null ? '' : `${omitted} \`run/summary.txt\` has all faults, and \`run/history.jsonl\` all operations.`,
   ];

@@ -28,7 +28,7 @@ export type Violation = Readonly<{
   node?: string;
   /** The indexes in the history at which its operations begin (default: none). */
   operations?: readonly number[];
-  /** The sorts of the faults that came before it, as `triggerSorts` names them. Absent: an earlier release stored it. */
+  /** The sorts of the faults that came before it, as `triggerSorts` names them, and `race` if its run held threads. Absent: an earlier release stored it. */
   after?: readonly string[];
   /** Whether a node has ended by itself while it started again (default: false). */
   isAtStart?: boolean;

@@ -263,11 +263,11 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     flag: '--races <functions>',
     help: 'hold threads as stall:code does, but on all nodes and beside all other faults: in "all" functions, or in these, with commas (default: none)',
     parse: (text, { system, request }) => {
-      if (request.races === undefined) return {};
+      if (request.races === undefined || text === 'none') return {};
       requireSupervisor('--races', system);
       const names = text.split(',').map((name) => name.trim());
       if (names.includes('')) throw new UsageError('--races lacks a name; give "all", or functions such as put,get.');
-      return text === 'none' ? {} : { races: names.includes('all') ? 'all' : names, opsPerCounter: racingOpsPerKey };
+      return { races: names.includes('all') ? 'all' : names, opsPerCounter: racingOpsPerKey };
     },
     print: ({ races }) => races?.toString() ?? null,
   },

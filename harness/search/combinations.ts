@@ -215,7 +215,7 @@ export class Combinations {
 
   /** A short run of the same clients, without faults. @throws UsageError */
   calmPlan(one: Combination): RunPlan {
-    const { when: _when, episodes: _episodes, omit: _omit, ...request }: RunRequest = this.#request(one);
+    const { when: _when, episodes: _episodes, omit: _omit, races: _races, ...request }: RunRequest = this.#request(one);
     const { timeLimitMs, rate } = policy.clients.trial;
     const calm = { nemesis: 'none', timeLimit: `${timeLimitMs}ms`, rate: String(rate), seed: String(one.seed) };
     return prepareRun(undefined, { ...request, ...calm }, this.#system);

@@ -2,6 +2,7 @@
 
 import { architectureText, counted, shellQuoted, visibleText } from '#foundation';
 import type { Place } from '#interfaces';
+import { withPortableHolds } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { readShortPlan } from '../report/explained.ts';
@@ -129,7 +130,7 @@ function seededPlans(
   count: number,
 ): readonly (NamedPlan & Readonly<{ turn: number }>)[] {
   const short = readShortPlan(files, plan);
-  const explained = short === null ? [] : [{ name: 'the explained steps', plan: short }];
+  const explained = short === null ? [] : [{ name: 'the explained steps', plan: withPortableHolds(short) }];
   const round = retestPlans(plan, planBeforeShrinking(files)).flatMap((named) => [named, ...explained]);
   const times = (length: number, plans: readonly NamedPlan[]) => Array.from({ length }, () => plans).flat();
   const order = [...times(firstOfExplained, explained), ...times(count, round)].slice(0, count);

@@ -115,3 +115,23 @@ test('a finding lists each different trigger once', () => {
     [['a kill'], ['a partition']],
   ]);
 });
+
+test('races in different functions, and a bug that is no race, are different findings', () => {
+  const { findings, listed } = hunt();
+  const race = (name: string): Explained => ({ ...explanation(name), needs: ['race'], racing: [name] });
+  const ofKill = { ...explanation('kill'), needs: ['restart'] };
+  const seen = [
+    [stale, race('put')],
+    [stale, race('get')],
+    [stale, ofKill],
+    [stale, race('get')],
+    [refused, race('put')],
+  ] as const;
+  for (const [number, [violation, explained]] of seen.entries()) {
+    const violations: readonly Violation[] = [violation];
+    const run = { number, verdict: 'invalid', violations } as HuntedPlan;
+    for (const counted of findings.add(run))
+      findings.explain(findings.separate(counted, explained, { violation, run }), explained, [violations]);
+  }
+  expect(listed()).toEqual(['stale read: 2', 'stale read: 2', 'stale read: 1']);
+});

@@ -1,7 +1,7 @@
 /**
  * One cause should be one finding. A run counts for the finding of its earliest violation. Steps separate nothing, because one bug can be
- * reached in several ways, so a finding has a list of triggers. A violation that is not new is never merged with another kind, because it
- * would excuse that one.
+ * reached in several ways, so a finding has a list of triggers. Only the functions of a race do. A violation that is not new is never
+ * merged with another kind, because it would excuse that one.
  */
 
 import { isSameViolation, mayFollow, saysLittle, type Violation } from '../judge/violation.ts';
@@ -106,6 +106,23 @@ export class Findings {
     return findings;
   }
 
+  /** The finding for the explanation of a later run of `counted`. If that shows another bug, the run moves to the finding of that one. */
+  separate(counted: Finding, explained: Explained, { violation, run }: Sighting): Finding {
+    if (!isNew(counted.violation) || !saysLittle(violation) || isSameRace(counted, explained) !== false) return counted;
+    // The files of a later run are not kept.
+    const directory = explained.directories.failingTwin ?? explained.directories.result;
+    const own =
+      this.#all.find((other) => other.kinds.has(violation.kind) && isSameRace(other, explained) !== false) ??
+      this.#open({ ...run, directory }, violation, null);
+    if (own === undefined) return counted;
+    if (counted.first.number !== run.number && counted.runs.at(-1) === run.number) counted.runs.pop();
+    if (counted.later.at(-1) === run) counted.later.pop();
+    if (counted.alsoSeen.get(violation.kind)?.run === run)
+      for (const kinds of [counted.alsoSeen, counted.kinds]) kinds.delete(violation.kind);
+    if (!own.runs.includes(run.number)) own.runs.push(run.number);
+    return own;
+  }
+
   /**
    * Takes the explanation of a finding, and returns the finding that has it now: the experiments may show that it is an earlier one.
    * `seen`: the violations of the experiments in which it came.
@@ -133,13 +150,14 @@ export class Findings {
       this.#all = this.#all.filter((other) => other !== finding);
       return behind;
     }
-    // Wrong data has many faces. Two of them are one finding if neither needs a fault, or if one run has both.
+    // Wrong data has many faces. Two of them are one finding if they are one race, if neither needs a fault, or if one run has both.
     const together = seen.flat().filter(({ family }) => family === 'data');
     const isSameData = (other: Finding): boolean =>
       [violation, other.violation].every(({ family }) => family === 'data') &&
-      (needsNoFault(other)
-        ? explained.needsNoFault
-        : !this.#isUnavoidable(other) && together.some(({ kind }) => other.kinds.has(kind)));
+      (isSameRace(other, explained) ??
+        (needsNoFault(other)
+          ? explained.needsNoFault
+          : !this.#isUnavoidable(other) && together.some(({ kind }) => other.kinds.has(kind))));
     // So have the files that a power failure leaves.
     const isDamaged = isDamagedStart(violation, [explained]);
     const same = this.#all.find(
@@ -255,6 +273,14 @@ function needsNoFault({ explanations }: Finding): boolean {
 
 function isDamagedStart({ isAtStart }: Violation, explanations: readonly Explained[]): boolean {
   return isAtStart === true && explanations.some(({ needsDataLoss }) => needsDataLoss === true);
+}
+
+/** Whether both are races that share a function. Null: neither is a race, or the experiments have not shown what one of them needs. */
+function isSameRace({ explanations }: Finding, { needs, racing = [] }: Explained): boolean | null {
+  const settled = explanations.filter((one) => one.needs !== undefined);
+  const known = settled.flatMap((one) => one.racing ?? []);
+  if (needs === undefined || settled.length === 0 || known.length + racing.length === 0) return null;
+  return racing.some((name) => known.includes(name));
 }
 
 function isSameTrigger(one: Explained, other: Explained): boolean {

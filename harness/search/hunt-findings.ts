@@ -6,6 +6,7 @@ import type { TestedSystem } from '../plan/tested-system.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
 import { hasTrigger } from '../subcommand/known-findings.ts';
 import type { Combination } from './combination.ts';
+import { isRace } from './explain/avoidance.ts';
 import type { Confirmation, ConfirmRequest } from './explain/confirm-failure.ts';
 import { HuntExplainer } from './explain/hunt-explainer.ts';
 import { readKnownTriggers } from './explain/known-triggers.ts';
@@ -110,7 +111,10 @@ export class HuntFindings implements Disposable {
   /** Takes the findings of a run that the record has counted. */
   async follow(run: HuntedPlan, findings: readonly Finding[]): Promise<void> {
     const { continues = false, expects, record } = this.#parts;
-    if ((run.muted ?? []).length > 0) this.#avoidingRuns.add(run.number);
+    const { races = 'none' } = this.#parts.combinations.fixed;
+    const isForRaces = races !== 'none' || (run.hasHolds ?? run.one.holdsThreads) === true;
+    const avoidsRace = isForRaces && run.one.avoided?.some(isRace) === true;
+    if (avoidsRace || (run.muted ?? []).length > 0) this.#avoidingRuns.add(run.number);
     const ends = ({ violation }: Finding): boolean =>
       isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
     if (!continues && findings.some(ends)) this.#last ??= { run, findings };

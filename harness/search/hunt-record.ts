@@ -34,6 +34,8 @@ export class HuntRecord {
   readonly #muted = new Set<string>();
   #tried = nothingTried;
   #lastNewsRun = 0;
+  /** Null: no run has had busy threads. */
+  #runsWithHolds: number | null = null;
 
   /** `name`: of the system. `continues`: whether the hunt goes on after a failure. */
   constructor(name: string, offer: Offer, { continues = false }: Readonly<{ continues?: boolean }> = {}) {
@@ -96,6 +98,8 @@ export class HuntRecord {
     this.#unproved.add(ended);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
+    if (ended.hasHolds === true || ended.hasBusyThreads === true)
+      this.#runsWithHolds = (this.#runsWithHolds ?? 0) + Number(ended.hasHolds === true);
     if (freshCount > 0) this.#lastNewsRun = number;
     if (second !== undefined) this.#repeats.twice += 1;
     if (second?.difference) {
@@ -114,6 +118,7 @@ export class HuntRecord {
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),
       tried: this.#tried,
+      ...(this.#runsWithHolds !== null && { runsWithHolds: this.#runsWithHolds }),
       yields: this.#yields.with(this.findings.all),
       lastNewsRun: this.#lastNewsRun,
       untried: this.untried,

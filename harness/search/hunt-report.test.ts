@@ -117,3 +117,10 @@ test('a known finding hides neither a blind check nor that most runs end unknown
   expect(reportOfRuns([known, hung, hung])).toMatch(/^UNKNOWN: .* 2 of 3 runs ended unknown/);
   expect(reportOfRuns([known, blind])).toMatch(/^UNKNOWN: .* the check "terms"/);
 });
+
+test('the report says whether races were tested, if the program has busy threads', () => {
+  const busy = { faults: [], hasBusyThreads: true };
+  expect(reportOfRuns([{ faults: [] }])).not.toContain('Races');
+  expect(reportOfRuns([busy])).toContain('Races were not tested');
+  expect(reportOfRuns([busy, { ...busy, hasHolds: true }])).toContain('Races: 1 of 2 runs held threads.');
+});

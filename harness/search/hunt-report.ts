@@ -7,6 +7,7 @@ import { mayFollow } from '../judge/violation.ts';
 import type { Explained } from '../report/explained.ts';
 import type { RunDifference } from '../run/run-difference.ts';
 import { type SentFinding } from '../subcommand/command-result.ts';
+import { exactNeeds } from '../subcommand/known-findings.ts';
 import { sentFinding } from '../subcommand/sent-finding.ts';
 import type { Combination } from './combination.ts';
 import { type Finding } from './findings.ts';
@@ -70,6 +71,8 @@ export type HuntedSystem = Readonly<{
   /** Absent: the system has no test commands. */
   properties?: readonly Property[];
   tried: Tried;
+  /** The number of runs that held threads. Absent: no run has shown a program with busy threads. */
+  runsWithHolds?: number;
   /** The number of the last run that showed a new kind of log line, error or change of leader. */
   lastNewsRun: number;
   untried: Untried;
@@ -116,6 +119,7 @@ type Circumstances = Pick<
   | 'durationMs'
   | 'isInterrupted'
   | 'tried'
+  | 'runsWithHolds'
   | 'lastNewsRun'
   | 'untried'
   | 'idleFaults'
@@ -200,7 +204,7 @@ export function huntedSystem(
       (first.kind === violation.kind ? null : explanations[0]?.directories.failingTwin) ?? first.directory;
     const source = {
       system,
-      needs: (explanations[0] ?? violation.failure?.explained)?.needs,
+      needs: exactNeeds(explanations[0] ?? violation.failure?.explained),
       directory,
       reproduce: seeded(first).reproduce ?? command('replay', directory),
     };

@@ -34,6 +34,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
     ...(isWhole
       ? [
           ...triedLines(hunted.tried),
+          ...raceLines(hunted),
           ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
           ...untriedLines(hunted),
           ...assertionLines(hunted),
@@ -116,6 +117,14 @@ function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly
     ]),
     ...labelled({ label: 'Also seen', lines: alsoSeen }),
   ];
+}
+
+/** Empty: the program has no busy threads. */
+export function raceLines({ runsWithHolds, runs }: HuntedSystem): readonly string[] {
+  if (runsWithHolds === undefined) return [];
+  if (runsWithHolds === 0)
+    return ['Races were not tested: the program has busy threads, but no run held one; see --races.'];
+  return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} held threads.`];
 }
 
 function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
+import { withPortableHolds } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { readShortPlan } from '../report/explained.ts';
+import { readExplained, readShortPlan } from '../report/explained.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { withHarshestFaults } from './laboratory/edit-plan.ts';
@@ -40,7 +41,7 @@ export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly
     { name: 'the stored plan', plan: stored },
     ...wider,
     ...(original === null ? [] : [{ name: 'the plan before shrinking', plan: original }]),
-  ].map(({ name, plan }) => ({ name, plan: { ...plan, isEdited: true } }));
+  ].map(({ name, plan }) => ({ name, plan: { ...withPortableHolds(plan), isEdited: true } }));
 }
 
 /**
@@ -50,6 +51,13 @@ export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly
 export function harshestShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
   const short = readShortPlan(files, stored);
   return short && withHarshestFaults(short);
+}
+
+/** The one plan that suits the retest of a scene or a race. Null: the run has no such explanation. @throws OperatingError */
+export function reducedPlan(files: RunFiles, stored: RunPlan): NamedPlan | null {
+  const { scene, racing } = readExplained(files) ?? {};
+  const plan = scene ? readShortPlan(files, stored) : racing && harshestShortPlan(files, stored);
+  return plan ? { name: scene ? 'the reduced scene' : 'the short run', plan: withPortableHolds(plan) } : null;
 }
 
 /** The runs that a fix has to survive, beside the `stored` one. `found`: the plan from which that was made; null: there is none. */
@@ -62,7 +70,10 @@ export function harsherRuns(stored: RunPlan, found: RunPlan | null): readonly Na
   return [
     ...own,
     { name, plan: found },
-    ...seeds.map((seed) => ({ name: `${name}, under seed ${seed}`, plan: { ...found, seed, isEdited: true } })),
+    ...seeds.map((seed) => ({
+      name: `${name}, under seed ${seed}`,
+      plan: { ...withPortableHolds(found), seed, isEdited: true },
+    })),
   ];
 }
 

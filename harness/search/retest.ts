@@ -15,9 +15,9 @@ import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 import { cachePath } from '../environments/user-cache.ts';
 import { type WantedViolation } from '../judge/violation.ts';
+import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
-import { readExplained, readShortPlan } from '../report/explained.ts';
 import { definitionPlace } from '../run/definition-place.ts';
 import { keptProgram, programsOf } from '../run/kept-programs.ts';
 import { changedPrograms } from '../run/run-difference.ts';
@@ -32,7 +32,14 @@ import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.t
 import { failureKey, type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
 import { attemptText, outcomeOf } from './laboratory/tally.ts';
 import { retestDemands } from './retest-demands.ts';
-import { harsherRuns, laterSeed, type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
+import {
+  harsherRuns,
+  laterSeed,
+  type NamedPlan,
+  planBeforeShrinking,
+  reducedPlan,
+  retestPlans,
+} from './retest-plans.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
 import { type RetestAttempt, servedAttempt } from './served-attempt.ts';
 
@@ -144,20 +151,25 @@ export async function retest(
   // Of each outcome, the first run of the new program stays until the end.
   const examples = new Map(first === null ? [] : [[outcomeOf(first, wanted), first]]);
   if (first !== null && isNewKind(first, ofNew, whyOfNew)) lab.settle(first.directory, true);
-  const reduced = readExplained(files)?.scene && readShortPlan(files, plan);
+  const reduced = reducedPlan(files, plan);
   const chosen =
     hasAnswer() || lab.isOver
       ? null
       : await likeliestPlan(
-          reduced
-            ? [{ name: 'the reduced scene', plan: reduced }]
-            : retestPlans(withHarshestFaults(plan), planBeforeShrinking(files)),
+          reduced ? [reduced] : retestPlans(withHarshestFaults(plan), planBeforeShrinking(files)),
           context,
         );
+  let hasFunctions = true;
   function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
+      // Half a fix may move a race to another function, and any change may rename one.
+      const isWide = one.races !== undefined && (count % 2 === 0 || !hasFunctions);
       // An old program that ended at its violation would do too little work to compare the new one with it.
-      const seeded = { ...withoutEarlyEnd(one), seed: laterSeed(plan, choice.runsMax + count) };
+      const seeded: RunPlan = {
+        ...withoutEarlyEnd(one),
+        ...(isWide && { races: 'all' }),
+        seed: laterSeed(plan, choice.runsMax + count),
+      };
       yield async (unwanted) => [
         seeded.seed,
         await lab.run(seeded, old, { unwanted }).then(servedAttempt),
@@ -168,6 +180,7 @@ export async function retest(
   for await (const [seed, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
     if (before === null || now === null) break;
     pairs.push({ before, now });
+    hasFunctions &&= now.lacksHolds !== true;
     const outcome = outcomeOf(now, wanted);
     settleOld(before);
     if (isNewKind(now, ofNew, whyOfNew)) lab.settle(now.directory, true);
@@ -195,11 +208,20 @@ export async function retest(
     version: 1,
     ...verdict,
     changed,
-    plan: chosen?.name ?? null,
+    plan: chosen && planText(chosen, hasFunctions),
     isCutShort: !hasAnswer(),
     kept,
     ...(others.length > 0 && { otherFailures: others }),
   };
+}
+
+/** `hasFunctions`: whether threads of the new program were held in the functions that the plan names. */
+function planText({ name, plan: { races } }: NamedPlan, hasFunctions: boolean): string {
+  if (races === undefined) return name;
+  const wider = hasFunctions
+    ? ', and for every second seed in all functions'
+    : ', and in all functions after a run of the new program had none there';
+  return `${name}, with ${holdsText(races)}${races === 'all' ? '' : wider}`;
 }
 
 /** The first of these runs that fails; null: none does. */

@@ -2,17 +2,19 @@ import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
 import { isSameViolation } from '../judge/violation.ts';
+import { holdsText } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
 import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { explainStored } from './explain/explain-stored.ts';
 import { anomalyName } from './failure-kind.ts';
 import { writeFoundPlan } from './found-plan.ts';
-import { faultText, withoutWindow } from './laboratory/edit-plan.ts';
+import { faultText, withoutRaces, withoutWindow } from './laboratory/edit-plan.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure, storedViolations } from './laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
@@ -53,7 +55,7 @@ export type ShrunkPlan = Readonly<{
   messages?: MessageFiles;
 }>;
 
-/** `window`: counted from 1. `without`: how the runs without it ended. `isNeeded`: none of them failed so, and one was valid. */
+/** `window`: counted from 1; 0: the holds of `--races`. `without`: how the runs without it ended. `isNeeded`: none of them failed so, and one was valid. */
 export type KeptFault = Readonly<{ window: number; text: string; isNeeded: boolean; without: Tally }>;
 
 /** The number of runs without a fault that show that it is needed. */
@@ -184,10 +186,18 @@ async function keptFaults(
   controls: number,
 ): Promise<readonly KeptFault[]> {
   const faults: KeptFault[] = [];
-  for (const [place, text] of faultTexts(plan, failed)) {
+  const parts = [
+    ...(plan.races === undefined ? [] : [{ window: 0, text: holdsText(plan.races), rest: withoutRaces(plan) }]),
+    ...Array.from(faultTexts(plan, failed), ([place, text]) => ({
+      window: place + 1,
+      text,
+      rest: withoutWindow(plan, place),
+    })),
+  ];
+  for (const { window, text, rest } of parts) {
     const isEnough = ({ tries, same }: Tally): boolean => same > 0 || tries >= controls;
-    const without = await trials.repeat(withoutWindow(plan, place), `is it needed? Without ${text}`, isEnough);
-    faults.push({ window: place + 1, text, isNeeded: without.same === 0 && without.valid > 0, without });
+    const without = await trials.repeat(rest, `is it needed? Without ${text}`, isEnough);
+    faults.push({ window, text, isNeeded: without.same === 0 && without.valid > 0, without });
   }
   return faults;
 }
@@ -214,9 +224,11 @@ function pointTo(directory: string | null, link: string): void {
 function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
   const faults = faultTexts(plan, files).size;
   const { when, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
+  const holds = readSimulationRecord(files)?.holds?.count ?? 0;
   const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
   return [
     ...(when === undefined ? [counted(faults, 'fault window'), `${timeLimitMs / 1000} s`] : [counted(faults, 'fault')]),
+    ...(holds > 0 ? [counted(holds, 'hold')] : []),
     ...(plan.operations === undefined ? [counted(concurrency / pipeline, 'client'), ...keys] : []),
     ...(isExact ? [counted(operationCount(files), 'operation')] : []),
     counted(nodes.length, 'node'),

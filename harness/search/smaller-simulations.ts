@@ -3,7 +3,7 @@ import { renamedStep } from '#nemesis';
 import type { ListedOp } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { FailureClues, IssuedOp } from './failure-clues.ts';
-import { faultText, withoutWindow, withWindows } from './laboratory/edit-plan.ts';
+import { faultText, withoutRaces, withoutWindow, withWindows } from './laboratory/edit-plan.ts';
 import type { Smaller } from './search.ts';
 import { smallerDense } from './smaller-dense.ts';
 import { closedUp, fewerFaults, fewerNodes, type Resize, smallerPlans } from './smaller-plans.ts';
@@ -30,6 +30,7 @@ const intervalMinMs = 1000;
 export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plans {
   const { operations, schedule, ratePerSecond: rate } = plan;
   yield* withoutMuted(plan);
+  if (plan.races !== undefined) yield { change: 'without holds of threads', one: withoutRaces(plan) };
   if (operations !== undefined) return yield* smallerLists({ ...plan, operations }, clues);
   const isDense = plan.when !== undefined;
   if (isDense) yield* smallerDense(plan, clues.blamedWindows);

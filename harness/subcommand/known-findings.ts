@@ -1,7 +1,9 @@
 /** How a night tells its commands which findings are known, and which violations an entry of `known` covers. */
-import { tellingSorts } from '#nemesis';
+
+import { raceSort, shortName, tellingSorts } from '#nemesis';
 import { fingerprintOf, fingerprintOfCheck } from '../judge/fingerprint.ts';
 import { saysLittle, type Violation } from '../judge/violation.ts';
+import { heldFunctions } from '../plan/held-functions.ts';
 
 /** Set for the tests of a night: the fingerprints that the suite lists as known, between commas. */
 export const knownVariable = 'BALLOTPROOF_KNOWN';
@@ -32,6 +34,23 @@ export function fingerprintToList(violation: Violation, system: string | null, n
   return saysLittle(violation) ? `${own}-${triggerOf(violation, needs).join('+')}` : own;
 }
 
+/** The `needs` of an explanation, with one sort for each function of a race. */
+export function exactNeeds({
+  needs,
+  racing,
+}: Partial<Readonly<Record<'needs' | 'racing', readonly string[]>>> = {}): readonly string[] | undefined {
+  const names = heldFunctions(racing ?? 'all');
+  if (names === 'all') return needs;
+  // Fingerprints stand in lists, in YAML and in commands.
+  const own = names.map((name) => [raceSort, ...(shortName(name).match(/[\p{L}\p{N}_]+/gu) ?? [])].join('.'));
+  return needs?.flatMap((sort) => (sort === raceSort ? own : sort));
+}
+
+/** The sort without the function of a race. */
+export function plainSort(sort: string): string {
+  return sort.startsWith(`${raceSort}.`) ? raceSort : sort;
+}
+
 /** The sorts of trigger that the fingerprint of a violation names. */
 export function triggerOf({ after = [] }: Pick<Violation, 'after'>, needs?: readonly string[]): readonly string[] {
   const sorts = needs === undefined ? after.toSorted() : tellingSorts(needs);
@@ -49,7 +68,7 @@ export function entriesFor(
   const withTrigger = known
     .filter((fingerprint) => own.some((one) => fingerprint.startsWith(`${one}-`)))
     .map((fingerprint) => ({ fingerprint, sorts: fingerprint.slice(fingerprint.indexOf('-') + 1).split('+') }))
-    .filter(({ sorts }) => sorts.some((sort) => possible.includes(sort)));
+    .filter(({ sorts }) => sorts.some((sort) => possible.includes(plainSort(sort))));
   const plain = [...own, fingerprintOfCheck(violation.check, system)].filter((fingerprint) =>
     known.includes(fingerprint),
   );

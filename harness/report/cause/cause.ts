@@ -1,12 +1,13 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
-import { sceneSorts, triggerSorts } from '#nemesis';
+import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
 import { failedCheck } from '../../judge/failed-check.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import { type Violation } from '../../judge/violation.ts';
+import { holdsText } from '../../plan/held-functions.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { type FailedScene, failedScene, timedScenes } from '../scene/failed-scene.ts';
 import { crashList } from './crash-list.ts';
@@ -97,6 +98,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
   const isStop = first?.row !== 'a checker objects';
+  const { races } = judgement.plan;
   const scene = violations[0] && failedScene(violations[0], sources, judgement.plan.nodes);
   return {
     ...(scene && { scene }),
@@ -104,7 +106,12 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
     violations,
     crashes,
     stuck,
-    faults: faultContext(facts.windows, moment && { ...moment, isLasting }, needed),
+    faults: faultContext(
+      facts.windows,
+      moment && { ...moment, isLasting },
+      needed,
+      races !== undefined && hasHolds(judgement) ? holdsText(races) : null,
+    ),
     ...(moment !== null && { atMs: moment.toMs }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
     errors: moment === null ? [] : serverErrors(moment, logs),
@@ -132,6 +139,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
     const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
     const sorts = [
+      ...(hasHolds(whole) ? [raceSort] : []),
       ...earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))),
       ...timedScenes(course.ops).flatMap(({ played, fromMs }) =>
         fromMs <= (atMs ?? fromMs) ? sceneSorts(played.scene) : [],
@@ -164,6 +172,10 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
   return [...new Set(ordered.map(({ violation }) => violation.kind))].flatMap(
     (kind) => (isOfData(kind, signs) ? signs : ordered).find(({ violation }) => violation.kind === kind) ?? [],
   );
+}
+
+function hasHolds({ facts }: JudgedViolations): boolean {
+  return (facts.simulation?.holds?.count ?? 0) > 0;
 }
 
 function isOfData(kind: string, signs: readonly Sign[]): boolean {

@@ -33,17 +33,28 @@ export function mayHaveHit({ outcome, hitsCalls }: WindowFacts): boolean {
 
 /**
  * The faults of a run that went wrong: those that are needed, and all others around its moment. `needed`: the windows that `shrink` has shown to be
- * needed; null: the run is not a result of `shrink`.
+ * needed; null: the run is not a result of `shrink`. `holds`: those of `--races` in words, which count as window 0.
  */
 export function faultContext(
   windows: readonly WindowFacts[],
   moment: Moment | null,
   needed: readonly number[] | null,
+  holds: string | null = null,
 ): readonly string[] {
+  const ofHolds =
+    holds === null
+      ? []
+      : [
+          needed?.includes(0) === true
+            ? `Needed: ${holds}. Without them, the violation did not come back during shrinking.`
+            : `The run had ${holds}.`,
+        ];
+  if (windows.length === 0 && holds !== null) return ofHolds;
   if (windows.length === 0)
     return [needed === null ? 'The run had no faults.' : 'Shrinking has shown that no fault is needed.'];
   const shown = windows.filter(({ number }) => needed?.includes(number));
   return [
+    ...ofHolds,
     ...shown.map(
       (window) => `Needed: ${windowText(window)}. Without it, the violation did not come back during shrinking.`,
     ),

@@ -7,13 +7,14 @@ export function verdictSentence({
   verdict,
   findings,
   facts,
-}: Pick<Judgement, 'verdict' | 'findings'> & Readonly<{ facts: Pick<RunFacts, 'faultKinds' | 'verdicts'> }>): string {
+}: Pick<Judgement, 'verdict' | 'findings'> &
+  Readonly<{ facts: Pick<RunFacts, 'faultKinds' | 'verdicts' | 'simulation'> }>): string {
   const first = findings.find((finding) => finding.verdict === verdict)?.sentence ?? '';
   switch (verdict) {
     case 'valid':
       if (findings.some(({ row }) => row === idleCutsRow))
         return 'all guarantees held; the partitions met no message of the nodes.';
-      return facts.faultKinds.length === 0
+      return facts.faultKinds.length === 0 && !facts.simulation?.holds?.count
         ? 'all guarantees held, without faults.'
         : 'all guarantees held, and the faults took effect.';
     case 'invalid':

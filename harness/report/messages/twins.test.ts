@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Row } from './timeline.ts';
-import { twinsOf } from './twins.ts';
+import { twinsOf, withoutSharedHold } from './twins.ts';
 
 const log = (atMs: number, text: string): Row => ({ atMs, kind: 'log', lane: 'n1', text });
 const message = (atMs: number): Row => ({ atMs, kind: 'message', lane: 'n1', to: 'n2', text: 'append' });
@@ -37,4 +37,10 @@ test('twins do not part where only the label of a client or an operation differs
   ];
   const failing = rows('controller', 'op 8: read at n1', 'log is cut');
   expect(compared(failing, rows('client 3', 'op 7: read at n2', 'term 8'), 1000).partedMs).toBe(900);
+});
+
+test('the passing twin of a race does not show its own last hold as a difference', () => {
+  const note = (atMs: number, text: string) => ({ atMs, kind: 'fault', lane: 'n1', text }) as Row;
+  const [before, after] = [note(1, 'is killed'), note(20, 'is killed')];
+  expect(withoutSharedHold([before, note(5, 'waits'), after], [before, note(9, 'waits')], 9)).toEqual([before, after]);
 });

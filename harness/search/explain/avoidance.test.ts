@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
 import type { FaultStep } from '#nemesis';
-import { type Avoided, avoidedOf, avoiding, widened } from './avoidance.ts';
+import { type Avoided, avoidedOf, avoidedRace, avoiding, widened } from './avoidance.ts';
 import { densePlan, faultsOf, on } from './testing/model-laboratory.ts';
 
 /** The last of the faults is the trigger. */
@@ -28,4 +28,13 @@ test('a trigger that needs another step is muted only after one like it, until i
 test('a plan without such a step stays as it is', () => {
   const plan = densePlan([on('pause', 'n1')]);
   expect(avoiding(plan, [learned(on('kill', 'n1'))])).toBe(plan);
+});
+
+test('a race rules out the holds in its functions, and all holds once it is widened', () => {
+  const plain = densePlan([on('pause', 'n1')]);
+  const [plan, race] = [{ ...plain, races: 'all' } as const, avoidedRace(['put'])];
+  expect(avoiding(plain, [race])).toBe(plain);
+  expect(avoiding(plan, [race, avoidedRace(['get'])])).toMatchObject({ ...plan, holds: { without: ['put', 'get'] } });
+  expect(avoiding(plan, [widened(race)]).races).toBeUndefined();
+  expect(avoiding({ ...plain, races: ['put'] }, [race]).races).toBeUndefined();
 });

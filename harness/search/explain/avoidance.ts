@@ -2,11 +2,13 @@
  * A frequent bug ends runs early and spoils the rest of them, so it hides rarer bugs. A hunt that goes on therefore mutes the steps that
  * look like the trigger of an explained finding. It mutes as few as it can, because other bugs may need the same faults.
  */
+
 import * as z from 'zod/mini';
 import type { Place } from '#interfaces';
-import { type FaultStep, familyOf, namesIn, printPlace, tellingSorts } from '#nemesis';
+import { type FaultStep, familyOf, isNamed, namesIn, printPlace, tellingSorts } from '#nemesis';
+import { functionOfSite } from '#simulator';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import { withMuted, withoutSceneSorts } from '../laboratory/edit-plan.ts';
+import { withMuted, withoutRaces, withoutSceneSorts } from '../laboratory/edit-plan.ts';
 
 /** What tells a step from others, in any run. Plain data. */
 export type StepTraits = Readonly<{
@@ -20,8 +22,12 @@ export type StepTraits = Readonly<{
   place: string | null;
 }>;
 
-/** A trigger, and the families of the other steps that were needed with it. */
-export type Avoided = Readonly<{ trigger: StepTraits; context: readonly string[] }>;
+/** A trigger, and the families of the other steps that were needed with it. `racing`: the functions of a race (default: all). */
+export type Avoided = Readonly<{
+  trigger: StepTraits;
+  context: readonly string[];
+  racing?: readonly string[] | undefined;
+}>;
 
 export const avoidedSchema: z.ZodMiniType<Avoided> = z.object({
   trigger: z.object({
@@ -32,10 +38,13 @@ export const avoidedSchema: z.ZodMiniType<Avoided> = z.object({
     place: z.nullable(z.string()),
   }),
   context: z.array(z.string()),
+  racing: z.optional(z.array(z.string())),
 });
 
 /** The other steps have to be among this many before or after the trigger. A fault at a place is planned before the steps that lead there. */
 const contextSteps = 6;
+/** No action can have this name. */
+const holdsFamily = 'threads:held';
 
 /** `place`: the call at which the trigger struck. `enough`: the steps that suffice, with the trigger; empty: they are not known. */
 export function avoidedOf(
@@ -56,6 +65,19 @@ export function avoidedScenes(needs: readonly string[]): Avoided {
     trigger: { family, losesPower: needs.includes('power'), hitsLeader: null, call: null, place: null },
     context: [],
   };
+}
+
+/** For a race in these functions. Its other faults stay, because they do no harm without the holds. */
+export function avoidedRace(racing: readonly string[]): Avoided {
+  return {
+    trigger: { family: holdsFamily, losesPower: false, hitsLeader: null, call: null, place: null },
+    context: [],
+    racing,
+  };
+}
+
+export function isRace({ trigger }: Avoided): boolean {
+  return trigger.family === holdsFamily;
 }
 
 /** For a finding that still comes: its trigger is avoided wherever it is, on any node. */
@@ -80,7 +102,27 @@ export function avoiding(plan: RunPlan, avoided: readonly Avoided[]): RunPlan {
   const sorts = avoided.flatMap(({ trigger }) =>
     trigger.losesPower ? 'power' : (/^scene:(.*)/.exec(trigger.family)?.[1] ?? []),
   );
-  return withoutSceneSorts(all.some((_, index) => isMuted(index)) ? withMuted(plan, isMuted) : plan, sorts);
+  const muted = withoutSceneSorts(all.some((_, index) => isMuted(index)) ? withMuted(plan, isMuted) : plan, sorts);
+  return avoided.filter(isRace).reduce((rest, { racing }) => withoutHoldsIn(rest, racing ?? 'all'), muted);
+}
+
+/** The plan that holds no thread in these functions. It is the same object if it holds none there anyway. Pure. */
+export function withoutHoldsIn(plan: RunPlan, functions: 'all' | readonly string[]): RunPlan {
+  const { races, holds, schedule } = plan;
+  const stalls = schedule.map((step) => step.isMuted !== true && holdsThreads(step.plan));
+  if (races === undefined && !stalls.includes(true)) return plan;
+  if (functions === 'all') return withMuted(withoutRaces(plan), (index) => stalls[index] === true);
+  if (functions.every((name) => holds?.without?.includes(name))) return plan;
+  const without = [...new Set([...(holds?.without ?? []), ...functions])];
+  const isLeftOut = (site: string): boolean => without.some((name) => isNamed(name, functionOfSite(site)));
+  if (typeof races === 'object' && races.every(isLeftOut)) return withoutHoldsIn(plan, 'all');
+  return { ...plan, holds: { ...holds, without }, isEdited: true };
+}
+
+function holdsThreads(plan: FaultStep['plan']): boolean {
+  if (plan.on === 'overlap') return plan.parts.some(holdsThreads);
+  const fault = plan.on === 'nodes' ? plan.fault : plan;
+  return 'kind' in fault && fault.kind === 'stall' && fault.variant === 'code';
 }
 
 function isLike(own: StepTraits, trigger: StepTraits): boolean {

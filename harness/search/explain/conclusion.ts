@@ -3,7 +3,7 @@ import { type Violation } from '../../judge/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { dataLossSentence, type Explained } from '../../report/explained.ts';
 import { type Answers, isCoincidence, isDataLossNeeded, neededSorts, type TriggerAnswers } from './answers.ts';
-import { type Avoided, avoidedOf, widened } from './avoidance.ts';
+import { type Avoided, avoidedOf, avoidedRace, widened } from './avoidance.ts';
 import type { Failed } from './experimenter.ts';
 import { liveSteps } from './fresh-plans.ts';
 import { dataLoss, losesData, passesWithKill } from './milder-twins.ts';
@@ -117,7 +117,8 @@ function shownAnswers({ stored, short }: Answers): TriggerAnswers {
 }
 
 /** The steps that a hunt should avoid, with only the conditions that were met. Null: none is known. Pure. */
-export function avoidedIn(answers: Answers, { trigger, needsDataLoss }: Explained): Avoided | null {
+export function avoidedIn(answers: Answers, { trigger, needsDataLoss, racing }: Explained): Avoided | null {
+  if (racing !== undefined) return avoidedRace(racing);
   const { fresh } = answers;
   const { milder, struck } = shownAnswers(answers);
   if (milder === null) return null;

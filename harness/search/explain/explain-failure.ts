@@ -78,7 +78,10 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
   const others = lab.others.all.map(({ directory }) => directory);
   for (const directory of [...Object.values(explained.directories), ...others]) lab.keep(directory);
   await storeExplained(run, { explained, difference: twin, isOwnPage, others });
-  const isSettled = explained.needsNoFault || explained.enough !== null || isTelling(answers.stored);
+  // The questions about holds come last, so an interrupt may leave a race that looks like a bug of its other faults.
+  const mayBeRace =
+    isCutShort && (answers.fresh?.best?.run ?? found).plan.races !== undefined && explained.racing === undefined;
+  const isSettled = !mayBeRace && (explained.needsNoFault || explained.enough !== null || isTelling(answers.stored));
   return { explained, avoided: avoidedIn(answers, explained), seen: lab.seen, others: lab.others.all, isSettled };
 }
 

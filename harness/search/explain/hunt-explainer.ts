@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Violation } from '../../judge/violation.ts';
+import { saysLittle, type Violation } from '../../judge/violation.ts';
 import type { TestedSystem } from '../../plan/tested-system.ts';
 import { explainedLines } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { readPlan } from '../../run/stored-run.ts';
 import type { TestRunner } from '../../runner/test-runner.ts';
-import { fingerprintToList } from '../../subcommand/known-findings.ts';
+import { exactNeeds, fingerprintToList } from '../../subcommand/known-findings.ts';
 import type { Combination } from '../combination.ts';
-import { type Finding } from '../findings.ts';
+import { type Finding, type Sighting } from '../findings.ts';
 import type { HuntRecord } from '../hunt-record.ts';
 import type { HuntedPlan } from '../hunt-report.ts';
 import { removeRun } from '../laboratory/remove-run.ts';
@@ -16,7 +16,7 @@ import type { MemoryFolders } from '../memory/hunt-learning.ts';
 import { storedScene } from '../scenes/explain-scene.ts';
 import type { Attempt } from '../search.ts';
 import { isNew, type Triaged } from '../triage/suspect.ts';
-import { type Avoided, widened } from './avoidance.ts';
+import { type Avoided, avoidedRace, isRace, widened } from './avoidance.ts';
 import { type Confirmation, type ConfirmRequest, confirmFailure } from './confirm-failure.ts';
 import type { Experiments } from './experiments.ts';
 import {
@@ -63,6 +63,7 @@ export class HuntExplainer implements Disposable {
   readonly #startMs = performance.now();
   /** By the first kind of a finding. */
   readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
+  readonly #returnsWithHolds = new Map<Finding, number>();
   readonly #tries = new Map<Finding, number>();
   /** The experiments that were made to confirm a failure, by the directory of its run. */
   readonly #begun = new Map<string, Experiments>();
@@ -87,7 +88,13 @@ export class HuntExplainer implements Disposable {
 
   /** The sentences of the findings whose triggers most runs avoid. */
   get avoidedFindings(): readonly string[] {
-    return [...this.#avoided.values()].map(({ sentence }) => sentence);
+    return [...this.#avoided].flatMap(([kind, { sentence }]) => {
+      // Several races may have one kind.
+      const races = this.#parts.record.findings.all.filter(
+        ({ violation, explanations }) => violation.kind === kind && explanations.some(({ racing }) => racing),
+      );
+      return [...new Set([sentence, ...races.map(({ violation }) => violation.sentence)])];
+    });
   }
 
   /** Call it when the run is drawn, so that it does not depend on when other runs end. */
@@ -126,14 +133,18 @@ export class HuntExplainer implements Disposable {
       const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
       const isWanted = (finding.first === run || hasReturned) && !isKnown && tries < explanationsMax;
       const isOwnPage = violation.kind === run.kind && finding.first === run;
-      const mayExplain = isWanted && (!goesOn || this.#leftMs(tries) > 0);
+      // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
+      const mayBeOther =
+        saysLittle(violation) && (run.hasHolds === true || finding.explanations.some(({ racing }) => racing));
+      const mayExplain = isWanted && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
       const failure =
         violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
-      if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage });
+      if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
       if (violation.standing?.is === 'baseline' && goesOn)
         this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
       const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
       if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
+      if (hasReturned && !hasLearned && run.hasHolds === true) this.#widenRace(finding);
     }
   }
 
@@ -178,11 +189,12 @@ export class HuntExplainer implements Disposable {
   }
 
   #learn(
-    finding: Finding,
+    counted: Finding,
     { explained, avoided, seen, others }: ExplainedFailure,
-    { goesOn, isOwnPage }: Circumstances,
+    { goesOn, isOwnPage, ...sighting }: Circumstances & Sighting,
   ): void {
     const { record, runner, say } = this.#parts;
+    const finding = record.findings.separate(counted, explained, sighting);
     const owner = record.findings.explain(finding, explained, seen);
     if (!owner.explanations.includes(explained) && !isOwnPage)
       for (const directory of new Set(Object.values(explained.directories)))
@@ -198,7 +210,16 @@ export class HuntExplainer implements Disposable {
     const recent = finding.runs.filter((run) => run > number - frequent.runs);
     const { avoided = [] } = this.#avoided.get(finding.violation.kind) ?? {};
     // Each return of an old finding costs experiments, and they tell nothing new.
-    if (recent.length >= frequent.times || !isNew(finding.violation)) this.#avoid(finding, avoided.map(widened), true);
+    if (recent.length >= frequent.times || !isNew(finding.violation))
+      this.#avoid(finding, avoided.filter((one) => !isRace(one)).map(widened), true);
+  }
+
+  /** Runs without holds find no other race either, so even an old race has to come back several times. */
+  #widenRace(finding: Finding): void {
+    const returns = (this.#returnsWithHolds.get(finding) ?? 0) + 1;
+    this.#returnsWithHolds.set(finding, returns);
+    const { racing } = finding.explanations.find((one) => one.racing) ?? {};
+    if (racing !== undefined && returns >= frequent.times) this.#avoid(finding, [widened(avoidedRace(racing))], true);
   }
 
   #avoid(finding: Finding, more: readonly Avoided[], goesOn: boolean): void {
@@ -215,11 +236,15 @@ export class HuntExplainer implements Disposable {
     say('  most further runs avoid this trigger, so that it hides no other bug');
   }
 
-  #remember({ violation, explanations: [explained] }: Finding, avoided: readonly Avoided[]): void {
+  #remember({ violation, explanations }: Finding, ofKind: readonly Avoided[]): void {
+    // A later hunt that knows this finding must still look for other races with the same violation.
+    const avoided = ofKind.filter(
+      (one) => !isRace(one) || explanations.some(({ racing }) => racing && isDeepStrictEqual(racing, one.racing)),
+    );
     const { system, memory, baselineName } = this.#parts;
     const { kind, sentence, standing } = violation;
     const names = [
-      fingerprintToList(violation, system.name, explained?.needs),
+      fingerprintToList(violation, system.name, exactNeeds(explanations[0])),
       standing?.knownAs,
       standing?.is === 'baseline' ? baselineName : null,
     ];

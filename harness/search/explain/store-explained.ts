@@ -5,7 +5,7 @@ import { type Explained, writeExplained } from '../../report/explained.ts';
 import { messagesOf } from '../../report/messages/messages.ts';
 import { readCapture } from '../../report/messages/read-capture.ts';
 import { type Row, timelineOf } from '../../report/messages/timeline.ts';
-import { twinsOf } from '../../report/messages/twins.ts';
+import { twinsOf, withoutSharedHold } from '../../report/messages/twins.ts';
 import { runRecords } from '../../report/run-records.ts';
 import { writeIndex } from '../../report/store-index.ts';
 import { type RunResults, writeReport } from '../../report/write-report.ts';
@@ -35,7 +35,8 @@ export async function storeExplained(
   // Messages may hold secrets, so only "replay --messages" writes those.
   const showsMessages = Object.keys((await open(plan)).system.secrets ?? {}).length === 0;
   if (showsMessages && failing && passing && difference !== null) {
-    const [own, other] = [await timelineIn(failing), await timelineIn(passing)];
+    const [own, all] = [await timelineIn(failing), await timelineIn(passing)];
+    const other = explained.trigger?.window === 0 ? withoutSharedHold(all, own, explained.trigger.atMs) : all;
     const { symptoms } = readJson(failing.results) as RunResults;
     const signMs = symptoms?.find(({ kind }) => kind === explained.kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
     writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes: plan.nodes }));

@@ -10,6 +10,7 @@ import { tellingSorts } from '#nemesis';
 import { type Change, reachedIn } from '../../coverage/index.ts';
 import { faultSubject } from '../../judge/proofs.ts';
 import { isSameViolation, saysLittle, type Violation } from '../../judge/violation.ts';
+import { withPortableHolds } from '../../plan/held-functions.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';
 import { simulatedWith } from '../../plan/tested-system.ts';
 import { type RunResults } from '../../report/write-report.ts';
@@ -102,9 +103,10 @@ export class Baseline {
     const deadline = AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, leftMs() / 2), 2 ** 31 - 1)));
     const suspected = saysLittle(violation) ? [...this.#sorts] : [];
     const { explained } = (await suspect.explain({ suspected, deadline })) ?? {};
-    const { seeds = [], failedSeeds = [] } = explained?.enough ?? {};
     const files = runFiles(explained?.directories.result ?? run.files.directory);
-    const plan = { ...readPlan(files), isEdited: true };
+    let plan: RunPlan = { ...withPortableHolds(readPlan(files)), isEdited: true };
+    // A race was measured at one instruction, which the baseline lacks. That rate would make an old race look new.
+    const { seeds = [], failedSeeds = [] } = (plan.races === undefined ? explained?.enough : null) ?? {};
     const isReduced = Boolean(explained?.enough) || explained?.needsNoFault === true || plan.when === undefined;
     const { proved } = readJson(files.results) as RunResults;
     const faults = isReduced ? proved.filter((subject) => subject.startsWith(faultSubject(''))) : [];
@@ -117,6 +119,11 @@ export class Baseline {
     for (let turn = 0; turn < limits.seeds; turn++) {
       const seeded = { ...plan, seed: seeds[turn] ?? laterSeed(plan, turn) };
       const old = await this.#run(seeded);
+      if (old?.lacksHolds === true && plan.races !== 'all' && rates.baseline.runs === 0) {
+        // The baseline may have the same race in a function with another name.
+        plan = { ...plan, races: 'all' };
+        continue;
+      }
       const now = turn < seeds.length ? undefined : await suspect.attempt(seeded);
       if (old === null || now === null) return undecided('the time ended');
       count('now', now === undefined ? failedSeeds.includes(seeded.seed) : outcomeOf(now, violation) === 'same');

@@ -5,6 +5,7 @@ import { type PlannedTest } from '../../plan/tested-system.ts';
 import { type ReportedRun } from '../../runner/run-and-report.ts';
 import { isSupervised } from '../../runner/supervise-run.ts';
 import type { SentFinding } from '../../subcommand/command-result.ts';
+import { exactNeeds } from '../../subcommand/known-findings.ts';
 import { sentFinding } from '../../subcommand/sent-finding.ts';
 import { Laboratory } from '../laboratory/laboratory.ts';
 import { isNew } from './suspect.ts';
@@ -29,7 +30,7 @@ export async function findingsOfRun(
     .map(({ directory, violation }) =>
       sentFinding(violation, {
         system: systemOfPlan(test.plan),
-        needs: violation.failure?.explained.needs,
+        needs: exactNeeds(violation.failure?.explained),
         directory,
         reproduce: directory === own.directory ? results.reproduce : null,
       }),

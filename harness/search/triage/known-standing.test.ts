@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { fingerprintOfCheck } from '../../judge/fingerprint.ts';
 import { violationOfKind } from '../../judge/testing/violation-of-kind.ts';
 import type { Violation } from '../../judge/violation.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
 import { entriesFor, fingerprintToList } from '../../subcommand/known-findings.ts';
 import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts';
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
@@ -64,4 +65,45 @@ test('without an explanation, a lost write is known only if no other sort of fau
   expect(await standingOf(afterBoth, knownAs('power'))).toBe('undecided');
   expect(await standingOf(lost('network'), knownAs('no-fault'))).toBe('undecided');
   expect(await standingOf(lost('network'), knownAs('network'))).toBe('known');
+});
+
+/** The standing in a run with `--races` and a pause, and the plans of the further tests. */
+async function withHolds(
+  entry: string,
+  explained?: object,
+): Promise<Readonly<{ is: string; tested: readonly RunPlan[] }>> {
+  const violation = lost('race', 'network');
+  const tested: RunPlan[] = [];
+  const { is } = await knownStanding(
+    {
+      violation,
+      run: { plan: { ...densePlan([on('pause', 'n2')]), races: 'all' } } as FailingRun,
+      explain: async () => (explained ? ({ isSettled: true, explained } as ExplainedFailure) : null),
+      attempt: async () => null,
+      alsoTest: async (plan) => void tested.push(plan),
+    },
+    entriesFor(violation, 'kv', [knownAs(entry)]),
+  );
+  return { is, tested };
+}
+
+const inPut = { needs: ['race'], racing: ['example.com/kv.(*Store).put'] };
+
+test.each([
+  ['race.kv.Store.put', inPut, 'known'],
+  ['race', inPut, 'known'],
+  ['race.kv.Store.get', inPut, 'new'],
+  ['network', { ...inPut, needs: ['race', 'network'] }, 'new'],
+  ['no-fault', inPut, 'new'],
+  ['network', { needs: ['network'] }, 'known'],
+  ['race', { needs: ['network'] }, 'new'],
+  ['network', undefined, 'undecided'],
+  ['race.kv.Store.put', undefined, 'undecided'],
+])('with holds and the known ending %s, a lost write with the explanation %j is %s', async (entry, explained, is) => {
+  expect(await withHolds(entry, explained)).toMatchObject({ is });
+});
+
+test('a run with a known race is made again with holds only in other functions', async () => {
+  const { tested } = await withHolds('race.kv.Store.put', inPut);
+  expect(tested).toMatchObject([{ races: 'all', holds: { without: inPut.racing } }]);
 });
