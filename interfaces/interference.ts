@@ -1,7 +1,11 @@
 import type { Fault } from './fault-injector.ts';
 
 /** A fault that only the supervisor of a simulation can perform, because it owns the connections and threads. */
-export type Interference = Extract<Fault, { kind: 'connection' | 'stall' }>;
+export type Interference = Extract<Fault, { kind: 'connection' | 'stall' }> &
+  Readonly<{
+    /** Whether `stall:code` stands for `--races`, which leaves alone the programs whose threads cannot be held (default: false). */
+    isSteady?: boolean;
+  }>;
 
 /**
  * `hits`: how often it has held or reset a connection, or stalled a thread. `first`: where it did so first, such as `from n1 to n2`.

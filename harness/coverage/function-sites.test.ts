@@ -80,3 +80,17 @@ for (const name of ['x64', 'arm64'] as const)
       });
     });
   });
+
+test('on arm64, no site lies between an exclusive load and its store, or in a constant', () => {
+  const code = [
+    'ldr\tx27, 18 <f+0x18>',
+    'ldaxr\tx0, [x1]',
+    'add\tx0, x0, x27',
+    'stlxr\tw2, x0, [x1]',
+    'cbnz\tw2, 4 <f+0x4>',
+    'ret',
+  ];
+  const instructions = [...code, 'str\tx3, [x4]', '.inst\t0x00012345'].map((text, at) => ({ address: 4 * at, text }));
+  const sites = functionSites(instructions, { ...architectures.arm64, isGo: true, nameAt: () => undefined });
+  expect(sites.map(({ address }) => address)).toEqual([4, 16]);
+});

@@ -17,7 +17,7 @@ const words: Readonly<Record<Interference['variant'], Readonly<{ noun: string; d
   code: {
     noun: 'thread',
     deed: 'held',
-    miss: 'no program with several threads reached a place at which it can be held',
+    miss: 'no thread reached a place at which it can be held',
   },
 };
 

@@ -19,7 +19,7 @@ export async function holdThreads(
   let hasWritten = false;
   const begin = (): void => {
     hasWritten = true;
-    fault ??= interferences.begin({ kind: 'stall', variant: 'code', nodes, seed: 0 });
+    fault ??= interferences.begin({ kind: 'stall', variant: 'code', nodes, seed: 0, isSteady: true });
   };
   using _listener = writes(['write'], begin);
   if (!signal.aborted) begin();

@@ -217,9 +217,11 @@ type BegunInterference = Readonly<{ effect: () => InterferenceEffect; end: () =>
 /** Begins a fault that the supervisor performs itself. */
 function interfere(world: World, fault: Interference): BegunInterference {
   if (fault.kind === 'connection') return new ConnectionTrouble(world, fault);
-  const stalls = fault.nodes
-    .map((node) => world.named(node))
-    .map((host) => (fault.variant === 'code' ? world.holds.begin(host) : new Stall(host, fault)));
+  const hosts = fault.nodes.map((node) => world.named(node));
+  const stalls = [
+    ...(fault.variant === 'code' ? hosts.map((host) => world.holds.begin(host)) : []),
+    ...(fault.isSteady === true ? [] : hosts.map((host) => new Stall(host, fault))),
+  ];
   return {
     effect: () =>
       stalls

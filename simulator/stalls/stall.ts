@@ -14,7 +14,7 @@ const callChance: Bounds = { min: 1 / 100, max: 1 / 8 };
 /** Others can react to these calls before the caller goes on. */
 const visibleCalls: ReadonlySet<number> = new Set(callNumbers('write writev sendto sendmsg'));
 
-/** `stall:sync` or `stall:calls` on one node. A stalled thread waits, while the others run. */
+/** A `stall` fault at the system calls of one node. A stalled thread waits, while the others run. */
 export class Stall {
   readonly #host: Host;
   readonly #variant: StallFault['variant'];
@@ -50,7 +50,10 @@ export class Stall {
 
   /** At the stop before a call that counts. */
   atCall(thread: Thread): void {
-    if (this.#variant !== 'calls' || (this.#hits > 0 && this.#rng.fraction() >= this.#callChance)) return;
+    // Others cannot tell whether a lone thread waits in its code or at its next call.
+    const standsIn = this.#variant === 'code' && !thread.world.holds.of(thread)?.code.length;
+    if ((this.#variant !== 'calls' && !standsIn) || (this.#hits > 0 && this.#rng.fraction() >= this.#callChance))
+      return;
     const { callName, registers } = thread;
     if (!visibleCalls.has(registers.call) || this.#rng.fraction() < 1 / 2)
       return this.#holdBriefly(thread, `before ${callName}`);

@@ -113,10 +113,14 @@ export type Architecture = Readonly<{
   disassembly: Readonly<Record<'prefixes' | 'data' | 'padding' | 'endsBlock' | 'target' | 'goMoves', RegExp>>;
   /**
    * The same for the instructions at which threads may meet. `call` finds its target, if that is fixed. `local` memory belongs to one thread,
-   * and so does that of `frame` in a function that has `setsFrame`, and that of `goroutine` in Go.
+   * and so does that of `frame` in a function that has `setsFrame`, and that of `goroutine` in Go. `constant` finds the address of data
+   * among the code. An `exclusive` store fails if the thread has stopped since its load.
    */
   sharing: Readonly<
-    Record<'call' | 'atomic' | 'memory' | 'store' | 'local' | 'setsFrame' | 'frame' | 'goroutine', RegExp>
+    Record<
+      'call' | 'atomic' | 'memory' | 'store' | 'local' | 'setsFrame' | 'frame' | 'goroutine' | 'constant' | 'exclusive',
+      RegExp
+    >
   >;
   /** A breakpoint that stays at the start of a function in C. */
   hook: Readonly<{

@@ -93,6 +93,8 @@ export const arm64: Architecture = {
     local: /\[sp/,
     setsFrame: /^(?:mov|add|sub)\s+x29, sp/,
     frame: /\[x29/,
+    constant: /^ldr\w*\s+\w+, (?:0x)?([\da-f]+)\b/,
+    exclusive: /^(?:(lda?x[rp])|stl?x[rp])/,
     goroutine: /\[x28/,
   },
   hook: {

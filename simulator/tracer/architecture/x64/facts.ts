@@ -117,6 +117,8 @@ export const x64: Architecture = {
     local: /\(%rsp|%fs:/,
     setsFrame: /^mov +%rsp,%rbp/,
     frame: /\(%rbp/,
+    constant: /(?!)/,
+    exclusive: /(?!)/,
     goroutine: /\(%r14\)/,
   },
   hook: {
