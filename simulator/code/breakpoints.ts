@@ -89,7 +89,10 @@ export class Breakpoints {
   /** Returns the code that the address gets. */
   #cover(batch: Batch, place: number, code: number): number {
     const { owner, addresses, originals } = batch;
-    const shared = code === trap ? this.#at(addresses[place] ?? 0) : null;
+    const known = code === trap || batch.isLasting ? this.#at(addresses[place] ?? 0) : [];
+    const shared = code === trap ? known : null;
+    // These have left with their library, and another one has taken its place.
+    if (shared === null && known.length > 0) this.#forget(known);
     if (addresses[place] === addresses[place - 1] || shared?.some((one) => one.batch.owner === owner) === true)
       return code;
     originals[place] = shared?.[0]?.original ?? code;
