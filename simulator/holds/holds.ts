@@ -112,10 +112,13 @@ export class Holds {
   summary(): HoldSummary | null {
     if (this.#nodes.size === 0) return null;
     const [last] = [...this.#watches.values()].flatMap((watch) => watch.named() ?? []);
+    // After its last hold, a run looks at no further code.
+    const missing = this.#shared.mayHold() ? [...this.#shared.choice.missing] : [];
     return {
       count: this.log.length,
       sites: new Set(this.log.map(({ site }) => site)).size,
       problems: [...this.#shared.files.problems],
+      ...(missing.length > 0 && { missing }),
       ...(last !== undefined && { last }),
     };
   }

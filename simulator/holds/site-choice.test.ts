@@ -28,3 +28,9 @@ test('a named function has every kind of site', () => {
   for (let seed = 0; seed < 20; seed++)
     expect(new SiteChoice({ only: ['put'] }, seededRng(seed)).traits & everyTrait).toBe(everyTrait);
 });
+
+test('a name that fits no function is missing, also beside one that fits', () => {
+  const choice = new SiteChoice({ only: ['put', 'get', 'flsh'], without: ['get'] }, seededRng(1));
+  for (const name of ['Store::put', 'get', 'flush']) choice.inFunction(name, 'new');
+  expect([...choice.missing]).toEqual(['flsh']);
+});

@@ -19,10 +19,13 @@ export class SiteChoice {
   readonly isFocused: boolean;
   /** A site needs one of these. */
   readonly traits: number;
+  /** The functions that the plan names, and that no code has had so far. */
+  readonly missing: Set<string>;
   readonly #limits: HoldLimits;
 
   constructor(limits: HoldLimits, rng: Rng) {
     this.#limits = limits;
+    this.missing = new Set(limits.only?.filter((site) => site === functionOfSite(site)));
     this.isFocused = limits.only !== undefined;
     this.traits = this.isFocused ? -1 : rng.pick(mixes);
   }
@@ -31,8 +34,9 @@ export class SiteChoice {
   inFunction(name: string, build: string): (number: number) => boolean {
     const { only, without = [] } = this.#limits;
     const isMeant = (site: string): boolean => isNamed(name, functionOfSite(site));
-    if (without.some(isMeant)) return () => false;
     const named = only?.filter(isMeant);
+    for (const site of named ?? []) this.missing.delete(site);
+    if (without.some(isMeant)) return () => false;
     if (named === undefined || named.some((site) => !site.includes(`@${build}:`))) return () => true;
     return (number) => named.length > 0 && named.includes(siteName(name, build, number));
   }

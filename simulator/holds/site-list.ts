@@ -38,8 +38,14 @@ export type HoldLimits = Readonly<{
 /** `atMs` is a time of the history. */
 export type Hold = Readonly<{ site: string; node: string; atMs: number; forMs: number }>;
 
-/** `problems`: why programs with several threads had no sites. */
-export type HoldSummary = Readonly<{ count: number; sites: number; problems: readonly string[]; last?: WatchedHold }>;
+/** `problems`: why programs with several threads had no sites. `missing`: the named functions that none of them had (default: none). */
+export type HoldSummary = Readonly<{
+  count: number;
+  sites: number;
+  problems: readonly string[];
+  missing?: readonly string[];
+  last?: WatchedHold;
+}>;
 
 /**
  * `others`: where other threads ran meanwhile. With `sharesMemory`, the held thread uses the same word at `related`, and one of the two changes
