@@ -74,3 +74,9 @@ test.each([
   const { racing, gap } = await explain((held, { seed }) => seed === base.seed && held.length > 3, base);
   expect([racing, gap]).toEqual([undefined, expect.stringContaining('may only have shifted the timing')]);
 });
+
+test('beside another fault, the last needed hold is named although no race was shown', async () => {
+  const base = densePlan([on('kill', 'n1')]);
+  const { gap } = await explain((held, { seed }) => seed === base.seed && held.length > 3, base);
+  expect(gap).toMatch(/The last hold that the failure needs is on n1, in \w/);
+});

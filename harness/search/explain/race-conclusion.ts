@@ -34,9 +34,12 @@ export function withRace(
   const passed = controls.filter(({ outcome }) => outcome === 'passes').length;
   const isShown = best !== null && passed > 0 && (failed.length > 0 || (isAlone && isCutShort));
   const gap = isCutShort ? before.gap : isShown ? null : onlyTiming;
-  if (!isShown && !isAlone) return { ...ofFaults, explained: { ...before, gap } };
-  const { needs = [], ...rest } = before;
   const last = twins?.failing.holds?.last ?? null;
+  if (!isShown && !isAlone) {
+    const hint = last && `The last hold that the failure needs is on ${last.node}, in ${stackText(last.stack)}.`;
+    return { ...ofFaults, explained: { ...before, gap: hint === null ? gap : `${gap ?? ''} ${hint}`.trim() } };
+  }
+  const { needs = [], ...rest } = before;
   const placeOf = (site: string): string =>
     site === last?.site ? stackText(last.stack.slice(0, 1)) : shortName(functionOfSite(site));
   const waits = `threads that wait in ${[...new Set(best?.sites.map(placeOf))].join(' and in ')}`;
