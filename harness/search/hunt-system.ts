@@ -150,7 +150,7 @@ export async function huntSystem(
   const uncounted = new Map<number, PlanAttempt>();
   await huntCases<Combination, PlanAttempt>(
     {
-      draw: (seed) => values.withoutRefused(avoiding({ ...draws.draw(seed), ...earlyEnd })),
+      draw: (seed) => values.withoutRefused(avoiding({ ...draws.races.withoutRefused(draws.draw(seed)), ...earlyEnd })),
       run: async (drawn, { number, unwanted }) => {
         if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;

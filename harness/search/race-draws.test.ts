@@ -64,6 +64,18 @@ test.each([
   expect(drawn()).toEqual([]);
 });
 
+test.each([{}, { variant: 'code' }])('a refused stall with %j leaves the hunt, and other faults stay', async (how) => {
+  const { combinations, races, said } = huntOf();
+  const kept = [{ name: 'pause' }, { name: 'stall', variant: 'calls' }];
+  const one = { ...combinations.draw(1), faults: [...kept, { name: 'stall', ...how }] };
+  const run = ({ faults }: Combination): Promise<PlanAttempt> =>
+    faults.length > kept.length ? Promise.reject(new NotSimulated('a thread spins')) : attempt({ verdict: 'valid' });
+  expect(races.withoutRefused(one)).toBe(one);
+  expect(await races.withUsableHolds(one, run)).toEqual({ verdict: 'valid' });
+  expect(said).toEqual([expect.stringContaining('a thread spins')]);
+  expect(races.withoutRefused(one).faults).toEqual(kept);
+});
+
 test('a violation before the first hold, or an error of another kind, is no reason to give up', async () => {
   const { races, said, drawn } = huntOf();
   for (const one of drawn()) {

@@ -15,6 +15,8 @@ export class RaceDraws {
   readonly #say: (line: string) => void;
   #hasThreads = false;
   #isGivenUp = false;
+  /** Whether the simulator has refused a run that held threads. */
+  #isRefused = false;
   #runs = 0;
   #drawn = 0;
 
@@ -56,7 +58,7 @@ export class RaceDraws {
     run: (one: Combination) => Promise<PlanAttempt | null>,
   ): Promise<PlanAttempt | null> {
     const { holdsThreads, processors: _processors, ...usual } = one;
-    if (holdsThreads !== true) return run(one);
+    if (holdsThreads !== true && this.#withoutCodeStalls(one) === one) return run(one);
     const ended = await run(one).catch((error: unknown) => {
       if (error instanceof NotSimulated) return error;
       throw error;
@@ -67,7 +69,23 @@ export class RaceDraws {
         `no more runs look for races between threads: ${ended instanceof Error ? ended.message : ended.sentence}`,
       );
     this.#isGivenUp = true;
-    return run(usual);
+    this.#isRefused ||= ended instanceof Error;
+    return run(this.withoutRefused(usual));
+  }
+
+  /** `stall:code` holds threads too, so it would be refused again. */
+  withoutRefused(one: Combination): Combination {
+    return this.#isRefused ? this.#withoutCodeStalls(one) : one;
+  }
+
+  /** It is the same object if the hunt has drawn no such fault, or cannot do without it. */
+  #withoutCodeStalls(one: Combination): Combination {
+    const faults = one.faults.filter(({ name, variant }) => name !== 'stall' || (variant ?? 'code') !== 'code');
+    const { nemesis, races = 'none' } = this.#combinations.fixed;
+    if (faults.length === one.faults.length || nemesis !== undefined || races !== 'none') return one;
+    const fewer = { ...one, faults };
+    const { episodes: _episodes, ...plain } = fewer;
+    return [fewer, plain].find((other) => this.#combinations.refusal(other) === null) ?? one;
   }
 
   /** A user who fixes the faults or their timing gets no others. */
