@@ -80,3 +80,9 @@ test('beside another fault, the last needed hold is named although no race was s
   const { gap } = await explain((held, { seed }) => seed === base.seed && held.length > 3, base);
   expect(gap).toMatch(/The last hold that the failure needs is on n1, in \w/);
 });
+
+test('a bug that one run without holds misses by chance is no race', async () => {
+  const base = densePlan();
+  const { racing } = await explain((held, { seed }) => seed !== base.seed || held.length > 0, base);
+  expect(racing).toBeUndefined();
+});

@@ -62,8 +62,8 @@ export class NeededHolds {
 
   /** @throws OutOfTime */
   async find(): Promise<void> {
-    await this.#findTwins(this.best?.run ?? this.#subject);
-    if (this.withoutHolds === null) await this.#control(this.#plan.seed);
+    await this.#control(this.#plan.seed);
+    if (this.withoutHolds === null) await this.#findTwins(this.best?.run ?? this.#subject);
     if (this.withoutHolds !== null) return;
     const { sites = [], last = null } = this.twins?.failing.holds ?? {};
     if (last !== null && !(await this.#fails([last.site])) && this.best === null)
@@ -129,7 +129,7 @@ export class NeededHolds {
     }
   }
 
-  /** Other faults may fail by chance, and so may a rare failure. Then each seed also runs without holds. */
+  /** One run without holds may have missed an ordinary bug by chance. So each seed also runs without holds. */
   async #measure(): Promise<void> {
     const { best, measured } = this;
     const isSure = (): boolean => measured.every(({ outcome }) => outcome === 'fails');
@@ -138,7 +138,7 @@ export class NeededHolds {
       measured.push(
         await this.#lab.run({ ...best.run.plan, seed }, `those holds with seed ${seed}`, { failing: odds.likely }),
       );
-      if (!this.isAlone || !isSure()) await this.#control(seed);
+      await this.#control(seed);
     }
   }
 
