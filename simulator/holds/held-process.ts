@@ -43,7 +43,8 @@ type Held = { readonly spot: Spot; isOver: boolean };
 const lengths = {
   brief: { min: 50 * US, max: MS },
   usual: { min: 2 * MS, max: 30 * MS },
-  rare: { min: 2 * MS, max: 120 * MS },
+  /** A rare site gets few holds, so each has to let much happen. */
+  rare: { min: 20 * MS, max: 120 * MS },
   /** On one processor, a hold stops all goroutines. But after 10 to 30 ms the runtime preempts the held one. */
   goAlone: { min: 20 * MS, max: 60 * MS },
 } as const;
@@ -180,8 +181,9 @@ export class HeldProcess {
   }
 
   #lengthAt({ world }: Thread, { isGo }: Spot, isRare: boolean): Bounds {
+    if (isRare) return lengths.rare;
     if (isGo && (world.request.processors ?? 1) === 1) return lengths.goAlone;
-    return this.#parts.rng.fraction() < chances.brief ? lengths.brief : isRare ? lengths.rare : lengths.usual;
+    return this.#parts.rng.fraction() < chances.brief ? lengths.brief : lengths.usual;
   }
 
   #putBack(spot: Spot, isRare: boolean): void {

@@ -16,7 +16,7 @@ test.each([5, 120, 5000])(
       untilNs = Math.max(untilNs, endNs);
     }
     expect(heldNs / MS).toBeGreaterThan(2500);
-    expect(heldNs / MS).toBeLessThanOrEqual(5200);
+    expect(heldNs / MS).toBeLessThanOrEqual(5400);
   },
 );
 

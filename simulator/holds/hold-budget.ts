@@ -2,12 +2,12 @@ import { MS } from '../linux.ts';
 
 /** Sites that rarely run have a part of their own, so neither sort crowds out the other. What they leave goes to the common ones. */
 const parts = {
-  rare: { share: 0.2, leastNs: 10 * MS, mostNs: 140 * MS },
+  rare: { share: 0.2, leastNs: 20 * MS, mostNs: 340 * MS },
   common: { share: 0.3, leastNs: 30 * MS, mostNs: 60 * MS },
 } as const;
 const shortestNs = 3 * MS;
 
-/** A node has a held thread for at most half of the time, and 200 ms more. So holds cannot starve it. */
+/** A node has a held thread for at most half of the time, and 400 ms more. So holds cannot starve it. */
 export class HoldBudget {
   readonly #leftNs: Record<keyof typeof parts, number> = { rare: parts.rare.mostNs, common: parts.common.mostNs };
   #atNs = 0;
