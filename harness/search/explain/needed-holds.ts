@@ -60,18 +60,30 @@ export class NeededHolds {
     return (await this.#withFirst(subject, untilSign(subject), subject.holds?.beforeSign ?? 0)).outcome === 'fails';
   }
 
+  /** Whether a few sites are enough, without the other faults of the subject. @throws OutOfTime */
+  async failsAlone(): Promise<boolean> {
+    if (!(await this.begin())) await this.#tryLastHolds();
+    return this.best !== null;
+  }
+
   /** @throws OutOfTime */
   async find(): Promise<void> {
     await this.#control(this.#plan.seed);
-    if (this.withoutHolds === null) await this.#findTwins(this.best?.run ?? this.#subject);
-    if (this.withoutHolds !== null) return;
-    const { sites = [], last = null } = this.twins?.failing.holds ?? {};
-    if (last !== null && !(await this.#fails([last.site])) && this.best === null)
-      await this.#fails([...new Set([last.site, ...sites])].slice(0, firstTries[0]));
-    if (!(await this.#findAny())) return;
+    if (this.withoutHolds === null && this.twins === null) await this.#tryLastHolds();
+    if (this.withoutHolds !== null || !(await this.#findAny())) return;
     while (await this.#dropSites());
-    if (this.best?.sites.includes(last?.site ?? '') === false) await this.#findTwins(this.best.run);
+    const site = this.twins?.failing.holds?.last?.site ?? '';
+    if (this.best?.sites.includes(site) === false) await this.#findTwins(this.best.run);
     await this.#measure();
+  }
+
+  /** The last hold that is needed may only help one that came just before it. */
+  async #tryLastHolds(): Promise<void> {
+    await this.#findTwins(this.best?.run ?? this.#subject);
+    const { log = [], last = null } = this.twins?.failing.holds ?? {};
+    if (last === null || (await this.#fails([last.site])) || this.best !== null) return;
+    const latest = log.flatMap(({ node, site }) => (node === last.node ? site : [])).toReversed();
+    await this.#fails([...new Set(latest)].slice(0, firstTries[0]));
   }
 
   /** False: no cut has failed. */

@@ -43,7 +43,7 @@ const long = { starts: 3, share: 1 / 3, tries: 2 } as const;
 export async function askQuestions(questions: Questions, answers: Answers, lab: Experimenter): Promise<void> {
   const { found } = questions;
   const alone = raceShortcut(questions, lab);
-  if (alone !== null && (!hasOtherFaults(found.plan) || (await alone.begin()))) answers.race = alone;
+  if (alone !== null && (!hasOtherFaults(found.plan) || (await alone.failsAlone()))) answers.race = alone;
   else {
     await askOfFaults(questions, answers, lab);
     const { fresh, stored } = withoutVoidAnswers(answers);
