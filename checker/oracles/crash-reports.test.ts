@@ -76,3 +76,8 @@ test.each([
 ])('%j is no crash', (text) => {
   expect(reportIn(text)).toBeUndefined();
 });
+
+test('a nil dereference of Go is one crash', () => {
+  const lines = ['panic: runtime error: invalid memory address', '[signal SIGSEGV: segmentation violation code=0x1]'];
+  expect(lines.map(crashReader()).map((report) => report?.what)).toEqual(['a runtime error', undefined]);
+});

@@ -14,6 +14,8 @@ export function crashReader(): (line: string) => CrashReport | null {
     const before = heading;
     if (!/^\s/.test(own)) heading = own;
     else if (!heading.includes('\n')) heading += `\n${own}`;
+    // Go names the signal of a runtime error in a second line, which is no further crash.
+    if (own.startsWith('[signal SIGSEGV') && before.startsWith('panic: runtime error: ')) return null;
     for (const { what, pattern, after } of signs) {
       const text = pattern.exec(own)?.[0];
       if (text !== undefined && after?.test(before) !== false) return { what, text };
