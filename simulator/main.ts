@@ -13,7 +13,7 @@ import { places, storeFullStatus } from './places.ts';
 import { killProcesses } from './processes/lifecycle.ts';
 import type { EndReason } from './protocol.ts';
 import { Refusal } from './refusals/refusal.ts';
-import { TimingSpin } from './refusals/spin.ts';
+import { Spin, TimingSpin } from './refusals/spin.ts';
 import { Watchdog } from './refusals/watchdog.ts';
 import { runWorld } from './run-world.ts';
 import { CoreChoice } from './sandbox/core-choice.ts';
@@ -97,6 +97,8 @@ function run(): EndReason {
   } catch (error) {
     if (error instanceof Abandoned) return { kind: 'abandoned' };
     if (error instanceof TimingSpin) return { kind: 'refused', sentence: error.message, timesItself: true };
+    if (error instanceof Spin && error.isBesideHold)
+      return { kind: 'refused', sentence: error.message, isBesideHold: true };
     if (error instanceof Refusal) return { kind: 'refused', sentence: error.message };
     throw error;
   }

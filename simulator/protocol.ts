@@ -241,8 +241,8 @@ export type Gap = Readonly<{ host: string; sentence: string; isNotable: boolean 
 /** `refused`: a program did something that is not simulated, which `sentence` names. `abandoned`: the standard input ended. */
 export type EndReason =
   | Readonly<{ kind: 'exited'; exit: Exit }>
-  /** `timesItself`: a longer `clockStepNs` may help. */
-  | Readonly<{ kind: 'refused'; sentence: string; timesItself?: true }>
+  /** `timesItself`: a longer `clockStepNs` may help. `isBesideHold`: a thread has spun while another was held. */
+  | Readonly<{ kind: 'refused'; sentence: string; timesItself?: true; isBesideHold?: true }>
   | Readonly<{ kind: 'until' | 'abandoned' }>;
 
 /** A line of the controller's standard input. `crashed`: a server that is not the main process has died. */

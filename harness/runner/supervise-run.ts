@@ -59,6 +59,9 @@ const probesVariable = 'BALLOTPROOF_JVM_PROBES';
 /** A program did something that the supervisor does not simulate. */
 export class NotSimulated extends UsageError {}
 
+/** A thread has spun while another was held, perhaps on a lock of that one. */
+export class SpinBesideHold extends NotSimulated {}
+
 /** Computing takes no simulated time. So a loop that grows until it has taken some time ends only if one reading of the clock takes that long. */
 class TimesItself extends NotSimulated {}
 
@@ -188,9 +191,9 @@ async function simulate(
   const { reason } = end;
   if (reason.kind === 'refused') {
     const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';
-    throw new (reason.timesItself === true ? TimesItself : NotSimulated)(
-      `${system.name} cannot be simulated: ${reason.sentence}.${advice}`,
-    );
+    throw new (
+      reason.timesItself === true ? TimesItself : reason.isBesideHold === true ? SpinBesideHold : NotSimulated
+    )(`${system.name} cannot be simulated: ${reason.sentence}.${advice}`);
   }
   let refusal: UsageError | null = null;
   for (const { isUsage, sentence } of failures) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SystemDefinition } from '../../definitions/definition.ts';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
-import { NotSimulated } from '../runner/supervise-run.ts';
+import { NotSimulated, SpinBesideHold } from '../runner/supervise-run.ts';
 import type { Combination } from './combination.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
@@ -53,7 +53,7 @@ test.each<Hunt>([
 });
 
 test.each([
-  ['a thread spins', () => Promise.reject(new NotSimulated('a thread spins'))],
+  ['a thread spins', () => Promise.reject(new SpinBesideHold('a thread spins'))],
   ['objdump is missing', () => attempt({ verdict: 'unknown', lacksHolds: true, sentence: 'objdump is missing' })],
 ])('if %s, the hunt says so once, and goes on without holds', async (reason, withHolds) => {
   const { races, said, drawn } = huntOf();
@@ -69,7 +69,7 @@ test.each([{}, { variant: 'code' }])('a refused stall with %j leaves the hunt, a
   const kept = [{ name: 'pause' }, { name: 'stall', variant: 'calls' }];
   const one = { ...combinations.draw(1), faults: [...kept, { name: 'stall', ...how }] };
   const run = ({ faults }: Combination): Promise<PlanAttempt> =>
-    faults.length > kept.length ? Promise.reject(new NotSimulated('a thread spins')) : attempt({ verdict: 'valid' });
+    faults.length > kept.length ? Promise.reject(new SpinBesideHold('a thread spins')) : attempt({ verdict: 'valid' });
   expect(races.withoutRefused(one)).toBe(one);
   expect(await races.withUsableHolds(one, run)).toEqual({ verdict: 'valid' });
   expect(said).toEqual([expect.stringContaining('a thread spins')]);
@@ -83,5 +83,15 @@ test('a violation before the first hold, or an error of another kind, is no reas
     await expect(races.withUsableHolds(one, () => Promise.reject(new Error('full disk')))).rejects.toThrow('full disk');
   }
   expect(said).toEqual([]);
+  expect(drawn()).not.toEqual([]);
+});
+
+test('an endless loop without a held thread is never replaced by a passing run', async () => {
+  const { combinations, races, drawn } = huntOf();
+  const run = (): Promise<PlanAttempt> => Promise.reject(new NotSimulated('it loops'));
+  const stalled = { ...combinations.draw(1), faults: [{ name: 'pause' }, { name: 'stall' }] };
+  await expect(races.withUsableHolds(stalled, run)).rejects.toThrow('it loops');
+  const ended = await races.withUsableHolds({ ...stalled, holdsThreads: true }, run);
+  expect(ended).toMatchObject({ verdict: 'unknown', sentence: 'it loops' });
   expect(drawn()).not.toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { seededRng } from '#foundation';
 import { policy } from '#nemesis';
-import { NotSimulated } from '../runner/supervise-run.ts';
+import { fingerprintOfSentence } from '../judge/fingerprint.ts';
+import { NotSimulated, SpinBesideHold } from '../runner/supervise-run.ts';
 import type { Combination } from './combination.ts';
 import type { Combinations } from './combinations.ts';
 import { wholeSeconds } from './dense-draws.ts';
@@ -59,9 +60,21 @@ export class RaceDraws {
   ): Promise<PlanAttempt | null> {
     const { holdsThreads, processors: _processors, ...usual } = one;
     if (holdsThreads !== true && this.#withoutCodeStalls(one) === one) return run(one);
-    const ended = await run(one).catch((error: unknown) => {
-      if (error instanceof NotSimulated) return error;
-      throw error;
+    const startMs = performance.now();
+    const ended = await run(one).catch((error: unknown): PlanAttempt | SpinBesideHold => {
+      if (error instanceof SpinBesideHold) return error;
+      if (!(error instanceof NotSimulated) || holdsThreads !== true) throw error;
+      // The further processors may be the reason, or an endless loop that a race has caused.
+      const { message: sentence } = error;
+      return {
+        verdict: 'unknown',
+        sentence,
+        kind: fingerprintOfSentence(sentence),
+        fingerprint: null,
+        directory: null,
+        tookMs: Math.round(performance.now() - startMs),
+        reached: [],
+      };
     });
     if (!(ended instanceof Error) && (ended?.lacksHolds !== true || ended.verdict === 'invalid')) return ended;
     if (!this.#isGivenUp)

@@ -8,14 +8,23 @@ import { Refusal } from './refusal.ts';
 
 /** A thread spins in a way that cannot be simulated. */
 export class Spin extends Refusal {
+  /** Whether another thread of its node was stalled or held, for which it may wait. */
+  readonly isBesideHold: boolean;
+
   /** `deed` continues a sentence that begins with the thread. */
   constructor(thread: Thread, deed: string) {
     const { tid, process } = thread;
     const name = fileTextOrNull(`/proc/${tid}/comm`)?.trim();
+    const isBesideHold = [thread.host.stall, thread.world.holds.of(thread)].some((one) => one?.isHolding);
+    const advice = isBesideHold ? '. It may wait for a stalled thread; leave out the fault "stall" and --races' : '';
     // The node chose the names, and they end up in a terminal.
     super(
-      `${process.title} spins: its thread ${tid} (${name}, in ${placeOf(thread)}) ${deed}`.replaceAll(/\p{Cc}/gu, '?'),
+      `${process.title} spins: its thread ${tid} (${name}, in ${placeOf(thread)}) ${deed}${advice}`.replaceAll(
+        /\p{Cc}/gu,
+        '?',
+      ),
     );
+    this.isBesideHold = isBesideHold;
   }
 }
 

@@ -117,12 +117,9 @@ export class Watchdog {
     if (this.#ticks++ === 0) [this.#firstCpuMs, this.#firstUserMs, this.#sleepingTicks] = [cpuMs, userMs, 0];
     this.#sleepingTicks = state === 'S' || state === 'Z' ? this.#sleepingTicks + 1 : 0;
     if (cpuMs - this.#firstCpuMs >= spinMs) {
-      const advice = [thread.host.stall, thread.world.holds.of(thread)].some((one) => one?.isHolding)
-        ? '. It may wait for a stalled thread; leave out the fault "stall" and --races'
-        : '';
       throw new (thread.host.isNode && readings > this.#firstReadings ? TimingSpin : Spin)(
         thread,
-        `has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one${advice}`,
+        `has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one`,
       );
     }
     this.#checkPace(thread, cpuMs);
