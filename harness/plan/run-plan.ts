@@ -51,7 +51,7 @@ export type RunPlan = Readonly<
 >;
 
 /** The plan of a run that goes on after a violation, so that it also shows the later ones. */
-export function withoutEarlyEnd({ endsAtViolation: _, ...plan }: RunPlan): RunPlan {
+export function withoutEarlyEnd({ endsAtViolation: _ends, ...plan }: RunPlan): RunPlan {
   return plan;
 }
 
