@@ -11,7 +11,7 @@ export const commonLines: readonly string[] = [
   'admin.enableServer=false',
 ];
 
-/** With these, a server starts from its log if it has no readable snapshot, and lets others catch up from its log however long that is. */
+/** With these, a server starts from its log if it has no readable snapshot. The factor should let others catch up from a log of any length, but 3.8.0 rejects one above 1. */
 const fromLogLines = ['snapshot.trust.empty=true', 'snapshotSizeFactor=100000'];
 
 /** The lines about snapshots. Each snapshot begins a new log, which would get 64 MB even if snapshots are frequent. */
