@@ -4,7 +4,9 @@ import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { NotSimulated, SpinBesideHold } from '../runner/supervise-run.ts';
 import type { Combination } from './combination.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
+import { HuntDraws } from './hunt-draws.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
+import { HuntMemory } from './memory/hunt-memory.ts';
 import { RaceDraws } from './race-draws.ts';
 
 type Hunt = Readonly<{ hasBusyThreads?: boolean; without?: readonly string[]; fixed?: FixedOptions }>;
@@ -94,4 +96,12 @@ test('an endless loop without a held thread is never replaced by a passing run',
   const ended = await races.withUsableHolds({ ...stalled, holdsThreads: true }, run);
   expect(ended).toMatchObject({ verdict: 'unknown', sentence: 'it loops' });
   expect(drawn()).not.toEqual([]);
+});
+
+test.each([false, true])('the untried slow faults come in the sixth run, with busy threads %s', (hasBusyThreads) => {
+  const circumstances = { memory: new HuntMemory(), sizes: [], untriedFaults: () => ['starve'], say: () => {} };
+  const draws = new HuntDraws(huntOf().combinations, circumstances);
+  draws.races.learn({ hasBusyThreads });
+  const sorts = Array.from({ length: 6 }, (_, seed) => draws.draw(seed).sort);
+  expect([sorts.includes('races'), sorts.indexOf('untried-slow-kinds')]).toEqual([hasBusyThreads, 5]);
 });
