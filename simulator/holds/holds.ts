@@ -108,6 +108,11 @@ export class Holds {
     return this.#processes.get(process.space);
   }
 
+  /** Whether `stall:code` has to wait at the calls of this thread. After the last hold of an experiment, no thread may wait in its place. */
+  lacksSites(thread: Thread): boolean {
+    return this.#shared.mayHold() && !this.of(thread)?.code.length;
+  }
+
   /** Null: no fault has asked for holds. */
   summary(): HoldSummary | null {
     if (this.#nodes.size === 0) return null;

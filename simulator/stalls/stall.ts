@@ -51,7 +51,7 @@ export class Stall {
   /** At the stop before a call that counts. */
   atCall(thread: Thread): void {
     // Others cannot tell whether a lone thread waits in its code or at its next call.
-    const standsIn = this.#variant === 'code' && !thread.world.holds.of(thread)?.code.length;
+    const standsIn = this.#variant === 'code' && thread.world.holds.lacksSites(thread);
     if ((this.#variant !== 'calls' && !standsIn) || (this.#hits > 0 && this.#rng.fraction() >= this.#callChance))
       return;
     const { callName, registers } = thread;

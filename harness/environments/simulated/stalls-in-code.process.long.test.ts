@@ -37,6 +37,13 @@ describe('stalls in code', { tags: ['simulator', 'python3', 'cc'] }, () => {
     expect([again.end.hash, again.logs]).toEqual([run.end.hash, run.logs]);
   });
 
+  test('let no thread wait in a run without holds, not even at a call', async () => {
+    built('counter-stripped', 'counter.c', '-s');
+    const args = ['--call', 'count_with_stalls', built('counter', 'counter.c')];
+    using run = await simulate('whole_runs.py', { args, holds: { most: 0 } });
+    expect(run.logs[0]).toBe('None\n'.repeat(4));
+  });
+
   test('reach a shared library, and leave its memory alone after dlclose', async () => {
     const files = [built('loader', 'loader.c', '-ldl'), built('libcounter.so', 'counter.c', '-shared', '-fPIC')];
     using run = await simulate('whole_runs.py', { args: ['--call', 'count_in_library', ...files] });

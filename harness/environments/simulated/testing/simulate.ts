@@ -29,6 +29,7 @@ export type Simulated = Disposable &
 export type Options = Readonly<{
   seed?: number;
   secrets?: Secrets;
+  holds?: Readonly<{ most: number }>;
   untilNs?: number;
   args?: readonly string[];
   networks?: HostNetworks;
