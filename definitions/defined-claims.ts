@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
 import { type Secrets, UsageError } from '#foundation';
 import type { NodeForm } from '#harness/plan';
-import type { System } from '#interfaces';
+import type { NodesInRoles, System } from '#interfaces';
+import { votingNodes } from '#nemesis';
 import { type ClaimParser, collectClaims } from './claims/collect-claims.ts';
 import type { SystemDefinition } from './definition.ts';
 
@@ -15,15 +16,16 @@ export type ClaimsDefinition = Readonly<{
   id?: (node: Readonly<{ name: string; index: number }>) => string | number;
 }>;
 
-/** How a run collects the claims of a definition. `nodes` are those that vote. */
+/** How a run collects the claims of a definition. */
 export function definedClaims(
   { claims, data = [] }: SystemDefinition,
-  nodes: readonly string[],
+  cluster: NodesInRoles,
   secrets: Secrets,
-  proposers?: readonly string[],
 ): Pick<System, 'claims'> {
   if (claims === undefined) return {};
   const { file, parse, id }: ClaimsDefinition = claims === 'log' ? {} : claims;
+  const nodes = votingNodes(cluster);
+  const proposers = nonVoters(cluster);
   const ids = new Map(id === undefined ? [] : nodes.map((name, index) => [name, String(id({ name, index }))]));
   if (new Set(ids.values()).size < ids.size)
     throw new UsageError('"id" of "claims" has to be different for each node.');
@@ -60,4 +62,10 @@ export function plannedClaims(
     );
   }
   return { claims: { file } };
+}
+
+/** The nodes whose claims are no votes; undefined: each node votes. */
+export function nonVoters(cluster: NodesInRoles): readonly string[] | undefined {
+  const others = cluster.nodes.filter((node) => !votingNodes(cluster).includes(node));
+  return others.length === 0 ? undefined : others;
 }

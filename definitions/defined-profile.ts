@@ -1,11 +1,10 @@
 import { SupervisedEnvironment } from '#harness/environments';
 import type { GivenOption, SystemProfile } from '#interfaces';
-import { plannedWords } from '#nemesis';
+import { plannedWords, votingNodes } from '#nemesis';
 import { usualAliases } from '#workloads';
 import { setUpProfile } from './antithesis/set-up-profile.ts';
 import { type AuditedPlan, auditDefined, definedTitle } from './audit/audit-defined.ts';
 import { alarmTest } from './audit/audit-logs.ts';
-import { acceptorsOf } from './nodes/roles.ts';
 import { quorumsArgument, quorumsOfRun } from './quorums/declared-quorums.ts';
 
 /** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
@@ -26,7 +25,7 @@ export function definedProfile(
     ...(controller !== undefined && { controller }),
     options: [
       ['system', source],
-      ['nodes', isForeign || quorums !== null ? null : acceptorsOf(plan).length],
+      ['nodes', isForeign || quorums !== null ? null : votingNodes(plan).length || null],
       ['quorums', quorums === null ? null : quorumsArgument(quorums)],
       ['change-to', changeTo === null ? null : quorumsArgument(changeTo)],
       ['unsafe-quorums', system.unsafeQuorums === true ? true : null],

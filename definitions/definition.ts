@@ -1,7 +1,7 @@
 import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, StartOccasion } from '#interfaces';
 import type { ClaimsDefinition } from './defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
-import type { DefinitionData } from './schema/key-types.ts';
+import type { DefinitionData, RoleData } from './schema/key-types.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 
 /** The values of `--set key=value`, merged over the definition's defaults. */
@@ -63,9 +63,15 @@ export type SystemDefinition = DefinitionData &
     firstSteps?: DefinedSteps;
     /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */
     localFiles?: (at: LocalNode, s: Settings) => Readonly<Record<string, string>>;
+    /** @internal What a YAML definition with `proposers` says of the other nodes. Absent: they are asked with `ready`. */
+    acceptors?: RoleDefinition;
     /** @internal Warns of the keys of a YAML definition that such a run ignores. */
     warnOfIgnoredKeys?: (run: Readonly<{ runsImage: boolean; isVirtual: boolean }>) => void;
   }>;
+
+/** One program of a system. What it leaves out, it takes from the top level of the definition. */
+export type RoleDefinition = RoleData &
+  Partial<Pick<DefinitionFunctions, 'command' | 'process' | 'environment' | 'files' | 'ready' | 'leader'>>;
 
 /** The nodes that only propose. Without a `command` or `process` of their own, they start like the acceptors. */
 export type Proposers = Pick<DefinitionFunctions, 'command' | 'process'> &
@@ -100,6 +106,11 @@ export type DefinitionFunctions = Readonly<{
    * `processes`.
    */
   process?: (at: LocalNode, s: Settings, occasion: 'first' | StartAs) => string;
+  /**
+   * The different programs of a system, by their names. `ready`, `leader`, `digest` and `localRead` of the top level are called only for
+   * the roles that serve clients.
+   */
+  roles?: Readonly<Record<string, RoleDefinition>>;
   /**
    * Further nodes that serve the clients and never vote. The other nodes are then only acceptors, and `quorums`, `nodes` and `needs` count
    * only those. `ready` is called for both roles, and `leader`, `digest` and `localRead` only for proposers.

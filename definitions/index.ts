@@ -34,6 +34,7 @@ export {
   defineFault,
   defineSystem,
   type Load,
+  type RoleDefinition,
   type Session,
   type Settings,
   type StateHash,

@@ -1,7 +1,7 @@
 import { externalNodeNames } from '#harness/environments';
 import type { TestedSystem } from '#harness/plan';
 import type { LoadedDefinition } from './definition-file.ts';
-import { externalNodes } from './nodes/defined-system.ts';
+import { externalNodes } from './nodes/node-origins.ts';
 import { readSecrets } from './nodes/secrets.ts';
 import { testedDefinition } from './tested-definition.ts';
 

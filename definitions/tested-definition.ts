@@ -16,8 +16,7 @@ import {
 } from '#harness/plan';
 import { warnOnce } from '#harness/yaml';
 import type { Capability, HuntOffer } from '#interfaces';
-import { clientsSender } from '#nemesis';
-import { nodeNames, type QuorumSystem, systemJson } from '#quorums';
+import { systemJson } from '#quorums';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
 import { checkCustomWorkloads } from './check-custom-workloads.ts';
@@ -27,18 +26,20 @@ import { plannedClaims } from './defined-claims.ts';
 import { definedProfile } from './defined-profile.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
-import { canRunInContainers, definedSystem, externalNodes } from './nodes/defined-system.ts';
+import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
 import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
-import { proposerNames, withAcceptors } from './nodes/roles.ts';
+import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-origins.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
-import { clusterQuorums } from './quorums/cluster-quorums.ts';
+import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
-import { inOrderOf, planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
+import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
+import { declaredRoles } from './roles/declared-roles.ts';
+import { planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
@@ -78,8 +79,6 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   },
 };
 
-const nodesMax = 31;
-
 /** A definition as the harness plans and runs it. */
 export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
   if (loaded.adapted !== undefined) return loaded.adapted(loaded);
@@ -98,7 +97,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
     open: (plan) => {
-      const { system, nodes, proposers, workload } = plan;
+      const { system, nodes, roles, workload } = plan;
       const settings = { ...defaultSettings(definition), ...system.set };
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
@@ -116,7 +115,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           definition,
           settings,
           nodes,
-          proposers,
+          roles,
           workload,
           image: system.image,
           runsImage: isVirtual && form === 'image',
@@ -162,28 +161,32 @@ export function capabilitiesOf(
   settings: Settings = definition.settings ?? {},
   { image, hasVolumes = false }: Readonly<{ image?: string | undefined; hasVolumes?: boolean }> = {},
 ): ReadonlySet<Capability> {
-  const { process, start, leader, quorums, needs } = definition;
+  const { start, quorums, needs } = definition;
+  const roles = declaredRoles(definition);
+  const followsQuorums = restsOnQuorums(roles.map((role) => ({ ...role.own, ...role })));
   const { isVirtual, hasContainers, isRemote = false } = traitsOf(environment);
   const isInContainers = hasContainers && canRunInContainers(definition);
   const form = nodeForm(definition, environment, image);
-  const hasData = keepsData(definition, form, settings) || (isVirtual && hasVolumes);
+  const withData = roles.filter((role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes));
+  const hasData = withData.length > 0;
   // Whether the definition decides how a node starts, and whether the run owns its disks and links.
   const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
   const hasMachines = isVirtual || isOwn;
-  const hasProcess = process !== undefined && start !== 'first-alone';
+  const hasProcess = hasPrograms(definition) && start !== 'first-alone';
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
     simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
     container: canRunInContainers(definition),
-    leader: leader !== undefined,
+    leader: roles.some((role) => role.definition.leader !== undefined),
     quorums: quorums !== undefined,
-    'known-quorums': quorums !== undefined || needs === 'majority',
-    'quorum-change': quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
+    'known-quorums': followsQuorums && (quorums !== undefined || needs === 'majority'),
+    'quorum-change': followsQuorums && quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
     clock: definition.containers === undefined || !hasContainers,
     'clock-rate': isVirtual,
     deduplication: definition.deduplicates === true,
     data: hasData,
-    persistence: hasData,
+    // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
+    persistence: roles.every((role) => !role.votes || withData.includes(role)),
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers || (isVirtual && form === 'image'),
@@ -207,7 +210,7 @@ export function capabilitiesOf(
  */
 function nodeForm(definition: SystemDefinition, environment: string, image: string | null = null): NodeForm {
   const prefersImage = canRunInContainers(definition) && (image !== null || definition.start === 'first-alone');
-  const has = { image: canRunInContainers(definition), program: definition.process !== undefined && !prefersImage };
+  const has = { image: canRunInContainers(definition), program: hasPrograms(definition) && !prefersImage };
   const { starts } = traitsOf(environment);
   return starts.find((form) => has[form]) ?? starts[0];
 }
@@ -217,7 +220,7 @@ function planned(
   { name, source, definition, isBundled = false, nodes: external = null, hasVolumes = false }: DefinitionToRun,
   certificatesOf: CertificateFinder,
 ): SystemPlan<DefinedFields> {
-  const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
+  const { needs, alarms = [], workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
   const set = chosenSettings(given.set ?? [], definition, name);
   const { isVirtual } = traitsOf(given.environment);
@@ -236,9 +239,7 @@ function planned(
   const settings = { ...defaultSettings(definition), ...set };
   const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, hasVolumes });
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
-  const proposers = proposerNames(definition, external);
-  const voters = external?.filter((node) => !proposers.includes(node)) ?? null;
-  const nodes = withAcceptors(proposers, nodesOfRun(given, definition, quorums, voters));
+  const cluster = planRoles(definition, { asked: given, quorums, external, form, settings });
   const changeTo = planRollingChange(given, quorums, { name, can }, definition);
   checkCustomWorkloads(name, definition, given.workload);
   refuseOldData(given.workload, { name, definition });
@@ -261,7 +262,7 @@ function planned(
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
     ...(definition.members !== undefined && { asksLeavingMember: true }),
     namesFailedNode: true,
-    hasLeader: leader !== undefined,
+    hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),
     ...(definition.localRead !== undefined && { hasLocalRead: true }),
     ...(definition.leaderLog !== undefined && { leaderLog: definition.leaderLog }),
@@ -274,10 +275,9 @@ function planned(
   const faults = Object.entries(customFaultsOf(definition));
   return {
     name,
-    nodes,
-    ...(proposers.length > 0 && { proposers }),
+    ...cluster,
     can,
-    quorums: clusterQuorums({ nodes, proposers }, quorums, needs),
+    quorums: clusterQuorums(cluster, quorums, needs),
     ...(quorums !== null && changeTo !== null && { changeableQuorums: quorums, rollingTarget: changeTo }),
     own: { system },
     defaults: {
@@ -326,20 +326,6 @@ function rollingDefaults({ nemesis = '' }: Given): RunRequest {
   return nemesis.includes(',') ? {} : { nemesis: 'quorum-change', nemesisInterval: '30' };
 }
 
-function nodesOfRun(
-  given: Given,
-  definition: SystemDefinition,
-  quorums: QuorumSystem | null,
-  external: readonly string[] | null,
-): readonly string[] {
-  if (external !== null) return asDefined(quorums === null ? external : inOrderOf(quorums, external), given);
-  return quorums === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : nodeNames(quorums);
-}
-
-function numberedNodes(count: string): readonly string[] {
-  return Array.from({ length: wholeNumber('--nodes', count, 1, nodesMax) }, (_, index) => `n${index + 1}`);
-}
-
 /** Registers get new keys in each run. Other workloads would find data from earlier runs in the same containers. */
 function refuseOldData(
   workload: string = 'register',
@@ -348,20 +334,6 @@ function refuseOldData(
   if (definition.containers === undefined || definition.prepare !== undefined || workload === 'register') return;
   throw new UsageError(
     `--workload ${workload}: the containers of ${name} may contain data from earlier runs; remove it in "prepare" of the definition.`,
-  );
-}
-
-function asDefined(nodes: readonly string[], given: Given): readonly string[] {
-  for (const option of ['nodes', 'image'] as const) {
-    if (given[option] === undefined) continue;
-    throw new UsageError(
-      `--${option} does not work here: the nodes are ${nodes.join(', ')}, which are defined elsewhere.`,
-    );
-  }
-  if (nodes.length > nodesMax) throw new UsageError(`a cluster has at most ${nodesMax} nodes, not ${nodes.length}.`);
-  if (!nodes.includes(clientsSender)) return nodes;
-  throw new UsageError(
-    `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
   );
 }
 

@@ -4,6 +4,7 @@ import type { Clock } from './clock.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import type { MessageGate } from './message-gate.ts';
 import type { Traps } from './place.ts';
+import type { NodesInRoles } from './role.ts';
 import type { Steering } from './steering.ts';
 
 /** What the nodes have reported through the Antithesis SDKs, and why that may not be all. */
@@ -16,6 +17,8 @@ export type CollectedAssertions = Readonly<{
 export type StatusReport = Readonly<{
   node: string;
   leads: boolean;
+  /** Whether it leads a role that has a leader of its own, beside that of the cluster (default: false). */
+  leadsRole?: boolean;
   /** The leader's round. If several nodes claim to lead, the highest round wins. Absent: the system has no rounds. */
   round?: Readonly<{ number: number; kind: 'classic' | 'fast' }>;
   /** The term that only this node may lead. Null: it should have named one. Absent: the system promises no such thing. */
@@ -77,10 +80,7 @@ export type NodeEvent =
 export type NodeEvents = (kinds: readonly NodeEvent['kind'][], listener: (event: NodeEvent) => void) => Disposable;
 
 /** A running cluster. Disposing it removes all its processes, proxies and containers; disposing it again does nothing. */
-export interface Cluster extends AsyncDisposable {
-  readonly nodes: readonly string[];
-  /** As in `System`. */
-  readonly proposers?: readonly string[] | undefined;
+export interface Cluster extends AsyncDisposable, NodesInRoles {
   readonly clock: Clock;
   readonly faults: FaultInjector;
   /** Null or absent unless the cluster was started `steered`. */

@@ -55,7 +55,7 @@ export type QuorumsFault = Readonly<{
   during: BasicFault | null;
   /** Whether the nodes get the quorums by a rolling restart; `during` then happens when it is half done (default: false). */
   isRolling?: boolean;
-  /** Whether any node proposes, so that a rolling restart cuts off a proposer in place of the leader (default: false). */
+  /** Whether any node coordinates, so that a rolling restart cuts off one of them in place of the leader (default: false). */
   isLeaderless?: boolean;
 }>;
 

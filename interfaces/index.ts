@@ -29,6 +29,7 @@ export type * from './place.ts';
 export type * from './quorum-control.ts';
 export type * from './recorder.ts';
 export type * from './rng.ts';
+export type * from './role.ts';
 export type * from './services.ts';
 export type * from './steering.ts';
 export type * from './system.ts';

@@ -1,11 +1,12 @@
 import type { Probes } from '#checker';
-import type { QuorumFamily, QuorumSystem } from '#quorums';
+import type { PaxosPlace, QuorumFamily, QuorumSystem } from '#quorums';
 import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
 import type { LineRouter, RouterContext } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
+import type { NodesInRoles } from './role.ts';
 import type { ServiceHooks } from './services.ts';
 import type { SteeringSupport } from './steering.ts';
 
@@ -36,30 +37,33 @@ export type NodePorts = Readonly<{ peer: number; client: number; admin: number }
  * A node of a cluster. Names resolve between nodes; the harness and its clients use `address`. `ports`: the ports that a
  * Compose container or an already running container publishes and exposes. `port`: the client port of a local process.
  */
-export type ClusterNode = Readonly<{
-  name: string;
-  index: number;
-  address: string;
-  ports?: readonly number[];
-  port?: number;
-  /** Other host names and addresses of the node, such as the name of its container. */
-  aliases?: readonly string[];
-  /** The ports that its Compose file or its container publishes: port on the host → port of the node. */
-  published?: Readonly<Record<number, number>>;
-  /** The ports that the definition names in `ports`. A command has to listen on them, and a client reaches them at `address`. */
-  namedPorts?: Readonly<Record<string, number>>;
-  /** For commands: the `host:port` at which nodes reach each named port of each node, by port name and node. It is the same for all nodes. */
-  advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** For clients: all nodes that have an address now, including this one. */
-  cluster?: readonly ClusterNode[];
-  /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
-  hasShell?: boolean;
-  /** For clients: whether they may take over each other's idle connections, which saves CPU time (default: false). */
-  sharesConnections?: boolean;
-  /** The nodes that only propose, if the definition has `proposers`. The others are the acceptors, and `index` counts within each role. */
-  proposers?: readonly string[];
-  all: readonly string[];
-}>;
+export type ClusterNode = PaxosPlace &
+  Readonly<{
+    name: string;
+    index: number;
+    address: string;
+    ports?: readonly number[];
+    port?: number;
+    /** Other host names and addresses of the node, such as the name of its container. */
+    aliases?: readonly string[];
+    /** The ports that its Compose file or its container publishes: port on the host → port of the node. */
+    published?: Readonly<Record<number, number>>;
+    /** The ports that the definition names in `ports`. A command has to listen on them, and a client reaches them at `address`. */
+    namedPorts?: Readonly<Record<string, number>>;
+    /** For commands: the `host:port` at which nodes reach each named port of each node, by port name and node. It is the same for all nodes. */
+    advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+    /** For clients: all nodes that have an address now, including this one. */
+    cluster?: readonly ClusterNode[];
+    /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
+    hasShell?: boolean;
+    /** For clients: whether they may take over each other's idle connections, which saves CPU time (default: false). */
+    sharesConnections?: boolean;
+    /** The name of its role, if the definition has roles. `index` then counts within the role. */
+    role?: string;
+    /** The nodes of each role. */
+    roles?: Readonly<Record<string, readonly string[]>>;
+    all: readonly string[];
+  }>;
 
 /**
  * A node that runs as a local process. It has to listen on `port`. `peers`: the address of each other node, as `host:port`.
@@ -97,11 +101,8 @@ export type NodeAddress = Readonly<{
  * A system under test. It defines each node's command and client protocol; the environment decides where and when the node
  * runs.
  */
-export interface System {
+export interface System extends NodesInRoles {
   readonly name: string;
-  readonly nodes: readonly string[];
-  /** The first of `nodes`, if only they serve clients and only the others vote. Absent: each node does both. */
-  readonly proposers?: readonly string[] | undefined;
   /** The sets of nodes that are enough to make progress. */
   readonly quorums: QuorumFamily;
   /** How its nodes run as processes of this machine; absent: they cannot. */

@@ -192,10 +192,10 @@ class Performer {
 
   async #findFaultOnQuorums(plan: Extract<FaultPlan, { on: 'quorums' }>): Promise<Found | null> {
     if (plan.isLeaderless === true) {
-      // Any proposer stands in for the leader. With uneven quorums, the fault may be possible only around some.
+      // Any node that serves clients stands in for the leader. With uneven quorums, the fault may be possible only around some.
       const quorums = this.#namedQuorums();
-      const proposers = plan.order.filter((node) => quorums.proposers.includes(node));
-      const faults = proposers.map((leader) => faultOnQuorums(plan, quorums, { leader }));
+      const frontNodes = plan.order.filter((node) => quorums.frontNodes.includes(node));
+      const faults = frontNodes.map((leader) => faultOnQuorums(plan, quorums, { leader }));
       const fault = faults.find((one) => one !== null);
       return fault === undefined ? null : { fault, target: 'quorums' };
     }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault, Grudge } from '#interfaces';
-import { cardinalityFamily, quorumFamily, withProposers } from '#quorums';
+import { cardinalityFamily, quorumFamily, withFrontNodes } from '#quorums';
 import { predictProgress } from './predict-progress.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -79,6 +79,6 @@ test.each<readonly [string, Fault, string]>([
   ['the quorum has no proposer', split(['p1', 'p2', 'n1'], ['n2', 'n3']), 'cannot'],
   ['clients reach only acceptors', partition({ p1: ['clients'], p2: ['clients'] }), 'cannot'],
 ])('with proposers that do not vote: %s', (_what, fault, expected) => {
-  const roles = withProposers(cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: null }), 2);
+  const roles = withFrontNodes(cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: null }), 2);
   expect(predictProgress([fault], ['p1', 'p2', 'n1', 'n2', 'n3'], roles)).toBe(expected);
 });

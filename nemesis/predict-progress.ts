@@ -29,7 +29,7 @@ function predictFromView(
   family: QuorumFamily,
 ): ProgressPrediction {
   const mutual = (a: string, b: string): boolean => a === b || (hears(a, b) && hears(b, a));
-  const coordinators = live.filter((node) => nodes.indexOf(node) < (family.proposers ?? nodes.length));
+  const coordinators = live.filter((node) => nodes.indexOf(node) < (family.frontNodes ?? nodes.length));
   const reachable = coordinators.filter(clientsReach);
   if (reachable.length === 0) return 'cannot';
 

@@ -8,8 +8,8 @@ import { fullNodeSet, type NodeSet, nodeSetSize } from './node-set.ts';
  */
 export interface QuorumFamily {
   readonly nodes: number;
-  /** How many of the first nodes only propose. They never vote, but a quorum can act only with one of them. Absent: each node does both. */
-  readonly proposers?: number;
+  /** How many of the first nodes serve clients. They never vote, but a quorum can act only with one of them. Absent: each node does both. */
+  readonly frontNodes?: number;
   isPhase1(set: NodeSet): boolean;
   /** Phase 2 of a classic round. */
   isClassic(set: NodeSet): boolean;
@@ -39,19 +39,19 @@ export function cardinalityFamily(setting: CardinalitySetting): QuorumFamily {
   });
 }
 
-/** The sets of a cluster that begins with `proposers` nodes that do not vote. Each set has one of them, and a quorum of `acceptors`. */
-export function withProposers(acceptors: QuorumFamily, proposers: number): QuorumFamily {
-  if (proposers === 0) return acceptors;
+/** The sets of a cluster that begins with `frontNodes` nodes that do not vote. Each set has one of them, and a quorum of `acceptors`. */
+export function withFrontNodes(acceptors: QuorumFamily, frontNodes: number): QuorumFamily {
+  if (frontNodes === 0) return acceptors;
   const withOne =
     (isQuorum: QuorumTest): QuorumTest =>
     (set) =>
-      (set & fullNodeSet(proposers)) !== 0 && isQuorum(set >>> proposers);
-  const family = familyOf(proposers + acceptors.nodes, {
+      (set & fullNodeSet(frontNodes)) !== 0 && isQuorum(set >>> frontNodes);
+  const family = familyOf(frontNodes + acceptors.nodes, {
     phase1: withOne((set) => acceptors.isPhase1(set)),
     classic: withOne((set) => acceptors.isClassic(set)),
     fast: withOne((set) => acceptors.isFast(set)),
   });
-  return { ...family, proposers };
+  return { ...family, frontNodes };
 }
 
 /** The sets that are a quorum of `one` or of `other`, which have the same nodes. */

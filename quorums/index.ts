@@ -24,7 +24,14 @@ export type {
   CounterexampleStep,
 } from './counterexample/counterexample.ts';
 export { counterexampleOf } from './counterexample/counterexample-of.ts';
-export { cardinalityFamily, eitherFamily, type QuorumFamily, type QuorumTest, withProposers } from './family.ts';
+export {
+  cardinalityFamily,
+  eitherFamily,
+  familyOf,
+  type QuorumFamily,
+  type QuorumTest,
+  withFrontNodes,
+} from './family.ts';
 export {
   fromLamport,
   type LamportSetting,
@@ -36,6 +43,7 @@ export { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-sa
 export { nearestSafeSystem } from './nearest-safe-system.ts';
 export { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from './node-set.ts';
 export { looksLikeSetting, parseSetting } from './parse-setting.ts';
+export { type PaxosPlace, withPaxosRoles } from './paxos-roles.ts';
 export { quorumObjection } from './quorum-objection.ts';
 export { type CrashesSurvived, checkSetting, type QuorumReport, type QuorumRequirement } from './requirement.ts';
 export { asListed } from './safety/as-listed.ts';

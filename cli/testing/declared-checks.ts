@@ -133,6 +133,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'nodes',
     'zones',
     'proposers',
+    'roles',
     'port',
     'ports',
     'command',

@@ -6,7 +6,7 @@ import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, trait
 import { createRun, readJson, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, superviseRun, timeStamp } from '#harness/runner';
 import type { SystemDefinition } from '../definition.ts';
-import { externalNodes } from '../nodes/defined-system.ts';
+import { externalNodes } from '../nodes/node-origins.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { type DefinedRunPlan, type DefinitionOptions, testedDefinition } from '../tested-definition.ts';
 import { commandsWorkload } from './commands-workload.ts';

@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import type { Op } from '#checker';
-import { counted, isCutLog } from '#foundation';
+import { isCutLog } from '#foundation';
 import { type RunPlan, traitsOf } from '#harness/plan';
-import type { CollectedNode, SystemAudit } from '#interfaces';
-import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
+import type { CollectedNode, Role, SystemAudit } from '#interfaces';
+import { parseFaultSpecs, plannedWords, rolesOf, tightKinds, votingNodes } from '#nemesis';
 import { type QuorumSystem, systemText } from '#quorums';
 import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
 import type { ClientUse } from '../claims/claim-instances.ts';
-import { acceptorsOf } from '../nodes/roles.ts';
+import { nonVoters } from '../defined-claims.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumsOfRun } from '../quorums/declared-quorums.ts';
@@ -17,7 +17,7 @@ import { auditLogs } from './audit-logs.ts';
 /** The part of a run's plan that the audit needs. */
 export type AuditedPlan = Pick<
   RunPlan,
-  'environment' | 'nodes' | 'proposers' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'
+  'environment' | 'nodes' | 'roles' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'
 > &
   Readonly<{ system: PlannedDefinition }>;
 
@@ -49,7 +49,7 @@ export async function auditDefined(
     evidence: [...(await versionEvidence(files)), ...claims.evidence],
     title: definedTitle(plan),
     quorums: clusterQuorums(plan, declared, needs ?? undefined),
-    quorumText: declared === null ? neededText(acceptorsOf(plan).length, needs ?? undefined) : systemText(declared),
+    quorumText: quorumText(plan),
     alarms: logs.alarms,
     leaders: logs.leaders,
     findings: [...logs.findings, ...claims.findings],
@@ -93,7 +93,7 @@ export async function auditDefinedClaims(
     .split(',')
     .flatMap((entry) => (/^\s*quorum(?![\w-])/.test(entry) ? parseFaultSpecs(entry, nodes, names) : []));
   return auditClaims(files, {
-    proposers: plan.proposers,
+    proposers: nonVoters(plan),
     quorums,
     later: asked === null ? quorumsOfRun(system).slice(1) : [],
     tightKinds: tightKinds(specs, nodes, clusterQuorums(plan, quorums, undefined)),
@@ -106,7 +106,7 @@ export async function auditDefinedClaims(
 
 /** The quorums against which claims are checked: the declared ones, or else majorities. */
 export function claimQuorums(plan: AuditedPlan): QuorumSystem {
-  const nodes = acceptorsOf(plan);
+  const nodes = votingNodes(plan);
   const majority = Math.floor(nodes.length / 2) + 1;
   return (
     declaredQuorums(plan.system) ?? {
@@ -123,18 +123,29 @@ function unchecked(notJudged: readonly string[]): ClaimsAudit {
   return { verdicts: [], findings: [], evidence: [], table: null, violation: null, notJudged, facts: {} };
 }
 
-/** For example `etcd, reads=serializable, 3 nodes`. */
+/** For example `etcd, reads=serializable, 3 nodes`, or `shop, 2 api, db, worker`. */
 export function definedTitle(plan: AuditedPlan): string {
-  const { system, proposers } = plan;
-  const nodes = acceptorsOf(plan).length;
-  const { name, set } = system;
-  const quorums = quorumsOfRun(system).map(systemText).join(' changing to ');
+  const { name, set } = plan.system;
+  const quorums = quorumsOfRun(plan.system).map(systemText).join(' changing to ');
   const settings = Object.entries(set).map(([key, value]) => `${key}=${value}`);
-  const noun = proposers === undefined ? 'node' : 'acceptor';
-  const size = quorums !== '' ? quorums : nodes === 1 ? `one ${noun}` : `${nodes} ${noun}s`;
-  return [name, ...settings, size, ...(proposers === undefined ? [] : [counted(proposers.length, 'proposer')])].join(
-    ', ',
-  );
+  const roles = rolesOf(plan)
+    .toSorted((one, other) => Number(other.votes === true) - Number(one.votes === true))
+    .map((role) => (role.votes === true && quorums !== '' ? quorums : sizeText(role)));
+  return [name, ...settings, ...roles].join(', ');
+}
+
+function sizeText({ name, nodes }: Role): string {
+  if (nodes.length > 1) return `${nodes.length} ${name}`;
+  return nodes[0] === name ? name : `one ${name.replace(/s$/, '')}`;
+}
+
+/** What the system needs to serve clients, in words. */
+function quorumText(plan: AuditedPlan): string {
+  const declared = declaredQuorums(plan.system);
+  const needs = plan.system.needs ?? undefined;
+  if (declared !== null) return systemText(declared);
+  if (rolesOf(plan).length === 1 || needs !== undefined) return neededText(votingNodes(plan).length, needs);
+  return 'what each role needs';
 }
 
 /** Names the version in the nodes' image, if it is known. */

@@ -1,8 +1,9 @@
 import { UsageError } from '#foundation';
 import { nodeFiles, type RunFiles, readObservations } from '#harness/run';
 import type { NamedVerdict } from '#interfaces';
+import { votingNodes } from '#nemesis';
 import { nodeNames, type QuorumSystem } from '#quorums';
-import { acceptorsOf } from '../nodes/roles.ts';
+import { nonVoters } from '../defined-claims.ts';
 import { type AuditedPlan, auditDefinedClaims, claimQuorums } from './audit-defined.ts';
 
 /** Verdicts on claims, and the quorums that they were checked against. */
@@ -14,7 +15,7 @@ export async function checkRunClaims(
   plan: AuditedPlan,
   asked: QuorumSystem | null,
 ): Promise<CheckedClaims> {
-  const [nodes = [], proposers = []] = [acceptorsOf(plan), plan.proposers ?? []].map((names) =>
+  const [nodes = [], others = []] = [votingNodes(plan), nonVoters(plan) ?? []].map((names) =>
     nodeFiles(files, names, readObservations(files)),
   );
   if (plan.system.claims === undefined) {
@@ -31,7 +32,7 @@ export async function checkRunClaims(
   const inOrder = nodeNames(quorums).flatMap((name) => nodes.filter(({ node }) => node === name));
   const audit = await auditDefinedClaims(
     plan,
-    [...(inOrder.length === nodes.length ? inOrder : nodes), ...proposers],
+    [...(inOrder.length === nodes.length ? inOrder : nodes), ...others],
     asked,
   );
   const gaps = audit.findings.filter(({ verdict }) => verdict === 'unknown').map(({ sentence }) => `${sentence}.`);

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { strongestVerdict } from '#checker';
 import { type is, YamlValue } from '#harness/yaml';
 import type { QuorumSystem } from '#quorums';
+import { withPaxosRoles } from '#quorums';
 import { OutputByLife } from '../../harness/environments/output-by-life.ts';
 import { definedClaims, plannedClaims } from '../defined-claims.ts';
 import type { SystemDefinition } from '../definition.ts';
@@ -69,9 +70,8 @@ async function audited(
   });
   const paths = await definedClaims(
     definitionWith(claims),
-    nodes,
+    withPaxosRoles({ nodes: [...proposers, ...nodes], proposers }),
     { TOKEN: 'hunter2hunter2' },
-    proposers,
   ).claims?.collect(outputs, directory);
   const files = outputs.map(({ node }) => ({
     node,

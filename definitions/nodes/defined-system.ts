@@ -1,18 +1,8 @@
 import type { ProbeKey } from '#checker';
-import { hiddenSecrets, invariant, type Secrets, UsageError } from '#foundation';
+import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { localReadWorkload } from '#harness/run';
-import type {
-  ClusterNode,
-  ContainerSetup,
-  ExternalNodes,
-  LocalNode,
-  NodeAddress,
-  ProcessSetup,
-  ProcessStart,
-  Receipt,
-  StateDigest,
-  System,
-} from '#interfaces';
+import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
+import { leaderNodes } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
 import { usualAliases } from '#workloads';
 import { LeaseHandles } from '../clients/lease-handles.ts';
@@ -25,42 +15,40 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
+import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { customWorkloadsOf } from '../workload-definition.ts';
 import type { DefinedUpgrade } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
 import { DefinedFirstSteps } from './first-steps.ts';
-import { localNode } from './local-node.ts';
 import { inContainer } from './named-ports.ts';
-import { launchScript } from './named-processes.ts';
 import { NodeDirectory } from './node-directory.ts';
+import { canRunInContainers, hasPrograms } from './node-origins.ts';
+import { containerSetup, processSetup } from './node-setups.ts';
 import { digestOf, statusOf, tryRequest } from './own-state.ts';
 import { possibleImages } from './possible-images.ts';
 import { ProbeErrors } from './probe-errors.ts';
-import { acceptorsOf, commandsOf, inRole } from './roles.ts';
-import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
-import { hasDefaultVersion, imageSource } from './versions.ts';
+import { readSecrets } from './secrets.ts';
+import { imageSource } from './versions.ts';
 
-export type DefinedSystemParts = Readonly<{
-  name: string;
-  definition: SystemDefinition;
-  settings: Settings;
-  nodes: readonly string[];
-  /** As in `System`. */
-  proposers?: readonly string[] | undefined;
-  workload: string;
-  /** Overrides the image of the definition; null: no override. */
-  image: string | null;
-  /** Whether the nodes run the image, although the environment could start the program (default: false). */
-  runsImage?: boolean;
-  /** The setting `version`, if the nodes run its unpacked programs (default: they do not). */
-  unpackedVersion?: string | undefined;
-  /** The declared quorums with which the nodes start (default: none). */
-  quorums?: QuorumSystem | null;
-  /** Default: those of earlier releases. */
-  rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
-  /** Default: none. */
-  upgrade?: DefinedUpgrade | null;
-}>;
+export type DefinedSystemParts = NodesInRoles &
+  Readonly<{
+    name: string;
+    definition: SystemDefinition;
+    settings: Settings;
+    workload: string;
+    /** Overrides the image of the definition; null: no override. */
+    image: string | null;
+    /** Whether the nodes run the image, although the environment could start the program (default: false). */
+    runsImage?: boolean;
+    /** The setting `version`, if the nodes run its unpacked programs (default: they do not). */
+    unpackedVersion?: string | undefined;
+    /** The declared quorums with which the nodes start (default: none). */
+    quorums?: QuorumSystem | null;
+    /** Default: those of earlier releases. */
+    rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
+    /** Default: none. */
+    upgrade?: DefinedUpgrade | null;
+  }>;
 
 const readyTimeoutMs = 3_000;
 const startSecondsDefault = 60;
@@ -70,7 +58,8 @@ const logMegabytesDefault = 256;
 export function definedSystem(given: DefinedSystemParts): System {
   const { quorums = null, upgrade = null } = given;
   const parts = { ...given, settings: { ...given.settings, ...quorumSettings(quorums) } };
-  const { name, definition, nodes, proposers } = parts;
+  const { name, definition, nodes, roles } = parts;
+  const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
   const [firstWorkload = ''] = parts.workload.split(',');
   const secrets = readSecrets(name, definition);
   refuseHiddenAlarms(parts, secrets);
@@ -112,7 +101,7 @@ export function definedSystem(given: DefinedSystemParts): System {
       ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(at) }),
       all: nodes,
     };
-    return inRole(place, proposers);
+    return inRole(place, parts);
   };
   const refusals = new Map<string, string>();
   const onlyConnected = new Map<string, boolean>();
@@ -123,11 +112,14 @@ export function definedSystem(given: DefinedSystemParts): System {
     isPassedOn,
     answers,
   });
-  const { leader, digest, localRead } = definition;
-  const servesClients = ({ node }: NodeAddress): boolean => proposers?.includes(node) ?? true;
+  const { digest, localRead } = definition;
+  const mayLead = leaderNodes(parts);
+  const servesClients = ({ node }: NodeAddress): boolean => declaredRoleOf(parts, node).servesClients;
   const probeErrors = new ProbeErrors(explain);
   const declared = new Set<ProbeKey>(
-    (['leader', 'digest', 'localRead'] as const).filter((key) => definition[key] !== undefined),
+    (['leader', 'digest', 'localRead'] as const).filter((key) =>
+      [definition, ...mayLead.map(roleOf)].some((role) => role[key] !== undefined),
+    ),
   );
   const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
     const session = await openSession({ definition, probeErrors }, workload, at(address), {
@@ -148,12 +140,18 @@ export function definedSystem(given: DefinedSystemParts): System {
     timeoutMs: startMs,
     startedAs,
     leads: async (address) =>
-      leader !== undefined && servesClients(address) && leader(at(address), settings).then(Boolean, () => false),
+      mayLead.includes(address.node) &&
+      (roleOf(address.node)
+        .leader?.(at(address), settings)
+        .then(Boolean, () => false) ??
+        false),
   });
+  const hasImage = canRunInContainers(definition) || imageSource(definition, parts.settings, null) !== null;
+  const container = hasImage ? containerSetup(parts, secrets, chosenOf) : null;
   return {
     name,
     nodes,
-    proposers,
+    roles,
     quorums: clusterQuorums(parts, quorums, definition.needs),
     readyTimeoutMs: startMs,
     ...(definition.firstSteps !== undefined && { firstSteps }),
@@ -164,7 +162,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     secrets,
     hidesClocks: true,
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
-    ...definedClaims(definition, acceptorsOf(parts), secrets, proposers),
+    ...definedClaims(definition, parts, secrets),
     prepare: async (first) => {
       await prepareAt(at(first), parts, secrets);
       const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;
@@ -184,7 +182,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     isReady: async (address) => {
       try {
         directory.add(at(address));
-        const ready = (firstSteps.arePending ? definition.firstSteps?.listens : undefined) ?? definition.ready;
+        const isPending = firstSteps.arePending && servesClients(address);
+        const ready = (isPending ? definition.firstSteps?.listens : undefined) ?? roleOf(address.node).ready;
         const answer = await within(ready.call(definition, at(address), settings), readyTimeoutMs);
         onlyConnected.set(address.node, answer === 'listening');
         if (answer) return true;
@@ -198,11 +197,13 @@ export function definedSystem(given: DefinedSystemParts): System {
     refusal: (node) => refusals.get(node) ?? null,
     status: async (address, timeoutMs) => {
       const { node } = address;
-      if (leader === undefined || !servesClients(address)) return null;
+      const { leader } = roleOf(node);
+      if (leader === undefined) return null;
       return probeErrors
         .watch('leader', node, () => within(leader(at(address), settings), timeoutMs))
         .then(
-          (leads) => statusOf(node, leads),
+          (leads) =>
+            mayLead.includes(node) ? statusOf(node, leads) : { ...statusOf(node, false), leadsRole: Boolean(leads) },
           () => null,
         );
     },
@@ -227,10 +228,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(definition.changeQuorums !== undefined && {
       assignQuorums: (node, next) => void assigned.set(node, { ...given.settings, ...quorumSettings(next) }),
     }),
-    ...((externalNodes(definition) ?? imageSource(definition, parts.settings, null)) !== null && {
-      container: containerSetup(parts, secrets, chosenOf),
-    }),
-    ...(definition.process !== undefined &&
+    ...(container !== null && { container }),
+    ...(hasPrograms(definition) &&
       given.runsImage !== true && {
         process: processSetup(parts, secrets, chosenOf, (at) => started.set(at.name, at)),
       }),
@@ -269,91 +268,6 @@ async function openSession(
   return witnessed(await open(at, settings), given);
 }
 
-function containerSetup(
-  parts: DefinedSystemParts,
-  secrets: Secrets,
-  chosenOf: (node: string) => Settings,
-): ContainerSetup {
-  const { name, definition, image } = parts;
-  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secrets });
-  const inCommands = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secretMarks(secrets) });
-  const inShell = (script: string): string => withSecretVariables(script, secrets);
-  const { files, environment, progress, start } = definition;
-  const { data = [], processes = {} } = definition;
-  const called = caller(name, secrets);
-  const at = (node: ClusterNode): ClusterNode => inRole(inContainer(node, definition.ports), parts.proposers);
-  const source = externalNodes(definition) ?? imageSource(definition, parts.settings, image);
-  invariant(source !== null, 'a definition that runs in containers has an image', { name });
-  return {
-    image: source,
-    startsFirstAlone: start === 'first-alone',
-    environment: (node) =>
-      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings(node), at(node)) })),
-    data,
-    files: (node) => called('files', () => files?.(at(node), settings(node)) ?? {}),
-    script: (node, occasion, { mayEndFile }) => {
-      const { command } = commandsOf(definition, at(node));
-      if (command === undefined) return null;
-      const launches = called('processes', () =>
-        Object.entries(processes).map(([process, commandOf]) =>
-          launchScript(process, inShell(commandOf(at(node), inCommands(node))), mayEndFile),
-        ),
-      );
-      const main = called('command', () => command(at(node), inCommands(node), occasion));
-      if (typeof main === 'string') return `${launches.join('')}${inShell(main)}`;
-      if (launches.length > 0 || progress !== undefined) {
-        throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
-      }
-      return main.map((word) => withSecretValues(word, secrets));
-    },
-    progressScript: (node) =>
-      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node))))),
-  };
-}
-
-function processSetup(
-  { name, definition, nodes, proposers, unpackedVersion: version }: DefinedSystemParts,
-  secrets: Secrets,
-  chosenOf: (node: string) => Settings,
-  onStart: (at: LocalNode) => void,
-): ProcessSetup {
-  const { environment, localFiles, versions } = definition;
-  const nodeOf = (start: ProcessStart): LocalNode => inRole(localNode(start, nodes), proposers);
-  const called = caller(name, secrets);
-  return {
-    ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
-    portNames: Object.keys(definition.ports ?? {}),
-    files: (start) => called('files', () => localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...secrets }) ?? {}),
-    command: (start) => {
-      const { node, isFirst, as = 'restart' } = start;
-      const at = nodeOf(start);
-      const { process } = commandsOf(definition, at);
-      onStart(at);
-      const chosen = chosenOf(node);
-      const inCommands = { ...chosen, ...secretMarks(secrets) };
-      const script = called('process', () =>
-        withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : as) ?? '', secrets),
-      );
-      const variables = called('environment', () => environment?.({ ...chosen, ...secrets }, at));
-      return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
-    },
-  };
-}
-
-/** Calls a function of the definition. If it throws, throws a UsageError with the function's name. */
-function caller(name: string, secrets: Secrets): <T>(key: string, call: () => T) => T {
-  return (key, call) => {
-    try {
-      return call();
-    } catch (error) {
-      if (error instanceof UsageError) throw new UsageError(hiddenSecrets(error.message, secrets));
-      throw new UsageError(
-        `${name}: "${key}" failed: ${hiddenSecrets(textOf(error), secrets)}. Correct it in the definition.`,
-      );
-    }
-  };
-}
-
 /** @throws UsageError when the definition cannot prepare the node */
 async function prepareAt(
   first: ClusterNode,
@@ -367,33 +281,4 @@ async function prepareAt(
     const why = hiddenSecrets(textOf(error), secrets);
     throw new UsageError(error instanceof UsageError ? why : `${name}: "prepare" failed at ${first.name}: ${why}`);
   }
-}
-
-/** Whether a definition specifies the source of its image or its containers. */
-export function canRunInContainers(definition: SystemDefinition): boolean {
-  const { packages, image, dockerfile, compose, containers } = definition;
-  return (
-    hasDefaultVersion(definition) ||
-    [packages, image, dockerfile, compose, containers].some((origin) => origin !== undefined)
-  );
-}
-
-const externals = new WeakMap<SystemDefinition, ExternalNodes | null>();
-
-/** The externally defined nodes of a definition, always as the same object; null if it provides an image. */
-export function externalNodes(definition: SystemDefinition): ExternalNodes | null {
-  if (!externals.has(definition)) externals.set(definition, externalSource(definition));
-  return externals.get(definition) ?? null;
-}
-
-function externalSource({ compose, containers, profiles, services }: SystemDefinition): ExternalNodes | null {
-  const selected = services === undefined ? {} : { services };
-  if (compose !== undefined)
-    return {
-      compose: [compose].flat(),
-      isList: typeof compose !== 'string',
-      ...(profiles !== undefined && { profiles }),
-      ...selected,
-    };
-  return containers === undefined ? null : { containers, ...selected };
 }

@@ -1,6 +1,7 @@
 import type { NodeForm } from '#harness/plan';
 import type { Upgrade } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
+import { declaredRoles } from '../roles/declared-roles.ts';
 import { sampleLaunch } from './sample-launch.ts';
 import { imageSource, versionNumber } from './versions.ts';
 
@@ -29,7 +30,7 @@ export function definedUpgrade(
     return isVirtual ? { ...base, version: { version: after['version'] ?? '', ...versions } } : null;
   const differs = (role: SystemDefinition): boolean =>
     sampleLaunch(role, form, after) !== sampleLaunch(role, form, settings);
-  return differs(definition) || differs({ ...definition, ...definition.proposers }) ? base : null;
+  return declaredRoles(definition).some((role) => differs(role.definition)) ? base : null;
 }
 
 /** The image that `--set upgrade` names; null: it names a version, or nothing. */

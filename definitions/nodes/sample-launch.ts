@@ -9,7 +9,8 @@ export const sampleData = '/data-directory-of-the-node';
 export function sampleLaunch(definition: SystemDefinition, form: NodeForm, settings: Settings): string {
   const { ports: namedPorts = {}, process, command, files, localFiles, processes = {}, environment } = definition;
   const advertised = Object.fromEntries(Object.keys(namedPorts).map((name) => [name, { n1: '127.0.0.1:1' }]));
-  const node = { name: 'n1', index: 0, all: ['n1'], address: '127.0.0.1', namedPorts, advertised };
+  const roles = Object.fromEntries(Object.keys(definition.roles ?? {}).map((name) => [name, ['n1']]));
+  const node = { name: 'n1', index: 0, all: ['n1'], roles, address: '127.0.0.1', namedPorts, advertised };
   const at: LocalNode = { ...node, port: 1, peers: {}, data: sampleData };
   try {
     if (form === 'program')

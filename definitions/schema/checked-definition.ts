@@ -1,13 +1,15 @@
 import { resolve } from 'node:path';
 import { isObject, suggestion, UsageError } from '#foundation';
 import { checked, type Problem, warnOnce } from '#harness/yaml';
-import type { Proposers, SystemDefinition } from '../definition.ts';
+import type { Proposers, RoleDefinition, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
 import { customWorkloadsOf } from '../workload-definition.ts';
 import { dataKeys } from './data-keys.ts';
 import { moduleSchema } from './definition-schema.ts';
-import { type BrokenRule, brokenRules, isExternal } from './key-rules.ts';
-import { resolvedData } from './resolved-data.ts';
+import { isExternal } from './is-external.ts';
+import { type BrokenRule, brokenRules } from './key-rules.ts';
+import { moduleKeys } from './module-keys.ts';
+import { resolvedData, withImagePaths, withKeysOfRoles } from './resolved-data.ts';
 import { workloadNames } from './yaml-keys.ts';
 
 type Given = Readonly<Record<string, unknown>>;
@@ -27,15 +29,29 @@ export function checkedDefinition(given: unknown, name: string, folder: string):
   const error = refused ?? rules.find(({ acceptedIn }) => acceptedIn === undefined);
   if (error !== undefined) throw new UsageError(`${name}: ${error.message}`);
   for (const { message } of [...problems, ...rules]) warnOnce(name, message);
-  const { proposers } = definition;
+  const whole = withKeysOfRoles(definition);
+  const { proposers, roles } = whole;
   const inOwnFolder = ({ process }: Pick<Proposers, 'process'>): Pick<Proposers, 'process'> =>
     process === undefined ? {} : { process: (at, s, occasion) => inFolder(resolve(folder), process(at, s, occasion)) };
   return {
-    ...definition,
-    ...resolvedData(definition, folder, name),
+    ...whole,
+    ...resolvedData(whole, folder, name),
     ...((definition.actions ?? definition.members) !== undefined && { folder: resolve(folder) }),
     ...inOwnFolder(definition),
     ...(proposers !== undefined && { proposers: { ...proposers, ...inOwnFolder(proposers) } }),
+    ...(roles !== undefined && {
+      roles: Object.fromEntries(
+        Object.entries(roles).map(([key, role]) => [
+          key,
+          {
+            ...role,
+            ...withImagePaths(role, folder),
+            ...inOwnFolder(role),
+            environment: (s, at) => ({ ...whole.environment?.(s, at), ...role.environment?.(s, at) }),
+          } satisfies RoleDefinition,
+        ]),
+      ),
+    }),
   };
 }
 
@@ -45,7 +61,8 @@ export function checkedDefinition(given: unknown, name: string, folder: string):
  */
 function usableValues(given: Given, problems: readonly Problem[]): SystemDefinition {
   const entries = Object.entries(given).flatMap(([key, value]) => {
-    const schema = key === 'settings' ? undefined : dataKeys[key];
+    const schema =
+      key === 'settings' ? undefined : key === 'roles' || key === 'proposers' ? moduleKeys[key] : dataKeys[key];
     if (!problems.some(({ path }) => path[0] === key))
       return [[key, schema === undefined ? value : schema.parse(value)]];
     return typeof value === 'number' || (typeof value === 'object' && value !== null) ? [[key, value]] : [];

@@ -4,12 +4,13 @@ import { kindOfWord } from '#nemesis';
 import { logPatternObjection, logPatternText } from '../audit/log-pattern.ts';
 import type { Settings } from '../definition.ts';
 import { versionsObjection } from '../nodes/versions.ts';
-import type { DefinitionData } from './key-types.ts';
+import { isExternal } from './is-external.ts';
+import { type KeysWithRoles, roleRules } from './role-rules.ts';
 
 /** `acceptedIn`: the formats in which an earlier release accepted it. There it is a warning. */
 export type BrokenRule = Problem & Readonly<{ acceptedIn?: 'modules' | 'both' | undefined }>;
 
-type Keys = DefinitionData &
+type Keys = KeysWithRoles &
   Readonly<{
     command?: unknown;
     process?: unknown;
@@ -26,14 +27,10 @@ export const origins = ['packages', 'image', 'dockerfile', 'compose', 'container
 /** The number of nodes of a definition that names none. */
 export const nodesDefault = 3;
 
-/** Whether a Compose file or running containers define the nodes. */
-export function isExternal({ compose, containers }: DefinitionData): boolean {
-  return compose !== undefined || containers !== undefined;
-}
-
 /** The rules between keys that a definition breaks. They are the same for YAML and for modules. */
 export function brokenRules(keys: Keys): readonly BrokenRule[] {
   return [
+    ...roleRules(keys),
     ...originRules(keys),
     ...nodeRules(keys),
     ...proposerRules(keys),
@@ -51,7 +48,7 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
   const given = origins.filter((key) => keys[key] !== undefined);
   const remedy =
     'write one of "packages: [NAME]" (of Debian), "image: NAME", "dockerfile: FOLDER", "compose: FILE" and "containers: LABEL=VALUE", or "process: COMMAND" to run without containers.';
-  if (given.length === 0 && (keys.versions ?? keys.process) === undefined)
+  if (given.length === 0 && (keys.versions ?? keys.process ?? keys.roles) === undefined)
     yield broken(null, `the image is missing; ${remedy}`);
   if (given.length > 1)
     yield broken(
@@ -75,7 +72,10 @@ function* nodeRules(keys: Keys): Iterable<BrokenRule> {
   const { needs, nodes = nodesDefault, quorums, changeQuorums, processes, command } = keys;
   if (typeof needs === 'number' && needs > nodes && quorums === undefined && !isExternal(keys))
     yield broken('needs', `needs has to be a whole number from 1 to ${nodes}, not "${needs}".`, 'modules');
-  if (changeQuorums !== undefined && quorums === undefined)
+  if (
+    changeQuorums !== undefined &&
+    [keys, ...Object.values(keys.roles ?? {})].every((own) => own.quorums === undefined)
+  )
     yield broken('changeQuorums', '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".');
   if (changeQuorums !== undefined && isExternal(keys))
     yield broken(

@@ -159,6 +159,48 @@ export type DefinitionData = Readonly<{
   leaderLog?: string;
 }>;
 
+/** The keys of a role whose values are plain data. */
+export type RoleData = Readonly<{
+  /** The number of its nodes (default: 1). One node has the name of the role, and several are numbered: api1, api2. */
+  count?: number;
+  /** Whether the clients of the workload go to its nodes. At least one role needs it. */
+  clients?: boolean;
+  /** The roles that have to be ready before it starts for the first time. */
+  after?: readonly string[];
+  /** With `always`, a node that exits is started again after a second, and its exit is no violation (default: `never`). */
+  restart?: 'always' | 'never';
+  /** Its port in a container. With `none` it does not listen, and is ready as soon as it runs. */
+  port?: 'none' | number;
+  /** How many of its nodes have to be up and connected for the system to serve clients (default: all). */
+  needs?: 'majority' | number;
+  /** The only faults that may hit it, such as `[pause, partition]` (default: all). */
+  faults?: readonly string[];
+  /** With `compose` or `containers`: the services that are its nodes (default: the one with its name). */
+  services?: readonly string[];
+  /** Debian packages, from which Ballotproof builds the image of the nodes. */
+  packages?: readonly string[];
+  /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
+  image?: string;
+  /** The folder of a Dockerfile that builds the image of the nodes. */
+  dockerfile?: string;
+  /**
+   * The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic
+   * rounds and 4 in fast rounds. It replaces `nodes` and `needs`. `--quorums` overrides it. The settings then have `phase1`, `classic`
+   * and `fast` (the sizes), and `quorums` (the content of a quorum file).
+   */
+  quorums?: string;
+  /**
+   * Names for the ports of a node other than the client port, such as `{ raft: 2380 }`. A local process gets free ports instead, so
+   * use `{port:raft}` and `{address:raft}`, or in a module `namedPorts` and `advertised` of the node.
+   */
+  ports?: Readonly<Record<string, number>>;
+  /**
+   * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node that has no
+   * place for its data.
+   */
+  data?: readonly string[];
+}>;
+
 /** A definition file as its schema reads it. */
 export type YamlDefinition = DefinitionData &
   Readonly<{
@@ -231,6 +273,34 @@ export type YamlDefinition = DefinitionData &
       startFirst?: boolean;
     }>;
     $schema?: string;
+    roles?: Readonly<
+      Record<
+        string,
+        Readonly<{
+          count?: number;
+          clients?: boolean;
+          after?: readonly string[];
+          restart?: 'always' | 'never';
+          port?: 'none' | number;
+          needs?: 'majority' | number;
+          faults?: readonly string[];
+          services?: readonly string[];
+          packages?: readonly string[];
+          image?: string;
+          dockerfile?: string;
+          quorums?: string;
+          ports?: Readonly<Record<string, number>>;
+          data?: readonly string[];
+          command?: string | readonly string[];
+          process?: string;
+          environment?: Readonly<Record<string, string>>;
+          files?: Readonly<Record<string, string | Readonly<{ from?: string; template?: string }>>>;
+          ready?: YamlRequest;
+          leader?: YamlRequest;
+          term?: string;
+        }>
+      >
+    >;
   }>;
 
 /** An HTTP request as one line, or with its own headers. */

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { is, keyName } from '#harness/yaml';
 import type { DefinitionFunctions } from '../definition.ts';
 import { claimsFile, memberData, proposerData, proposersMeaning } from './data-keys.ts';
+import { rolesKey } from './role-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
 const { byName, either, fields, optional, required, text, word } = is;
@@ -79,8 +80,10 @@ const workloads = byName(
   '{ tickets: defineWorkload({ ... }) }',
 );
 
-/** The keys of commands and clients in a module, where they are functions. ../definition.ts has their types. */
-export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> = {
+const readyCode = code('(node, settings) => promise');
+const readyMeaning = 'A function that says whether a node serves clients.';
+
+const topKeys = {
   command: optional(
     code('(node, settings, occasion) => text'),
     'Returns the command that runs a node in its container.',
@@ -104,7 +107,7 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
     code('(node, settings) => text'),
     'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes have died, the one with the highest number starts first.',
   ),
-  ready: required(code('(node, settings) => promise'), 'A function that says whether a node serves clients.'),
+  ready: required(readyCode, readyMeaning),
   prepare: optional(
     code('(node, settings) => promise'),
     'Is called once when all nodes are ready, for example to create tables.',
@@ -138,4 +141,17 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
   ownFaults: optional(faults, 'The earlier name of `customFaults`.'),
   customWorkloads: optional(workloads, 'Your own workloads. Their clients are in `workloads`, under the same names.'),
   ownWorkloads: optional(workloads, 'The earlier name of `customWorkloads`.'),
+};
+
+/** The keys of commands and clients in a module, where they are functions. ../definition.ts has their types. */
+export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> = {
+  ...topKeys,
+  roles: rolesKey({ ...topKeys, ready: optional(readyCode, readyMeaning) }, [
+    'command',
+    'process',
+    'environment',
+    'files',
+    'ready',
+    'leader',
+  ]),
 };

@@ -3,8 +3,11 @@ import { UsageError } from '#foundation';
 import { imageIn } from '#harness/plan';
 import { checkedQuorums } from '../quorums/declared-quorums.ts';
 import { dataKeys } from './data-keys.ts';
-import { isExternal, nodesDefault } from './key-rules.ts';
-import type { DefinitionData } from './key-types.ts';
+import { isExternal } from './is-external.ts';
+import { nodesDefault } from './key-rules.ts';
+import type { DefinitionData, RoleData } from './key-types.ts';
+
+type WithRoles = Readonly<{ roles?: Readonly<Record<string, RoleData>>; claims?: unknown }>;
 
 /** Some bugs need two nodes in a minority. */
 const huntedSizes = [nodesDefault, nodesDefault, 5, nodesDefault];
@@ -13,16 +16,16 @@ const huntedSizes = [nodesDefault, nodesDefault, 5, nodesDefault];
  * The data keys of a definition, with absolute paths and the number of nodes. Paths begin at `folder`.
  * @throws UsageError for wrong quorums, which begins with `place`
  */
-export function resolvedData(keys: DefinitionData, folder: string, place: string): DefinitionData {
-  const { image, dockerfile, compose, quorums, nodes = nodesDefault } = keys;
+export function resolvedData(keys: DefinitionData & WithRoles, folder: string, place: string): DefinitionData {
+  const { compose, quorums, nodes = nodesDefault } = keys;
   const beside = (path: string): string => resolve(folder, path);
   try {
     const declared = quorums === undefined ? undefined : checkedQuorums(quorums, folder, keys);
-    const hasFreeSize = [keys.nodes, quorums, keys.zones].every((key) => key === undefined) && !isExternal(keys);
+    const hasFreeSize =
+      [keys.nodes, quorums, keys.zones, keys.roles].every((key) => key === undefined) && !isExternal(keys);
     return {
       ...Object.fromEntries(Object.entries(keys).filter(([key]) => Object.hasOwn(dataKeys, key))),
-      ...(image !== undefined && { image: imageIn(folder, image) }),
-      ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
+      ...withImagePaths(keys, folder),
       ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
       ...(declared !== undefined && { quorums: declared.quorums }),
       ...(!isExternal(keys) && { nodes: declared?.nodes ?? nodes }),
@@ -31,4 +34,45 @@ export function resolvedData(keys: DefinitionData, folder: string, place: string
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${place}: ${error.message}`) : error;
   }
+}
+
+/** The keys of a definition or a role that may be paths of an image, as absolute ones. */
+export function withImagePaths(
+  { image, dockerfile }: RoleData,
+  folder: string,
+): Pick<RoleData, 'image' | 'dockerfile'> {
+  return {
+    ...(image !== undefined && { image: imageIn(folder, image) }),
+    ...(dockerfile !== undefined && { dockerfile: resolve(folder, dockerfile) }),
+  };
+}
+
+/** The keys, and at their top level what the roles say about the whole cluster: its named ports, its services and its quorums. */
+export function withKeysOfRoles<Keys extends DefinitionData & WithRoles>(keys: Keys): Keys {
+  if (keys.roles === undefined) return keys;
+  const entries = Object.entries(keys.roles).map(([name, role]): readonly [string, RoleData] => [
+    name,
+    isExternal(keys) ? { services: [name], ...role } : role,
+  ]);
+  const roles = entries.map(([, role]) => role);
+  const ports = [keys, ...roles].flatMap((own) => Object.entries(own.ports ?? {}));
+  const { quorums, needs, count } = keys.roles[votingRole(keys) ?? ''] ?? {};
+  return {
+    ...keys,
+    roles: Object.fromEntries(entries),
+    ...(ports.length > 0 && { ports: Object.fromEntries(ports) }),
+    ...(isExternal(keys) && { services: roles.flatMap(({ services = [] }) => services) }),
+    ...(quorums !== undefined && { quorums }),
+    ...(needs !== undefined && { needs }),
+    ...(count !== undefined && { nodes: count }),
+  };
+}
+
+/** The name of the role whose nodes form the quorums: the only one, the one with `quorums`, or the majority against which claims are checked. */
+export function votingRole({ roles = {}, claims }: WithRoles): string | undefined {
+  const names = Object.keys(roles);
+  return (
+    names.find((name) => names.length === 1 || roles[name]?.quorums !== undefined) ??
+    names.find((name) => claims !== undefined && roles[name]?.needs === 'majority')
+  );
 }

@@ -1,6 +1,7 @@
 import { is } from '#harness/yaml';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { claimsFile, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';
+import { rolesKey } from './role-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
 const { byName, either, fields, items, list, optional, required, text, textLike, wholeNumber, word } = is;
@@ -123,8 +124,7 @@ const leaseKeys = {
   ),
 };
 
-/** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
-export const yamlKeys: is.Shape = {
+const topKeys: is.Shape = {
   port: optional(port, 'The client port of a container; required with an image.'),
   command: optional(
     either(text, items(text, 1)),
@@ -230,4 +230,10 @@ export const yamlKeys: is.Shape = {
     'How a node is removed from the cluster and added again, for the faults `remove-member` and `replace-member`.',
   ),
   $schema: is.schemaKey,
+};
+
+/** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
+export const yamlKeys: is.Shape = {
+  ...topKeys,
+  roles: rolesKey(topKeys, ['command', 'process', 'environment', 'files', 'ready', 'leader', 'term']),
 };

@@ -52,7 +52,7 @@ function entryOf(name: string, { keys, file, folder }: YamlSource, areNamed: boo
 /** Many formats have braces of their own, so an unknown name stays as it is. It may still be a mistake. */
 function check({ place, template, isCopy }: Entry, known: readonly string[]): void {
   const reserved = [...known, 'occasion', ...(namesFile(template) ? ['file'] : [])];
-  const unknown = isCopy ? [] : placeholdersIn(template).filter((name) => !reserved.includes(name));
+  const unknown = isCopy ? [] : placeholdersIn(template, known).filter((name) => !reserved.includes(name));
   checkPlaceholders(place, template, known, unknown);
   const [word, ...others] = new Set(unknown.filter((name) => !/^\d/.test(name)));
   const also = others.length === 0 ? '' : ` The file also keeps ${others.map((name) => `{${name}}`).join(', ')}.`;

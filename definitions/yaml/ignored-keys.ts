@@ -1,6 +1,6 @@
 import { warnOnce } from '#harness/yaml';
 import { hasDefaultVersion } from '../nodes/versions.ts';
-import { isExternal } from '../schema/key-rules.ts';
+import { isExternal } from '../schema/is-external.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import type { FilesField } from './files-field.ts';
 import type { YamlSource } from './node-fields.ts';

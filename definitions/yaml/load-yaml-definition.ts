@@ -2,16 +2,18 @@ import { basename, dirname, resolve } from 'node:path';
 import { warnOnce, YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
 import { yamlSchema } from '../schema/definition-schema.ts';
-import { brokenRules, isExternal, origins } from '../schema/key-rules.ts';
+import { isExternal } from '../schema/is-external.ts';
+import { brokenRules, origins } from '../schema/key-rules.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
-import { resolvedData } from '../schema/resolved-data.ts';
+import { resolvedData, withKeysOfRoles } from '../schema/resolved-data.ts';
 import { keysOfProgram, keysOfRegister } from '../schema/yaml-keys.ts';
-import { orAcceptorListens } from './acceptor-listens.ts';
 import { actionFields } from './action-fields.ts';
-import { nodeFields } from './node-fields.ts';
+import { HttpRoutes } from './http-routes.ts';
+import { nodeFields, type YamlSource } from './node-fields.ts';
 import { prepareField } from './prepare-field.ts';
 import { programClient } from './program-client.ts';
 import { registerClient } from './register-client.ts';
+import { roleFields } from './role-fields.ts';
 import { namesFile } from './template.ts';
 
 /** The workloads whose clients can be HTTP requests. */
@@ -33,14 +35,19 @@ export function loadYamlDefinition(path: string): SystemDefinition {
     warnOnce(file.at(...steps).place, message);
   }
   checkKeysInUse(file, keys);
-  const source = { file, keys, folder: resolve(dirname(path)) };
+  const source = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes: new HttpRoutes() };
   const definition = {
-    ...resolvedData(keys, source.folder, file.at('quorums').place),
+    ...resolvedData(source.keys, source.folder, file.at('quorums').place),
     ...nodeFields(source),
     ...actionFields(source),
-    ...(keys.client === undefined ? registerClient(source) : programClient(source, keys.client)),
+    ...clientFields(source),
+    ...roleFields(source, clientFields),
   };
-  return { ...definition, ready: orAcceptorListens(keys, definition.ready), ...prepareField(source, definition.ready) };
+  return { ...definition, ...prepareField(source, definition.ready) };
+}
+
+function clientFields(source: YamlSource): ReturnType<typeof registerClient> {
+  return source.keys.client === undefined ? registerClient(source) : programClient(source, source.keys.client);
 }
 
 /** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */
@@ -54,6 +61,8 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
   if (isExternal(keys)) {
     const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
     refuse(keysOfStart, 'on nodes that are defined elsewhere; remove it.');
+  } else if (keys.roles !== undefined) {
+    return;
   } else if (keys.versions !== undefined || origins.some((key) => keys[key] !== undefined)) {
     // `versions` also has the programs of processes, which are told their ports.
     const isOfProcess =

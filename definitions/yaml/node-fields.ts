@@ -11,13 +11,20 @@ import type { YamlDefinition } from '../schema/key-types.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { claimsField } from './claims-field.ts';
 import { filesField } from './files-field.ts';
+import type { HttpRoutes } from './http-routes.ts';
 import { warnOfIgnoredKeys } from './ignored-keys.ts';
 import { dataAdvice, filledScript, nodeValues, pathPlaceholders } from './node-values.ts';
 import { portPlaceholders } from './port-placeholders.ts';
 import { filled, placeholdersIn, textsIn } from './template.ts';
 
 /** A definition file: its keys as the schema has read them, their lines, and the folder at which its paths begin. */
-export type YamlSource = Readonly<{ keys: YamlDefinition; file: YamlValue; folder: string }>;
+export type YamlSource = Readonly<{
+  keys: YamlDefinition;
+  file: YamlValue;
+  folder: string;
+  /** The nodes to which its HTTP clients may go on. Absent: only those that they have asked themselves. */
+  routes?: HttpRoutes | undefined;
+}>;
 
 type Commands = Pick<YamlDefinition, 'command' | 'process'>;
 
@@ -29,8 +36,12 @@ export function nodeFields(source: YamlSource): Partial<SystemDefinition> {
   const { dockerfile, processes, proposers, environment = {}, claims } = keys;
   checkTemplates(source);
   const files = filesField(source, placeholdersOfNode(keys));
-  const used = textsIn([keys, files.templates]).flatMap(placeholdersIn);
-  if (keys.process === undefined && used.includes('data') && (keys.data ?? keys.settings?.['data']) === undefined)
+  const used = textsIn([keys, files.templates]).flatMap((text) => placeholdersIn(text));
+  if (
+    (keys.process ?? keys.roles) === undefined &&
+    used.includes('data') &&
+    (keys.data ?? keys.settings?.['data']) === undefined
+  )
     throw file.error(dataAdvice);
   const fill = (template: string, at: ClusterNode, s: Settings): string => filled(template, nodeValues(source, at, s));
   const script = (template: string, at: ClusterNode, s: Settings, occasion?: StartOccasion): string =>
@@ -76,7 +87,7 @@ function checkTemplates({ keys, file }: YamlSource): void {
     const advice = 'because the value of a setting is plain text. Write the placeholder where the setting is used.';
     warnOnce(file.at('settings', name).place, `the setting keeps the placeholder {${inner}}, ${advice}`);
   }
-  for (const key of ['command', 'process'] as const) {
+  for (const key of ['process', 'command'] as const) {
     for (const [place, given] of [
       [file.at(key), keys[key]],
       [file.at('proposers', key), keys.proposers?.[key]],

@@ -2,9 +2,12 @@ import { posix } from 'node:path';
 import type { ClusterNode, LocalNode, StartOccasion } from '#interfaces';
 import type { Settings } from '../definition.ts';
 import { literalText, replacedInShell } from '../nodes/shell-words.ts';
+import { isExternal } from '../schema/is-external.ts';
 import type { YamlSource } from './node-fields.ts';
 import { type NodeAddresses, placeValues } from './port-placeholders.ts';
 import { filled, type Placeholders } from './template.ts';
+
+const rolePortDefault = 8080;
 
 export const dataAdvice: string =
   'in a container, {data} is the first folder of "data"; add that key, such as "data: [/var/lib/store]".';
@@ -21,7 +24,7 @@ export function nodeValues(
   settings: Settings,
   {
     occasion = 'first',
-    port = source.keys.port,
+    port = source.keys.roles === undefined ? source.keys.port : containerPort(source.keys, at.role ?? ''),
   }: Readonly<{ occasion?: StartOccasion | undefined; port?: number | undefined }> = {},
 ): Placeholders {
   const { name, index } = at;
@@ -33,17 +36,32 @@ export function nodeValues(
     index: String(index),
     number: String(index + 1),
     occasion,
-    ...placeValues(at, placesOf(at, port ?? null)),
+    ...placeValues(at, placesOf(at, port ?? null, source.keys)),
     ...Object.fromEntries(paths),
     data: 'peers' in at ? at.data : (settings['data'] ?? (() => dataInContainer(source))),
   };
 }
 
 /** For a local process, `@` is the address of a node with its port. */
-export function placesOf(at: ClusterNode | LocalNode, port: number | null): NodeAddresses {
+export function placesOf(
+  at: ClusterNode | LocalNode,
+  port: number | null,
+  keys: YamlSource['keys'] = {},
+): NodeAddresses {
   if ('peers' in at)
-    return { port: String(at.port), hosts: { ...at.peers, [at.name]: `${at.address}:${at.port}` }, form: '@' };
-  return { port: String(port), hosts: Object.fromEntries(at.all.map((node) => [node, node])), form: `@:${port}` };
+    return { port: String(at.port), hosts: { ...at.peers, [at.name]: `${at.address}:${at.port}` }, formOf: () => '@' };
+  const portOf = (node: string): number | null => {
+    const role = Object.keys(keys.roles ?? {}).find((name) => at.roles?.[name]?.includes(node));
+    return role === undefined ? port : (containerPort(keys, role) ?? port);
+  };
+  const hosts = Object.fromEntries(at.all.map((node) => [node, node]));
+  return { port: String(port), hosts, formOf: (node) => `@:${portOf(node)}` };
+}
+
+/** The port of a role in a container; undefined: it is the first one that its container publishes. */
+export function containerPort(keys: YamlSource['keys'], role: string): number | undefined {
+  const own = keys.roles?.[role]?.port;
+  return typeof own === 'number' ? own : (keys.port ?? (isExternal(keys) ? undefined : rolePortDefault));
 }
 
 /** Fills a shell command. A path may contain any character, so a mark stands for it until the quotes around it are known. */

@@ -1,35 +1,34 @@
 import type { ClusterNode } from '#interfaces';
-import { acceptorsOf, indexInRole } from '../nodes/roles.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
-import type { NodeList, Placeholders } from './template.ts';
+import { asList, type NodeList, type Placeholders } from './template.ts';
 
 /** The placeholders for the addresses that only some definitions have: named ports, such as `port:raft`, and the lists of the roles. */
-export function portPlaceholders({ ports = {}, proposers }: YamlDefinition): readonly string[] {
+export function portPlaceholders({ ports = {}, roles = {}, proposers }: YamlDefinition): readonly string[] {
   const named = Object.keys(ports).flatMap((name) => [`port:${name}`, `address:${name}`]);
-  return proposers === undefined ? named : [...named, 'acceptors', 'proposers'];
+  const lists = proposers === undefined ? Object.keys(roles) : ['acceptors', 'proposers'];
+  return [...named, ...lists, ...lists.map(asList)];
 }
 
-/** What the placeholders of a node mean without the name of a port. `hosts`: the text for `@` by node; `form`: the default one. */
-export type NodeAddresses = Readonly<{ port: string; hosts: Readonly<Record<string, string>>; form: string }>;
+/** What the placeholders of a node mean without the name of a port. `hosts`: the text for `@` by node; `formOf`: the default form of a node. */
+export type NodeAddresses = Readonly<{
+  port: string;
+  hosts: Readonly<Record<string, string>>;
+  formOf: (node: string) => string;
+}>;
 
 /**
  * The values of {address}, {port}, {nodes} and {peers}. Each may name a port: {port:raft}, {peers:raft}, {nodes:raft:#=http://@}. Then `@`
  * is the `host:port` in `advertised`, and `#` is the name of the node.
  */
 export function placeValues(at: ClusterNode, places: NodeAddresses): Placeholders {
-  const { name, address, proposers, namedPorts = {}, advertised = {} } = at;
-  const nodes = at.all.filter((node) => Object.hasOwn(places.hosts, node));
+  const { name, address, role = '', roles = {}, namedPorts = {}, advertised = {} } = at;
+  const known = (all: readonly string[]): readonly string[] => all.filter((node) => Object.hasOwn(places.hosts, node));
+  // The peers of a node have its role. Only proposers and acceptors are peers of each other.
+  const nodes = known((at.proposers === undefined ? roles[role] : undefined) ?? at.all);
   return {
     address: (portName) => (portName === null ? address : (advertised[portName]?.[name] ?? '')),
     port: (portName) => (portName === null ? places.port : String(namedPorts[portName])),
-    ...(proposers !== undefined && {
-      acceptors: nodeList(acceptorsOf({ nodes, proposers }), at, places),
-      proposers: nodeList(
-        nodes.filter((node) => proposers.includes(node)),
-        at,
-        places,
-      ),
-    }),
+    ...Object.fromEntries(Object.entries(roles).map(([list, all]) => [list, nodeList(known(all), at, places)])),
     nodes: nodeList(nodes, at, places),
     peers: nodeList(
       nodes.filter((node) => node !== name),
@@ -45,8 +44,9 @@ function nodeList(nodes: readonly string[], at: ClusterNode, places: NodeAddress
     texts: (given, fill) => {
       const [first = '', ...rest] = given?.split(':') ?? [];
       const portName = Object.hasOwn(advertised, first) ? first : null;
-      const form = portName === null ? (given ?? places.form) : rest.length === 0 ? '@' : rest.join(':');
+      const asked = portName === null ? given : rest.length === 0 ? '@' : rest.join(':');
       return nodes.map((node) => {
+        const form = asked?.replace(/^(host|port)$/, '{$1}') ?? places.formOf(node);
         const signs: Readonly<Record<string, string | undefined>> =
           portName === null ? { '@': places.hosts[node] } : { '@': advertised[portName]?.[node] ?? '', '#': node };
         // A form that names the host has no use for the signs, and may need them as text, as in `{number}@{host}`.
@@ -61,12 +61,14 @@ function nodeList(nodes: readonly string[], at: ClusterNode, places: NodeAddress
 function listedValues(node: string, listPort: string | null, at: ClusterNode, places: NodeAddresses): Placeholders {
   const { name, all, namedPorts = {}, advertised = {} } = at;
   const addressOf = (portName: string | null): string =>
-    portName === null ? places.form.replace('@', places.hosts[node] ?? '') : (advertised[portName]?.[node] ?? '');
+    portName === null
+      ? places.formOf(node).replace('@', places.hosts[node] ?? '')
+      : (advertised[portName]?.[node] ?? '');
   // Many servers listen on the port in their own line of a list. The advertised one may belong to a proxy.
   const portOf = (portName: string | null): string =>
     node === name && portName !== null ? String(namedPorts[portName]) : addressOf(portName).replace(/.*:/, '');
   const host = addressOf(listPort).replace(/:[^:]*$/, '');
-  const index = indexInRole(node, { nodes: all, proposers: at.proposers });
+  const index = (Object.values(at.roles ?? {}).find((nodes) => nodes.includes(node)) ?? all).indexOf(node);
   return {
     node,
     index: String(index),
@@ -85,5 +87,5 @@ export function clientPlaceValues(at: ClusterNode, portOf: (node: ClusterNode) =
   const advertised = Object.fromEntries(names.map((name) => [name, addresses((node) => node.namedPorts?.[name])]));
   // Another node may have no known port yet. That is no error of a client that does not ask for it.
   const hosts = addresses((node) => ((node.port ?? node.ports?.[0]) === undefined ? portOf(at) : portOf(node)));
-  return placeValues({ ...at, advertised }, { port: String(portOf(at)), hosts, form: '@' });
+  return placeValues({ ...at, advertised }, { port: String(portOf(at)), hosts, formOf: () => '@' });
 }

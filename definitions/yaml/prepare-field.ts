@@ -4,7 +4,6 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import type { FirstStep } from '../nodes/first-steps.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
-import { orAcceptorListens } from './acceptor-listens.ts';
 import { actionText, otherValues, placeholdersOf, requestSender } from './action-fields.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { clientPort } from './client-port.ts';
@@ -29,7 +28,7 @@ export function prepareField(
     return 'listening';
   };
   const steps = keys.prepare.map((given, index) => stepOf(given, file.at('prepare', index), source));
-  return { firstSteps: { listens: orAcceptorListens(keys, listens), steps }, folder };
+  return { firstSteps: { listens, steps }, folder };
 }
 
 function stepOf(given: GivenStep, place: YamlValue, source: YamlSource): FirstStep {
@@ -71,7 +70,7 @@ function stepValues(
   s: Settings,
 ): Placeholders {
   const port = clientPort(source.keys.port ?? null, node);
-  const { hosts, form } = placesOf(started, port);
-  const otherAddress = form.replace('@', hosts[other.name] ?? '');
+  const { hosts, formOf } = placesOf(started, port, source.keys);
+  const otherAddress = formOf(other.name).replace('@', hosts[other.name] ?? '');
   return { ...otherValues(other), otherAddress, ...nodeValues(source, started, s, { port }) };
 }

@@ -40,7 +40,7 @@ export function registerClient(source: YamlSource): ClientPart {
         `"deduplicates" needs {requestId} in ${log === null ? '"write" and "cas"' : '"write", "cas" and "send"'}, or in "headers"; without it a node cannot recognize a request that is sent again.`,
       );
   }
-  const cluster: HttpCluster = { routes: new HttpRoutes(), usualTraits: null };
+  const cluster: HttpCluster = { routes: source.routes ?? new HttpRoutes(), usualTraits: null };
   const secretsOf = secretsAmong(keys.secrets ?? []);
   const opener =
     (requests: HttpRegister) =>

@@ -17,7 +17,17 @@ type Filling = Readonly<{ encode?: ((value: string) => string) | undefined; isFi
 /** The groups of `placeholder`. `rest` is all after the name, if that is no plain form: it has more braces, or an unknown filter. */
 type Part = Readonly<Partial<Record<'escape' | 'name' | 'form' | 'number' | 'base64' | 'rest', string>>>;
 
-const listNames = ['nodes', 'peers', 'acceptors', 'proposers'];
+/** Tells whether a placeholder is a list of nodes. */
+type ListTest = (name: string) => boolean;
+
+/** Among the known placeholders, this entry says that the one with the name of a role is a list. */
+export function asList(role: string): string {
+  return `${role}:@`;
+}
+
+function listsAmong(known: readonly string[]): ListTest {
+  return (name) => name === 'nodes' || name === 'peers' || known.includes(asList(name));
+}
 
 /** The placeholders that describe the listed node if they stand in the form of a list. */
 const namesOfListed = ['node', 'number', 'index', 'host', 'address', 'port'];
@@ -30,7 +40,7 @@ const balanced = [1, 2, 3, 4].reduce((inner) => String.raw`(?:[^{}]|\{${inner}\}
  * backslash before it makes it plain text.
  */
 const placeholder = new RegExp(
-  String.raw`(?<escape>(?<!\\)\\)?(?<!\$)\{(?<name>\w+)` +
+  String.raw`(?<escape>(?<!\\)\\)?(?<!\$)\{(?<name>\w[\w-]*)` +
     String.raw`(?:(?::(?<form>[^{}|]*))?(?<number>\|number)?(?<base64>\|base64)?\}|(?<rest>[:|](?:${balanced}\})?))`,
   'g',
 );
@@ -39,12 +49,14 @@ const placeholder = new RegExp(
 export function filled(template: string, values: Placeholders, how: Filling = {}): string {
   const { encode = (value: string): string => value, isFile = false } = how;
   const fill = (form: string, ofNode: Placeholders): string => filled(form, { ...values, ...ofNode });
+  const isList: ListTest = (name) => Object.hasOwn(values, name) && typeof values[name] === 'object';
   return template.replaceAll(placeholder, (text: string, ...more: readonly unknown[]) => {
     const part = more.at(-1) as Part;
     const { escape, name = '', form = null, number, base64, rest } = part;
     const value = values[`${name}:${form}`] ?? (Object.hasOwn(values, name) ? values[name] : undefined);
+    if (isPlainText(part, isList)) return `${text.slice(0, 2)}${filled(text.slice(2), values, how)}`;
     if (rest !== undefined) {
-      const nested = nestedForm(part);
+      const nested = nestedForm(part, isList);
       if (nested === null || typeof value !== 'object') return `{${name}${filled(rest, values, how)}`;
       const start = more.at(-3) as number;
       const indent = isFile ? indentIfAlone(template, start, start + text.length) : null;
@@ -62,15 +74,20 @@ export function filled(template: string, values: Placeholders, how: Filling = {}
   });
 }
 
+/** Only the name of a role may have a hyphen. */
+function isPlainText({ name = '' }: Part, isList: ListTest): boolean {
+  return name.includes('-') && !isList(name);
+}
+
 /**
  * The form of a list that has placeholders in it; null if the part is no such list. A form has to mention the listed node. Otherwise the
  * outer braces belong to the format of a file, as in `{peers:[{peers}]}`.
  */
-function nestedForm({ escape, name = '', rest = '' }: Part): string | null {
-  if (escape !== undefined || !listNames.includes(name) || !/^:.*\{.*\}$/s.test(rest)) return null;
+function nestedForm({ escape, name = '', rest = '' }: Part, isList: ListTest): string | null {
+  if (escape !== undefined || !isList(name) || !/^:.*\{.*\}$/s.test(rest)) return null;
   const form = rest.slice(1, -1);
   const inner = placeholdersIn(form);
-  if (inner.some((each) => listNames.includes(each))) return null;
+  if (inner.some(isList)) return null;
   return form.includes('@') || inner.some((each) => namesOfListed.includes(each)) ? form : null;
 }
 
@@ -86,8 +103,8 @@ function listed(texts: readonly string[]): string {
 }
 
 /** The names of the placeholders in `template`. */
-export function placeholdersIn(template: string): readonly string[] {
-  return partsIn(template).map(({ name = '' }) => name);
+export function placeholdersIn(template: string, known: readonly string[] = []): readonly string[] {
+  return partsIn(template, listsAmong(known)).map(({ name = '' }) => name);
 }
 
 /** All texts in a value of a definition. */
@@ -99,17 +116,18 @@ export function textsIn(value: unknown): readonly string[] {
 /** Whether a text in `value` has the path of one of the `files`. */
 export function namesFile(value: unknown): boolean {
   return textsIn(value)
-    .flatMap(partsIn)
+    .flatMap((text) => partsIn(text, listsAmong([])))
     .some(({ name, form }) => name === 'file' && form !== undefined);
 }
 
 /** The placeholders of `template`, including those in the forms of lists. `{host}` exists only there, so it is left out. */
-function partsIn(template: string): readonly Part[] {
+function partsIn(template: string, isList: ListTest): readonly Part[] {
   return matchesIn(template).flatMap((part) => {
+    if (isPlainText(part, isList)) return partsIn(part.rest ?? '', isList);
     if (part.rest === undefined) return part.escape === undefined ? [part] : [];
-    const form = nestedForm(part);
-    if (form === null) return partsIn(part.rest);
-    return [{ name: part.name ?? '', rest: part.rest }, ...partsIn(form).filter(({ name }) => name !== 'host')];
+    const form = nestedForm(part, isList);
+    if (form === null) return partsIn(part.rest, isList);
+    return [{ name: part.name ?? '', rest: part.rest }, ...partsIn(form, isList).filter(({ name }) => name !== 'host')];
   });
 }
 
@@ -122,7 +140,10 @@ export function malformedIn(template: string, known: readonly string[]): readonl
   return matchesIn(template).flatMap((part) => {
     const { escape, name = '', rest } = part;
     if (rest === undefined) return [];
-    const isMeant = escape !== undefined || /^\d/.test(name) || (nestedForm(part) !== null && known.includes(name));
+    const isMeant =
+      escape !== undefined ||
+      /^\d|-/.test(name) ||
+      (nestedForm(part, listsAmong(known)) !== null && known.includes(name));
     return [...(isMeant ? [] : [`{${name}${rest}`]), ...malformedIn(rest, known)];
   });
 }
@@ -133,15 +154,17 @@ export function placeholderObjection(
   known: readonly string[],
   plain: readonly string[] = [],
 ): string | null {
-  for (const { name = '', form, number, rest } of partsIn(template)) {
+  for (const { name = '', form, number, rest } of partsIn(template, listsAmong(known))) {
     if (plain.includes(name) || rest !== undefined) continue;
     if (!known.includes(name) && !known.includes(`${name}:${form}`)) return unknownText(name, form, known);
     if (number !== undefined && name !== 'key') return `only {key} takes "|number"; write {${name}}.`;
     if (form === undefined || known.includes(`${name}:${form}`)) continue;
     const ports = known.filter((other) => other.startsWith('port:')).map((other) => other.slice('port:'.length));
-    const isList = listNames.includes(name);
+    const isList = listsAmong(known)(name);
     const [port = ''] = form.split(':');
-    const namesPort = isList ? !form.includes('@') && !ports.includes(port) : name === 'port' || name === 'address';
+    const namesPort = isList
+      ? !/@|^(host|port)$/.test(form) && !ports.includes(port)
+      : name === 'port' || name === 'address';
     if (namesPort && ports.length > 0)
       return `"ports" has no port "${isList ? port : form}"; ${suggestion(port, ports)}`;
     if (!isList) return `only {nodes} and {peers} take a format; remove ":${form}" from {${name}:${form}}.`;
@@ -152,6 +175,9 @@ export function placeholderObjection(
 /** What to say about a placeholder that is not among `known`. */
 export function unknownText(name: string, form: string | undefined, known: readonly string[]): string {
   const given = name === 'file' && form !== undefined ? `file:${form}` : name;
-  const advice = suggestion(given, [...new Set(known)]);
+  const advice = suggestion(
+    given,
+    [...new Set(known)].filter((one) => !one.endsWith(asList(''))),
+  );
   return `unknown placeholder {${given}}; ${advice} For plain text, write \\{${form === undefined ? name : `${name}:${form}`}}.`;
 }

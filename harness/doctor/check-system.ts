@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
 import { errorMessage, seededRng } from '#foundation';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import { stagger, until } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { Clients } from '../run/clients.ts';
 import { interpret } from '../run/interpret.ts';

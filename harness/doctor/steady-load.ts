@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Cluster, Generator } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import { accessOf, stagger } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Clients } from '../run/clients.ts';
 import { interpret } from '../run/interpret.ts';

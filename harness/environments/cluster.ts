@@ -1,4 +1,4 @@
-import { invariant, OperatingError, SystemClock, UsageError, waitUntil } from '#foundation';
+import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
 import type {
   Clock,
   Cluster,
@@ -10,13 +10,13 @@ import type {
   FirstStartFaults,
   FirstSteps,
   NodeEvents,
-  StartOccasion,
   StateDigest,
   StatusReport,
   Steering,
   System,
   UnexpectedExit,
 } from '#interfaces';
+import { rolesOf } from '#nemesis';
 import { NodeFaultInjector } from '../injectors/node-fault-injector.ts';
 import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
@@ -25,7 +25,7 @@ import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { RefusedCluster } from './refused-cluster.ts';
-import { Revival } from './revival.ts';
+import { StartOrder } from './start-order.ts';
 import { startUnderFaults } from './start-under-faults.ts';
 import { withNodeLog } from './with-node-log.ts';
 
@@ -61,7 +61,7 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
 /** A cluster of real nodes, for every driver. */
 class NodeCluster implements Cluster {
   readonly nodes: readonly string[];
-  readonly proposers: Cluster['proposers'];
+  readonly roles: Cluster['roles'];
   readonly clock: Clock = new SystemClock();
   readonly faults: FaultInjector;
   readonly steering: Steering | null;
@@ -90,7 +90,7 @@ class NodeCluster implements Cluster {
     this.#resources = resources;
     this.#assertions = assertions;
     this.nodes = system.nodes;
-    this.proposers = system.proposers;
+    this.roles = system.roles;
     this.hosts = resources.hosts;
     this.traps = resources.traps;
     this.gate = resources.gate;
@@ -99,7 +99,11 @@ class NodeCluster implements Cluster {
     this.listen = this.#listeners.listen;
     this.#adminPorts = new AdminPorts(runDirectory);
     this.#members = drivers.map((driver) => this.#member(driver));
-    this.#order = new StartOrder(this.#members, { startsFirstAlone, timeoutMs: readyTimeoutMs });
+    this.#order = new StartOrder(this.#members, {
+      roles: rolesOf(system),
+      startsFirstAlone,
+      timeoutMs: readyTimeoutMs,
+    });
     this.faults = new NodeFaultInjector({
       nodes: this.#members,
       system,
@@ -282,43 +286,4 @@ class NodeCluster implements Cluster {
 export async function allOrFirstFailure<T>(tasks: readonly Promise<T>[]): Promise<readonly T[]> {
   await Promise.allSettled(tasks);
   return Promise.all(tasks);
-}
-
-type StartOrderOptions = Readonly<{ startsFirstAlone: boolean; timeoutMs: number }>;
-
-/** Decides when each node of a cluster starts, and with which occasion. */
-class StartOrder {
-  /** The nodes that start together at the beginning. Each group is ready before the next one starts. */
-  readonly firstGroups: readonly (readonly Node[])[];
-  readonly #nodes: readonly Node[];
-  readonly #timeoutMs: number;
-  /** The latest start after all nodes had died. */
-  #revival: Revival | null = null;
-
-  constructor(nodes: readonly Node[], { startsFirstAlone, timeoutMs }: StartOrderOptions) {
-    this.firstGroups = startsFirstAlone ? [nodes.slice(0, 1), nodes.slice(1)] : [nodes];
-    this.#nodes = nodes;
-    this.#timeoutMs = timeoutMs;
-  }
-
-  /** The reason for starting `member` now. After all nodes have died, it may have to wait for the most up-to-date node. */
-  async occasionOf(member: Node): Promise<StartOccasion> {
-    const nodes = this.#nodes;
-    const timeoutMs = this.#timeoutMs;
-    if (!member.hasStarted || member.driver.repeatsFirstStart === true)
-      return this.firstGroups[1]?.includes(member) === true ? 'join' : 'first';
-    if (this.#revival?.awaits(member.node) !== true) {
-      if (nodes.some(({ isRunning }) => isRunning)) return 'restart';
-      this.#revival = new Revival(nodes.filter(({ isStarting }) => isStarting).map(({ node }) => node));
-    }
-    const revival = this.#revival;
-    const progress = (await member.driver.progress?.(timeoutMs)) ?? null;
-    revival.tell(member.node, progress ?? 0);
-    if (progress === null) return 'after-all-died';
-    await waitUntil(() => revival.first !== null, { timeoutMs });
-    const first = nodes.find(({ node }) => node === revival.first);
-    if (first === member) return 'after-all-died';
-    if (first !== undefined) await waitUntil(() => first.isHealthy(), { timeoutMs });
-    return 'restart';
-  }
 }

@@ -60,6 +60,11 @@ export function isMissingProgram(exit: Exit): boolean {
   return 'code' in exit && [126, 127].includes(exit.code);
 }
 
+/** Whether a program has chosen this status. A shell uses the others for a missing program and for signals. */
+export function isOwnStatus(code: number): boolean {
+  return code < 126 || code > 192;
+}
+
 function isOutOfMemory(exit: Exit): boolean {
   return 'memoryLimitBytes' in exit;
 }

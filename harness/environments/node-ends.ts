@@ -1,6 +1,6 @@
 import { waitUntil } from '#foundation';
 import type { Exit, Fault, UnexpectedExit } from '#interfaces';
-import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd } from './exit.ts';
+import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isOwnStatus } from './exit.ts';
 import type { NodeLog } from './node-log.ts';
 
 export type End = Pick<UnexpectedExit, 'exit' | 'status'>;
@@ -21,6 +21,8 @@ export type EndsParts = Readonly<{
   log: NodeLog;
   stopCodes: readonly number[] | undefined;
   allowedExits: readonly number[];
+  /** As in `Role`. */
+  restarts: boolean;
   /** The faults under which the node may stop with an error. */
   excuses(): readonly Fault[];
   isClosed(): boolean;
@@ -44,7 +46,7 @@ export class NodeEnds {
       askedEnd === 'none' &&
       exit !== undefined &&
       'code' in exit &&
-      this.#parts.allowedExits.includes(exit.code) &&
+      (this.#parts.allowedExits.includes(exit.code) || (this.#parts.restarts && isOwnStatus(exit.code))) &&
       this.#parts.excuses().length === 0
     );
   }

@@ -14,6 +14,7 @@ import type {
   System,
   UnexpectedExit,
 } from '#interfaces';
+import { roleOfNode } from '#nemesis';
 import { TracedCalls } from '../injectors/calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from '../injectors/clock/index.ts';
 import type { FaultyDisk } from '../injectors/disk/index.ts';
@@ -46,8 +47,8 @@ export type NodeParts = Readonly<{
 const endTimeoutMs = 2_000;
 const replaceTimeoutMs = 10_000;
 const statusTimeoutMs = 1_000;
-/** As in systemd. */
-const restartPauseMs = 100;
+/** The first is as in systemd. A role that always restarts may exit for as long as another one is away, so it waits longer. */
+const restartPauseMs = { allowedExit: 100, always: 1000 } as const;
 const readyAsksPerInterval = 10;
 
 /** The life cycle of a node, for every driver: starts, readiness, kills, stops and unexpected exits. */
@@ -73,6 +74,7 @@ export class Node implements FaultyNode, StatedNode {
   readonly #traced?: TracedCalls;
   readonly #log: NodeLog;
   readonly #ends: NodeEnds;
+  readonly #restarts: boolean;
   #current: Incarnation | null = null;
   /** The current or last start; never rejects. Starts of a node run in sequence, and its ends wait for them. */
   #starting: Promise<unknown> = Promise.resolve();
@@ -93,11 +95,13 @@ export class Node implements FaultyNode, StatedNode {
     this.clocks = driver.clocks;
     this.offDisk = driver.processes === undefined ? null : new OffDiskState(driver);
     this.#log = new NodeLog(driver, parts.system);
+    this.#restarts = roleOfNode(parts.system, this.node)?.restarts === true;
     this.#ends = new NodeEnds({
       node: this.node,
       log: this.#log,
       stopCodes: parts.system.stopCodes,
       allowedExits: parts.system.allowedExits ?? [],
+      restarts: this.#restarts,
       excuses: () => [...this.#excuses, ...this.upkeep.excuses],
       isClosed: () => this.#isClosed,
       onUnexpectedExit: (end) => parts.onUnexpectedExit(end),
@@ -389,7 +393,12 @@ export class Node implements FaultyNode, StatedNode {
     this.#parts.onEvent('exit');
     if (this.#ends.isIntended(current, end.exit))
       return this.upkeep
-        .restartAfter(new SystemClock().sleep(restartPauseMs, new AbortController().signal))
+        .restartAfter(
+          new SystemClock().sleep(
+            restartPauseMs[this.#restarts ? 'always' : 'allowedExit'],
+            new AbortController().signal,
+          ),
+        )
         .catch(() => undefined);
     if (await this.#ends.isExpected(current, end.exit))
       return current === this.#current ? this.upkeep.noteExit().catch(() => undefined) : undefined; // the cluster may be closed

@@ -1,6 +1,6 @@
 import type { BasicFault, Clock, ProbeResult, QuorumSystem, QuorumsFault, StatusReport } from '#interfaces';
 import { cutOff, NamedQuorums } from '#nemesis';
-import { nodeNames, quorumFamily, systemText, withProposers } from '#quorums';
+import { nodeNames, quorumFamily, systemText, withFrontNodes } from '#quorums';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
@@ -24,7 +24,7 @@ const leaderTimeoutMs = 3_000;
 
 /**
  * Restarts the nodes one by one with other quorums; healing restarts them with the first ones. While nodes with both settings run, the
- * leader, or else a proposer, is cut off once with exactly a classic quorum. If old and new quorums need not intersect, both sides then decide. The proof is a
+ * leader, or else any coordinator, is cut off once with exactly a classic quorum. If old and new quorums need not intersect, both sides then decide. The proof is a
  * new process of each node.
  */
 export class RollingChangeFault implements PreparedFault {
@@ -78,7 +78,7 @@ export class RollingChangeFault implements PreparedFault {
     const risky = this.#voters(next, null).length < this.#voters(old, null).length ? next : old;
     let isCut = false;
     for (let waiting = this.#without(next); waiting.length > 0; waiting = this.#without(next)) {
-      const leader = this.fault.isLeaderless === true ? this.#proposer(risky) : await this.#leader(signal);
+      const leader = this.fault.isLeaderless === true ? this.#coordinator(risky) : await this.#leader(signal);
       const changed = nodes.length - waiting.length;
       if (!isCut && changed > 0 && leader !== null && (this.#running.get(leader) === risky || waiting.length === 1)) {
         isCut = true;
@@ -134,12 +134,12 @@ export class RollingChangeFault implements PreparedFault {
     const names = this.#parts.nodes.map(({ node }) => node);
     const spared = [...new Set([...this.#without(quorums).map(({ node }) => node), ...names])];
     const others = spared.filter((node) => node !== leader?.node);
-    const family = withProposers(quorumFamily(quorums), names.length - nodeNames(quorums).length);
+    const family = withFrontNodes(quorumFamily(quorums), names.length - nodeNames(quorums).length);
     return new NamedQuorums(names, family).smallest('classic', names, others);
   }
 
   /** Without a leader, any node that runs with these quorums decides with them. */
-  #proposer(quorums: QuorumSystem): RollingNode | null {
+  #coordinator(quorums: QuorumSystem): RollingNode | null {
     return this.#parts.nodes.find((node) => this.#running.get(node) === quorums) ?? null;
   }
 

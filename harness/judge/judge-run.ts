@@ -1,7 +1,7 @@
 import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
 import type { SystemProfile } from '#interfaces';
-import { clientNodes } from '../plan/client-nodes.ts';
+import { clientNodes } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';

@@ -46,7 +46,7 @@ export function stopFacts(sources: StopSources): Stop | null {
       (type === 'info' || workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value'),
   );
   const isTried = (node: string): boolean => isRepeated(failed.filter((write) => write.node === node));
-  const clientNodes = sources.nodes.slice(0, sources.quorums.proposers).filter((node) => quorum.includes(node));
+  const clientNodes = sources.nodes.slice(0, sources.quorums.frontNodes).filter((node) => quorum.includes(node));
   const windows = faultWindows(ops).filter(({ injectedNs }) => injectedNs <= startNs);
   const unaware = unawareNodes(windows, writes, sources).filter((node) => quorum.includes(node));
   const isUnfinished = windows.some(

@@ -24,7 +24,10 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'declares no quorums',
     'Add "quorums" to its definition, such as "quorums: 5/3/3", and pass them on with {phase1} and {classic}',
   ],
-  'known-quorums': ['declares no quorums', 'Add "quorums" or "needs: majority" to its definition'],
+  'known-quorums': [
+    'declares no quorums',
+    'Add "quorums" or "needs: majority" to its definition. With roles, one needs "quorums", and the only other one the clients',
+  ],
   'quorum-change': [
     'cannot change its quorums while it runs',
     'Add "quorums" and "changeQuorums: rolling-restart" to its definition',

@@ -7,7 +7,6 @@
  */
 
 export { type CapableSystem, requireCapabilities } from './capabilities.ts';
-export { clientNodes } from './client-nodes.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export {
   asksForVirtualTime,

@@ -79,7 +79,7 @@ export function prepareRun<Asked, Own extends object>(
   const warmsUp = system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.length > 0);
   const whole = {
     ...plan,
-    ...(system.proposers !== undefined && { proposers: system.proposers }),
+    ...(system.roles !== undefined && { roles: system.roles }),
     readsBack: true,
     triesEachKind: true,
     readsEveryKey: true,

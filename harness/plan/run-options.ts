@@ -1,10 +1,9 @@
 import { decimalNumber, durationMs, oneOf, paddedBytesMin, sizeBytes, UsageError, wholeNumber } from '#foundation';
 import type { AppendOptions, ClockMode, FaultKind, GivenOption } from '#interfaces';
-import { cueTexts, type FaultStep, zonesOfRun } from '#nemesis';
+import { clientNodes, cueTexts, type FaultStep, zonesOfRun } from '#nemesis';
 import { delaysBetween } from '#quorums/report';
 import type { RegisterOptions } from '#workloads';
 import { requireCapabilities } from './capabilities.ts';
-import { clientNodes } from './client-nodes.ts';
 import { readDelayTable } from './delay-table-file.ts';
 import { environmentNames, traitsOf } from './environment-traits.ts';
 import { planFaults } from './plan-faults.ts';

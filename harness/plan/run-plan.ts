@@ -1,5 +1,5 @@
 import type { Delivery } from '#checker';
-import type { AppendOptions } from '#interfaces';
+import type { AppendOptions, Role } from '#interfaces';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
@@ -17,8 +17,8 @@ export type RunPlan = Readonly<
     /** The name of the preset. */
     scenario: string;
     nodes: readonly string[];
-    /** The first of `nodes`, if only they serve clients and only the others vote. Absent: each node does both. */
-    proposers?: readonly string[];
+    /** Absent: the nodes are equal. */
+    roles?: readonly Role[];
     /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
     warmUpMs?: number;
     /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */

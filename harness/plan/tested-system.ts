@@ -6,6 +6,7 @@ import type {
   HuntOffer,
   QuorumFamily,
   QuorumSystem,
+  Role,
   System,
   SystemProfile,
 } from '#interfaces';
@@ -85,7 +86,7 @@ export type SystemPlan<Own> = Readonly<{
   name: string;
   nodes: readonly string[];
   /** As in `RunPlan`. */
-  proposers?: readonly string[];
+  roles?: readonly Role[];
   /** What it offers in the environment of the run. */
   can: ReadonlySet<Capability>;
   quorums: QuorumFamily;

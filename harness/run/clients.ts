@@ -1,12 +1,12 @@
 import type { Clock, Cluster, Completion, PlannedOp, Rng } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import { planAttempts } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import { withoutPadding, withPadding } from './padded-values.ts';
 import { ProcessClient } from './process-client.ts';
 
 export type ClientsOptions = Readonly<{
   runId: string;
-  cluster: Pick<Cluster, 'nodes' | 'proposers' | 'connect'> & Readonly<{ clock: Clock }>;
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'connect'> & Readonly<{ clock: Clock }>;
   /** Decides which operations are sent more than once, and to which nodes. */
   rng: Rng;
   resendFraction: number;

@@ -1,5 +1,5 @@
+import { clientNodes } from '#nemesis';
 import { stagger, until } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import { interpret } from './interpret.ts';
 import type { RunObservations } from './run-observations.ts';
 import type { RunStage } from './run-stage.ts';

@@ -1,6 +1,6 @@
 import type { Generator } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import { stagger, until } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { recoveryMs } from './failure-streak.ts';
 import { interpret } from './interpret.ts';

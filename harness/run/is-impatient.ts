@@ -1,4 +1,4 @@
-import { clientNodes } from '../plan/client-nodes.ts';
+import { clientNodes } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 /**

@@ -86,7 +86,7 @@ export class Keeper {
     for (const node of this.#readable(nodes)) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });
   }
 
-  /** An acceptor serves no client. What it has lost shows in the reads through the proposers. */
+  /** What a node without clients has lost shows in the reads through the others. */
   #readable(nodes: readonly string[]): readonly string[] {
     return nodes.every((node) => this.#nodes.includes(node)) ? nodes : this.#nodes;
   }

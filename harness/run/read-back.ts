@@ -9,9 +9,8 @@ import type {
   SystemProfile,
   WindowFault,
 } from '#interfaces';
-import { faultTraits, largestGroup, type NemesisEvent } from '#nemesis';
+import { clientNodes, faultTraits, largestGroup, type NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Keeper, type Round } from './keeper.ts';
 import { keysWritten } from './object-access.ts';
@@ -136,11 +135,9 @@ export class ReadBack {
     }
     if (event.phase === 'inject' && this.#plan.when !== undefined) {
       const { fault, window } = event;
-      const { nodes, proposers } = this.#plan;
+      const { nodes, roles } = this.#plan;
       const others =
-        fault.kind === 'partition' || fault.kind === 'pause'
-          ? largestGroup({ nodes, proposers, faults: [fault] })
-          : nodes;
+        fault.kind === 'partition' || fault.kind === 'pause' ? largestGroup({ nodes, roles, faults: [fault] }) : nodes;
       if (others.length < nodes.length)
         this.#apart.set(window, { nodes: nodes.filter((node) => !others.includes(node)), asks: asksApart });
     }

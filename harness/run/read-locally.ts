@@ -1,13 +1,13 @@
 import { hash } from 'node:crypto';
 import { canonicalJson, type LocalRead } from '#checker';
 import type { Cluster } from '#interfaces';
-import { clientNodes } from '../plan/client-nodes.ts';
+import { clientNodes } from '#nemesis';
 import type { UsedKeys } from './used-keys.ts';
 
 /** The workload whose client reads from the state of its own node. */
 export const localReadWorkload = 'local read';
 
-type ReadCluster = Pick<Cluster, 'nodes' | 'proposers' | 'connect' | 'clock'>;
+type ReadCluster = Pick<Cluster, 'nodes' | 'roles' | 'connect' | 'clock'>;
 
 /** The values of a key as JSON, by the nodes that answered. */
 type Answers = LocalRead['values'];

@@ -1,10 +1,9 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
-import { playsScenes } from '#nemesis';
+import { clientNodes, playsScenes } from '#nemesis';
 import { needsFinalRead } from '#workloads';
 import { NodeListeners } from '../environments/node-listeners.ts';
-import { clientNodes } from '../plan/client-nodes.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';

@@ -1,4 +1,5 @@
 import { OperatingError } from '#foundation';
+import { withPaxosRoles } from '#quorums';
 import { appendDefaults, type RunPlan } from '../plan/run-plan.ts';
 import type { RunLoss, RunObservations } from './run-observations.ts';
 import { type RunFiles, readJson } from './run-store.ts';
@@ -13,7 +14,7 @@ export function readPlan({ plan, directory }: RunFiles): RunPlan {
   if (value === undefined)
     throw new OperatingError('RUN_UNREADABLE', `${directory} is not a run: it has no plan.json.`);
   assertVersion1(value, plan);
-  const written = value as WrittenPlan;
+  const written = withPaxosRoles(value as WrittenPlan);
   return { ...written, append: written.append ?? appendDefaults };
 }
 

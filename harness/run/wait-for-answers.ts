@@ -1,6 +1,6 @@
 import { lacksAnswers } from '#checker';
 import type { Cluster } from '#interfaces';
-import { clientNodes } from '../plan/client-nodes.ts';
+import { clientNodes } from '#nemesis';
 import type { NodeReports } from './node-reports.ts';
 
 const askTimeoutMs = 2000;
@@ -8,7 +8,7 @@ const askAgainMs = 500;
 
 /** Asks the nodes for their roles and hashes while an oracle lacks answers, as when a node still catches up or an election is open. */
 export async function waitForAnswers(
-  cluster: Pick<Cluster, 'nodes' | 'proposers' | 'status' | 'digest' | 'clock'>,
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'status' | 'digest' | 'clock'>,
   reports: Pick<NodeReports, 'records'>,
   { timeoutMs, signal }: Readonly<{ timeoutMs: number; signal: AbortSignal }>,
 ): Promise<void> {

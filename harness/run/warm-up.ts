@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
 import { UsageError } from '#foundation';
 import type { Cluster, SystemProfile } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import { accessOf, type Workload } from '#workloads';
-import { clientNodes } from '../plan/client-nodes.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import type { RunWorkload } from './workloads.ts';

@@ -1,6 +1,7 @@
 import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { UsageError } from '#foundation';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import {
   bundledWorkload,
   customWorkload,
@@ -38,7 +39,7 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
   Partial<
-    Pick<RunPlan, 'concurrency' | 'proposers' | 'readsBack' | 'readsEveryKey' | 'when' | 'delivery'> &
+    Pick<RunPlan, 'concurrency' | 'roles' | 'readsBack' | 'readsEveryKey' | 'when' | 'delivery'> &
       Pick<SystemProfile, 'workloadAliases'>
   >;
 
@@ -80,7 +81,10 @@ export function workloadOf(
   return {
     parts,
     partOf,
-    generator: (options) => together((part) => part.generator({ ...options, nodes: plan.proposers ?? options.nodes })),
+    generator: (options) =>
+      together((part) =>
+        part.generator({ ...options, nodes: clientNodes({ nodes: options.nodes, roles: plan.roles }) }),
+      ),
     adopt: (generator) => withRules(generator, partOf),
     hasReads: parts.some(({ hasReads }) => hasReads),
     keysOf: ({ process, f, key, value }) => {

@@ -1,12 +1,12 @@
 import { oracleVerdicts } from '#checker';
 import type { Cluster } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import { isCrash } from '../judge/node-exits.ts';
-import { clientNodes } from '../plan/client-nodes.ts';
 import type { NodeReports } from '../run/node-reports.ts';
 
 /** Whether a run of a definition is `invalid`, whatever follows: a node has crashed, two replicas differ, or a term has two leaders. */
 export function isConvicted(
-  cluster: Pick<Cluster, 'nodes' | 'proposers' | 'unexpectedExits' | 'deviations'>,
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'unexpectedExits' | 'deviations'>,
   { records }: Pick<NodeReports, 'records'>,
 ): boolean {
   // The judge does not blame nodes that were mistreated.

@@ -111,7 +111,7 @@ function* fewerKeys(plan: RunPlan): Plans {
 
 export function* fewerNodes(plan: RunPlan, resize: Resize): Plans {
   const { nodes, schedule, zones, linkDelaysMs } = plan;
-  if (zones !== undefined || linkDelaysMs !== undefined || plan.proposers !== undefined) return;
+  if (zones !== undefined || linkDelaysMs !== undefined || plan.roles !== undefined) return;
   const least = schedule.length === 0 ? 1 : 2;
   for (const count of new Set([least, nodes.length - 2, nodes.length - 1])) {
     if (count < least || count >= nodes.length) continue;

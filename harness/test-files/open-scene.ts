@@ -1,6 +1,5 @@
 import { seededRng } from '#foundation';
-import { type Scene, sceneSorts } from '#nemesis';
-import { clientNodes } from '../plan/client-nodes.ts';
+import { clientNodes, type Scene, sceneSorts } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
 import { equalNodes, recastScenes, scenePlan } from '../search/scenes/scene-plan.ts';
@@ -17,7 +16,7 @@ export function openScene(
   base: RunPlan,
   { can, quorums }: SystemPlan<unknown>,
 ): Pick<OpenTestFile, 'steps' | 'plan'> {
-  const cast = { nodes: base.nodes, proposers: clientNodes(base), hasLeader: can.has('leader') };
+  const cast = { nodes: base.nodes, clientNodes: clientNodes(base), hasLeader: can.has('leader') };
   if (leader !== undefined && !cast.hasLeader)
     throw yaml.at('leader').error('the definition has no "leader"; remove this key.');
   const [ending] = base.schedule.map(({ plan }) => (plan.on === 'quorums' ? plan.scenes?.ending : null));
@@ -31,7 +30,7 @@ export function openScene(
   });
   if (steps.every(({ kind }) => kind !== 'turn'))
     throw yaml.at('scene').error('a scene needs a step with "waves"; add one.');
-  const first = at(yaml.at('leader'), () => oneNode(leader ?? cast.proposers[0] ?? '', cast.proposers));
+  const first = at(yaml.at('leader'), () => oneNode(leader ?? cast.clientNodes[0] ?? '', cast.clientNodes));
   const scene: Scene = { ...(cast.hasLeader && { leader: first }), steps };
   const groups = equalNodes(base.nodes, quorums);
   return {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readSceneStep, type WrittenSceneStep, writtenSceneStep } from './written-scene.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
-const cast = { nodes, proposers: nodes, hasLeader: true };
+const cast = { nodes, clientNodes: nodes, hasLeader: true };
 
 test.each<WrittenSceneStep>([
   { read: 'n1 n2' },

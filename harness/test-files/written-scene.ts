@@ -11,8 +11,8 @@ type WrittenWave = Optional<Record<'to' | (typeof waveLists)[number], string> & 
 
 export type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
 
-/** `proposers`: the nodes that serve clients. */
-export type SceneCast = Readonly<{ nodes: readonly string[]; proposers: readonly string[]; hasLeader: boolean }>;
+/** `clientNodes`: the nodes that serve clients. */
+export type SceneCast = Readonly<{ nodes: readonly string[]; clientNodes: readonly string[]; hasLeader: boolean }>;
 
 const verbs = ['read', 'write', 'cas', 'lead', 'resume', 'kill', 'power', 'cut-off', 'alone'] as const;
 const waveLists = ['unheard', 'late', 'failing'] as const;
@@ -48,7 +48,7 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
     throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
   const { via, waves, stops } = written;
   const isFault = verb === 'kill' || verb === 'power' || verb === 'cut-off' || verb === 'alone';
-  const nodes = namedNodes(written[verb], isFault ? cast.nodes : cast.proposers);
+  const nodes = namedNodes(written[verb], isFault ? cast.nodes : cast.clientNodes);
   if (nodes.length === 0) throw new UsageError(`"${verb}" needs a node; name one.`);
   if (!cast.hasLeader && (verb === 'lead' || via !== undefined))
     throw new UsageError('"lead" and "via" need a definition with "leader".');
@@ -61,13 +61,13 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
       return { kind: 'free', nodes, request: verb };
     throw new UsageError('"lead", "resume", "via" and "stops" need "waves"; add them.');
   }
-  const node = oneNode(nodes.join(' '), cast.proposers);
+  const node = oneNode(nodes.join(' '), cast.clientNodes);
   const others = cast.nodes.filter((other) => other !== node);
   return {
     kind: 'turn',
     node,
     request: verb,
-    ...(via !== undefined && { via: oneNode(via, cast.proposers) }),
+    ...(via !== undefined && { via: oneNode(via, cast.clientNodes) }),
     waves: waves.map((one) => readWave(typeof one === 'string' ? { to: one } : one, others)),
     ...(stops === true && { stops }),
   };

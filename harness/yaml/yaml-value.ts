@@ -10,6 +10,7 @@ export class YamlValue {
   readonly #file: YamlFile;
   readonly #node: unknown;
   readonly #offset: number;
+  #defaults: YamlValue | null = null;
 
   private constructor(file: YamlFile, node: unknown, offset: number) {
     this.#file = file;
@@ -39,12 +40,20 @@ export class YamlValue {
     return value !== this && isMap(value.#node);
   }
 
+  /** This map, in which `at` finds the keys that it lacks in `defaults`. */
+  over(defaults: YamlValue): YamlValue {
+    const both = new YamlValue(this.#file, this.#node, this.#offset);
+    both.#defaults = defaults;
+    return both;
+  }
+
   /** The value to which keys and indexes lead, or the last one on the way that the file has. */
   at(...[step, ...rest]: readonly PropertyKey[]): YamlValue {
     if (step === undefined) return this;
     const pair = isMap(this.#node) ? this.#file.pairsOf(this.#node).get(String(step)) : undefined;
     const item = isSeq(this.#node) ? this.#node.items[Number(step)] : undefined;
     const offset = startOf(pair?.key ?? item);
+    if (offset === undefined && this.#defaults !== null) return this.#defaults.at(step, ...rest);
     return offset === undefined ? this : new YamlValue(this.#file, pair?.value ?? item, offset).at(...rest);
   }
 

@@ -1,14 +1,14 @@
-import type { Fault } from '#interfaces';
+import type { Fault, NodesInRoles } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
 import { faultTraits, faultType } from '../fault-kinds.ts';
 import { clientsSender, without } from '../grudge.ts';
+import { clientNodes, votingNodes } from '../roles.ts';
 
-export type ClusterState = Readonly<{
-  nodes: readonly string[];
-  proposers?: readonly string[] | undefined;
-  faults: readonly Fault[];
-  down?: readonly string[];
-}>;
+export type ClusterState = NodesInRoles &
+  Readonly<{
+    faults: readonly Fault[];
+    down?: readonly string[];
+  }>;
 
 /** The groups of running nodes between which no message passes, in either direction. */
 function groupsOf({ nodes, faults, down = [] }: ClusterState): readonly (readonly string[])[] {
@@ -29,10 +29,11 @@ export function largestGroup(state: ClusterState): readonly string[] {
   return groupsOf(state).toSorted((one, other) => votesOf(other, state) - votesOf(one, state))[0] ?? [];
 }
 
-/** How many votes a proposer in `group` can get. */
-export function votesOf(group: readonly string[], { proposers }: Pick<ClusterState, 'proposers'>): number {
-  if (proposers === undefined) return group.length;
-  return group.some((node) => proposers.includes(node)) ? without(group, proposers).length : 0;
+/** How many votes a client can get through `group`. If no role votes, each node counts. */
+export function votesOf(group: readonly string[], cluster: NodesInRoles): number {
+  if (!clientNodes(cluster).some((node) => group.includes(node))) return 0;
+  const voters = votingNodes(cluster);
+  return voters.length === 0 ? group.length : voters.filter((node) => group.includes(node)).length;
 }
 
 /**

@@ -8,7 +8,7 @@ import { connectedQuorum, largestGroup, votesOf } from './connected-quorum.ts';
 export type Burst = (nodes: readonly string[], writes: number) => void;
 
 export type ProgressParts = Readonly<{
-  cluster: Pick<Cluster, 'nodes' | 'proposers' | 'clock' | 'listen' | 'unexpectedExits'>;
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'listen' | 'unexpectedExits'>;
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   burst: Burst;
@@ -81,8 +81,8 @@ export class ProgressWatch implements Disposable {
 
   /** Whether the faults leave so few nodes together that no write is likely. */
   get isHopeless(): boolean {
-    const { nodes, proposers } = this.#parts.cluster;
-    const state = { nodes, proposers, faults: [...this.faults.values()], down: [...this.#down] };
+    const { nodes, roles } = this.#parts.cluster;
+    const state = { nodes, roles, faults: [...this.faults.values()], down: [...this.#down] };
     return votesOf(largestGroup(state), state) < majoritySize(votesOf(nodes, state));
   }
 

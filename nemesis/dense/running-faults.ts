@@ -9,7 +9,7 @@ import type { ProgressWatch } from './progress-watch.ts';
 import type { WritePump } from './write-pump.ts';
 
 export type RunningParts = Readonly<{
-  cluster: Pick<Cluster, 'nodes' | 'proposers' | 'clock'>;
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock'>;
   actions: FaultActions;
   progress: ProgressWatch;
   /** Null: the clients keep their rate. */
@@ -138,7 +138,7 @@ export class RunningFaults {
   async #untilEnd(window: number, active: ActiveFault, { step, ended }: Omit<Life, 'isHit'>): Promise<void> {
     const { cluster, writes, pump, calm } = this.#parts;
     const { healAfterMs, untilWrites } = step;
-    const remaining = largestGroup({ nodes: cluster.nodes, proposers: cluster.proposers, faults: [active.fault] });
+    const remaining = largestGroup({ nodes: cluster.nodes, roles: cluster.roles, faults: [active.fault] });
     let count = 0;
     using waiting = new DisposableStack();
     const waitForWrites = (afterIntervals: number): void => {

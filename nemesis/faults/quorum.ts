@@ -22,7 +22,7 @@ export type QuorumPlan = Readonly<{
   NodeTraits;
 
 const ofFastRounds: readonly string[] = ['lose-phase1', 'lose-fast', 'collide', 'tight-fast', 'contested-fast'];
-const ofProposers: readonly string[] = leaderlessVariants;
+const withoutLeader: readonly string[] = leaderlessVariants;
 
 /** Faults along the edges of quorums. They become stages of other faults once the leader is known, if there is one. */
 export const quorum: FaultSource<QuorumPlan> = {
@@ -41,7 +41,7 @@ export const quorum: FaultSource<QuorumPlan> = {
     ) {
       throw new FaultPlanError(`"${entry.text}" needs a fast quorum, and these quorums have none.`);
     }
-    if (traits.isLeaderless !== true && entry.variants?.every((one) => ofProposers.includes(one))) {
+    if (traits.isLeaderless !== true && entry.variants?.every((one) => withoutLeader.includes(one))) {
       throw new FaultPlanError(`"${entry.text}" is for nodes without a leader, and these have one; leave it out.`);
     }
     if (choices === null) return null;

@@ -26,7 +26,7 @@ export function contestedClassic(
   const exact = cut(starAround(next, voters, nodes));
   // A minority that is awake tries ever higher rounds, and so wins the last election.
   const candidate =
-    picker === 'older' ? leader : (witnesses.find((node) => quorums.proposers.includes(node)) ?? leader);
+    picker === 'older' ? leader : (witnesses.find((node) => quorums.frontNodes.includes(node)) ?? leader);
   const sleeping = candidate === leader ? [] : minority;
   const idle = asleep(sleeping);
   return [
@@ -80,7 +80,7 @@ export function classicRoles(
   const electors = quorums.smallest(['leader-change', 'classic'], others, others);
   const minority = without([leader, ...others], electors);
   const [next = leader] =
-    successor === undefined ? electors.filter((node) => quorums.proposers.includes(node)) : [successor];
+    successor === undefined ? electors.filter((node) => quorums.frontNodes.includes(node)) : [successor];
   if (!quorums.hold('leader-change', without(nodes, [next]))) return null;
   // A successor that could reach a fast quorum may have opened a fast round. It cannot leave that with only a classic quorum.
   const path = picker === 'newer' && quorums.hold('fast', electors) ? 'fast' : 'classic';
@@ -105,7 +105,7 @@ export function contestedFast(
   const others = without(order, [leader]);
   if (!quorums.hold('leader-change', others)) return losesData ? null : splitWithoutLeader(quorums, leader, others);
   const voters = quorums.smallestWith('fast', leader, others);
-  const proposes = (node: string): boolean => quorums.proposers.includes(node);
+  const proposes = (node: string): boolean => quorums.frontNodes.includes(node);
   const minority = without(others, voters ?? nodes);
   const dissenter = minority.find(proposes);
   if (voters === null || dissenter === undefined || !minority.some((node) => quorums.isAcceptor(node))) return null;

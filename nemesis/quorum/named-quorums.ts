@@ -16,13 +16,13 @@ export class NamedQuorums {
   }
 
   /** The nodes that serve clients. */
-  get proposers(): readonly string[] {
-    return this.nodes.slice(0, this.#family.proposers);
+  get frontNodes(): readonly string[] {
+    return this.nodes.slice(0, this.#family.frontNodes);
   }
 
   /** Whether the node votes. */
   isAcceptor(node: string): boolean {
-    return this.nodes.indexOf(node) >= (this.#family.proposers ?? 0);
+    return this.nodes.indexOf(node) >= (this.#family.frontNodes ?? 0);
   }
 
   /** Whether `members` alone keep `path` available. */

@@ -60,7 +60,7 @@ function choicesOf(variant: QuorumVariant, { isLeaderless = false }: NodeTraits)
  * With symmetric quorums the choice is possible for every leader. With others it may turn out impossible at injection.
  */
 function isPossible(choice: QuorumChoice, quorums: NamedQuorums, traits: NodeTraits): boolean {
-  return quorums.proposers.some(
+  return quorums.frontNodes.some(
     (leader) => quorumStages(choice, quorums, { leader, order: quorums.nodes, ...traits }) !== null,
   );
 }

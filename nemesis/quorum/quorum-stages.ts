@@ -102,7 +102,7 @@ function collide(
   { leader, order }: QuorumMoment,
 ): readonly FaultStage[] | null {
   const { nodes } = quorums;
-  const [one, two] = without(order, [leader]).filter((node) => quorums.proposers.includes(node));
+  const [one, two] = without(order, [leader]).filter((node) => quorums.frontNodes.includes(node));
   if (!quorums.has('fast') || one === undefined || two === undefined) return null;
   const first = quorums.smallest('fast', nodes, without(order, [leader, one]));
   const second = quorums.smallest('fast', nodes, [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { withProposers } from '#quorums';
+import { withFrontNodes } from '#quorums';
 import { cardinalityQuorums, type Sizes } from '../testing/cardinality-quorums.ts';
 import { classicRoles } from './contested-stages.ts';
 import { NamedQuorums } from './named-quorums.ts';
@@ -10,7 +10,7 @@ import { quorumVariants } from './quorum-variant.ts';
 
 const proposers = ['p1', 'p2'];
 const nodes = [...proposers, 'n1', 'n2', 'n3', 'n4', 'n5'];
-const quorumsOf = (sizes: Sizes): NamedQuorums => new NamedQuorums(nodes, withProposers(cardinalityQuorums(sizes), 2));
+const quorumsOf = (sizes: Sizes): NamedQuorums => new NamedQuorums(nodes, withFrontNodes(cardinalityQuorums(sizes), 2));
 const settings: readonly Sizes[] = [
   [5, 3, 3, null],
   [5, 4, 2, null],

@@ -22,6 +22,6 @@ export function tightKinds(specs: readonly FaultSpec[], nodes: readonly string[]
       specs.some((spec) => spec.kind === 'quorum' && (spec.variants?.includes(`tight-${kind}`) ?? true)),
   );
   const isPossible = (kind: 'classic' | 'fast'): boolean =>
-    quorums.proposers.some((leader) => tightSets(quorums, kind, { leader, order: nodes }) !== null);
+    quorums.frontNodes.some((leader) => tightSets(quorums, kind, { leader, order: nodes }) !== null);
   return { wanted: asked.filter(isPossible), impossible: asked.filter((kind) => !isPossible(kind)) };
 }

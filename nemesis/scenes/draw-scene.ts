@@ -52,7 +52,7 @@ class SceneDraw {
     if (this.#has(policy.firstWrite))
       this.#beginning = this.#steps.push({
         kind: 'free',
-        nodes: [leader ?? rng.pick(quorums.proposers)],
+        nodes: [leader ?? rng.pick(quorums.frontNodes)],
         request: 'write',
       });
     const plot = drawPlot(this.#setting, rng);
@@ -182,7 +182,7 @@ class SceneDraw {
   #proposer(order: readonly string[], isElected: boolean): string {
     const { quorums, leader, trouble, isFast } = this.#setting;
     const [first] = this.#past;
-    const proposers = order.filter((node) => quorums.proposers.includes(node));
+    const proposers = order.filter((node) => quorums.frontNodes.includes(node));
     const [candidate] = without(proposers, this.#leaders);
     if (isElected && candidate !== undefined) return candidate;
     if (first === undefined && leader !== null && !isFast && this.#has(policy.leaderBegins)) return leader;

@@ -50,7 +50,7 @@ export class ScenePlayer {
   }
 
   /** The only node among these that leads. Null: there was none in time. */
-  async leader(among: readonly string[] = this.#quorums.proposers): Promise<string | null> {
+  async leader(among: readonly string[] = this.#quorums.frontNodes): Promise<string | null> {
     let leaders: readonly string[] = [];
     const hasOne = async (): Promise<boolean> => {
       const leads = await Promise.all(among.map((node) => this.#stage.leads(node)));
@@ -162,7 +162,7 @@ export class ScenePlayer {
     if (leads || turn.stops === true) return { outcome: leads ? 'ok' : 'open', waves };
     const members = membersOf(turn);
     this.#hold(members);
-    const winner = await this.leader(members.filter((node) => this.#quorums.proposers.includes(node)));
+    const winner = await this.leader(members.filter((node) => this.#quorums.frontNodes.includes(node)));
     if (winner !== null) await this.#untilSending([winner], waitMs.heartbeat);
     return { ...outcomeOf(winner !== null), waves, hasTalked: true, ...(winner !== null && { winner }) };
   }

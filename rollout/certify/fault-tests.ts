@@ -70,7 +70,7 @@ export function faultTests(
   const wanted = wantedPicks(candidate);
   // Where no messages can be held, only the tight partitions are left for nodes without a leader.
   const isScripted = hasLeader && !playsScenes;
-  const pickers = hasLeader ? 'new leaders' : 'proposers';
+  const pickers = hasLeader ? 'new leaders' : 'roles';
   // Claims show whether a test has to be repeated. A client notices only some wrong picks, because later writes cover them up.
   const staged = hasLeader
     ? { windows: hasClaims ? 2 : 8, windowSeconds: 8, flags: manyClients }

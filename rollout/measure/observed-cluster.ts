@@ -1,8 +1,8 @@
 import { OperatingError } from '#foundation';
 import type { SteadyLoad } from '#harness/doctor';
 import { waitOnClock } from '#harness/injectors';
-import { clientNodes } from '#harness/plan';
 import type { ActiveFault, BasicFault, Cluster } from '#interfaces';
+import { clientNodes, votingNodes } from '#nemesis';
 import { namesInWords } from './measure-results.ts';
 
 /** What a wait for progress saw. `isSeen` is null if the wait proves nothing. */
@@ -29,13 +29,13 @@ const settlingWrites = 10;
  */
 export class ObservedCluster {
   readonly hasLeader: boolean;
-  readonly #cluster: Pick<Cluster, 'nodes' | 'proposers' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>;
+  readonly #cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>;
   readonly #load: ObservedLoad;
   readonly #signal: AbortSignal;
   #alive: readonly string[];
 
   constructor(
-    cluster: Pick<Cluster, 'nodes' | 'proposers' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>,
+    cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>,
     load: ObservedLoad,
     signal: AbortSignal,
     hasLeader = true,
@@ -63,7 +63,7 @@ export class ObservedCluster {
 
   /** The living acceptors. */
   get alive(): readonly string[] {
-    return this.#alive.filter((node) => this.#cluster.proposers?.includes(node) !== true);
+    return this.#alive.filter((node) => votingNodes(this.#cluster).includes(node));
   }
 
   get killed(): readonly string[] {

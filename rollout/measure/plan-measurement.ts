@@ -9,6 +9,7 @@ import {
 import { UsageError } from '#foundation';
 import { type PlannedTest, requireCapabilities } from '#harness/plan';
 import { environmentNamed, planTests, prepareTests } from '#harness/runner';
+import { votingNodes } from '#nemesis';
 import { type QuorumSystem, systemText } from '#quorums';
 import type { MeasurementRequest, RolloutTools } from '../rollout-tools.ts';
 import { measureNodes } from './measure-nodes.ts';
@@ -54,7 +55,7 @@ export async function planMeasurement(
 
 /** The declared quorums, or else majorities. */
 function quorumsOf({ plan }: PlannedTest): QuorumSystem {
-  const nodes = plan.nodes.length - (plan.proposers?.length ?? 0);
+  const nodes = votingNodes(plan).length;
   const majority = Math.floor(nodes / 2) + 1;
   const majorities = { kind: 'cardinality', nodes, phase1: majority, classic: majority, fast: null } as const;
   return declaredQuorums((plan as DefinedRunPlan).system) ?? majorities;

@@ -1,5 +1,6 @@
 import { is } from '#harness/yaml';
 import { dataKeys } from '../data-keys.ts';
+import { roleData } from '../role-keys.ts';
 import { yamlKeys } from '../yaml-keys.ts';
 import { type Part, partOf } from './json-schema.ts';
 
@@ -10,6 +11,9 @@ export function keyTypesText(): string {
 
 /** The keys of a definition whose values are plain data. */
 export type DefinitionData = ${typeOf(partOf(is.fields(dataKeys)), true)};
+
+/** The keys of a role whose values are plain data. */
+export type RoleData = ${typeOf(partOf(is.fields(roleData)), true)};
 
 /** A definition file as its schema reads it. */
 export type YamlDefinition = DefinitionData & ${typeOf(yaml, false)};

@@ -2,6 +2,7 @@ import { is } from '#harness/yaml';
 import { suiteSchema } from '../../../harness/nightly/suite.ts';
 import { dataKeys } from '../data-keys.ts';
 import { moduleKeys } from '../module-keys.ts';
+import { roleData } from '../role-keys.ts';
 import { yamlKeys } from '../yaml-keys.ts';
 import { type Part, partOf } from './json-schema.ts';
 import { quorumsSchema } from './quorum-keys.ts';
@@ -86,11 +87,15 @@ function rowsOf(part: Part, prefix: string): readonly Row[] {
   const isRepeated = (part.label === 'request' && prefix !== 'register.read.') || prefix === 'controls[].';
   if (properties === undefined) return isRepeated ? [] : anyOf.flatMap((form) => rowsOf(form, prefix));
   return Object.entries(properties)
-    .filter(([key]) => key !== '$schema')
+    .filter(([key]) => key !== '$schema' && (prefix !== 'roles.NAME.' || isOnlyOfRoles(key)))
     .flatMap(([key, value]) => [
       [`\`${prefix}${key}\`${required.includes(key) ? '*' : ''}`, labelOf(value), value.summary ?? ''],
       ...rowsOf(value, `${prefix}${key}.`),
     ]);
+}
+
+function isOnlyOfRoles(key: string): boolean {
+  return key in roleData && roleData[key] !== dataKeys[key];
 }
 
 function labelOf(part: Part): string {

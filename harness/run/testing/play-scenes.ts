@@ -1,7 +1,7 @@
 import { checkHistory, type Op } from '#checker';
 import type { Cluster, Completion, Generator, PlannedOp } from '#interfaces';
 import { type NemesisEvent, type PlayedScene, performSchedule } from '#nemesis';
-import { cardinalityFamily, parseSetting, withProposers } from '#quorums';
+import { cardinalityFamily, parseSetting, withFrontNodes } from '#quorums';
 import { SceneRequests } from '#workloads';
 import { ModelNetwork, type Transport } from './model-network.ts';
 import { type Mistake, ModelNode, type Protocol } from './model-paxos.ts';
@@ -32,7 +32,7 @@ export async function playScenes(
   const named = (letter: string, length: number) => Array.from({ length }, (_, place) => `${letter}${place + 1}`);
   const acceptors = named('n', sizes.nodes);
   const nodes = [...named('p', proposers), ...acceptors];
-  const quorums = withProposers(cardinalityFamily(sizes), proposers);
+  const quorums = withFrontNodes(cardinalityFamily(sizes), proposers);
   const network = new ModelNetwork(transport, seed);
   const models = new Map<string, ModelNode>();
   const setting = { protocol, acceptors, mistake, sizes: { ...sizes, fast: sizes.fast ?? 0 } };

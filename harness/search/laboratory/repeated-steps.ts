@@ -24,12 +24,12 @@ export function repeatedWindows(plan: RunPlan, rounds: number): RunPlan {
 }
 
 /** The step with each node replaced by a later one. It stays if it is aimed at a role, or if the user has chosen its nodes. */
-export function rotated(step: FaultStep, { nodes, zones, proposers }: RunPlan, places: number): FaultStep {
+export function rotated(step: FaultStep, { nodes, zones, roles }: RunPlan, places: number): FaultStep {
   const parts = step.plan.on === 'overlap' ? step.plan.parts : [step.plan];
   const isChosen = parts.some(
     (part) => part.on === 'nodes' && part.target?.split(/[^\w.-]+/).some((word) => nodes.includes(word)),
   );
-  if (step.aim !== undefined || isChosen || zones !== undefined || proposers !== undefined) return step;
+  if (step.aim !== undefined || isChosen || zones !== undefined || roles !== undefined) return step;
   const later = (node: string): string =>
     nodes.includes(node) ? (nodes[(nodes.indexOf(node) + places) % nodes.length] ?? node) : node;
   return renamedStep(step, later);

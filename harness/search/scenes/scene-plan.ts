@@ -45,14 +45,14 @@ export function recastScenes(
 /** The groups of nodes that can take each other's place in every quorum. */
 export function equalNodes(nodes: readonly string[], quorums: QuorumFamily): readonly (readonly string[])[] {
   if (nodes.length > renamedNodesMax) return [];
-  const { proposers = 0 } = quorums;
+  const { frontNodes = 0 } = quorums;
   const paths = Array.from({ length: 2 ** nodes.length }, (_, set) =>
     [quorums.isPhase1(set), quorums.isClassic(set), quorums.isFast(set)].join(),
   );
   const areEqual = (one: number, other: number): boolean => {
     const both = (1 << one) | (1 << other);
     const keepsPaths = paths.every((own, set) => (set & both) !== 1 << one || own === paths[set ^ both]);
-    return one === other || (one < proposers === other < proposers && keepsPaths);
+    return one === other || (one < frontNodes === other < frontNodes && keepsPaths);
   };
   return [...Map.groupBy(nodes, (_, one) => nodes.findIndex((_node, other) => areEqual(one, other))).values()];
 }

@@ -25,7 +25,11 @@ function opened(
 
 test('the quorums count only the acceptors, and the proposers get the clients', () => {
   const { plan, system } = opened([...roles, 'quorums: 3/2/2'], { quorums: '5/4/2' });
-  expect([plan.nodes.join(), plan.proposers, plan.concurrency]).toEqual(['p1,p2,n1,n2,n3,n4,n5', ['p1', 'p2'], 4]);
+  expect([plan.nodes.join(), plan.roles?.[0]?.nodes, plan.concurrency]).toEqual([
+    'p1,p2,n1,n2,n3,n4,n5',
+    ['p1', 'p2'],
+    4,
+  ]);
   // The lowest two bits are the proposers.
   expect([0b0001101, 0b0000111, 0b1111100].map((set) => system.quorums.isClassic(set))).toEqual([true, false, false]);
 });
@@ -79,7 +83,7 @@ test('an acceptor is ready when a named port listens, and nobody asks it whether
   server.close();
   expect([await system.isReady(at), system.refusal?.('n1')]).toEqual([
     false,
-    expect.stringContaining('an acceptor has to listen'),
+    expect.stringContaining('it has to listen'),
   ]);
 });
 
@@ -96,7 +100,7 @@ test.each([
   [['process: kv', 'proposers: { services: a }'], '"services" selects nodes of "compose"'],
   [['compose: compose.yaml', 'proposers: { nodes: 2 }'], 'write "proposers: { services: [NAME] }"'],
   [[...roles, 'members: { remove: "DELETE /{other}" }'], '"members" cannot change a cluster with "proposers"'],
-  [[...roles, 'nodes: 30'], 'at most 31 nodes, not 30 acceptors and 2 proposers'],
+  [[...roles, 'nodes: 30'], 'at most 31 nodes, not 32'],
 ])('%j is refused', (lines, expected) => {
   expect(() => opened(lines)).toThrow(expected);
 });

@@ -1,0 +1,42 @@
+import type { ExternalNodes } from '#interfaces';
+import type { SystemDefinition } from '../definition.ts';
+import { declaredRoles } from '../roles/declared-roles.ts';
+import { hasDefaultVersion } from './versions.ts';
+
+/** Whether each role has a command for a local process. */
+export function hasPrograms(definition: SystemDefinition): boolean {
+  return declaredRoles(definition).every((role) => role.definition.process !== undefined);
+}
+
+/** Whether each role has an image, or containers that are defined elsewhere. */
+export function canRunInContainers(definition: SystemDefinition): boolean {
+  return declaredRoles(definition).every((role) => hasContainers(role.definition));
+}
+
+function hasContainers(definition: SystemDefinition): boolean {
+  const { packages, image, dockerfile, compose, containers } = definition;
+  return (
+    hasDefaultVersion(definition) ||
+    [packages, image, dockerfile, compose, containers].some((origin) => origin !== undefined)
+  );
+}
+
+const externals = new WeakMap<SystemDefinition, ExternalNodes | null>();
+
+/** The externally defined nodes of a definition, always as the same object; null if it provides an image. */
+export function externalNodes(definition: SystemDefinition): ExternalNodes | null {
+  if (!externals.has(definition)) externals.set(definition, externalSource(definition));
+  return externals.get(definition) ?? null;
+}
+
+function externalSource({ compose, containers, profiles, services }: SystemDefinition): ExternalNodes | null {
+  const selected = services === undefined ? {} : { services };
+  if (compose !== undefined)
+    return {
+      compose: [compose].flat(),
+      isList: typeof compose !== 'string',
+      ...(profiles !== undefined && { profiles }),
+      ...selected,
+    };
+  return containers === undefined ? null : { containers, ...selected };
+}

@@ -1,0 +1,110 @@
+import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import type { ClusterNode, ContainerSetup, LocalNode, ProcessSetup, ProcessStart } from '#interfaces';
+import { textOf } from '../clients/session-endpoint.ts';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import { declaredRoles } from '../roles/declared-roles.ts';
+import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
+import type { DefinedSystemParts } from './defined-system.ts';
+import { localNode } from './local-node.ts';
+import { inContainer } from './named-ports.ts';
+import { launchScript } from './named-processes.ts';
+import { externalNodes } from './node-origins.ts';
+import { secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
+import { imageSource } from './versions.ts';
+
+/** How the nodes run in containers; null: they cannot. `chosenOf`: the settings of a node at its next start. */
+export function containerSetup(
+  parts: DefinedSystemParts,
+  secrets: Secrets,
+  chosenOf: (node: string) => Settings,
+): ContainerSetup | null {
+  const { name, definition, image } = parts;
+  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secrets });
+  const inCommands = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secretMarks(secrets) });
+  const inShell = (script: string): string => withSecretVariables(script, secrets);
+  const { progress, start } = definition;
+  const roleOf = (node: ClusterNode): SystemDefinition => declaredRoleOf(parts, node.name).definition;
+  const { data = [], processes = {} } = definition;
+  const called = caller(name, secrets);
+  const at = (node: ClusterNode): ClusterNode => inRole(inContainer(node, definition.ports), parts);
+  const [ofFirstRole = null] = declaredRoles(definition).map((role) =>
+    imageSource(role.definition, parts.settings, image),
+  );
+  const source = externalNodes(definition) ?? ofFirstRole;
+  if (source === null) return null;
+  return {
+    image: source,
+    startsFirstAlone: start === 'first-alone',
+    environment: (node) =>
+      called('environment', () => ({
+        ...secretVariables(secrets),
+        ...roleOf(node).environment?.(settings(node), at(node)),
+      })),
+    data,
+    files: (node) => called('files', () => roleOf(node).files?.(at(node), settings(node)) ?? {}),
+    script: (node, occasion, { mayEndFile }) => {
+      const { command } = roleOf(node);
+      if (command === undefined) return null;
+      const launches = called('processes', () =>
+        Object.entries(processes).map(([process, commandOf]) =>
+          launchScript(process, inShell(commandOf(at(node), inCommands(node))), mayEndFile),
+        ),
+      );
+      const main = called('command', () => command(at(node), inCommands(node), occasion));
+      if (typeof main === 'string') return `${launches.join('')}${inShell(main)}`;
+      if (launches.length > 0 || progress !== undefined) {
+        throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
+      }
+      return main.map((word) => withSecretValues(word, secrets));
+    },
+    progressScript: (node) =>
+      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node))))),
+  };
+}
+
+/** How the nodes run as local processes. */
+export function processSetup(
+  parts: DefinedSystemParts,
+  secrets: Secrets,
+  chosenOf: (node: string) => Settings,
+  onStart: (at: LocalNode) => void,
+): ProcessSetup {
+  const { name, definition, nodes, unpackedVersion: version } = parts;
+  const { versions } = definition;
+  const roleOf = ({ node }: ProcessStart): SystemDefinition => declaredRoleOf(parts, node).definition;
+  const nodeOf = (start: ProcessStart): LocalNode => inRole(localNode(start, nodes), parts);
+  const called = caller(name, secrets);
+  return {
+    ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
+    portNames: Object.keys(definition.ports ?? {}),
+    files: (start) =>
+      called('files', () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...secrets }) ?? {}),
+    command: (start) => {
+      const { node, isFirst, as = 'restart' } = start;
+      const at = nodeOf(start);
+      const { process, environment } = roleOf(start);
+      onStart(at);
+      const chosen = chosenOf(node);
+      const inCommands = { ...chosen, ...secretMarks(secrets) };
+      const script = called('process', () =>
+        withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : as) ?? '', secrets),
+      );
+      const variables = called('environment', () => environment?.({ ...chosen, ...secrets }, at));
+      return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
+    },
+  };
+}
+
+/** Calls a function of the definition. If it throws, throws a UsageError with the function's name. */
+function caller(name: string, secrets: Secrets): <T>(key: string, call: () => T) => T {
+  return (key, call) => {
+    try {
+      return call();
+    } catch (error) {
+      if (error instanceof UsageError) throw new UsageError(hiddenSecrets(error.message, secrets));
+      throw new UsageError(
+        `${name}: "${key}" failed: ${hiddenSecrets(textOf(error), secrets)}. Correct it in the definition.`,
+      );
+    }
+  };
+}

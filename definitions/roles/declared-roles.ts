@@ -1,0 +1,72 @@
+import type { RoleDefinition, SystemDefinition } from '../definition.ts';
+import { votingRole } from '../schema/resolved-data.ts';
+import { listens } from './listens.ts';
+
+/** A role as its definition describes it, before a run gives it nodes. */
+export type DeclaredRole = Readonly<{
+  name: string;
+  /** The keys that the role has itself. */
+  own: RoleDefinition;
+  /** The definition of its nodes: its own keys over those of the top level. */
+  definition: SystemDefinition;
+  servesClients: boolean;
+  votes: boolean;
+  /** Its nodes are called by this and their number, even if there is only one. Absent: they are called after the role. */
+  prefix?: string;
+}>;
+
+/** Two proposers are the fewest that can compete. */
+const proposersDefault = 2;
+
+const known = new WeakMap<SystemDefinition, readonly DeclaredRole[]>();
+
+/**
+ * The roles of a definition, in whichever way it names them. Those that serve clients come first, because the first node gets the first
+ * requests.
+ */
+export function declaredRoles(definition: SystemDefinition): readonly DeclaredRole[] {
+  const roles =
+    known.get(definition) ?? (definition.roles === undefined ? impliedRoles(definition) : namedRoles(definition));
+  known.set(definition, roles);
+  return roles;
+}
+
+function namedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
+  const entries = Object.entries(definition.roles ?? {});
+  const isAlone = entries.length === 1;
+  const voter = votingRole(definition);
+  return entries
+    .map(([name, own]) => role(name, { clients: isAlone, ...own }, definition, name === voter))
+    .toSorted((one, other) => Number(other.servesClients) - Number(one.servesClients));
+}
+
+/** Equal nodes are one role. With `proposers` they are two. */
+function impliedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
+  const { nodes: count = 1, needs, proposers, acceptors = { ready: definition.ready.bind(definition) } } = definition;
+  const own = { count, ...(needs !== undefined && { needs }) };
+  if (proposers === undefined)
+    return [{ name: 'nodes', own, definition, servesClients: true, votes: true, prefix: 'n' }];
+  const { nodes = proposersDefault, ...ofProposers } = proposers;
+  return [
+    { ...role('proposers', { ...ofProposers, count: nodes, clients: true }, definition, false), prefix: 'p' },
+    { ...role('acceptors', { ...own, ...acceptors }, definition, true), prefix: 'n' },
+  ];
+}
+
+function role(name: string, own: RoleDefinition, whole: SystemDefinition, votes: boolean): DeclaredRole {
+  const { clients: servesClients = false, needs: _needs, services: _services, ports: _ports, ...keys } = own;
+  const hasImage = (own.image ?? own.packages ?? own.dockerfile) !== undefined;
+  const replaced = [
+    ...(hasImage ? ['image', 'packages', 'dockerfile', 'versions'] : []),
+    // The questions of the top level are for the nodes that serve clients.
+    ...(servesClients ? [] : ['ready', 'leader', 'digest', 'localRead']),
+  ];
+  const inherited = Object.fromEntries(Object.entries(whole).filter(([key]) => !replaced.includes(key)));
+  const definition: SystemDefinition = {
+    ready: (at) => listens(at, own.port),
+    workloads: whole.workloads,
+    ...inherited,
+    ...keys,
+  };
+  return { name, own, definition, servesClients, votes };
+}

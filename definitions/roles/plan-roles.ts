@@ -1,0 +1,102 @@
+import { UsageError, wholeNumber } from '#foundation';
+import type { NodeForm } from '#harness/plan';
+import type { Role } from '#interfaces';
+import { clientsSender } from '#nemesis';
+import { nodeNames, nodeSetNodesMax, type QuorumSystem } from '#quorums';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import { keepsData } from '../nodes/keeps-data.ts';
+import { inOrderOf } from '../quorums/plan-declared-quorums.ts';
+import { type DeclaredRole, declaredRoles } from './declared-roles.ts';
+
+/** What decides the nodes of a run, besides its definition. */
+export type RoleContext = Readonly<{
+  /** The values of `--nodes` and `--image`. */
+  asked: Readonly<{ nodes?: string | undefined; image?: string | undefined }>;
+  quorums: QuorumSystem | null;
+  /** The nodes that are defined elsewhere; null: the definition starts them. */
+  external: readonly string[] | null;
+  form: NodeForm;
+  settings: Settings;
+}>;
+
+/** Gives each role its nodes. The plan of equal nodes need not list their role. @throws UsageError */
+export function planRoles(
+  definition: SystemDefinition,
+  context: RoleContext,
+): Readonly<{ nodes: readonly string[]; roles?: readonly Role[] }> {
+  const declared = declaredRoles(definition);
+  refuseOptions(declared, context);
+  const roles = declared.map((role) => plannedRole(role, nodesOf(role, declared, context), context));
+  const nodes = roles.flatMap((role) => role.nodes);
+  const twice = nodes.find((node, index) => nodes.indexOf(node) < index);
+  if (twice !== undefined) throw new UsageError(`two roles have a node that is called ${twice}; rename one of them.`);
+  if (nodes.length > nodeSetNodesMax)
+    throw new UsageError(`a cluster has at most ${nodeSetNodesMax} nodes, not ${nodes.length}.`);
+  if (nodes.includes(clientsSender)) {
+    throw new UsageError(
+      `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
+    );
+  }
+  return definition.roles === undefined && roles.length === 1 ? { nodes } : { nodes, roles };
+}
+
+function refuseOptions(roles: readonly DeclaredRole[], { asked, external }: RoleContext): void {
+  const option = (['nodes', 'image'] as const).find((name) => asked[name] !== undefined);
+  if (external !== null && option !== undefined)
+    throw new UsageError(
+      `--${option} does not work here: the nodes are ${external.join(', ')}, which are defined elsewhere.`,
+    );
+  if (asked.nodes !== undefined && !roles.some(({ votes }) => votes))
+    throw new UsageError('--nodes does not say which role it means; change "count" of that role in the definition.');
+}
+
+function nodesOf(role: DeclaredRole, all: readonly DeclaredRole[], context: RoleContext): readonly string[] {
+  const { name, own, votes, prefix } = role;
+  const { asked, external } = context;
+  const quorums = votes ? context.quorums : null;
+  if (external !== null) {
+    const nodes = externalNodesOf(role, all, external);
+    return quorums === null ? nodes : inOrderOf(quorums, nodes);
+  }
+  if (quorums !== null && quorums.kind !== 'cardinality') return nodeNames(quorums);
+  const wanted = (votes ? asked.nodes : undefined) ?? String(own.count ?? 1);
+  const count = quorums?.nodes ?? wholeNumber('--nodes', wanted, 1, nodeSetNodesMax);
+  if (count === 1 && prefix === undefined) return [name];
+  const start = prefix ?? (/\d$/.test(name) ? `${name}-` : name);
+  return Array.from({ length: count }, (_, index) => `${start}${index + 1}`);
+}
+
+/** A role that names no services has all that are left. */
+function externalNodesOf(
+  { name, own: { services } }: DeclaredRole,
+  all: readonly DeclaredRole[],
+  external: readonly string[],
+): readonly string[] {
+  const stranger = services?.find((service) => !external.includes(service));
+  if (stranger !== undefined) {
+    throw new UsageError(
+      `"${name}" names ${stranger}, but the nodes are ${external.join(', ')}; list all nodes in "services" at the top level.`,
+    );
+  }
+  const nodes = services ?? external.filter((node) => all.every(({ own }) => own.services?.includes(node) !== true));
+  if (nodes.length === 0) throw new UsageError(`no node is left for the ${name}; give the other role fewer services.`);
+  return [...new Set(nodes)];
+}
+
+function plannedRole(role: DeclaredRole, nodes: readonly string[], { external, form, settings }: RoleContext): Role {
+  const { name, own, definition, servesClients, votes } = role;
+  const { needs, after, faults } = own;
+  return {
+    name,
+    nodes,
+    servesClients,
+    ...(votes && { votes }),
+    ...(needs !== undefined && { needs }),
+    ...(definition.leader !== undefined && { hasLeader: true }),
+    ...(after !== undefined && { after }),
+    ...(own.restart === 'always' && { restarts: true }),
+    ...(faults !== undefined && { faults }),
+    ...(own.port === 'none' && { isPortless: true }),
+    ...(external === null && !keepsData(definition, form, settings) && { isDataless: true }),
+  };
+}

@@ -1,0 +1,54 @@
+import { waitUntil } from '#foundation';
+import type { Role, StartOccasion } from '#interfaces';
+import type { Node } from './node.ts';
+import { Revival } from './revival.ts';
+
+type StartOrderOptions = Readonly<{ roles: readonly Role[]; startsFirstAlone: boolean; timeoutMs: number }>;
+
+/** Decides when each node of a cluster starts, and with which occasion. */
+export class StartOrder {
+  /** The nodes that start together at the beginning. Each group is ready before the next one starts. */
+  readonly firstGroups: readonly (readonly Node[])[];
+  readonly #nodes: readonly Node[];
+  readonly #joining: readonly Node[];
+  readonly #timeoutMs: number;
+  /** The latest start after all nodes had died. */
+  #revival: Revival | null = null;
+
+  constructor(nodes: readonly Node[], { roles, startsFirstAlone, timeoutMs }: StartOrderOptions) {
+    this.firstGroups = startsFirstAlone ? [nodes.slice(0, 1), nodes.slice(1)] : inOrderOfRoles(nodes, roles);
+    this.#joining = startsFirstAlone ? nodes.slice(1) : [];
+    this.#nodes = nodes;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** The reason for starting `member` now. After all nodes have died, it may have to wait for the most up-to-date node. */
+  async occasionOf(member: Node): Promise<StartOccasion> {
+    const nodes = this.#nodes;
+    const timeoutMs = this.#timeoutMs;
+    if (!member.hasStarted || member.driver.repeatsFirstStart === true)
+      return this.#joining.includes(member) ? 'join' : 'first';
+    if (this.#revival?.awaits(member.node) !== true) {
+      if (nodes.some(({ isRunning }) => isRunning)) return 'restart';
+      this.#revival = new Revival(nodes.filter(({ isStarting }) => isStarting).map(({ node }) => node));
+    }
+    const revival = this.#revival;
+    const progress = (await member.driver.progress?.(timeoutMs)) ?? null;
+    revival.tell(member.node, progress ?? 0);
+    if (progress === null) return 'after-all-died';
+    await waitUntil(() => revival.first !== null, { timeoutMs });
+    const first = nodes.find(({ node }) => node === revival.first);
+    if (first === member) return 'after-all-died';
+    if (first !== undefined) await waitUntil(() => first.isHealthy(), { timeoutMs });
+    return 'restart';
+  }
+}
+
+/** The nodes in groups. Each role is in a later group than those that it starts after. */
+function inOrderOfRoles(nodes: readonly Node[], roles: readonly Role[]): readonly (readonly Node[])[] {
+  const depthOf = ({ after = [] }: Role): number =>
+    Math.max(0, ...roles.filter(({ name }) => after.includes(name)).map((role) => depthOf(role) + 1));
+  return [...Map.groupBy(roles, depthOf)]
+    .toSorted(([one], [other]) => one - other)
+    .map(([, group]) => nodes.filter(({ node }) => group.some((role) => role.nodes.includes(node))));
+}

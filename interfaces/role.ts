@@ -1,0 +1,29 @@
+/**
+ * The nodes of a cluster that do the same job. A shop may have the roles `api`, `db` and `worker`. Equal nodes are one role. It is plain
+ * data, and a part of the plan of a run.
+ */
+export type Role = Readonly<{
+  name: string;
+  nodes: readonly string[];
+  /** Whether the clients of the workload go to its nodes. Such roles come first in a cluster. */
+  servesClients: boolean;
+  /** Whether the quorums of the system are sets of its nodes. At most one role votes (default: false). */
+  votes?: boolean;
+  /** How many of its nodes the system needs to serve clients. Absent: all, unless it votes. */
+  needs?: number | 'majority';
+  /** Whether its nodes are asked if they lead. If no role says so, those that serve clients are asked. */
+  hasLeader?: boolean;
+  /** The roles that have to be ready before its first start (default: none). */
+  after?: readonly string[];
+  /** Whether its nodes may exit with any status, and are then started again (default: false). */
+  restarts?: boolean;
+  /** The names of the only faults that may hit it, such as `kill`. Absent: all may. */
+  faults?: readonly string[];
+  /** Whether its nodes accept no connections (default: false). */
+  isPortless?: boolean;
+  /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */
+  isDataless?: boolean;
+}>;
+
+/** The nodes of a cluster, in the order of their roles. Without `roles` they are equal, and `rolesOf` gives their one role. */
+export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles?: readonly Role[] | undefined }>;
