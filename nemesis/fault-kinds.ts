@@ -10,8 +10,8 @@ type Listed = PartsOf<FaultList[keyof FaultList]>;
 /** A fault with its targets: plain data that is printed, stored and replayed. */
 export type Fault = Listed['fault'];
 
-/** The plan of a fault that gets its node at injection. */
-export type LeaderPlan = Listed['plan'];
+/** The plan of a fault that gets its node at injection. With `role`, that is the leader of this role, and not that of the cluster. */
+export type LeaderPlan = Listed['plan'] & Readonly<{ role?: string }>;
 
 /** The kinds that one entry of `--nemesis` can have, unless it is an overlap. */
 export type SingleKind = Exclude<FaultKind, 'overlap'>;

@@ -17,19 +17,25 @@ export type FaultPlan = SinglePlan | QuorumPlan | Readonly<{ on: 'overlap'; part
 export type SinglePlan = OnNodes<Fault> | LeaderPlan;
 
 /** Resolves a plan that targets the leader to a fault, once `leader` is known. */
-export function faultOnLeader(plan: LeaderPlan, nodes: readonly string[], leader: string): Fault {
+export function faultOnLeader({ role: _role, ...plan }: LeaderPlan, nodes: readonly string[], leader: string): Fault {
   return faultType(plan.kind).onLeader(plan, leader, nodes);
 }
 
-/** Resolves a plan with overlapping parts to a fault. `leader` may be null if no part needs it. */
+/** The target of such a plan, as in `--nemesis`. */
+export function leaderTarget({ role }: LeaderPlan): string {
+  return role === undefined ? 'leader' : `${role}:leader`;
+}
+
+/** Resolves a plan with overlapping parts to a fault. `leaders`: for the `role` of each part that needs one. */
 export function overlapOnLeader(
   { parts }: Extract<FaultPlan, { on: 'overlap' }>,
   nodes: readonly string[],
-  leader: string | null,
+  leaders: ReadonlyMap<string | undefined, string>,
 ): OverlapFault {
   const faults = parts.map((part) => {
     if (part.on === 'nodes') return part.fault;
-    invariant(leader !== null, 'a fault on the leader has a leader', { part });
+    const leader = leaders.get(part.role);
+    invariant(leader !== undefined, 'a fault on the leader has a leader', { part });
     return faultOnLeader(part, nodes, leader);
   });
   return { kind: 'overlap', faults };

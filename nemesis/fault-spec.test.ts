@@ -54,7 +54,7 @@ describe('the list of faults on the command line', () => {
     ['link:loss=20ms', 'the rate is a percentage'],
     ['link:duplicate=101', 'from 0.1 to 100'],
     ['kill=20', 'only link takes =PERCENT'],
-    ['kill@n1>n2', 'only link faults can hit a single link'],
+    ['kill@n1>n2', 'only partition, link and connection can hit a single link'],
     ['link@n1>n7', 'unknown node "n7"'],
     ['kill@zone:a', 'the run has no zones; name them with --zones'],
     ['overlap', 'unknown kind of fault "overlap"'],

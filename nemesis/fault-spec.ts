@@ -1,11 +1,11 @@
-import { nearestWord } from '#foundation';
-import type { Capability } from '#interfaces';
+import type { Capability, Role } from '#interfaces';
 import type { Zone } from '#quorums';
 import { faultSource, kindOfWord, namedFaults, type SingleKind } from './fault-kinds.ts';
-import { FaultPlanError } from './fault-plan-error.ts';
+import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
 import type { FaultEntry } from './faults/fault-type.ts';
 import { changesMembers } from './faults/member.ts';
-import { isWord, type LinkTarget, type Target, type TargetWord, targetWords } from './target.ts';
+import { parseTarget } from './parse-target.ts';
+import { isWord, namedNodes } from './target.ts';
 
 /** One fault of `--nemesis`. */
 export type SingleSpec = FaultEntry & Readonly<{ kind: SingleKind }>;
@@ -25,6 +25,8 @@ export type FaultNames = Readonly<{
   usualVariants?: Readonly<Partial<Record<SingleKind, string>>>;
   /** Default: none. */
   zones?: readonly Zone[];
+  /** Absent: the nodes are equal. */
+  roles?: readonly Role[] | undefined;
 }>;
 
 /**
@@ -58,8 +60,8 @@ export function canOverlap(one: SingleSpec, other: SingleSpec): boolean {
   const hits = [one, other].map(({ kind }) => faultSource(kind).hits);
   if (hits.includes('cluster') || [one, other].every(changesMembers)) return false;
   if (hits.includes('links') || hits.includes('nothing')) return true;
-  const areNamed = one.target?.kind === 'node' && other.target?.kind === 'node';
-  return areNamed && one.target.node !== other.target.node;
+  const [these, those] = [one, other].map(({ target }) => (target?.kind === 'zone' ? null : namedNodes(target)));
+  return these?.every((node) => those?.includes(node) === false) === true;
 }
 
 /** A kill or a power failure becomes the ending of a fault at system calls, unless each names its own node. */
@@ -97,7 +99,7 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   const { kindWord, variantWord, targetWord, argument } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
   const isAction = Object.hasOwn(actions, kindWord);
   const aim = targetWord ?? (isAction ? actions[kindWord] : null) ?? null;
-  const target = aim === null ? null : parseTarget(aim, nodes, zones);
+  const target = aim === null ? null : parseTarget(aim, { nodes, roles: names.roles }, zones);
   const kind = isAction ? 'action' : customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
   if (kind === null) {
     const defined = [...customFaults, ...Object.keys(actions)];
@@ -110,8 +112,8 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   const spec = argument === undefined ? plain : { ...plain, ...parseArgument(argument, plain) };
   const objection = source.objection?.(spec, nodes.length) ?? null;
   if (objection !== null) throw new FaultPlanError(`"${text}": ${objection}.`);
-  if (target?.kind === 'link' && !source.needs.includes('bad-links')) {
-    throw new FaultPlanError(`"${text}": only link faults can hit a single link.`);
+  if (target?.kind === 'link' && source.hits !== 'links') {
+    throw new FaultPlanError(`"${text}": only partition, link and connection can hit a single link.`);
   }
   return spec;
 }
@@ -173,35 +175,4 @@ function parseVariant(word: string, { text, kind, name }: Omit<SingleSpec, 'vari
   const known = [...variants, ...namedVariants, ...Object.keys(shorthands)];
   if (!known.includes(word)) throw unknownWord(`${name} fault`, word, known);
   return shorthands[word] ?? [word];
-}
-
-function parseTarget(word: string, nodes: readonly string[], zones: readonly Zone[]): Target | LinkTarget {
-  const known: TargetWord | undefined = targetWords.find((candidate) => candidate === word);
-  if (known !== undefined) return { kind: 'word', word: known };
-  if (nodes.includes(word)) return { kind: 'node', node: word };
-  if (word === 'zone' || word.startsWith('zone:')) return zoneTarget(word, zones);
-  const [from = '', to, ...more] = word.split('>');
-  if (to !== undefined && more.length === 0) {
-    const unknown = [from, to].find((node) => !nodes.includes(node));
-    if (unknown === undefined && from !== to) return { kind: 'link', from, to };
-    throw unknownWord('node', unknown ?? to, nodes);
-  }
-  throw unknownWord('target', word, [...targetWords, ...zones.map(({ name }) => `zone:${name}`), ...nodes]);
-}
-
-function zoneTarget(word: string, zones: readonly Zone[]): Target {
-  if (zones.length === 0) throw new FaultPlanError(`"@${word}": the run has no zones; name them with --zones.`);
-  if (word === 'zone') return { kind: 'zone', among: zones };
-  const among = zones.filter(({ name }) => word === `zone:${name}`);
-  if (among.length > 0) return { kind: 'zone', among };
-  throw unknownWord(
-    'zone',
-    word.slice('zone:'.length),
-    zones.map(({ name }) => name),
-  );
-}
-
-function unknownWord(what: string, word: string, known: readonly string[]): FaultPlanError {
-  const nearest = nearestWord(word, known) ?? known[0] ?? '';
-  return new FaultPlanError(`unknown ${what} "${word}"; did you mean "${nearest}"? Known: ${known.join(', ')}.`);
 }

@@ -2,7 +2,14 @@ import { InvariantViolation, invariant } from '#foundation';
 import type { Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
 import { FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
-import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
+import {
+  type FaultPlan,
+  faultOnLeader,
+  faultOnQuorums,
+  leaderTarget,
+  overlapOnLeader,
+  plannedKind,
+} from './fault-plan.ts';
 import type { QuorumPlan } from './faults/quorum.ts';
 import { findLeader } from './find-leader.ts';
 import { absentFault } from './muted-fault.ts';
@@ -178,16 +185,20 @@ class Performer {
   async #findFault(plan: FaultPlan): Promise<Found | null> {
     if (plan.on === 'nodes') return { fault: plan.fault, target: plan.target };
     if (plan.on === 'quorums') return this.#findFaultOnQuorums(plan);
-    const isOnLeader = plan.on === 'leader' || plan.parts.some(({ on }) => on === 'leader');
-    if (!isOnLeader && plan.on === 'overlap') {
-      return { fault: overlapOnLeader(plan, this.#cluster.nodes, null), target: null };
+    const { nodes } = this.#cluster;
+    const aimed = (plan.on === 'overlap' ? plan.parts : [plan]).filter((part) => part.on === 'leader');
+    const leaders = new Map<string | undefined, string>();
+    let aim: Omit<Found, 'fault'> = { target: null };
+    for (const part of aimed) {
+      const { role } = part;
+      const leader =
+        leaders.get(role) ?? (await findLeader(this.#cluster, findLeaderTimeoutMs, this.#signal, { role }));
+      if (leader === null) return null;
+      leaders.set(role, leader);
+      aim = { target: leaderTarget(part), leader };
+      if (plan.on === 'leader') return { fault: faultOnLeader(plan, nodes, leader), ...aim };
     }
-    const leader = await findLeader(this.#cluster, findLeaderTimeoutMs, this.#signal);
-    if (leader === null) return null;
-    if (plan.on === 'overlap') {
-      return { fault: overlapOnLeader(plan, this.#cluster.nodes, leader), target: 'leader', leader };
-    }
-    return { fault: faultOnLeader(plan, this.#cluster.nodes, leader), target: 'leader', leader };
+    return plan.on === 'overlap' ? { fault: overlapOnLeader(plan, nodes, leaders), ...aim } : null;
   }
 
   async #findFaultOnQuorums(plan: Extract<FaultPlan, { on: 'quorums' }>): Promise<Found | null> {

@@ -10,6 +10,11 @@ export function roleOfNode(cluster: NodesInRoles, node: string): Role | undefine
   return rolesOf(cluster).find(({ nodes }) => nodes.includes(node));
 }
 
+/** The nodes of the same role, with the node itself. */
+export function peersOf(cluster: NodesInRoles, node: string): readonly string[] {
+  return roleOfNode(cluster, node)?.nodes ?? [];
+}
+
 /** The nodes to which clients send their operations. */
 export function clientNodes(cluster: NodesInRoles): readonly string[] {
   return nodesWhere(cluster, ({ servesClients }) => servesClients);
@@ -20,8 +25,12 @@ export function votingNodes(cluster: NodesInRoles): readonly string[] {
   return nodesWhere(cluster, ({ votes }) => votes === true);
 }
 
-/** The nodes among which the target `leader` is found: those that serve clients, or else those of the first role that has a leader. */
-export function leaderNodes(cluster: NodesInRoles): readonly string[] {
+/**
+ * The nodes among which the target `leader` is found: those that serve clients, or else those of the first role that has a leader. With
+ * `ofRole`, those of the target `ROLE:leader`.
+ */
+export function leaderNodes(cluster: NodesInRoles, ofRole?: string): readonly string[] {
+  if (ofRole !== undefined) return nodesWhere(cluster, ({ name }) => name === ofRole);
   const first = rolesOf(cluster).find(({ hasLeader }) => hasLeader === true);
   if (first === undefined) return clientNodes(cluster);
   return first.servesClients

@@ -1,21 +1,24 @@
 import { assertNever } from '#foundation';
-import type { Rng } from '#interfaces';
+import type { Grudge, Rng } from '#interfaces';
 import type { Zone } from '#quorums';
-import { majoritySize } from './grudge.ts';
+import { grudgeEnds, majoritySize } from './grudge.ts';
 
 /** Targets of a fault, besides a single node by name. `leader` is resolved at injection. */
 export const targetWords = ['one', 'minority', 'majority', 'all', 'leader'] as const;
 
 export type TargetWord = (typeof targetWords)[number];
 
-/** The target of a fault on the command line: a word, the name of a node, or one of some zones. */
+/**
+ * The target of a fault on the command line: a word, the name of a node, or one of some zones. A word counts `among` some nodes (default:
+ * all), such as those of the `role` in `api:majority`.
+ */
 export type Target =
-  | Readonly<{ kind: 'word'; word: TargetWord }>
+  | Readonly<{ kind: 'word'; word: TargetWord; among?: readonly string[]; role?: string }>
   | Readonly<{ kind: 'node'; node: string }>
   | Readonly<{ kind: 'zone'; among: readonly Zone[] }>;
 
-/** A link in one direction, which only link faults can hit: `n1>n2`. */
-export type LinkTarget = Readonly<{ kind: 'link'; from: string; to: string }>;
+/** The links in one direction between two nodes or roles: `n1>n2`, `api>db`. */
+export type LinkTarget = Readonly<{ kind: 'link'; from: string; to: string; links: Grudge }>;
 
 /** The nodes that a fault hits. `leader` is resolved in the running cluster. */
 export type Victims = readonly string[] | 'leader';
@@ -31,7 +34,8 @@ export function isWord(target: Target | LinkTarget | null, ...words: readonly Ta
 export function printTarget(target: Target | LinkTarget): string {
   switch (target.kind) {
     case 'word':
-      return target.word;
+      if (target.role === undefined) return target.word;
+      return target.word === 'one' ? target.role : `${target.role}:${target.word}`;
     case 'node':
       return target.node;
     case 'zone':
@@ -43,10 +47,18 @@ export function printTarget(target: Target | LinkTarget): string {
   }
 }
 
-/** Draws the nodes of `target`, in the order of `nodes`. A minority has at least one node. */
-export function drawVictims(target: Target, nodes: readonly string[], rng: Rng): Victims {
+/** The nodes that the target of an entry may stand for; null: it names no node, role or zone. */
+export function namedNodes(target: Target | LinkTarget | null): readonly string[] | null {
+  if (target === null || target.kind === 'word') return target?.among ?? null;
+  if (target.kind === 'zone') return target.among.flatMap(({ nodes }) => nodes);
+  return target.kind === 'node' ? [target.node] : grudgeEnds(target.links);
+}
+
+/** Draws the nodes of `target`, in the order of the cluster. A minority has at least one node. */
+export function drawVictims(target: Target, all: readonly string[], rng: Rng): Victims {
   if (target.kind === 'node') return [target.node];
   if (target.kind === 'zone') return rng.pick(target.among).nodes;
+  const nodes = target.among ?? all;
   switch (target.word) {
     case 'one':
       return sample(nodes, 1, rng);

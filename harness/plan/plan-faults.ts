@@ -32,7 +32,7 @@ export function planFaults(
   system: SystemPlan<unknown>,
   { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, when, episodes, environment }: FaultRequest,
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule' | 'declaredFaults'> {
-  const { nodes, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
+  const { nodes, roles, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
   const events = when === undefined ? null : askedEvents(when, system, environment);
   try {
     const specs = parseFaultSpecs(text, nodes, {
@@ -40,6 +40,7 @@ export function planFaults(
       customFaults: Object.keys(customFaults),
       actions: system.actions ?? {},
       zones,
+      roles,
     });
     for (const spec of specs.flatMap(partsOf)) {
       const isPortable = spec.kind === 'own' && system.portableFaults?.includes(spec.name) === true;
@@ -59,6 +60,7 @@ export function planFaults(
     const schedule = planSchedule({
       ...(can.has('supervision') && { actionsForPlaces }),
       nodes,
+      roles,
       // Without known quorums these only say when the system makes progress, and dense faults assume majorities.
       quorums: events === null || can.has('known-quorums') ? quorums : null,
       changeable: changeableQuorums,

@@ -118,10 +118,11 @@ export class Combinations {
       throw new UsageError(`"hunt.without" of ${system.name} leaves no workload; give --workload.`);
     this.workloads = wanted.filter((workload) => this.refusal(withoutFaults({ workload, set: [] })) === null);
     // If no workload is possible, this throws the reason.
-    const { nodes, zones = {} } = this.plan(withoutFaults({ workload: this.workloads[0] ?? first, set: [] }));
+    const { nodes, roles, zones = {} } = this.plan(withoutFaults({ workload: this.workloads[0] ?? first, set: [] }));
     const names = {
       customFaults: Object.keys(customFaults),
       actions,
+      roles,
       zones: Object.entries(zones).map(([name, own]) => ({ name, nodes: own })),
     };
     this.usualNodes = nodes.length;

@@ -1,4 +1,5 @@
 import type { NamedPlaces, Rng } from '#interfaces';
+import { isAllowed, onExposed } from '../allowed-faults.ts';
 import { faultSource } from '../fault-kinds.ts';
 import { type FaultPlan, plannedKind } from '../fault-plan.ts';
 import { FaultPlanError } from '../fault-plan-error.ts';
@@ -56,12 +57,17 @@ export function atNamedPlaces(steps: readonly FaultStep[], request: NamedPlacesR
   });
 }
 
-function restartFor({ atMs, plan }: FaultStep, { when, intervalMs, rng }: NamedPlacesRequest): readonly FaultStep[] {
+function restartFor(
+  { atMs, plan }: FaultStep,
+  { when, cluster, intervalMs, rng }: NamedPlacesRequest,
+): readonly FaultStep[] {
   if (plannedKind(plan) !== 'crash' || when.events.some(({ on }) => on !== 'function')) return [];
   const nodes = plan.on === 'nodes' && 'nodes' in plan.fault ? [rng.pick(plan.fault.nodes)] : null;
   const kill: FaultPlan =
-    nodes === null ? { on: 'leader', kind: 'kill' } : { on: 'nodes', target: null, fault: { kind: 'kill', nodes } };
-  return [{ atMs, healAfterMs: intervalMs / 2, plan: kill, isFallback: true }];
+    nodes === null
+      ? { on: 'leader', kind: 'kill', ...ledRole(plan) }
+      : { on: 'nodes', target: null, fault: { kind: 'kill', nodes } };
+  return isAllowed(kill, cluster) ? [{ atMs, healAfterMs: intervalMs / 2, plan: kill, isFallback: true }] : [];
 }
 
 function movedStep(step: FaultStep, { specs, cluster, rng }: NamedPlacesRequest): FaultStep {
@@ -91,7 +97,8 @@ function movedStep(step: FaultStep, { specs, cluster, rng }: NamedPlacesRequest)
   // A function makes many calls to the disk, and each may be the one that matters.
   const nth = place.kind === 'within' ? rule.nth : 1;
   const nodes = isAimed && 'nodes' in fault ? fault.nodes : cluster.nodes;
-  const atPlace = placeFault(place, outcomes[kind](), nodes, rng, { nth, files: rule.files });
+  const atPlace = onExposed(placeFault(place, outcomes[kind](), nodes, rng, { nth, files: rule.files }), cluster);
+  if (atPlace === null) return step;
   return { ...rest, plan: aimedLike(plan, atPlace), hitWithinMs: cue.withinMs, strikeWithinMs: cue.withinMs };
 }
 
@@ -99,6 +106,10 @@ function movedStep(step: FaultStep, { specs, cluster, rng }: NamedPlacesRequest)
 function aimedLike(like: FaultPlan, plan: FaultPlan): FaultPlan {
   if (plan.on !== 'nodes' || !('rules' in plan.fault)) return plan;
   const { nodes: _, ...trouble } = plan.fault;
-  if (like.on === 'leader') return { on: 'leader', ...trouble };
+  if (like.on === 'leader') return { on: 'leader', ...trouble, ...ledRole(like) };
   return like.on === 'nodes' ? { ...plan, target: like.target } : plan;
+}
+
+function ledRole(plan: FaultPlan): Readonly<{ role?: string }> {
+  return plan.on === 'leader' && plan.role !== undefined ? { role: plan.role } : {};
 }

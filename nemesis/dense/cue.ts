@@ -20,6 +20,8 @@ export type Cue = Readonly<{
   on: CueKind;
   /** The node on which it has to happen; absent: any. */
   at?: string;
+  /** The only nodes whose events count; absent: all. */
+  among?: readonly string[];
   /** A text that the line has to contain; absent: any rare line. Or the name of the function. */
   text?: string;
   /** 1: the first such event. */

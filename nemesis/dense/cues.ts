@@ -17,7 +17,7 @@ type Wanted = Readonly<{
   isMeant: (event: Seen) => boolean;
   withinMs: number;
   name?: string;
-  at?: string | undefined;
+  nodes?: readonly string[] | undefined;
 }>;
 
 /** A kind of line is rare for this many times, and then whenever its count has doubled. */
@@ -41,18 +41,19 @@ export class Cues implements Disposable {
   }
 
   /** Waits for the event, and then for `afterMs`. `needsLeader`: `leader` is called next. */
-  async waitFor({ on, at, text, nth, withinMs, afterMs }: Cue, needsLeader: boolean): Promise<CueOutcome> {
+  async waitFor({ on, at, among, text, nth, withinMs, afterMs }: Cue, needsLeader: boolean): Promise<CueOutcome> {
     const { cluster, signal } = this.#parts;
     const startNs = cluster.clock.nowNs();
+    const nodes = at === undefined ? among : [at];
     let count = 0;
     const isMeant = (event: Seen): boolean => {
-      if (at !== undefined && event.node !== at) return false;
+      if (nodes?.includes(event.node) === false) return false;
       if ('line' in event && !(text === undefined ? this.#isRare(event.line) : event.line.includes(text))) return false;
       return ++count >= nth;
     };
     const name = on === 'function' ? text : undefined;
     const node = await this.#wait(
-      { kind: on, isMeant, withinMs, ...(name !== undefined && { name, at }) },
+      { kind: on, isMeant, withinMs, ...(name !== undefined && { name, nodes }) },
       needsLeader,
     );
     const waitedMs = Math.round((cluster.clock.nowNs() - startNs) / 1e6);
@@ -79,7 +80,7 @@ export class Cues implements Disposable {
   }
 
   /** Returns the node of the event; null: it did not come. */
-  async #wait({ kind, isMeant, withinMs, name, at }: Wanted, needsLeader: boolean): Promise<string | null> {
+  async #wait({ kind, isMeant, withinMs, name, nodes }: Wanted, needsLeader: boolean): Promise<string | null> {
     const { cluster, writes, signal } = this.#parts;
     const watchesLeader = needsLeader || kind === 'leader-change';
     const over = new AbortController();
@@ -103,7 +104,7 @@ export class Cues implements Disposable {
         ? null
         : cluster.traps?.set(
             { call: 'write', files: null, nth: 1, delayMs: 1, outcome: 'run', place: { kind: 'entry', name } },
-            at === undefined ? cluster.nodes : [at],
+            nodes ?? cluster.nodes,
             (strike) => take({ kind: 'function', node: strike.node }),
           );
     if (watchesLeader) void this.#leaders.poll(over.signal, kind === 'leader-change');

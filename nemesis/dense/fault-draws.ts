@@ -1,5 +1,8 @@
 /** Episodes say what a fault is for, such as the removal of a node. This file picks a fitting one among those that the run allows. */
+
 import type { CallKind, Rng } from '#interfaces';
+import { hazardOfEntry } from '../allowed-faults.ts';
+import { usualVictims } from '../exposed-nodes.ts';
 import { faultSource, faultTraits } from '../fault-kinds.ts';
 import { faultName, type SinglePlan } from '../fault-plan.ts';
 import type { SingleSpec } from '../fault-spec.ts';
@@ -8,6 +11,7 @@ import type { ClusterShape } from '../faults/fault-type.ts';
 import { logarithmic } from '../faults/link.ts';
 import { majoritySize } from '../grudge.ts';
 import { policy, type Span } from '../policy.ts';
+import { leaderNodes } from '../roles.ts';
 import type { Cue, CueKind, When } from './cue.ts';
 import { familyOf, weightOfFamily } from './families.ts';
 
@@ -24,7 +28,8 @@ const { steps, pairs } = policy;
 /** Draws the parts of an episode from what `--nemesis` and `--when` allow: faults, cues and times. Times are given in intervals. */
 export class FaultDraws {
   readonly rng: Rng;
-  /** The first stands for the anchor. */
+  readonly cluster: ClusterShape;
+  /** The first stands for the anchor. It has the role of the leader. */
   readonly nodes: readonly string[];
   /** Those of `--nemesis`. */
   readonly families: readonly string[];
@@ -35,7 +40,8 @@ export class FaultDraws {
     this.#parts = parts;
     this.rng = parts.rng;
     this.#disk = parts.rng.fork('disk');
-    this.nodes = parts.cluster.nodes;
+    this.cluster = parts.cluster;
+    this.nodes = [...new Set([...leaderNodes(parts.cluster), ...parts.cluster.nodes])];
     this.families = [...new Set(parts.specs.map((spec) => familyOf(faultName(spec))))];
   }
 
@@ -79,9 +85,14 @@ export class FaultDraws {
     return this.#parts.events.some((event) => event.on === on);
   }
 
-  /** A fault of this use on exactly these nodes, unless it is an action with a target of its own. Needs `has(use)`. Partitions and crashes at calls come more often. */
+  /**
+   * A fault of this use on these nodes, as far as their roles allow it, unless it is an action with a target of its own. Needs `has(use)`.
+   * Partitions and crashes at calls come more often.
+   */
   fault(use: FaultUse, victims: readonly string[]): SinglePlan {
-    const specs = this.#specsFor(use);
+    const all = this.#specsFor(use);
+    const fitting = all.filter((spec) => victims.some((node) => this.victimsOf(spec).includes(node)));
+    const specs = fitting.length > 0 ? fitting : all;
     const cuts = specs.filter(({ kind }) => kind === 'partition' || kind === 'crash');
     const spec = this.rng.pick(cuts.length > 0 && this.chance(steps.preferredShare) ? cuts : specs);
     const usual =
@@ -94,6 +105,11 @@ export class FaultDraws {
     const chosen = allowed.length === 0 ? spec : { ...spec, variants: [this.rng.pick(allowed)] };
     const aim = spec.target === null ? victims : null;
     return (this.#draw(chosen, aim) ?? this.#draw(spec, aim)) as SinglePlan; // these kinds take any nodes
+  }
+
+  /** The nodes that an entry without a target may hit. */
+  victimsOf(spec: SingleSpec): readonly string[] {
+    return usualVictims(this.cluster, hazardOfEntry(spec));
   }
 
   /** Any fault of `--nemesis`. It hits `victims` if its entry and its variant allow that. */
@@ -174,8 +190,17 @@ export class FaultDraws {
     );
   }
 
-  #draw(spec: SingleSpec, victims: readonly string[] | null): SinglePlan | null {
-    const { cluster } = this.#parts;
+  /** Those of the nodes that the entry may hit. If there are none, another node takes their place. */
+  #exposed(spec: SingleSpec, wanted: readonly string[]): readonly string[] {
+    const exposed = this.victimsOf(spec);
+    const left = wanted.filter((node) => exposed.includes(node));
+    if (left.length > 0) return left;
+    return wanted.length === 0 || exposed.length === 0 ? wanted : [this.rng.pick(exposed)];
+  }
+
+  #draw(spec: SingleSpec, wanted: readonly string[] | null): SinglePlan | null {
+    const { cluster } = this;
+    const victims = wanted && this.#exposed(spec, wanted);
     const target = victims === null ? spec.target : ({ kind: 'zone', among: [{ name: '', nodes: victims }] } as const);
     const deck = faultSource(spec.kind).deck({ ...spec, target }, cluster, this.rng.fork(String(this.rng.fraction())));
     if (deck === null) return null;

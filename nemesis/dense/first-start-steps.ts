@@ -1,3 +1,5 @@
+import { onExposed } from '../allowed-faults.ts';
+import { exposedNodes } from '../exposed-nodes.ts';
 import { faultTraits } from '../fault-kinds.ts';
 import type { FaultPlan } from '../fault-plan.ts';
 import { FaultPlanError } from '../fault-plan-error.ts';
@@ -30,11 +32,16 @@ function atChanges({ when, specs, cluster, rng }: DenseRequest): readonly FaultP
   );
   if (endings.length === 0)
     throw new FaultPlanError(`"${firstStartName}" needs crash, kill or power, without a target.`);
-  const hasPower = endings.some(({ kind, ending }) => kind === 'power' || ending === 'power');
-  const nodes = [rng.pick(cluster.nodes)];
+  const exposed = exposedNodes(cluster, { kind: 'crash' });
+  if (exposed.length === 0)
+    throw new FaultPlanError(`"${firstStartName}" needs a role that keeps data and may be killed.`);
+  const node = rng.pick(exposed);
+  const hasPower =
+    endings.some(({ kind, ending }) => kind === 'power' || ending === 'power') &&
+    exposedNodes(cluster, { kind: 'power' }).includes(node);
   return Array.from({ length: crashes }, (_, index) => {
     const outcome = hasPower && rng.fraction() < powerShare ? 'power-after' : 'crash-after';
-    return placeFault({ kind: 'new-change' }, outcome, nodes, rng, { nth: index === 0 ? first : 1 });
+    return placeFault({ kind: 'new-change' }, outcome, [node], rng, { nth: index === 0 ? first : 1 });
   });
 }
 
@@ -47,7 +54,9 @@ function atNamedPlace({ plan, cue }: FaultStep, { cluster, rng }: DenseRequest):
   if ((fault.kind !== 'kill' && fault.kind !== 'power') || cue?.text === undefined) return null;
   const ending = fault.kind === 'power' ? 'power' : 'crash';
   const nodes = target === null ? cluster.nodes : fault.nodes;
-  return cue.on === 'log-line'
-    ? placeFault({ kind: 'text', text: cue.text }, `${ending}-after`, nodes, rng)
-    : placeFault({ kind: 'entry', name: cue.text }, `${ending}-before`, nodes, rng);
+  const atPlace =
+    cue.on === 'log-line'
+      ? placeFault({ kind: 'text', text: cue.text }, `${ending}-after`, nodes, rng)
+      : placeFault({ kind: 'entry', name: cue.text }, `${ending}-before`, nodes, rng);
+  return onExposed(atPlace, cluster);
 }

@@ -2,11 +2,13 @@
  * The grammar of episodes. A *pair* names two families of faults or actions, such as `pause>transfer`. Its episode has a step of each, and
  * may have a third. Who is hit, the gaps and the ends are drawn each time. Nothing here knows a protocol.
  */
+import { isAllowed } from '../allowed-faults.ts';
 import type { SinglePlan } from '../fault-plan.ts';
 import { aimedGrudge } from '../faults/partition.ts';
 import { without } from '../grudge.ts';
 import { policy, type Span } from '../policy.ts';
-import { isWord } from '../target.ts';
+import { peersOf } from '../roles.ts';
+import { isWord, namedNodes } from '../target.ts';
 import { type Move, untilServed } from './episodes.ts';
 import { isRemoving, sortOfFamily } from './families.ts';
 import type { FaultDraws } from './fault-draws.ts';
@@ -57,20 +59,26 @@ function aimed(draws: FaultDraws, situation: Situation): Aimed | null {
   const others = rng.shuffled(without(nodes, [anchor, before?.node ?? anchor]));
   const isAfterFollower = before !== undefined && before.node !== anchor;
   const follower = (isAfterFollower && role !== 'follower' ? before.node : others[0]) ?? nodes.at(-1) ?? anchor;
-  if (spec.kind === 'action' && isWord(spec.target, 'leader')) {
+  if (
+    spec.kind === 'action' &&
+    isWord(spec.target, 'leader') &&
+    namedNodes(spec.target) === null &&
+    draws.victimsOf(spec).includes(anchor)
+  ) {
     const plan = draws.faultOf({ ...spec, target: null }, [anchor]);
-    return plan === null ? null : { plan: withOther(plan, follower), family, node: follower, isAtSuccessor };
+    return plan === null ? null : { plan: withOther(draws, plan, follower), family, node: follower, isAtSuccessor };
   }
   const node = role === 'leader' || isAtSuccessor ? anchor : follower;
   const extra =
     isRemoving(family) && draws.chance(policy.pairs.minorityShare) ? Math.max(0, Math.ceil(nodes.length / 2) - 2) : 0;
   const drawn = draws.stepOf(spec, [node, ...without(others, [node]).slice(0, extra)]);
   if (drawn === null) return null;
-  const plan =
+  const turned =
     spec.target === null && draws.chance(policy.pairs.outgoingShare)
       ? awayFromLeader(drawn, { nodes, anchor, node })
       : drawn;
-  return { plan: withOther(plan, node === anchor ? follower : anchor), family, node, isAtSuccessor };
+  const plan = isAllowed(turned, draws.cluster) ? turned : drawn;
+  return { plan: withOther(draws, plan, node === anchor ? follower : anchor), family, node, isAtSuccessor };
 }
 
 function roleOf(draws: FaultDraws, { anchor, family, before, isLast }: Situation): Role {
@@ -104,12 +112,13 @@ function awayFromLeader(
   };
 }
 
-/** `other`: the `{other}` of an action, and the member that is asked first for a change of members. */
-function withOther(plan: SinglePlan, other: string): SinglePlan {
+/** `other`: the `{other}` of an action, and the member that is asked first for a change of members. It has the same role. */
+function withOther({ cluster }: FaultDraws, plan: SinglePlan, other: string): SinglePlan {
   if (plan.on !== 'nodes') return plan;
   const { fault } = plan;
   const takesOther = fault.kind === 'action' || fault.kind === 'remove-member' || fault.kind === 'replace-member';
-  return takesOther && !fault.nodes.includes(other) ? { ...plan, fault: { ...fault, other } } : plan;
+  const isPeer = (node: string): boolean => node !== other && peersOf(cluster, node).includes(other);
+  return takesOther && fault.nodes.every(isPeer) ? { ...plan, fault: { ...fault, other } } : plan;
 }
 
 /** Whether messages pile up during a step, or its node falls behind. */

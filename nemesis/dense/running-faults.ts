@@ -1,4 +1,5 @@
 import type { ActiveFault, Cluster, Fault, NodeEvent, NodeEvents } from '#interfaces';
+import { hitNodes } from '../allowed-faults.ts';
 import type { FaultActions } from '../fault-actions.ts';
 import { faultType } from '../fault-kinds.ts';
 import { changesMembers } from '../faults/member.ts';
@@ -181,11 +182,9 @@ function onStruck(fault: Fault, node: string | null): Fault {
 
 /** A node has one fault of its clock and one of its process at a time, and a cluster one change of members. The later one ends the earlier. */
 function collide(one: Fault, other: Fault): boolean {
-  const nodesOf = (fault: Fault): readonly string[] =>
-    'skews' in fault ? Object.keys(fault.skews) : 'nodes' in fault ? fault.nodes : [];
   if ([one, other].every(changesMembers)) return true;
   if ([one, other].some(({ kind }) => ['links', 'nothing'].includes(faultType(kind).hits))) return false;
   return (
-    (one.kind === 'clock') === (other.kind === 'clock') && nodesOf(one).some((node) => nodesOf(other).includes(node))
+    (one.kind === 'clock') === (other.kind === 'clock') && hitNodes(one).some((node) => hitNodes(other).includes(node))
   );
 }

@@ -99,7 +99,7 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
       const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };
       const decks = Object.entries(variants).flatMap(([variant, { call, outcome }]) => {
         if (!variantsOf(entry, Object.keys(variants), names).includes(variant)) return [];
-        const cards = targetsOf(entry, targets).map((aim) => ({
+        const cards = targetsOf(entry, targets, cluster).map((aim) => ({
           ...nodeCard({}, aim, how),
           draw: (random: Rng, hasBadLinks: boolean) => {
             const rule = { call, files, nth: random.int(1, nthMax[call]), delayMs: 0, outcome };

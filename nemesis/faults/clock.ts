@@ -29,7 +29,7 @@ export const clock: FaultType<WrongClocks, OnLeader> = {
   hits: 'nodes',
   traits: { isDense: true, sort: 'slowing', uses: ['clock'], skipsReadBack: true },
   deck: (entry, cluster, rng) => {
-    const targets = targetsOf(entry, ['one', 'minority', 'leader', 'majority', 'all']);
+    const targets = targetsOf(entry, ['one', 'minority', 'leader', 'majority', 'all'], cluster);
     const cards = variantsOf(entry, variants)
       .filter((variant) => clockVariantModes[variant] === cluster.clockMode)
       .flatMap((variant) =>

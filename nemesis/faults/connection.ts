@@ -1,6 +1,6 @@
 import type { Grudge, Rng } from '#interfaces';
 import { grudgeEnds, grudgeText, without } from '../grudge.ts';
-import { drawVictims, type LinkTarget, printTarget, type Target, target } from '../target.ts';
+import { drawVictims, type LinkTarget, printTarget, type Target } from '../target.ts';
 import type { FaultType, OnNodes } from './fault-type.ts';
 import { aimedGrudge } from './partition.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
@@ -28,14 +28,15 @@ export const connection: FaultType<OnLinks, OnLeader> = {
   deck: (entry, cluster, rng) => {
     const { nodes } = cluster;
     if (nodes.length < 2) return null;
-    const targets = entry.target === null ? targetsOf(entry, ['one', 'leader', 'minority']) : [entry.target];
+    const targets =
+      entry.target?.kind === 'link' ? [entry.target] : targetsOf(entry, ['one', 'leader', 'minority'], cluster);
+    const [widest] = targetsOf(entry, ['all'], cluster);
     const cards = variantsOf(entry, variants).flatMap((variant) =>
       targets.map(
         (aim): TargetCard<Plan> => ({
           target: aim,
           // In an overlap, the other fault may silence the chosen links.
-          draw: (random, isOverlap) =>
-            drawn(variant, isOverlap && entry.target === null ? target('all') : aim, nodes, random),
+          draw: (random, isOverlap) => drawn(variant, isOverlap ? (widest ?? aim) : aim, nodes, random),
         }),
       ),
     );
@@ -57,7 +58,7 @@ export const connection: FaultType<OnLinks, OnLeader> = {
 function drawn(variant: Trouble['variant'], aim: Target | LinkTarget, nodes: readonly string[], rng: Rng): Plan {
   const trouble: Trouble = { kind: 'connection', variant, seed: rng.int(0, 2 ** 30) };
   const onLinks = (links: Grudge): Plan => ({ on: 'nodes', target: printTarget(aim), fault: { ...trouble, links } });
-  if (aim.kind === 'link') return onLinks({ [aim.to]: [aim.from] });
+  if (aim.kind === 'link') return onLinks(aim.links);
   const side = rng.pick<OnLeader['side']>(['isolate', 'deaf', 'mute']);
   const victims = drawVictims(aim, nodes, rng);
   if (victims !== 'leader') return onLinks(aimedGrudge(side, nodes, victims));

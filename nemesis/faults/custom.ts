@@ -12,7 +12,7 @@ export const custom: TypeOn<Readonly<{ kind: 'own'; name: string }>> = {
     const trouble = { kind: 'own', name: entry.name } as const;
     const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };
     // The effect of a custom fault on several nodes at the same time is unknown.
-    const cards = targetsOf(entry, ['one']).map((aim) => nodeCard(trouble, aim, how));
+    const cards = targetsOf(entry, ['one'], cluster).map((aim) => nodeCard(trouble, aim, how));
     return targetDeck(cards, cluster, rng);
   },
   onLeader: ({ kind, name }, leader) => ({ kind, name, nodes: [leader] }),

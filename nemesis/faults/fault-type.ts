@@ -1,4 +1,4 @@
-import type { BasicFault, Capability, ClockMode, Grudge, Rng } from '#interfaces';
+import type { BasicFault, Capability, ClockMode, Grudge, Rng, Role } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import type { NodeTraits } from '../quorum/quorum-moment.ts';
@@ -49,6 +49,7 @@ export type FaultRisk = 'memory' | 'damage';
 /** One fault of `--nemesis`. `text`: as the user gave it. `name`: its first word. Null: the schedule chooses. */
 export type FaultEntry = Readonly<{
   text: string;
+  kind: string;
   name: string;
   variants: readonly string[] | null;
   target: Target | LinkTarget | null;
@@ -57,6 +58,8 @@ export type FaultEntry = Readonly<{
   /** The rate of `=PERCENT`. */
   percent?: number;
   ending?: FaultEnding;
+  /** As in `Hazard`. */
+  isInCode?: boolean;
 }>;
 
 /** How a fault at system calls ends its nodes. It is written like an overlap: `crash+power`. */
@@ -65,6 +68,8 @@ export type FaultEnding = 'kill' | 'power';
 /** The properties of a cluster that determine the possible faults. */
 export type ClusterShape = Readonly<{
   nodes: readonly string[];
+  /** Absent: the nodes are equal. */
+  roles?: readonly Role[] | undefined;
   clockMode: ClockMode | null;
   quorums: NamedQuorums | null;
   traits: NodeTraits;

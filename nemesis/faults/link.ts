@@ -1,6 +1,6 @@
 import type { Grudge, LinkTrouble, Rng } from '#interfaces';
 import { grudgeEnds, grudgeText } from '../grudge.ts';
-import { drawVictims, type LinkTarget, printTarget, type Target, target } from '../target.ts';
+import { drawVictims, type LinkTarget, printTarget, type Target } from '../target.ts';
 import type { FaultType, OnNodes } from './fault-type.ts';
 import { aimedGrudge } from './partition.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
@@ -29,7 +29,7 @@ type Variant = keyof typeof draws;
 
 const variants = Object.keys(draws).filter((word): word is Variant => word in draws);
 
-/** Delays, loses, repeats or reorders messages between nodes. It is the only fault that can hit a single link. */
+/** Delays, loses, repeats or reorders messages between nodes. */
 export const link: FaultType<BadLinks, OnLeader> = {
   variants,
   // A link that loses everything is a partition.
@@ -40,14 +40,15 @@ export const link: FaultType<BadLinks, OnLeader> = {
   deck: (entry, cluster, rng) => {
     const { nodes } = cluster;
     if (nodes.length < 2) return null;
-    const targets = entry.target === null ? targetsOf(entry, ['one', 'leader', 'minority', 'all']) : [entry.target];
+    const targets =
+      entry.target?.kind === 'link' ? [entry.target] : targetsOf(entry, ['one', 'leader', 'minority', 'all'], cluster);
+    const [widest] = targetsOf(entry, ['all'], cluster);
     const cards = variantsOf(entry, variants).flatMap((variant) =>
       targets.map(
         (aim): TargetCard<Plan> => ({
           target: aim,
           // Bad links have no effect if they are cut or their nodes are dead. So in an overlap, all links are bad.
-          draw: (random, isOverlap) =>
-            drawn(variant, entry.percent, isOverlap && entry.target === null ? target('all') : aim, nodes, random),
+          draw: (random, isOverlap) => drawn(variant, entry.percent, isOverlap ? (widest ?? aim) : aim, nodes, random),
         }),
       ),
     );
@@ -82,7 +83,7 @@ function drawn(
     target: printTarget(aim),
     fault: { kind, variant, links, trouble },
   });
-  if (aim.kind === 'link') return onLinks({ [aim.to]: [aim.from] });
+  if (aim.kind === 'link') return onLinks(aim.links);
   const side = rng.pick<LinkSide>(['isolate', 'isolate', 'deaf', 'mute']);
   const victims = drawVictims(aim, nodes, rng);
   if (victims === 'leader') return { on: 'leader', kind, variant, trouble, links: side };

@@ -1,5 +1,5 @@
 import type { Capability } from '#interfaces';
-import { drawVictims, isWord, printTarget, type Target, type TargetWord, target } from '../target.ts';
+import { drawVictims, isWord, printTarget, type Target, type TargetWord } from '../target.ts';
 import type { FaultTraits } from './fault-traits.ts';
 import type { FaultRisk, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
@@ -57,7 +57,7 @@ export function nodeFault(
       const cards = (variants.length === 0 ? [''] : variantsOf(entry, variants, usual)).flatMap((variant) => {
         const trouble = { kind, ...(variant !== '' && { variant }) };
         const how = { nodes: cluster.nodes, isOrdered, isNamed: entry.target !== null };
-        return targetsOf(entry, targets(variant)).map((aim) => nodeCard(trouble, aim, how));
+        return targetsOf(entry, targets(variant), cluster, variant).map((aim) => nodeCard(trouble, aim, how));
       });
       return targetDeck(cards, cluster, rng);
     },
@@ -87,7 +87,8 @@ export function nodeCard<Trouble extends object>(
     rank: leavesMajority ? 1 : 0,
     draw: (rng, hasBadLinks) => {
       // Bad links have no effect between dead nodes.
-      const hit = hasBadLinks && !isNamed && !leavesMajority ? target('minority') : aim;
+      const hit: Target =
+        hasBadLinks && !isNamed && !leavesMajority && aim.kind === 'word' ? { ...aim, word: 'minority' } : aim;
       const victims = drawVictims(hit, nodes, rng);
       if (victims === 'leader') return { on: 'leader', ...trouble };
       const fault = { ...trouble, nodes: isOrdered ? rng.shuffled(victims) : victims };

@@ -1,11 +1,13 @@
 import { assertNever } from '#foundation';
 import type { Grudge, Rng } from '#interfaces';
+import { exposedNodes } from '../exposed-nodes.ts';
 import {
   bridge,
   cutClients,
   deafen,
   grudgeEnds,
   grudgeLinks,
+  grudgeOf,
   halves,
   isolate,
   majoritiesRing,
@@ -55,11 +57,15 @@ export const partition: FaultType<Partition, OnLeader> = {
     const named = variantsOf(entry, variants, []);
     const needed = Math.max(0, ...named.map((variant) => nodesMin[variant]));
     if (nodeCount < needed) return `this partition needs at least ${needed} nodes, but there are ${nodeCount}`;
+    if (entry.target?.kind === 'link' && named.includes('clients'))
+      return 'name the nodes that lose their clients, not a link';
     if (entry.target === null || named.every(isAimed)) return null;
     return `partition "${named.join()}" takes no target; leave out "@${entry.text.split('@')[1]}"`;
   },
   deck: (entry, cluster, rng) => {
-    const usual = variants.filter((variant) => cluster.partitions?.includes(variant) ?? true);
+    const usual = variants.filter((variant) =>
+      entry.target?.kind === 'link' ? variant === 'deaf' : (cluster.partitions?.includes(variant) ?? true),
+    );
     const fitting = variantsOf(entry, variants, usual).filter((variant) => nodesMin[variant] <= cluster.nodes.length);
     const cards = fitting.flatMap((variant) => cardsOf(variant, entry, cluster));
     return targetDeck(cards, cluster, rng);
@@ -82,8 +88,9 @@ export const partition: FaultType<Partition, OnLeader> = {
 function cardsOf(
   variant: Variant,
   entry: FaultEntry,
-  { nodes, isolatesFirst }: ClusterShape,
+  cluster: ClusterShape,
 ): readonly TargetCard<OnNodes<Partition> | OnLeader>[] {
+  const { nodes, isolatesFirst } = cluster;
   const kind = 'partition';
   // A connected majority remains, and more than the links to clients are affected.
   const isMild = variant !== 'random-halves' && variant !== 'clients';
@@ -94,11 +101,17 @@ function cardsOf(
     fault: { kind, variant, grudge },
   });
   if (!isAimed(variant)) {
-    return entry.target === null
-      ? [{ target: null, rank, draw: (rng) => planned(null, drawnGrudge(variant, nodes, rng)) }]
+    const exposed = exposedNodes(cluster, entry);
+    return entry.target === null && exposed.length >= nodesMin[variant]
+      ? [{ target: null, rank, draw: (rng) => planned(null, drawnGrudge(variant, exposed, rng)) }]
       : [];
   }
-  return targetsOf(entry, ['one', 'minority', 'leader']).map((target) => ({
+  if (entry.target?.kind === 'link') {
+    const { target } = entry;
+    const grudge = variant === 'isolate' ? bothWays(target.links) : target.links;
+    return [{ target, rank, draw: () => planned(printTarget(target), grudge) }];
+  }
+  return targetsOf(entry, ['one', 'minority', 'leader'], cluster, variant).map((target) => ({
     target,
     rank,
     draw: (rng) => {
@@ -107,6 +120,12 @@ function cardsOf(
       return planned(printTarget(target), aimedGrudge(variant, nodes, victims));
     },
   }));
+}
+
+function bothWays(links: Grudge): Grudge {
+  const ends = grudgeEnds(links);
+  const isCut = (from: string, to: string): boolean => links[to]?.includes(from) === true;
+  return grudgeOf(ends.map((node) => [node, ends.filter((other) => isCut(node, other) || isCut(other, node))]));
 }
 
 function isAimed(variant: Variant): variant is AimedVariant {

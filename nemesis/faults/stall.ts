@@ -26,14 +26,16 @@ export const stall: TypeOn<Trouble> = {
   deck: (entry, cluster, rng) => {
     const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };
     const cards = variantsOf(entry, variants).flatMap((variant) =>
-      targetsOf(entry, variant === 'sync' ? ['one', 'leader', 'minority'] : ['leader', 'all']).map((aim) => ({
-        target: aim,
-        draw: (random: Rng, hasBadLinks: boolean) =>
-          nodeCard<Trouble>({ kind: 'stall', variant, seed: random.int(0, 2 ** 30) }, aim, how).draw(
-            random,
-            hasBadLinks,
-          ),
-      })),
+      targetsOf(entry, variant === 'sync' ? ['one', 'leader', 'minority'] : ['leader', 'all'], cluster, variant).map(
+        (aim) => ({
+          target: aim,
+          draw: (random: Rng, hasBadLinks: boolean) =>
+            nodeCard<Trouble>({ kind: 'stall', variant, seed: random.int(0, 2 ** 30) }, aim, how).draw(
+              random,
+              hasBadLinks,
+            ),
+        }),
+      ),
     );
     return targetDeck(cards, cluster, rng);
   },

@@ -1,6 +1,8 @@
 import type { Rng } from '#interfaces';
 import { Deck } from '../deck.ts';
-import { isWord, type LinkTarget, type Target, type TargetWord, target } from '../target.ts';
+import { exposedNodes, usualVictims } from '../exposed-nodes.ts';
+import { leaderNodes } from '../roles.ts';
+import { isWord, type LinkTarget, namedNodes, type Target, type TargetWord, target } from '../target.ts';
 import type { ClusterShape, FaultCard, FaultDeck, FaultEntry } from './fault-type.ts';
 
 /** `rank`: the deck begins with a card of the highest rank (default 0). */
@@ -12,17 +14,38 @@ export function targetDeck<Plan>(
   { hasLeader }: ClusterShape,
   rng: Rng,
 ): FaultDeck<Plan> | null {
-  const possible = cards.filter((card) => hasLeader || !isWord(card.target, 'leader'));
+  const possible = cards.filter((card) => hasLeader || !isWord(card.target, 'leader')).map(withRole);
   if (possible.length === 0) return null;
   const best = Math.max(...possible.map(({ rank = 0 }) => rank));
   const openers = possible.filter(({ rank = 0 }) => rank === best);
   return new Deck(possible, rng, openers);
 }
 
-/** The target that the entry names, else the `usual` ones. */
-export function targetsOf({ target: named }: FaultEntry, usual: readonly TargetWord[]): readonly Target[] {
-  if (named === null) return usual.map(target);
-  return named.kind === 'link' ? [] : [named];
+/** A plan on the leader of a role keeps the name of that role. */
+function withRole<Plan>(card: TargetCard<Plan>): TargetCard<Plan> {
+  const role = card.target?.kind === 'word' && card.target.word === 'leader' ? card.target.role : undefined;
+  return role === undefined ? card : { ...card, draw: (...args) => ({ ...card.draw(...args), role }) };
+}
+
+/** The target that the entry names, else the `usual` ones. Each stands only for nodes that are exposed to the variant. */
+export function targetsOf(
+  entry: FaultEntry,
+  usual: readonly TargetWord[],
+  cluster: ClusterShape,
+  variant = '',
+): readonly Target[] {
+  if (entry.target?.kind === 'link') return [];
+  const targets = entry.target === null ? usual.map(target) : [entry.target];
+  if (cluster.roles === undefined) return targets;
+  const exposed = exposedNodes(cluster, { ...entry, variant });
+  const among = usualVictims(cluster, { ...entry, variant });
+  return targets.flatMap((aim): readonly Target[] => {
+    const named = namedNodes(aim);
+    if (named === null && aim.kind === 'word' && aim.word !== 'leader')
+      return among.length === 0 ? [] : [{ ...aim, among }];
+    const allowed = entry.target === null ? among : exposed;
+    return (named ?? leaderNodes(cluster)).every((node) => allowed.includes(node)) ? [aim] : [];
+  });
 }
 
 /** The variants that the entry names, else the `usual` ones. */

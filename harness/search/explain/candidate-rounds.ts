@@ -1,6 +1,6 @@
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
-import { type FaultPlan, type FaultStep, placeFault, triggerSorts } from '#nemesis';
+import { type FaultPlan, type FaultStep, onExposed, placeFault, triggerSorts } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { lastEpisodes, type Round } from './fresh-plans.ts';
@@ -44,11 +44,12 @@ function onAllItsNodes(step: FaultStep): FaultStep {
 function pinned(
   round: Round,
   { index, place, isAfter }: Readonly<{ index: number; place: Place; isAfter: boolean }>,
-  { nodes, nemesisIntervalMs, seed }: RunPlan,
+  { nodes, roles, nemesisIntervalMs, seed }: RunPlan,
 ): Round {
   const atCall = (plan: FaultPlan): FaultPlan => {
     const ending = triggerSorts(plan).includes('power') ? 'power' : 'crash';
-    return placeFault(place, `${ending}-${isAfter ? 'after' : 'before'}`, nodes, seededRng(seed));
+    const everywhere = placeFault(place, `${ending}-${isAfter ? 'after' : 'before'}`, nodes, seededRng(seed));
+    return onExposed(everywhere, { nodes, roles }) ?? plan;
   };
   const pin = ({ cue: _cue, ...step }: FaultStep): FaultStep => {
     const withinMs = step.hitWithinMs ?? strikeIntervals * nemesisIntervalMs;

@@ -1,5 +1,5 @@
 import type { CallRule, Fault } from '#interfaces';
-import { type FaultPlan, type FaultStep, placeOutcomes, triggerSorts } from '#nemesis';
+import { type FaultPlan, type FaultStep, isAllowed, placeOutcomes, triggerSorts } from '#nemesis';
 import { withReplaced } from '../laboratory/edit-plan.ts';
 import type { Experiment, Experimenter, Failed, Passed } from './experimenter.ts';
 
@@ -41,6 +41,7 @@ export async function milderTwins(
     const step = failing.plan.schedule[index];
     for (const { plan, instead, spares } of step === undefined ? [] : twinsOf(step.plan)) {
       if (!mayRun()) break;
+      if (!isAllowed(plan, failing.plan)) continue;
       const question = instead.replace(/^./, (letter) => letter.toLowerCase());
       const ended: Experiment = await lab.run(withReplaced(failing.plan, index, plan), question, {
         keepsMessages: true,
