@@ -54,7 +54,7 @@ test('the manual shows each definition of examples/systems', () => {
 });
 
 /** Plans a run of a new definition. Returns the error; null: there is none. */
-async function refusal(name: string, text: string, scenario = 'register', nemesis = 'kill'): Promise<string | null> {
+async function refusal(name: string, text: string, scenario?: string, nemesis = 'kill'): Promise<string | null> {
   const system = join(folder, name);
   writeFileSync(system, text);
   const options = { system, nemesis, testCount: '1', store: join(folder, 'store') };

@@ -11,7 +11,7 @@ import { customWorkloadsOf } from './workload-definition.ts';
  */
 export function checkCustomWorkloads(system: string, definition: SystemDefinition, used = ''): void {
   for (const [name, workload] of Object.entries(customWorkloadsOf(definition))) {
-    if (!used.split(',').includes(name)) continue;
+    if (!used.split(',').includes(name) || definition.finalCheck?.workload === name) continue;
     const { check, plant } = guardedWorkload(name, workload);
     // Such a run can still find a violation, so it is not refused.
     if (typeof check === 'function' && plant === undefined)

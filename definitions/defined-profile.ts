@@ -35,6 +35,7 @@ export function definedProfile(
     receipts: { failStatuses },
     workloadAliases: usualAliases,
     ...(system.hasOwnWorkload === true && { customWorkloads }),
+    ...(system.hasFinalCheck === true && { hasFinalCheck: true }),
     promisesRecovery,
     ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),
     oracles: {

@@ -59,6 +59,14 @@ export type SystemDefinition = DefinitionData &
     folder?: string;
     /** @internal The HTTP statuses that a YAML definition lists in `fail`. */
     failStatuses?: readonly number[];
+    /** @internal The key `eventually` of a YAML definition. `history`: a path. `workload`: the one that it checks; null: each. */
+    finalCheck?: Readonly<{
+      script: (at: ClusterNode, s: Settings, history: string) => string;
+      withinMs: number;
+      workload: string | null;
+    }>;
+    /** @internal Whether its probes may start programs, and so need `removed` of their nodes. */
+    startsPrograms?: boolean;
     /** @internal The key `prepare` of a YAML definition. */
     firstSteps?: DefinedSteps;
     /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */

@@ -36,6 +36,8 @@ export type PlannedDefinition = Readonly<{
   /** Whether the definition has `digest`, and `localRead`; absent: no. */
   hasDigest?: boolean;
   hasLocalRead?: boolean;
+  /** Whether the run ends with the command of `eventually`; absent: no. */
+  hasFinalCheck?: boolean;
   /** As in the definition. */
   leaderLog?: string;
   allowedAssertions?: readonly string[];

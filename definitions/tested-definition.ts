@@ -41,7 +41,7 @@ import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaredRoles } from './roles/declared-roles.ts';
 import { planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
-import { customWorkloadsOf } from './workload-definition.ts';
+import { customWorkloadsOf, finalCheckOf } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
 export type DefinitionOptions = Readonly<{
@@ -93,6 +93,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       description: '',
       options: { workload },
     })),
+    ...(typeof definition.finalCheck?.workload === 'string' && { usualPreset: definition.finalCheck.workload }),
     hunt: huntOffer(definition),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
@@ -265,6 +266,7 @@ function planned(
     hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),
     ...(definition.localRead !== undefined && { hasLocalRead: true }),
+    ...(finalCheckOf(definition, given.workload) !== null && { hasFinalCheck: true }),
     ...(definition.leaderLog !== undefined && { leaderLog: definition.leaderLog }),
     ...(definition.allowedAssertions !== undefined && { allowedAssertions: [definition.allowedAssertions].flat() }),
     promisesRecovery: definition.promisesRecovery === true,
@@ -331,7 +333,12 @@ function refuseOldData(
   workload: string = 'register',
   { name, definition }: Pick<LoadedDefinition, 'name' | 'definition'>,
 ): void {
-  if (definition.containers === undefined || definition.prepare !== undefined || workload === 'register') return;
+  if (
+    definition.containers === undefined ||
+    (definition.prepare ?? definition.firstSteps) !== undefined ||
+    workload === 'register'
+  )
+    return;
   throw new UsageError(
     `--workload ${workload}: the containers of ${name} may contain data from earlier runs; remove it in "prepare" of the definition.`,
   );

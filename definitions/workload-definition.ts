@@ -12,3 +12,15 @@ export function defineWorkload(definition: WorkloadDefinition): WorkloadDefiniti
 export function customWorkloadsOf(definition: SystemDefinition): Readonly<Record<string, WorkloadDefinition>> {
   return { ...definition.ownWorkloads, ...definition.customWorkloads };
 }
+
+/** The name of the workload that a YAML definition describes under the key of the same name. */
+export const ownWorkloadName = 'operations';
+
+/** The check that ends a run of these workloads, which have commas between them; null: there is none. */
+export function finalCheckOf(
+  { finalCheck }: SystemDefinition,
+  workloads = '',
+): NonNullable<SystemDefinition['finalCheck']> | null {
+  if (finalCheck === undefined) return null;
+  return finalCheck.workload === null || workloads.split(',').includes(finalCheck.workload) ? finalCheck : null;
+}

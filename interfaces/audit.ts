@@ -1,4 +1,13 @@
-import type { Explanation, HistoryVerdict, Op, SeenAssertion, SeenLeader, Verdict, VerdictKind } from '#checker';
+import type {
+  Explanation,
+  HistoryVerdict,
+  Op,
+  Operation,
+  SeenAssertion,
+  SeenLeader,
+  Verdict,
+  VerdictKind,
+} from '#checker';
 import type { QuorumFamily } from '#quorums';
 import type { Demand } from './demand.ts';
 
@@ -10,6 +19,8 @@ export type NamedVerdict = Readonly<{
       explanations?: readonly Explanation[];
       anomaly?: string;
       spanMs?: readonly [number, number];
+      /** The operations that a user's check names for its violation. */
+      namedOperations?: readonly Operation[];
       leaders?: readonly SeenLeader[];
     }> &
     Pick<HistoryVerdict, 'otherAnomalies'>;

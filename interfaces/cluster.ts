@@ -6,6 +6,7 @@ import type { MessageGate } from './message-gate.ts';
 import type { Traps } from './place.ts';
 import type { NodesInRoles } from './role.ts';
 import type { Steering } from './steering.ts';
+import type { NodeAddress } from './system.ts';
 
 /** What the nodes have reported through the Antithesis SDKs, and why that may not be all. */
 export type CollectedAssertions = Readonly<{
@@ -100,6 +101,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   readonly gate?: MessageGate | undefined;
   /** The TCP ports on which the node listens now. Absent: they are unknown. */
   openPorts?(node: string): Promise<readonly number[]>;
+  /** Absent: other programs cannot reach its nodes. */
+  addressOf?(node: string): NodeAddress;
   /** Opens a client of `node`. It connects on its first attempt. */
   connect(node: string): Endpoint;
   /** Null when the node does not answer within `timeoutMs`. */

@@ -65,6 +65,8 @@ export type SystemProfile = Readonly<{
   workloadAliases: Readonly<Record<string, string>>;
   /** Loads the custom workloads of its definition; absent: the run uses none. */
   customWorkloads?(): Promise<Readonly<Record<string, WorkloadDefinition>>>;
+  /** Whether the run is valid only if the command of `eventually` has passed (default: false). */
+  readonly hasFinalCheck?: boolean;
   /** Whether it promises to serve clients again within 20 seconds after all faults have been healed. */
   promisesRecovery: boolean;
   /** The errors with which a healthy node refuses an object that has grown too large (default: none). */

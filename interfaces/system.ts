@@ -4,6 +4,7 @@ import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
+import type { FinalCheckRequest, SeenFinalCheck } from './final-check.ts';
 import type { LineRouter, RouterContext } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
 import type { NodesInRoles } from './role.ts';
@@ -62,6 +63,8 @@ export type ClusterNode = PaxosPlace &
     role?: string;
     /** The nodes of each role. */
     roles?: Readonly<Record<string, readonly string[]>>;
+    /** @internal For probes: it aborts when the cluster is removed. */
+    removed?: AbortSignal;
     all: readonly string[];
   }>;
 
@@ -158,6 +161,13 @@ export interface System extends NodesInRoles {
   digest?(at: NodeAddress, timeoutMs: number): Promise<StateDigest | null>;
   /** The oracles that its definition declares, and the errors of their requests so far. Absent: it has none. */
   probes?(): Pick<Probes, 'declared' | 'errors'>;
+  /** Ends the programs that its probes have started. Called when a cluster is removed. */
+  endProbes?(): void;
+  /** The command that checks the cluster after all faults. It gets the operations of `workload`; null: all. Absent: the run has none. */
+  readonly finalCheck?: Readonly<{
+    workload: string | null;
+    run(at: NodeAddress, request: FinalCheckRequest): Promise<SeenFinalCheck>;
+  }>;
   /** Absent: a schedule of messages cannot be played to the system. */
   readonly steering?: SteeringSupport;
   /** Absent: the quorums of the system cannot be changed while it runs. */

@@ -1,4 +1,4 @@
-import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
+import { type Choice, type HistoryVerdict, type Op, type Planting, pairOps } from '#checker';
 import { inTime, returnedInTime, seededRng } from '#foundation';
 import type { HistoryJudge, Operation, WorkloadDefinition } from '#interfaces';
 import { bundledWorkloads } from './bundled-workloads.ts';
@@ -6,6 +6,7 @@ import { numbered } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
 import { guardedWorkload } from './guarded-workload.ts';
 import { cas, read, txn, update, write } from './operation-rules.ts';
+import { neverWorked, ownVerdict } from './own-check.ts';
 import type { HistoryLimits, Workload } from './workload.ts';
 
 /** A data model defines what its operations mean. With a function as the check, their names mean nothing. */
@@ -18,6 +19,9 @@ const operationsOfModels: Workload['operations'] = {
   enqueue: update,
   release: update,
 };
+
+/** The `check` of a workload that a command checks while the cluster is up. The run stores that result. */
+export const checkByCommand = 'command';
 
 const plantTimeLimitMs = 60_000;
 
@@ -42,7 +46,16 @@ export function customWorkload(name: string, definition: WorkloadDefinition): Wo
       plant === undefined
         ? (ofModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) })
         : { 'violation of your own': (ops, choose) => planted(plant, ops, choose) },
+    ...(check === checkByCommand && { operations: operations ?? {}, check: eachKindWorked, plantings: {} }),
   };
+}
+
+/** A command cannot have tested a kind of operation that always failed. */
+async function eachKindWorked(ops: readonly Op[]): Promise<HistoryVerdict> {
+  const operations = pairOps(ops.map((op, index) => ({ ...op, index })));
+  const unseen = neverWorked(operations, ({ type }) => type === 'ok');
+  const evidence = 'Each kind of operation that was tried has succeeded.';
+  return ownVerdict(checkByCommand, { violations: [], unprovenClient: null, unseen, evidence });
 }
 
 async function verdictOf(judge: HistoryJudge, ops: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {

@@ -13,7 +13,7 @@ export {
   bundledWorkloads,
   usualAliases,
 } from './bundled-workloads.ts';
-export { customWorkload } from './custom-workload.ts';
+export { checkByCommand, customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
 export { Bursts } from './generator/bursts.ts';
 export { byTurns, type ClientTurn } from './generator/by-turns.ts';

@@ -1,9 +1,7 @@
 import type { Op } from '#checker';
 import { counted, invariant } from '#foundation';
 import type { WorkloadDefinition } from '#interfaces';
-
-/** The value of an operation, whose `f` is the name of the command. `output`: a file of the run. `status`: a number, or a signal. */
-export type CommandValue = Readonly<{ template: string; output: string; status?: number | string }>;
+import type { CommandValue } from '../commands/command-runs.ts';
 
 /** The starts of test commands as a workload. None may fail, except those that `allowed` names. */
 export function commandsWorkload(allowed: readonly string[]): WorkloadDefinition {

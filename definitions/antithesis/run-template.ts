@@ -2,13 +2,13 @@ import type { OpType } from '#checker';
 import type { RunPlan } from '#harness/plan';
 import type { Clock, Rng } from '#interfaces';
 import { Deck } from '#nemesis';
-import type { CommandRuns } from './command-runs.ts';
+import type { CommandRuns } from '../commands/command-runs.ts';
 import { isDriver, isLoad, type Prefix, type TestCommand } from './test-commands.ts';
 
 /** `performFaults` resolves when all are healed. `signal` ends the run early. */
 export type TemplateRun = Readonly<{
   plan: Pick<RunPlan, 'timeLimitMs' | 'ratePerSecond' | 'concurrency'>;
-  runs: CommandRuns;
+  runs: CommandRuns<TestCommand>;
   performFaults: () => Promise<void>;
   /** Is called once, soon after `halfNs`, which is half of the time limit. */
   endFirstHalf: (halfNs: number) => void;

@@ -1,6 +1,7 @@
 import type { Op } from '#checker';
 import type { AuditFinding, HarnessRecord } from '#interfaces';
-import { type CommandValue, commandOf } from './commands-workload.ts';
+import type { CommandValue } from '../commands/command-runs.ts';
+import { commandOf } from './commands-workload.ts';
 
 const ofEndings = /^(?:eventually|finally)_/;
 const ofDrivers = /^(?:parallel|serial|singleton)_driver_/;

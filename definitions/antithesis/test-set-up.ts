@@ -4,11 +4,11 @@ import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJs
 import { type RunExecution, startCluster } from '#harness/runner';
 import type { Cluster, FaultInjector, RunningService, SeenSetUp, UnexpectedExit } from '#interfaces';
 import { performFaults } from '#nemesis';
-import { CommandRuns } from './command-runs.ts';
+import { CommandRuns } from '../commands/command-runs.ts';
 import { runTemplate } from './run-template.ts';
 import { runWithoutTemplate } from './run-without-template.ts';
 import { hasFailed, isSuccess, SetUpServices } from './set-up-services.ts';
-import { ignoredFiles } from './test-commands.ts';
+import { ignoredFiles, isDriver, type TestCommand } from './test-commands.ts';
 
 const readyTimeoutMs = 20_000;
 
@@ -25,7 +25,12 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
 
   observe({ kind: 'phase', phase: 'workload' });
   const rng = seededRng(plan.seed).fork('commands');
-  const runs = new CommandRuns({ recorder, output: services.output, directory });
+  const runs = new CommandRuns<TestCommand>({
+    recorder,
+    directory,
+    variablesOf: (command, number) =>
+      services.output.open(command.service.directory, number, { isDriver: isDriver(command) }),
+  });
   const surroundings = { cluster, recorder, signal, calm: services.stopFaults.calm, readyTimeoutMs, isVirtual: true };
   const over = new AbortController();
   const serving = services.stopFaults.serve(clock, over.signal);

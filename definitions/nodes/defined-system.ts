@@ -8,6 +8,7 @@ import { usualAliases } from '#workloads';
 import { LeaseHandles } from '../clients/lease-handles.ts';
 import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
 import { type WitnessedSession, witnessed } from '../clients/witnessed-session.ts';
+import { repeatCheck } from '../commands/repeat-check.ts';
 import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
 import { attemptAction } from '../defined-actions.ts';
 import { definedClaims } from '../defined-claims.ts';
@@ -16,7 +17,7 @@ import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
-import { customWorkloadsOf } from '../workload-definition.ts';
+import { customWorkloadsOf, finalCheckOf } from '../workload-definition.ts';
 import type { DefinedUpgrade } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
 import { DefinedFirstSteps } from './first-steps.ts';
@@ -87,6 +88,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     return { ...node, advertised: startedAs(node).advertised ?? {} };
   };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
+  let removal = new AbortController();
+  const finalCheck = finalCheckOf(definition, parts.workload);
   const at = (address: NodeAddress): ClusterNode => {
     const { node, client, hasGivenPort, cluster, adminPort: _, ...known } = address;
     // Drivers connect to localhost when they get no address.
@@ -99,6 +102,7 @@ export function definedSystem(given: DefinedSystemParts): System {
       ...known,
       ...(hasGivenPort === true && { port: client.port }),
       ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(at) }),
+      ...(definition.startsPrograms === true && { removed: removal.signal }),
       all: nodes,
     };
     return inRole(place, parts);
@@ -214,6 +218,20 @@ export function definedSystem(given: DefinedSystemParts): System {
           : null,
     }),
     probes: () => ({ declared: [...declared], errors: probeErrors.all }),
+    endProbes: () => {
+      removal.abort();
+      removal = new AbortController();
+    },
+    ...(finalCheck !== null && {
+      finalCheck: {
+        workload: finalCheck.workload,
+        run: (address, request) =>
+          repeatCheck(
+            { ...finalCheck, secrets, scriptOf: (history) => finalCheck.script(at(address), settings, history) },
+            request,
+          ),
+      },
+    }),
     act: (request) => attemptAction(request, acting),
     ...(members !== undefined && {
       members: {

@@ -9,7 +9,7 @@ import { partOf, publishedSchema } from './testing/json-schema.ts';
 import { keyTypesText } from './testing/key-types-text.ts';
 import { quorumsSchema } from './testing/quorum-keys.ts';
 import { referencePage } from './testing/reference-page.ts';
-import { keysOfProgram, keysOfRegister } from './yaml-keys.ts';
+import { keysOfProgram } from './yaml-keys.ts';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -23,11 +23,11 @@ const needing = (needed: string, keys: readonly string[]): object =>
 const rules = {
   allOf: [
     anyKeyOf(...origins, 'versions', 'process'),
-    anyKeyOf('register', 'client'),
+    anyKeyOf('register', 'operations', 'client'),
     { not: { required: ['register', 'client'] } },
   ],
   dependencies: {
-    ...needing('register', keysOfRegister),
+    ...needing('eventually', ['operations']),
     ...needing('client', keysOfProgram),
     ...needing('command', ['processes']),
     ...needing('quorums', ['changeQuorums']),

@@ -153,7 +153,7 @@ test.each([
   expect(answers(kind, text.replace(right, wrong))).toEqual([false, false]);
 });
 
-test.each(['client: a', 'process: a', 'process: a\nclient: a\nfail: 400'])(
+test.each(['client: a', 'process: a', 'process: a\noperations: { pay: POST /pay }'])(
   'the definition %j is incomplete',
   (text) => {
     expect(kinds.definition.isValid(parse(text))).toBe(false);

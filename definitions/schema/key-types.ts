@@ -252,11 +252,33 @@ export type YamlDefinition = DefinitionData &
       value?: string;
       term?: string;
     }>;
-    ready?: YamlRequest;
-    leader?: YamlRequest;
-    term?: string;
-    digest?: Readonly<{ request: YamlRequest; applied: string; hash: string }>;
-    localRead?: YamlRequest;
+    operations?: Readonly<
+      Record<
+        string,
+        | string
+        | Readonly<{
+            request?: string;
+            headers?: Readonly<Record<string, string>>;
+            key?: string;
+            value?: unknown;
+            read?: boolean;
+            weight?: number;
+          }>
+      >
+    >;
+    eventually?: string | Readonly<{ command: string; within?: number }>;
+    ready?: YamlProbe;
+    leader?: YamlProbe;
+    term?: YamlProbe;
+    digest?: Readonly<{
+      request?: YamlRequest;
+      command?: string;
+      ask?: string;
+      port?: string;
+      applied: string;
+      hash: string;
+    }>;
+    localRead?: YamlProbe;
     headers?: Readonly<Record<string, string>>;
     tls?: Readonly<{ ca: string; cert?: string; key?: string }>;
     fail?: readonly number[];
@@ -295,9 +317,9 @@ export type YamlDefinition = DefinitionData &
           process?: string;
           environment?: Readonly<Record<string, string>>;
           files?: Readonly<Record<string, string | Readonly<{ from?: string; template?: string }>>>;
-          ready?: YamlRequest;
-          leader?: YamlRequest;
-          term?: string;
+          ready?: YamlProbe;
+          leader?: YamlProbe;
+          term?: YamlProbe;
         }>
       >
     >;
@@ -305,3 +327,16 @@ export type YamlDefinition = DefinitionData &
 
 /** An HTTP request as one line, or with its own headers. */
 export type YamlRequest = string | Readonly<{ request: string; headers?: Readonly<Record<string, string>> }>;
+
+/** A question to one node: a request, a command, or an operation of the client program. */
+export type YamlProbe =
+  | string
+  | Readonly<{
+      request?: string;
+      command?: string;
+      ask?: string;
+      port?: string;
+      headers?: Readonly<Record<string, string>>;
+      status?: readonly number[];
+      part?: string;
+    }>;

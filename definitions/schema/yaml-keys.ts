@@ -1,3 +1,4 @@
+import * as z from 'zod/mini';
 import { is } from '#harness/yaml';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { claimsFile, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';
@@ -12,19 +13,8 @@ export const workloadNames: readonly string[] = [
   ...Object.keys(usualAliases),
 ];
 
-/** The keys that have an effect only beside `register`, and only beside `client`. */
-export const keysOfRegister = [
-  'ready',
-  'leader',
-  'term',
-  'digest',
-  'localRead',
-  'headers',
-  'tls',
-  'fail',
-  'notLeader',
-  'missing',
-] as const;
+/** The keys that have an effect only beside a request, and only beside `client`. */
+export const keysOfRequests = ['headers', 'tls', 'fail', 'notLeader', 'missing'] as const;
 export const keysOfProgram = ['workloads', 'without', 'keys'] as const;
 
 const headers = byName(text, '{ Accept: text/plain }');
@@ -38,6 +28,37 @@ const request = is.noted(
   ),
   { label: 'request', tsType: 'YamlRequest' },
 );
+const askingKeys = {
+  command: optional(text, 'A shell command, which runs on your machine. Its output is the answer.'),
+  ask: optional(text, 'The name of an operation that the `client` program answers.'),
+  port: optional(text, 'The name of the port that gets the request (default: the client port).'),
+};
+const probeKeys = {
+  request: optional(text, 'An HTTP request.'),
+  ...askingKeys,
+  headers: optional(headers, 'Headers for this request only.'),
+  status: optional(
+    list(wholeNumber(200, 599), 1),
+    'The statuses that mean yes, if the body of the answer does not matter.',
+  ),
+  part: optional(text, 'A part of the answer to `command` or `ask`, such as `role == primary`.'),
+};
+const probe = is.noted(either(text, fields(probeKeys)), { label: 'probe', tsType: 'YamlProbe' });
+const operationKeys = {
+  request: optional(text, 'An HTTP request. Without it, the operation goes to the `client` program.'),
+  headers: probeKeys.headers,
+  key: optional(text, 'The key that the program gets, such as `seat{shared}`.'),
+  value: optional(
+    is.noted(z.unknown(), { label: 'any', tsType: 'unknown' }),
+    'The value that the program gets: a text, a list or a map, with placeholders.',
+  ),
+  read: optional(is.flag, 'Whether it has no effect, so that each error is a definite failure (default: false).'),
+  weight: optional(wholeNumber(1, 1000), 'How often it is chosen, relative to the others (default: 1).'),
+};
+const eventuallyKeys = {
+  command: required(text, 'A shell command, such as `python3 check.py {history}`.'),
+  within: optional(is.seconds(0, 3600), 'The time for which it is repeated until it passes (default: 30).'),
+};
 const statuses = list(wholeNumber(300, 599));
 const fileKeys = {
   from: optional(text, 'The path of a file that is copied to the node unchanged.'),
@@ -169,7 +190,7 @@ const topKeys: is.Shape = {
         'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.',
       ),
     }),
-    'The HTTP requests that read and write a key. It is required unless the definition has `client`, `log` or `leases`.',
+    'The HTTP requests that read and write a key. It is required unless the definition has `client`, `operations`, `log` or `leases`.',
   ),
   log: optional(
     fields(logKeys, unknownKey(logKeys)),
@@ -179,22 +200,34 @@ const topKeys: is.Shape = {
     fields(leaseKeys, unknownKey(leaseKeys)),
     'The HTTP requests of the workload `leases`, which tests keys that expire with their lease.',
   ),
-  ready: optional(request, 'Succeeds when a node serves clients (default: a read).'),
-  leader: optional(request, 'Asks a node whether it is the leader, such as `GET /status -> leader`.'),
+  operations: optional(
+    byName(either(text, fields(operationKeys)), '{ pay: "POST /pay/{unique}" }', /^[A-Za-z][\w-]*$/),
+    'The operations of your own workload, with `{unique}`, `{shared}` and `{random:1-9}`. They need `eventually`.',
+  ),
+  eventually: optional(
+    either(text, fields(eventuallyKeys)),
+    'A command that checks the system after all faults. Status 0 passes. With status 1, each line of its output is a violation.',
+  ),
+  ready: optional(
+    probe,
+    'Succeeds when a node serves clients (default: a read, or with only `operations` a connection).',
+  ),
+  leader: optional(probe, 'Asks a node whether it is the leader, such as `GET /status -> leader`.'),
   term: optional(
-    text,
-    'Where the answer to `leader` has the term. A run is `invalid` if two nodes lead the same term.',
+    probe,
+    'Where the answer to `leader` has the term, or a probe that returns it. A run is `invalid` if two nodes lead the same term.',
   ),
   digest: optional(
     fields({
-      request: required(request, "Returns the node's own state, such as `GET /dump`."),
+      request: optional(request, "Returns the node's own state, such as `GET /dump`."),
+      ...askingKeys,
       applied: required(text, 'Where the answer has the index of the last applied log entry.'),
       hash: required(text, 'Where the answer has the hash of the state at that index.'),
     }),
     'Compares the replicas. Nodes that have applied the same log entries must report the same hash of their state.',
   ),
   localRead: optional(
-    request,
+    probe,
     "Reads `{key}` from the node's own copy, to check that all nodes agree at the end. It needs `agreeSeconds`.",
   ),
   headers: optional(headers, 'Headers of all requests.'),
@@ -215,7 +248,7 @@ const topKeys: is.Shape = {
   client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
   workloads: optional(
     list(word(...workloadNames)),
-    'The workloads that the `client` program implements (default: `register`).',
+    'The workloads that the `client` program implements (default: `register`, or none beside `operations`).',
   ),
   keys: optional(
     word('strings', 'numbers'),

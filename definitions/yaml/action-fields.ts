@@ -4,6 +4,7 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { clientPort } from './client-port.ts';
+import { onlyRequest } from './http-client.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { HttpSession } from './http-session.ts';
 import { namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
@@ -87,7 +88,7 @@ export function requestSender(
   const line = parseRequestLine(template, keys.headers);
   if (typeof line === 'string') throw place.error(`${line} For a shell command, write "{ command: ... }".`);
   const tls = keys.tls === undefined ? null : tlsFields(keys.tls, file.at('tls'), folder);
-  const requests = { ready: line, read: line, write: line, cas: null, version: null, leader: null };
+  const requests = onlyRequest(line);
   const secretsOf = secretsAmong(keys.secrets ?? []);
   return (at, settings, { signal, values = {}, mayPassOn = false }) => {
     const routes = new HttpRoutes();

@@ -38,6 +38,12 @@ export function literalIn(answer: HttpAnswer, part: AnswerPart): unknown {
   return part.path.length === 0 && typeof found === 'number' && String(found) !== text ? text : found;
 }
 
+/** This part of an answer, as it is compared with the text after `==`. */
+export function textIn(answer: HttpAnswer, part: AnswerPart): string {
+  const said = literalIn(answer, part);
+  return typeof said === 'string' ? said.trim() : JSON.stringify(said);
+}
+
 /** The fields of a JSON object in the body that have content; none for any other body. */
 export function filledFields({ body }: HttpAnswer): readonly string[] {
   const found = fromText(body);

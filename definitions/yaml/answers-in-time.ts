@@ -9,8 +9,13 @@ export async function answersInTime<Opened extends Session, Answer>(
   ask: (session: Opened) => Promise<Answer>,
 ): Promise<Answer> {
   try {
-    return await within(ask(session), answerTimeoutMs, { message: `no answer within ${answerTimeoutMs} ms` });
+    return await answeredInTime(ask(session));
   } finally {
     session.close?.();
   }
+}
+
+/** Rejects if the answer to a probe takes too long. */
+export function answeredInTime<Answer>(answer: Promise<Answer>): Promise<Answer> {
+  return within(answer, answerTimeoutMs, { message: `no answer within ${answerTimeoutMs} ms` });
 }

@@ -1,4 +1,4 @@
-import { countAsGiven, type ExactCount, exactCount } from '#checker';
+import { countAsGiven, type ExactCount } from '#checker';
 import { errorMessage, type Secrets } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { isSceneKey } from '#workloads';
@@ -6,49 +6,55 @@ import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
 import { excerpt } from '../nodes/secrets.ts';
-import { type AnswerPart, filledFields, type HttpAnswer, literalIn, valueIn, wholeBody } from './answer-part.ts';
+import {
+  type AnswerPart,
+  filledFields,
+  type HttpAnswer,
+  literalIn,
+  textIn,
+  valueIn,
+  wholeBody,
+} from './answer-part.ts';
+import { givenValues } from './drawn-values.ts';
 import type { HttpLeases, LeaseRequests } from './http-leases.ts';
 import { type HttpLog, performOnLog } from './http-log.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
 import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
 import { contentType, type RequestLine } from './request-line.ts';
-import { filled, type PlaceholderValue } from './template.ts';
+import { filled, type Placeholders } from './template.ts';
 
 /** The requests of a register, and how their answers are read. */
-export type HttpRegister = HttpRules &
-  Readonly<{
-    /** A request that succeeds when a node serves clients; null: a read is used. */
-    ready: RequestLine | null;
-    read: RequestLine;
-    write: RequestLine;
-    /** Null: the system has none. */
-    cas: RequestLine | null;
-    /** The location of the version in a read response, if `cas` names the version instead of the old value. */
-    version: AnswerPart | null;
-    /** The request that checks whether a node leads; null if the system does not report it. */
-    leader: RequestLine | null;
-    /** The part of its answer with the term, and the part of other answers with a revision; null or absent: there is none. */
-    term?: AnswerPart | null;
-    revision?: AnswerPart | null;
-    /** The requests for a node's own state; null or absent: there is none. */
-    digest?: Readonly<{ line: RequestLine; applied: AnswerPart; hash: AnswerPart }> | null;
-    localRead?: RequestLine | null;
-    /** Null or absent: the system has no logs. */
-    log?: HttpLog | null;
-    /** Present in the sessions of the workload `leases`, whose `read` is not that of a register. */
-    leases?: HttpLeases | null;
-  }>;
+export type HttpRequests = Readonly<{
+  /** A request that succeeds when a node serves clients; null: a read is used. */
+  ready: RequestLine | null;
+  read: RequestLine;
+  write: RequestLine;
+  /** Null: the system has none. */
+  cas: RequestLine | null;
+  /** The location of the version in a read response, if `cas` names the version instead of the old value. */
+  version: AnswerPart | null;
+  /** The part of answers with a revision; null or absent: there is none. */
+  revision?: AnswerPart | null;
+  /** Present in the sessions of the key `operations`, by name. */
+  operations?: ReadonlyMap<string, OwnRequest>;
+  /** Null or absent: the system has no logs. */
+  log?: HttpLog | null;
+  /** Present in the sessions of the workload `leases`, whose `read` is not that of a register. */
+  leases?: HttpLeases | null;
+}>;
+
+type OwnRequest = Readonly<{ line: RequestLine; isRead: boolean }>;
 
 /** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
 export type HttpCluster = { readonly routes: HttpRoutes; usualTraits: ReadonlySet<string> | null };
 
 export type HttpSessionParts = Readonly<{
-  register: HttpRegister;
+  register: HttpRules & HttpRequests;
   at: ClusterNode;
   settings: Settings;
   /** Further placeholders (default: none). */
-  values?: Readonly<Record<string, PlaceholderValue>>;
+  values?: Placeholders;
   secrets: Secrets;
   cluster: HttpCluster;
 }>;
@@ -58,7 +64,7 @@ const refusals: readonly number[] = [404, 409, 412];
 /** The server has taken the request, and may or may not perform it. */
 const acceptedOnly = 202;
 
-/** A client of registers, logs and leases behind HTTP. */
+/** A client of registers, logs, leases and a user's own operations behind HTTP. */
 export class HttpSession implements WitnessedSession {
   readonly isWitnessed = true;
   /** The beginning of the last answer, for error messages. */
@@ -70,7 +76,7 @@ export class HttpSession implements WitnessedSession {
   readonly #parts: HttpSessionParts;
   readonly #sender: HttpSender;
   /** What the last answer to a write has meant besides its status, for the receipt. */
-  #meaning: 'false' | 'missing' | null = null;
+  #meaning: 'false' | 'missing' | 'accepted' | null = null;
 
   constructor(parts: HttpSessionParts) {
     this.#parts = parts;
@@ -117,6 +123,8 @@ export class HttpSession implements WitnessedSession {
     const { read, write, cas, log = null, leases = null } = this.#parts.register;
     this.#sender.sent = [];
     this.#meaning = null;
+    const own = this.#parts.register.operations?.get(f);
+    if (own !== undefined) return this.#performOwn(own, { requestId, ...givenValues([value].flat()) });
     if (leases !== null) return leases.perform(this.#requests({ key, requestId }), f, value);
     if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);
     if (f === 'write') {
@@ -140,26 +148,28 @@ export class HttpSession implements WitnessedSession {
     });
   }
 
-  /** Whether the node itself answers `true`, its own name or the expected text. A leader gives its term, if there are terms. */
-  async leads(): Promise<boolean | Readonly<{ term: ExactCount }>> {
-    const { register, at } = this.#parts;
-    const { leader, notLeader, term = null } = register;
-    if (leader === null) return false;
-    const answer = await this.#send(leader, {}, 'own');
-    if (notLeader.includes(answer.status) || (answer.status >= 300 && answer.status < 400)) return false;
-    const said = valueOf(this.#accepted(answer, leader), leader);
-    const leads = this.#isYes(answer, leader) || (leader.expected === null && said === at.name);
-    return leads && term !== null ? { term: exactCount(literalIn(answer, term)) ?? Number.NaN } : leads;
-  }
-
-  /** The answer of the node itself. It has no body if `key` does not exist. */
-  async askOwn(line: RequestLine, key?: string): Promise<HttpAnswer> {
+  /** The answer of the node itself. It has no body if `key` does not exist. `isAnswer`: whether a status is no error. */
+  async askOwn(
+    line: RequestLine,
+    { key, isAnswer }: Readonly<{ key: string | undefined; isAnswer: (status: number) => boolean }>,
+  ): Promise<HttpAnswer> {
     const answer = await this.#send(line, key === undefined ? {} : { key }, 'own');
+    if (isAnswer(answer.status)) return answer;
     return key !== undefined && this.#isMissing(answer, key) ? { ...answer, body: '' } : this.#accepted(answer, line);
   }
 
   close(): void {
     this.#sender.close();
+  }
+
+  /** Only the user's check knows what an answer promises, so status 202 is a success too. */
+  async #performOwn({ line, isRead }: OwnRequest, values: Placeholders): Promise<unknown> {
+    const given = await this.#send(line, values, isRead ? 'read' : 'write');
+    if (isRead && this.#isMissing(given, null)) return null;
+    if (given.status === acceptedOnly && !isRead) this.#meaning = 'accepted';
+    const answer = this.#accepted(given.status === acceptedOnly ? { ...given, status: 200 } : given, line);
+    if (line.expected !== null) this.#confirm(answer, line, values);
+    return literalIn(answer, line.part ?? wholeBody);
   }
 
   /** Returns an answer without a value if the key does not exist. */
@@ -244,7 +254,7 @@ export class HttpSession implements WitnessedSession {
     return typeof found === 'string' ? found : JSON.stringify(found);
   }
 
-  async #send(line: RequestLine, given: Settings, kind: RequestKind): Promise<HttpAnswer> {
+  async #send(line: RequestLine, given: Placeholders, kind: RequestKind): Promise<HttpAnswer> {
     const values = { requestId: String(newRequestId()), ...this.#values, ...given };
     const isForm = line.body !== null && contentType(line.body).endsWith('urlencoded');
     const request = {
@@ -256,7 +266,9 @@ export class HttpSession implements WitnessedSession {
       },
       body: line.body === null ? null : filled(line.body, values, { encode: isForm ? encodeURIComponent : undefined }),
     };
-    const answer = await this.#sender.send(request, kind, { beginsAtHome: isSceneKey(given['key']) });
+    const answer = await this.#sender.send(request, kind, {
+      beginsAtHome: typeof given['key'] === 'string' && isSceneKey(given['key']),
+    });
     const { revision = null } = this.#parts.register;
     this.revision = revision === null ? undefined : (countAsGiven(literalIn(answer, revision)) ?? undefined);
     this.hasSeenRevision ||= this.revision !== undefined;
@@ -264,7 +276,7 @@ export class HttpSession implements WitnessedSession {
     return answer;
   }
 
-  get #values(): Readonly<Record<string, PlaceholderValue>> {
+  get #values(): Placeholders {
     const { settings, at, values } = this.#parts;
     return { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name, ...values };
   }
@@ -278,9 +290,9 @@ export class HttpSession implements WitnessedSession {
   }
 
   /** @throws Error unless the status means success, and so does the part that `line` names. Without a part, the body must not be `false`. */
-  #confirm(answer: HttpAnswer, line: RequestLine): void {
+  #confirm(answer: HttpAnswer, line: RequestLine, given: Placeholders = {}): void {
     const said = valueOf(this.#accepted(answer, line), line);
-    if (line.part === null ? said !== false : this.#isYes(answer, line)) return;
+    if (line.part === null ? said !== false : this.#isYes(answer, line, given)) return;
     const found = excerpt(JSON.stringify(said), this.#parts.secrets);
     throw new Error(
       `${line.method} ${line.target} was answered with ${found} instead of ${line.expected ?? true}: ${this.lastAnswer}`,
@@ -293,10 +305,9 @@ export class HttpSession implements WitnessedSession {
     return part === null || ('path' in part && part.path.length === 0) ? null : valueIn(answer, part);
   }
 
-  #isYes(answer: HttpAnswer, line: RequestLine): boolean {
+  #isYes(answer: HttpAnswer, line: RequestLine, given: Placeholders = {}): boolean {
     if (line.expected === null) return valueOf(answer, line) === true;
-    const said = literalIn(answer, line.part ?? wholeBody);
-    return (typeof said === 'string' ? said.trim() : JSON.stringify(said)) === filled(line.expected, this.#values);
+    return textIn(answer, line.part ?? wholeBody) === filled(line.expected, { ...this.#values, ...given });
   }
 }
 

@@ -6,15 +6,15 @@ import { isExternal } from '../schema/is-external.ts';
 import { brokenRules, origins } from '../schema/key-rules.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { resolvedData, withKeysOfRoles } from '../schema/resolved-data.ts';
-import { keysOfProgram, keysOfRegister } from '../schema/yaml-keys.ts';
+import { keysOfProgram, keysOfRequests } from '../schema/yaml-keys.ts';
 import { actionFields } from './action-fields.ts';
+import { clientFields } from './client-fields.ts';
 import { HttpRoutes } from './http-routes.ts';
-import { nodeFields, type YamlSource } from './node-fields.ts';
+import { nodeFields } from './node-fields.ts';
 import { prepareField } from './prepare-field.ts';
-import { programClient } from './program-client.ts';
-import { registerClient } from './register-client.ts';
+import { isRequestLine } from './request-line.ts';
 import { roleFields } from './role-fields.ts';
-import { namesFile } from './template.ts';
+import { namesFile, textsIn } from './template.ts';
 
 /** The workloads whose clients can be HTTP requests. */
 const requestKeys = ['register', 'log', 'leases'] as const;
@@ -41,13 +41,10 @@ export function loadYamlDefinition(path: string): SystemDefinition {
     ...nodeFields(source),
     ...actionFields(source),
     ...clientFields(source),
+    startsPrograms: true,
     ...roleFields(source, clientFields),
   };
   return { ...definition, ...prepareField(source, definition.ready) };
-}
-
-function clientFields(source: YamlSource): ReturnType<typeof registerClient> {
-  return source.keys.client === undefined ? registerClient(source) : programClient(source, source.keys.client);
 }
 
 /** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */
@@ -57,7 +54,11 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     if (name !== undefined) throw file.at(name).error(`"${name}" has no effect ${why}`);
   };
   if (keys.client === undefined) refuse(keysOfProgram, 'without "client"; add it, or remove this key.');
-  else refuse([...requestKeys, ...keysOfRegister], 'with "client"; remove one of them.');
+  else
+    refuse(
+      [...requestKeys, ...(textsIn(keys).some(isRequestLine) ? [] : keysOfRequests)],
+      'with "client"; remove one of them.',
+    );
   if (isExternal(keys)) {
     const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
     refuse(keysOfStart, 'on nodes that are defined elsewhere; remove it.');

@@ -1,42 +1,54 @@
 import type { ClusterNode } from '#interfaces';
 import { accessOf, bundledWorkload, type Intent } from '#workloads';
 import type { Settings, SystemDefinition } from '../definition.ts';
-import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
+import { secretsAmong } from '../nodes/secrets.ts';
+import { ownWorkloadName } from '../workload-definition.ts';
 import { answersInTime } from './answers-in-time.ts';
-import { checkPlaceholders } from './check-placeholders.ts';
+import { clientCommand } from './client-command.ts';
 import { clientPort } from './client-port.ts';
 import { connected } from './connected.ts';
-import { namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
-import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
+import type { YamlSource } from './node-fields.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
-import { filled } from './template.ts';
 import { tryLog } from './try-log.ts';
 import { tryRegister } from './try-register.ts';
 
 type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'workloads'>;
 
-/** The clients of a definition file with a client program, whose command is `template`. @throws UsageError */
-export function programClient({ keys, file, folder }: YamlSource, template: string): ClientPart {
-  const { port = null, workloads: names = ['register'], without = [] } = keys;
-  const client = file.at('client');
-  const places = ['node', 'address', 'port', 'nodes', 'peers', ...portPlaceholders(keys)];
-  checkPlaceholders(client, template, [...places, 'workload', ...namesIn(keys)]);
-  if (!/\{(address|nodes|proposers)[:}]/.test(template)) {
-    throw client.error(
-      'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
-    );
+/** Makes the function that starts the client program for a workload (default: its first one). */
+export type ProgramOpener = (workload?: string) => (at: ClusterNode, s: Settings) => ProgramSession;
+
+/** The key `client`. Null: the definition has none. @throws UsageError */
+export function programOpener(source: YamlSource): ProgramOpener | null {
+  const { keys, file, folder } = source;
+  if (keys.client === undefined) return null;
+  const commandOf = clientCommand(source, file.at('client'), keys.client, 'workload');
+  const addresses = ['address', 'nodes', 'proposers', ...Object.keys(keys.roles ?? {})];
+  if (!new RegExp(`\\{(${addresses.join('|')})[:}]`).test(keys.client)) {
+    throw file
+      .at('client')
+      .error(
+        'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
+      );
   }
   const secretsOf = secretsAmong(keys.secrets ?? []);
   const hasNumberKeys = keys.keys === 'numbers';
-  const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => {
-    const place = { node: at.name, ...clientPlaceValues(at, (node) => clientPort(port, node)) };
-    const secrets = secretsOf(s);
-    const command = withSecretVariables(
-      withQuotedQuorums(filled(template, { workload, ...s, ...secretMarks(secrets), ...place }), keys, s),
-      secrets,
-    );
-    return new ProgramSession({ command, folder, secrets, workload, hasNumberKeys });
-  };
+  const first = keys.workloads?.[0] ?? (keys.operations === undefined ? 'register' : ownWorkloadName);
+  return (workload = first) =>
+    (at, s) =>
+      new ProgramSession({
+        command: commandOf(at, s, workload),
+        folder,
+        secrets: secretsOf(s),
+        workload,
+        hasNumberKeys: hasNumberKeys && workload !== ownWorkloadName,
+      });
+}
+
+/** The clients of the bundled workloads that a client program implements. */
+export function programClient({ keys, file }: YamlSource, program: ProgramOpener): ClientPart {
+  const { port = null, workloads: names = ['register'], without = [] } = keys;
+  const client = file.at('client');
+  const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => program(workload)(at, s);
   let hasWorked = false;
   return {
     ready: async (at, s) => {

@@ -69,6 +69,10 @@ export class ProgramSession implements Session {
     });
   }
 
+  get hasEnded(): boolean {
+    return this.#end !== null;
+  }
+
   async perform(
     f: string,
     value: unknown,

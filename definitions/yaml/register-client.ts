@@ -1,31 +1,23 @@
 import type { YamlValue } from '#harness/yaml';
 import { warnOnce } from '#harness/yaml';
-import type { ClusterNode } from '#interfaces';
-import type { Settings, StateHash, SystemDefinition } from '../definition.ts';
-import { secretsAmong } from '../nodes/secrets.ts';
-import type { YamlRequest } from '../schema/key-types.ts';
-import { literalIn, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
+import type { SystemDefinition } from '../definition.ts';
+import { parseAnswerPart } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
-import { checkPlaceholders } from './check-placeholders.ts';
-import { HttpRoutes } from './http-routes.ts';
-import { type HttpCluster, type HttpRegister, HttpSession } from './http-session.ts';
-import { missingAdvice, missingAnswer } from './missing-answer.ts';
-import { namesIn, type YamlSource } from './node-fields.ts';
-import { parseRequestLine, type RequestLine } from './request-line.ts';
-import { tlsFields } from './tls-fields.ts';
+import type { HttpClient } from './http-client.ts';
+import type { HttpRequests, HttpSession } from './http-session.ts';
+import { missingAdvice } from './missing-answer.ts';
+import type { YamlSource } from './node-fields.ts';
+import type { RequestLine } from './request-line.ts';
 import { tryLog } from './try-log.ts';
 import { tryRegister } from './try-register.ts';
 import { leasesField, logField, partAt } from './workload-fields.ts';
 
-type ClientPart = Pick<
-  SystemDefinition,
-  'ready' | 'leader' | 'digest' | 'localRead' | 'prepare' | 'failStatuses' | 'without' | 'workloads'
->;
+type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'workloads'>;
 
-/** The HTTP clients of a definition file. @throws UsageError */
-export function registerClient(source: YamlSource): ClientPart {
+/** The HTTP clients of the bundled workloads. @throws UsageError */
+export function registerClient(source: YamlSource, { cluster, opener, parse }: HttpClient): ClientPart {
   const { keys, file } = source;
-  const { leases, ...register } = readRegister(source);
+  const { leases, ...register } = readRegister(source, parse);
   const { log } = register;
   const { grant = null, attach = null, renew = null, revoke = null } = leases?.lines ?? {};
   if (keys.deduplicates === true && [grant, attach, renew, revoke].some(lacksRequestId))
@@ -40,34 +32,13 @@ export function registerClient(source: YamlSource): ClientPart {
         `"deduplicates" needs {requestId} in ${log === null ? '"write" and "cas"' : '"write", "cas" and "send"'}, or in "headers"; without it a node cannot recognize a request that is sent again.`,
       );
   }
-  const cluster: HttpCluster = { routes: source.routes ?? new HttpRoutes(), usualTraits: null };
-  const secretsOf = secretsAmong(keys.secrets ?? []);
-  const opener =
-    (requests: HttpRegister) =>
-    (at: ClusterNode, settings: Settings): HttpSession =>
-      new HttpSession({ register: requests, at, settings, secrets: secretsOf(settings), cluster });
   // Polls may lag, so the revisions in their answers may go back.
   const [open, openLog] = [opener(register), opener({ ...register, revision: null })];
-  const { digest, localRead } = register;
   return {
     ready: async (at, s) => {
-      cluster.routes.nodes.add(at);
       await answersInTime(open(at, s), (session) => session.ready());
       return true;
     },
-    ...(register.leader !== null && { leader: (at, s) => answersInTime(open(at, s), (session) => session.leads()) }),
-    ...(digest !== null && {
-      digest: async (at, s) => {
-        const answer = await answersInTime(open(at, s), (session) => session.askOwn(digest.line));
-        return { applied: literalIn(answer, digest.applied), hash: literalIn(answer, digest.hash) } as StateHash;
-      },
-    }),
-    ...(localRead !== null && {
-      localRead: async (at, s, key) => {
-        const answer = await answersInTime(open(at, s), (session) => session.askOwn(localRead, key));
-        return valueIn(answer, localRead.part ?? wholeBody);
-      },
-    }),
     prepare: async (at, s) => {
       const sessions: HttpSession[] = [];
       const kept = (session: HttpSession): HttpSession => {
@@ -99,7 +70,6 @@ export function registerClient(source: YamlSource): ClientPart {
       const advice = mayBeMissing ? `${missingAdvice} Otherwise correct ${remedy}` : `Correct ${remedy}`;
       throw file.at('register', failed.f).error(`${failed.what}. The last answer was "${last?.lastAnswer}". ${advice}`);
     },
-    failStatuses: register.fail,
     without: [
       ...(register.cas === null ? ['cas'] : []),
       ...(mayOmitZero(register.read) ? ['zero'] : []),
@@ -119,13 +89,13 @@ function lacksRequestId(line: RequestLine | null): boolean {
 }
 
 /** An answer without the field of the value means that the key is missing, and many encoders of JSON leave out a field that is 0. */
-function mayOmitZero({ part }: HttpRegister['read']): boolean {
+function mayOmitZero({ part }: RequestLine): boolean {
   return part !== null && 'path' in part && part.path.length > 0 && !part.isBase64;
 }
 
-function readRegister(source: YamlSource): Required<HttpRegister> {
-  const { keys, file, folder } = source;
-  const { register, headers = {}, port = null, fail = [], notLeader = [], tls } = keys;
+function readRegister(source: YamlSource, request: HttpClient['parse']): Required<Omit<HttpRequests, 'operations'>> {
+  const { keys, file } = source;
+  const { register } = keys;
   const at = (key: string): YamlValue => file.at('register', key);
   const version = register?.version === undefined ? null : parseAnswerPart(register.version);
   if (register?.version !== undefined && version === null) {
@@ -133,15 +103,6 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
       '"version" has to name a part of the answer to a read, such as "0.ModifyIndex" or "header ETag".',
     );
   }
-  const common = ['node', 'index', 'number', 'requestId', ...namesIn(keys)];
-  checkPlaceholders(file.at('headers'), headers, common);
-  const request = (given: YamlRequest, place: YamlValue, known: readonly string[] = []): RequestLine => {
-    checkPlaceholders(place, given, [...known, ...common]);
-    const own = typeof given === 'string' ? { request: given } : given;
-    const line = parseRequestLine(own.request, { ...headers, ...own.headers });
-    if (typeof line === 'string') throw place.at('request').error(line);
-    return line;
-  };
   const log = logField(source, request);
   const leases = leasesField(source, request);
   // Without registers, a poll or a read of leases shows that a node is ready.
@@ -157,17 +118,8 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
       '"version" has no effect unless "cas" contains {version}; use it there, or remove it.',
     );
   }
-  const { digest, localRead, term } = keys;
-  if (term !== undefined && keys.leader === undefined)
-    throw file.at('term').error('"term" is a part of the answer to "leader"; add it, or remove this key.');
-  const plain = (given: YamlRequest, place: YamlValue, known: readonly string[] = []): RequestLine => {
-    const line = request(given, place, known);
-    if (line.expected !== null) throw place.error('"==" has no effect here; remove it.');
-    return line;
-  };
   return {
-    port,
-    ready: keys.ready === undefined ? null : request(keys.ready, file.at('ready')),
+    ready: null,
     read,
     write:
       register === undefined
@@ -177,21 +129,6 @@ function readRegister(source: YamlSource): Required<HttpRegister> {
     leases,
     cas,
     version,
-    fail,
-    notLeader,
-    missing: missingAnswer(source),
-    leader: keys.leader === undefined ? null : request(keys.leader, file.at('leader')),
-    term: term === undefined ? null : partAt(file.at('term'), term),
     revision: register?.revision === undefined ? null : partAt(at('revision'), register.revision),
-    localRead: localRead === undefined ? null : plain(localRead, file.at('localRead'), ['key']),
-    digest:
-      digest === undefined
-        ? null
-        : {
-            line: plain(digest.request, file.at('digest', 'request')),
-            applied: partAt(file.at('digest', 'applied'), digest.applied),
-            hash: partAt(file.at('digest', 'hash'), digest.hash),
-          },
-    tls: tls === undefined ? null : tlsFields(tls, file.at('tls'), folder),
   };
 }

@@ -26,6 +26,11 @@ export function parseRequestLine(line: string, headers: RequestLine['headers'] =
   return `"${after}" is not a valid part of an answer; write for example "-> node.value" or "-> 0.Value base64".`;
 }
 
+/** Whether a text is meant as a request. */
+export function isRequestLine(text: string): boolean {
+  return /^[A-Z]+\s+\//.test(text);
+}
+
 /** The content type of a body: JSON, a form such as `value=5`, or a text. */
 export function contentType(body: string): string {
   if (/^\s*[{[]\s*["{[\]}]/.test(body)) return 'application/json';

@@ -2,11 +2,13 @@ import type { Op } from '#checker';
 import { errorMessage, seededRng } from '#foundation';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
 import { clientNodes } from '#nemesis';
-import { stagger, until } from '#workloads';
+import { checkByCommand, stagger, until } from '#workloads';
+import { judgeFinalCheck } from '../judge/judge-final-check.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { Clients } from '../run/clients.ts';
 import { interpret } from '../run/interpret.ts';
 import { judgeHistory, refusalIn } from '../run/judge-history.ts';
+import { runFinalCheck } from '../run/run-final-check.ts';
 import { together } from '../run/together.ts';
 import { WarmUp } from '../run/warm-up.ts';
 import type { RunWorkload } from '../run/workloads.ts';
@@ -96,8 +98,16 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   else if (verdict.kind === 'invalid') {
     const text = `answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers: ${verdict.evidence.slice(0, 3).join(' ')}`;
     tell({ kind: 'problem', text });
-  } else {
+  } else if (verdict.model !== checkByCommand) {
     tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
+  }
+  if (system.finalCheck !== undefined) {
+    const { directory } = check;
+    const seen = await runFinalCheck(system.finalCheck, { cluster, workload, ops, directory, isReady: true, signal });
+    for (const { checker, verdict: own } of judgeFinalCheck(seen, { ops, nodes: plan.nodes })) {
+      const kind = ({ valid: 'ok', invalid: 'violation', unknown: 'problem' } as const)[own.kind];
+      tell({ kind, text: `${checker}, after the kills: ${(own.kind === 'unknown' ? own.reasons : own.evidence)[0]}` });
+    }
   }
   const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workloads: workload.parts }));
   if (cut !== null) tell(cut);

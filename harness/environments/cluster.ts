@@ -143,6 +143,10 @@ class NodeCluster implements Cluster {
     return member.driver.connect?.(() => member.address) ?? this.#parts.system.connect(member.address);
   }
 
+  addressOf(node: string): Node['address'] {
+    return this.#named(node).address;
+  }
+
   status(node: string, timeoutMs: number): Promise<StatusReport | null> {
     return this.#named(node).status(timeoutMs);
   }
@@ -205,6 +209,7 @@ class NodeCluster implements Cluster {
     if (this.#isRemoved) return;
     this.#resources.router?.end();
     await Promise.all(this.#members.map((node) => node.close()));
+    this.#parts.system.endProbes?.();
     for (const timer of this.#logTimers) timer.close();
     this.#adminPorts[Symbol.dispose]();
     await this.#parts.driver.remove().finally(() => this.#assertions[Symbol.dispose]());

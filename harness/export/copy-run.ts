@@ -13,7 +13,7 @@ import { replacedInJson } from './replacer.ts';
 import type { Stage } from './stage.ts';
 
 const data = /^(?:observations|loss|shrink|images|network)\.json$/;
-const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$/;
+const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$|^commands\/(?:[^/]+\.log|history\.json)$/;
 /** Others write these into the archive, from the cleaned files. */
 const madeAnew =
   /^(?:(?:plan|results|simulation)\.json|summary\.txt|(?:report|violation)\.\w+|messages\.txt|packets\.pcapng|capture\.gz|nodes\/[^/]+\/log-times\.json)$/;

@@ -23,6 +23,7 @@ const promises: Readonly<Record<string, string>> = {
   ranges:
     'Each change has its own revision, in the order of real time. A read is the snapshot of its revision, and a refused transaction has no effect.',
   leases: 'A key stays until its lease is revoked, or its time has passed since the last renewal. Then it goes.',
+  eventually: 'After all faults have ended, the command under `eventually` in the definition finds no violation.',
   'unique-ids': 'No identifier is issued twice.',
   'one leader a term': 'At most one node leads in each term.',
   'replica hashes': sameData,

@@ -6,6 +6,7 @@
  * Invariant: the same files give the same verdict, and a check that saw nothing has not passed.
  */
 
+export { crashLineOf } from './command-crash.ts';
 export type { RunOutcome } from './exit-status.ts';
 export { exitStatus, strongestOutcome } from './exit-status.ts';
 export { faultWindows, nemesisEvent } from './fault-windows.ts';

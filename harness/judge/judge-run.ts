@@ -14,6 +14,7 @@ import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
+import { judgeFinalCheck } from './judge-final-check.ts';
 import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
 import { provedSubjects } from './proofs.ts';
@@ -77,7 +78,10 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const supported = discountUnsupported({
     history: { checker: workload.checker, verdict: clientsView },
     audit,
-    oracles: judgeRecords({ nodes: clientNodes(plan), ops, records: observations?.records ?? {}, profile, audit }),
+    oracles: [
+      ...(profile.hasFinalCheck === true ? judgeFinalCheck(observations?.finalCheck, { ops, nodes: plan.nodes }) : []),
+      ...judgeRecords({ nodes: clientNodes(plan), ops, records: observations?.records ?? {}, profile, audit }),
+    ],
     contradictions: checkRecord({ plan, profile, ops, observations }),
     deviations: loss === null ? [...(observations?.mishaps ?? []), ...cuts] : [loss],
   });

@@ -49,7 +49,7 @@ export function prepareRun<Asked, Own extends object>(
   asked: AskedRun & Partial<Asked>,
   tested: TestedSystem<Asked, Own>,
 ): RunPlan & Own {
-  const preset = presetOf(presetName ?? tested.usualPreset, asked.workload, [...presets, ...tested.presets]);
+  const preset = presetOf(presetName, asked.workload, tested);
   const defined = Object.fromEntries(Object.entries(asked).filter(([, value]) => value !== undefined)) as typeof asked;
   refuseUnknownOptions(Object.keys(defined), tested);
   const withoutEngine = environmentNames.find(
@@ -101,9 +101,14 @@ function lackedOperations(without: readonly string[] = []): Pick<RunPlan, 'lacke
 }
 
 /** A combination of workloads, such as `register,bank`, is a preset too. */
-function presetOf(given: string | undefined, workload: string | undefined, all: readonly Preset[]): Preset {
+function presetOf(
+  given: string | undefined,
+  workload: string | undefined,
+  tested: Pick<TestedSystem, 'presets' | 'usualPreset'>,
+): Preset {
+  const all = [...presets, ...tested.presets];
   const isPreset = workload !== undefined && (workload.includes(',') || presets.some(({ name }) => name === workload));
-  const name = given ?? (isPreset ? workload : 'register');
+  const name = given ?? (isPreset ? workload : (tested.usualPreset ?? 'register'));
   const found = all.findLast((candidate) => candidate.name === name);
   if (found !== undefined) return found;
   if (name.includes(',')) return { name, description: '', options: { workload: name } };

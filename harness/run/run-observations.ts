@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { NodeRecords } from '#checker';
-import type { CollectedNode, SeenSetUp, StepOutcome, UnexpectedExit } from '#interfaces';
+import type { CollectedNode, SeenFinalCheck, SeenSetUp, StepOutcome, UnexpectedExit } from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';
@@ -34,6 +34,8 @@ export type RunObservations = Readonly<{
   records?: NodeRecords;
   /** Absent: the system has no test commands. */
   setUp?: SeenSetUp;
+  /** Absent: the system has no `eventually`. */
+  finalCheck?: SeenFinalCheck;
   /** Sampled once a second. Absent in older runs. */
   leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];

@@ -1,3 +1,4 @@
+import type { Op } from '#checker';
 import { NodeLost } from '#foundation';
 import type { Cluster, Environment, Interferences } from '#interfaces';
 import { plannedNeeds, playsScenes } from '#nemesis';
@@ -17,6 +18,7 @@ import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
 import { fewKeysMax, localReadOf, readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
+import { runFinalCheck } from '../run/run-final-check.ts';
 import { type RunLoss, type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
@@ -128,7 +130,9 @@ async function observeCluster(
     plan.endsAtViolation === true && reports !== null && !playsScenes(plan.schedule)
       ? new ViolationWatch({ plan, profile, cluster, workload, reports })
       : null;
+  const ops: Op[] = [];
   const observeAll: RunObserver = (event) => {
+    if (event.kind === 'op' && system.finalCheck !== undefined) ops.push(event.op);
     if (event.kind === 'op') for (const taker of [reports, samples, used, violations]) taker?.take(event.op);
     if (event.kind === 'op' && nemesisEvent(event.op)?.phase === 'stop') execution.onStuck?.();
     observe(event);
@@ -207,6 +211,9 @@ async function observeCluster(
     signal: abandon,
   });
   load.look();
+  const checked = { cluster, workload, ops, directory: run.files.directory, isReady: notReady === null };
+  const finalCheck =
+    system.finalCheck && (await runFinalCheck(system.finalCheck, { ...checked, signal: stopOrAbandon }));
   const hasExit = cluster.unexpectedExits().some(({ isStuck }) => isStuck !== true);
   if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
@@ -232,6 +239,7 @@ async function observeCluster(
     ...(hasEndedEarly && { endedEarlyMs }),
     steps,
     final,
+    ...(finalCheck !== undefined && { finalCheck }),
     notReady,
     ...(unreadyNode !== undefined && { unreadyNode }),
     digests: reports === null ? digests : null,

@@ -131,7 +131,7 @@ function refuseMixedKeys(yaml: YamlValue, file: TestFile): void {
 /** The options of `run` that give the plan of a file, apart from its faults. */
 export function askedRun(
   path: string,
-  { set = {}, workload = 'register', options = {}, windows, steps = [], scene }: TestFile,
+  { set = {}, workload, options = {}, windows, steps = [], scene }: TestFile,
   request: Pick<TestFileRequest, 'set' | 'image'>,
 ): Readonly<{ environment: string; seed: string; [option: string]: unknown }> {
   const given = Object.entries(options).map(([name, text = '']) => [

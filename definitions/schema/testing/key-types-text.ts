@@ -19,7 +19,10 @@ export type RoleData = ${typeOf(partOf(is.fields(roleData)), true)};
 export type YamlDefinition = DefinitionData & ${typeOf(yaml, false)};
 
 /** An HTTP request as one line, or with its own headers. */
-export type YamlRequest = ${unionOf(yaml.properties?.['ready']?.anyOf ?? [], false)};
+export type YamlRequest = ${unionOf(yaml.properties?.['register']?.properties?.['read']?.anyOf ?? [], false)};
+
+/** A question to one node: a request, a command, or an operation of the client program. */
+export type YamlProbe = ${unionOf(yaml.properties?.['ready']?.anyOf ?? [], false)};
 `;
 }
 

@@ -37,7 +37,7 @@ ${keyTable(is.fields(dataKeys))}
 ## Commands and clients in YAML
 
 Commands can contain [placeholders](definitions.md#placeholders). A *request* is a line in [the form for HTTP](http-clients.md#operations). An *action* is
-[a request or a shell command](actions.md).
+[a request or a shell command](actions.md). A *probe* is [a request, a command, or a question to the client program](client-programs.md#probes).
 
 ${keyTable(is.fields(yamlKeys))}
 
@@ -83,8 +83,11 @@ function rowsOf(part: Part, prefix: string): readonly Row[] {
   if (prefix === 'prepare.') return [];
   if (items !== undefined) return rowsOf(items, `${prefix.slice(0, -1)}[].`);
   if (properties === undefined && additionalProperties) return rowsOf(additionalProperties, `${prefix}NAME.`);
-  // The keys of a request and of a test are listed once, where they first occur.
-  const isRepeated = (part.label === 'request' && prefix !== 'register.read.') || prefix === 'controls[].';
+  // The keys of a request, a probe and a test are listed once, where they first occur.
+  const isRepeated =
+    (part.label === 'request' && prefix !== 'register.read.') ||
+    (part.label === 'probe' && prefix !== 'ready.') ||
+    prefix === 'controls[].';
   if (properties === undefined) return isRepeated ? [] : anyOf.flatMap((form) => rowsOf(form, prefix));
   return Object.entries(properties)
     .filter(([key]) => key !== '$schema' && (prefix !== 'roles.NAME.' || isOnlyOfRoles(key)))

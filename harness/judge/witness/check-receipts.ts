@@ -9,7 +9,7 @@ const redirects: readonly string[] = ['301', '302', '307', '308'];
 const otherValue = /^(404|409|412|2\d\d false)$/;
 /** The definition names this answer under `missing`. For a lease that is a result, and the request has had no effect. */
 const missing = /^\d{3} missing$/;
-const success = /^(ok|2(?!02)\d\d)$/;
+const success = /^(ok|202 accepted|2(?!02)\d\d)$/;
 
 /** Checks the nodes and outcomes in the history of a defined system against the answers that its clients got. */
 export function checkReceipts(counts: readonly ReceiptCount[], plan: ReceiptPlan): readonly string[] {

@@ -68,8 +68,15 @@ function timeSentences(
   needed: readonly WindowFacts[],
 ): readonly string[] {
   const { fromMs, toMs } = moment;
-  const when = `It ${moment.isLasting === true ? 'began' : 'happened'} ${seconds(fromMs) === seconds(toMs) ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`}`;
+  const subject =
+    moment.isOfOperation === true ? 'Its operation ran' : moment.isLasting === true ? 'It began' : 'It happened';
+  const when = `${subject} ${seconds(fromMs) === seconds(toMs) ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`}`;
   const { around, isBefore } = faultsAround(moment, windows);
+  const next = windows.find((window) => mayHaveHit(window) && window.startMs >= toMs);
+  if (isBefore && moment.isOfOperation === true && next !== undefined)
+    return [
+      `${when}, ${around[0] === undefined ? '' : `after ${windowText(around[0])} and `}before ${windowText(next)}.`,
+    ];
   if (isBefore)
     return [`${when}, ${around[0] === undefined ? 'before the first fault' : `after ${windowText(around[0])}`}.`];
   const others = around.filter((window) => !needed.includes(window));

@@ -6,10 +6,17 @@ export type Span = Readonly<{ fromMs: number; toMs: number }>;
 
 /**
  * When a run went wrong. `operations`: those of the violation, with the ones that wrote what they read. `node`: the one that failed. `isLasting`: the trouble only began then.
- * `shownMs`: the end of the last operation that shows it (default: `toMs`).
+ * `shownMs`: the end of the last operation that shows it (default: `toMs`). `isOfOperation`: it is only the time of the operation whose
+ * work went wrong, then or later.
  */
 export type Moment = Span &
-  Readonly<{ operations: readonly Operation[]; node?: string; isLasting?: boolean; shownMs?: number }>;
+  Readonly<{
+    operations: readonly Operation[];
+    node?: string;
+    isLasting?: boolean;
+    shownMs?: number;
+    isOfOperation?: boolean;
+  }>;
 
 /** The moment of the first violation that a checker has found, or of the first alarm; null: none tells its time. */
 export function violationMoment(
@@ -22,6 +29,7 @@ export function violationMoment(
     spanMs,
     code,
     leaders,
+    namedOperations = [],
   } = verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict ?? {};
   const blamed = explanation === undefined ? [] : blamedIn(explanation);
   if (explanation !== undefined && blamed.length > 0) {
@@ -40,6 +48,18 @@ export function violationMoment(
     const toMs = isOpen ? (ops.at(-1)?.timeNs ?? 0) / 1e6 : (starts.at(-1) ?? 0);
     const ends = blamed.map(({ type, completeNs }) => (type === 'ok' ? (completeNs ?? 0) / 1e6 : 0));
     return { fromMs: starts[0] ?? 0, toMs, operations, shownMs: ends.reduce((last, ms) => Math.max(last, ms), toMs) };
+  }
+  if (namedOperations.length > 0) {
+    const timesMs = namedOperations.flatMap(({ invokeNs, completeNs }) => [
+      invokeNs / 1e6,
+      (completeNs ?? invokeNs) / 1e6,
+    ]);
+    return {
+      fromMs: Math.min(...timesMs),
+      toMs: Math.max(...timesMs),
+      operations: namedOperations,
+      isOfOperation: true,
+    };
   }
   if (spanMs !== undefined) return { fromMs: spanMs[0], toMs: spanMs[1], operations: [] };
   if (leaders !== undefined) return secondElection(leaders, logs);

@@ -7,9 +7,11 @@ import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { type Crash, crashKey, crashOf, sanitizerKey, sanitizerText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
+import { finalChecker } from '../../judge/judge-final-check.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import type { LoggedCrash } from '../../judge/read-crashes.ts';
+import { messageWords, stableWords } from '../../judge/stable-words.ts';
 import { findingsOfRow, type RuleResult } from '../../judge/verdict-table.ts';
 import { type Violation } from '../../judge/violation.ts';
 import { deadlockPlace } from './stuck-nodes.ts';
@@ -38,7 +40,6 @@ export const stuckRows: readonly string[] = [
 ];
 /** A runtime prints its report at most this long before the exit. */
 const reportMs = 2000;
-const wordsMax = 24;
 const customKindsMax = 20;
 
 /** The violations of an invalid run, in the order of the verdict table. Pure. */
@@ -66,7 +67,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
       .flatMap((named) => (isCustom(named) ? messagesOf(named, plan.nodes) : anomaliesOf(named)))
       .map((named) => ({
         ...kindOfVerdict(named),
-        isCustom: isCustom(named),
+        isCustom: isCustom(named) || named.checker === finalChecker,
         judgement: inRow('a checker objects', { verdicts: [named] }),
       })),
     ...facts.alarms.flatMap((alarm) => {
@@ -179,24 +180,14 @@ function isCustom({ verdict }: NamedVerdict): boolean {
   return 'model' in verdict && verdict.model === 'function';
 }
 
-/** A verdict for each sort of message of a custom check. Quotes, lists and objects mostly hold the keys and values of one run. */
+/** A verdict for each sort of message of a custom check. */
 function messagesOf({ checker, verdict }: NamedVerdict, nodes: readonly string[]): readonly NamedVerdict[] {
   if (verdict.kind !== 'invalid') return [];
-  const values = /(?<!\w)(["']).*?\1|\[[^\]]*\]|\{[^}]*\}|\b(?:null|undefined|true|false|NaN|\w)\b/g;
-  const byWords = Map.groupBy(verdict.evidence, (message) => stableWords(message.replaceAll(values, '0'), nodes));
+  const byWords = Map.groupBy(verdict.evidence, (message) => messageWords(message, nodes));
   return [...byWords].slice(0, customKindsMax).map(([words, evidence]) => ({
     checker,
     verdict: { ...verdict, evidence, code: words === '' ? checker : `${checker}: ${words}` },
   }));
-}
-
-/** The long name of a logger counts as one word, or it would leave no room for the message. */
-function stableWords(text: string, nodes: readonly string[]): string {
-  return text
-    .split(/\s+/)
-    .flatMap((part) => maskedText(part, nodes) || [])
-    .slice(0, wordsMax)
-    .join(' ');
 }
 
 function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Omit<JudgementPart, 'judgement'> {

@@ -48,7 +48,11 @@ export async function lastStep(course: StoredSteps, lab: Experimenter): Promise<
 }
 
 export function courseOf({ plan, steps, violation, intactMs = null }: Failed): StoredSteps {
-  return { plan, steps, signMs: violation.atMs, intactMs };
+  const { atMs, isCustom = false } = violation;
+  if (!isCustom || atMs === null) return { plan, steps, signMs: atMs, intactMs };
+  // A user's check gives the time of an operation. The system may finish its work after the answer, and the next fault may hit that.
+  const next = steps.find(({ window, isIdle }) => !isIdle && window.injectedNs / 1e6 > atMs);
+  return { plan, steps, signMs: next === undefined ? atMs : next.window.injectedNs / 1e6, intactMs };
 }
 
 /**

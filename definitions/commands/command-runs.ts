@@ -3,44 +3,64 @@ import { join } from 'node:path';
 import type { OpType } from '#checker';
 import { exitText } from '#harness/environments';
 import type { Exit, Recorder } from '#interfaces';
-import type { CommandValue } from './commands-workload.ts';
-import type { SdkOutput } from './sdk-output.ts';
-import { isDriver, type TestCommand } from './test-commands.ts';
 
-/** `directory`: of the run. */
-export type CommandRunsParts = Readonly<{
-  recorder: Recorder;
-  output: SdkOutput;
-  directory: string;
+/** The value of an operation, whose `f` is the name of the command. `output`: a file of the run. `status`: a number, or a signal. */
+export type CommandValue = Readonly<{ template: string; output: string; status?: number | string }>;
+
+type Variables = Readonly<Record<string, string>>;
+
+/** A program, and the service that runs it. `exit` null: `stop` has ended it. `life` is absent if the service never goes down. */
+export type RunnableCommand = Readonly<{
+  template: string;
+  name: string;
+  path: string;
+  service: Readonly<{
+    name: string;
+    life?(): Readonly<{ start: unknown }> | null;
+    execute(
+      words: readonly string[],
+      variables: Variables,
+      stop: AbortSignal,
+    ): Promise<Readonly<{ exit: Exit | null; output: string }>>;
+  }>;
 }>;
 
-type Run = Readonly<{ command: TestCommand; stop: AbortController; ended: Promise<OpType> }>;
+/** `directory`: of the run. `recorder` gets each start as an operation. `variablesOf` is called for each start. */
+export type CommandRunsParts<Command> = Readonly<{
+  directory: string;
+  recorder?: Recorder;
+  variablesOf?: (command: Command, number: string) => Variables;
+}>;
 
-const outputFolder = 'commands';
+type Run<Command> = Readonly<{ command: Command; stop: AbortController; ended: Promise<OpType> }>;
+
+export const outputFolder = 'commands';
 const quotedLengthMax = 300;
 
-/** Starts test commands. Each start is an operation of the history, and has a file for its output. */
-export class CommandRuns {
+/** Starts the test commands of a set-up, or the check of a definition. Each start has a file for its output. */
+export class CommandRuns<Command extends RunnableCommand> {
   /** Whether every command so far has ended by itself. */
   isWhole = true;
-  readonly #parts: CommandRunsParts;
+  /** The file for the output of the latest start. */
+  lastOutput = '';
+  readonly #parts: CommandRunsParts<Command>;
   /** By process number. */
-  readonly #runs = new Map<number, Run>();
+  readonly #runs = new Map<number, Run<Command>>();
   /** A process number is not used again after an unknown outcome. */
   readonly #retired = new Set<number>();
   #count = 0;
 
-  constructor(parts: CommandRunsParts) {
+  constructor(parts: CommandRunsParts<Command>) {
     this.#parts = parts;
     mkdirSync(join(parts.directory, outputFolder), { recursive: true });
   }
 
-  get running(): readonly TestCommand[] {
+  get running(): readonly Command[] {
     return [...this.#runs.values()].map(({ command }) => command);
   }
 
   /** Its service has to be running. */
-  start(command: TestCommand): Promise<OpType> {
+  start(command: Command): Promise<OpType> {
     let process = 0;
     while (this.#runs.has(process) || this.#retired.has(process)) process += 1;
     const stop = new AbortController();
@@ -60,24 +80,25 @@ export class CommandRuns {
     await this.idle();
   }
 
-  async #perform(command: TestCommand, process: number, stop: AbortSignal): Promise<OpType> {
+  async #perform(command: Command, process: number, stop: AbortSignal): Promise<OpType> {
     const { service, template, name, path } = command;
-    const { recorder, output: sdk, directory } = this.#parts;
+    const { recorder, variablesOf, directory } = this.#parts;
     const number = String(++this.#count);
     const value: CommandValue = { template, output: `${outputFolder}/${number}-${name}.log` };
+    this.lastOutput = value.output;
     const op = { process, f: name, node: service.name };
-    const start = service.life()?.start;
-    recorder.record({ ...op, type: 'invoke', value });
-    const variables = sdk.open(service.directory, number, { isDriver: isDriver(command) });
+    const start = service.life?.()?.start;
+    recorder?.record({ ...op, type: 'invoke', value });
+    const variables = variablesOf?.(command, number) ?? {};
     const { exit, output } = await service.execute([path], variables, stop);
     writeFileSync(join(directory, value.output), output);
     // The end of a container kills its commands. Unless a fault caused that end, the run reports it.
-    const wentDown = exit !== null && 'signal' in exit && service.life()?.start !== start;
+    const wentDown = exit !== null && 'signal' in exit && service.life?.()?.start !== start;
     const outcome =
       exit === null || wentDown
         ? ({ type: 'info', error: wentDown ? `killed with ${service.name}` : String(stop.reason) } as const)
         : outcomeOf(exit, output);
-    recorder.record({ ...op, ...outcome, value: { ...value, ...(exit !== null && statusOf(exit)) } });
+    recorder?.record({ ...op, ...outcome, value: { ...value, ...(exit !== null && statusOf(exit)) } });
     this.#runs.delete(process);
     if (outcome.type === 'info') {
       this.#retired.add(process);

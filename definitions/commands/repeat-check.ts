@@ -1,0 +1,88 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Op, pairOps } from '#checker';
+import { hiddenSecrets, type Secrets } from '#foundation';
+import type { CommandEnd, FinalCheckRequest, SeenFinalCheck } from '#interfaces';
+import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
+import { runScript } from './run-script.ts';
+
+/** `scriptOf` gets the path of the history. */
+export type RepeatedCheck = Readonly<{ scriptOf: (history: string) => string; withinMs: number; secrets: Secrets }>;
+
+const firstPauseMs = 1000;
+/** One attempt may take this long, also if the deadline is shorter. */
+const attemptMsMin = 30_000;
+
+/** Runs the command of `eventually` until it passes, or until an attempt that began at the deadline has failed. The pauses double. */
+export async function repeatCheck(
+  { scriptOf, withinMs, secrets }: RepeatedCheck,
+  { ops, directory, clock, signal }: FinalCheckRequest,
+): Promise<SeenFinalCheck> {
+  const runs = new CommandRuns({ directory });
+  const history = join(directory, outputFolder, 'history.json');
+  writeFileSync(history, historyText(ops));
+  const nowMs = (): number => clock.nowNs() / 1e6;
+  const startMs = nowMs();
+  const leftMs = (): number => startMs + withinMs - nowMs();
+  const limitMs = Math.max(attemptMsMin, withinMs);
+  let isLast = withinMs === 0;
+  for (let attempts = 1; !signal.aborted; attempts += 1) {
+    const last = await attempt(runs, scriptOf(history), { secrets, limitMs, clock, signal });
+    if (signal.aborted) break;
+    const hasPassed = last !== null && 'code' in last.exit && last.exit.code === 0;
+    if (last === null || hasPassed || isLast)
+      return { attempts, waitedMs: nowMs() - startMs, last, output: runs.lastOutput };
+    const pauseMs = firstPauseMs * 2 ** (attempts - 1);
+    isLast = pauseMs >= leftMs();
+    await clock.sleep(Math.max(0, Math.min(pauseMs, leftMs())), signal).catch(() => undefined);
+  }
+  return { skipped: 'the run was cut short' };
+}
+
+type AttemptParts = Pick<FinalCheckRequest, 'clock' | 'signal'> & Readonly<{ secrets: Secrets; limitMs: number }>;
+
+/** Null: the command did not end in time. */
+async function attempt(
+  runs: CommandRuns<RunnableCommand>,
+  script: string,
+  { secrets, limitMs, clock, signal }: AttemptParts,
+): Promise<CommandEnd | null> {
+  const over = new AbortController();
+  let end: CommandEnd | null = null;
+  const execute: RunnableCommand['service']['execute'] = async (_words, _variables, stop) => {
+    const { exit, ...printed } = await runScript(script, secrets, AbortSignal.any([stop, over.signal]));
+    const [stdout, stderr] = [hiddenSecrets(printed.stdout, secrets), hiddenSecrets(printed.stderr, secrets)];
+    if (!stop.aborted) end = { exit, stdout, stderr };
+    return { exit: stop.aborted ? null : exit, output: `${stdout}${stderr}` };
+  };
+  try {
+    await Promise.race([
+      runs.start({ template: '', name: 'eventually', path: '/bin/sh', service: { name: 'this machine', execute } }),
+      clock.sleep(limitMs, AbortSignal.any([signal, over.signal])).catch(() => undefined),
+    ]);
+    await runs.kill('it did not end');
+    return end;
+  } finally {
+    over.abort();
+  }
+}
+
+/** A list with one object for each operation. All have the same fields, which docs/own-workloads.md describes. */
+function historyText(ops: readonly Op[]): string {
+  const lines = pairOps(ops.map((op, index) => ({ ...op, index }))).map((one) =>
+    JSON.stringify({
+      index: ops[one.invokeIndex]?.index,
+      type: one.type,
+      f: one.f,
+      key: one.key,
+      value: one.input ?? null,
+      answer: one.output ?? null,
+      error: one.error,
+      process: one.process,
+      node: one.answeredBy ?? one.node,
+      start: one.invokeNs / 1e9,
+      end: one.completeNs === null ? null : one.completeNs / 1e9,
+    }),
+  );
+  return `[\n${lines.join(',\n')}\n]\n`;
+}

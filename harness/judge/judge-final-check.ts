@@ -1,0 +1,90 @@
+import { type Op, type Operation, pairOps } from '#checker';
+import { counted } from '#foundation';
+import type { NamedVerdict, SeenFinalCheck } from '#interfaces';
+import { exitText } from '../environments/exit.ts';
+import { crashLineOf } from './command-crash.ts';
+import { healingProblems } from './fault-windows.ts';
+import { messageWords } from './stable-words.ts';
+
+/** The name of the check in reports and fingerprints. */
+export const finalChecker = 'eventually';
+
+type CheckedRun = Readonly<{ ops: readonly Op[]; nodes: readonly string[] }>;
+
+/** A line of the check, and the operations that it names. */
+type Message = Readonly<{ text: string; operations: readonly Operation[] }>;
+
+const naming = /^ops? (\d+(?:, ?\d+)*): *(?=\S)/;
+const shownMax = 3;
+const kindsMax = 50;
+const lineLengthMax = 300;
+
+/** The verdict on the command of `eventually`, or one for each kind of violation, the earliest first. `seen` undefined: it never ran. Pure. */
+export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRun): readonly NamedVerdict[] {
+  const unknown = (reason: string): readonly NamedVerdict[] => [
+    { checker: finalChecker, verdict: { kind: 'unknown', reasons: [reason] } },
+  ];
+  if (seen === undefined || 'skipped' in seen)
+    return unknown(`the check has no result, because ${seen?.skipped ?? 'the run ended before it'}`);
+  const { attempts, waitedMs, last, output } = seen;
+  const effort = `${counted(attempts, 'attempt')} in ${(waitedMs / 1000).toFixed(1)} s`;
+  if (last === null) return unknown(`the check did not end, and was killed (${effort}; see ${output})`);
+  const code = 'code' in last.exit ? last.exit.code : null;
+  const lines = linesOf(last.stdout);
+  if (code === 0) {
+    const said = lines.length === 0 ? '' : ` It exited with status 0 after the line: ${lines.at(-1)}`;
+    return [{ checker: finalChecker, verdict: { kind: 'valid', evidence: [`The check passed (${effort}).${said}`] } }];
+  }
+  // A violation may quote the error of its operation.
+  const unnamed = last.stdout.split('\n').filter((line) => !naming.test(line));
+  const crash = crashLineOf({ stdout: unnamed.join('\n'), stderr: last.stderr })?.slice(0, lineLengthMax);
+  if (code !== 1 || crash !== undefined || lines.length === 0) {
+    const said = crash ?? linesOf(last.stderr).at(-1) ?? lines.at(-1);
+    const how = code === 1 && crash === undefined ? ', but named no violation on its standard output' : '';
+    return unknown(
+      `the check itself failed: it ${exitText(last.exit)}${how} (${effort}; see ${output})${said === undefined ? '' : `: ${said}`}`,
+    );
+  }
+  if (healingProblems(run.ops).some(({ isUnready }) => !isUnready))
+    return unknown(`the check did not pass, but a fault was not healed: ${lines[0]}`);
+  const kinds = Map.groupBy(messagesOf(lines, run.ops), ({ text }) => messageWords(withZeros(text), run.nodes));
+  return [...kinds].slice(0, kindsMax).map(([words, messages]) => violationOf(words, messages, output));
+}
+
+function violationOf(words: string, messages: readonly Message[], output: string): NamedVerdict {
+  const shown = messages.slice(0, shownMax).map(({ text }) => text);
+  const more = messages.length - shown.length;
+  return {
+    checker: finalChecker,
+    verdict: {
+      kind: 'invalid',
+      code: words === '' ? finalChecker : `${finalChecker}: ${words}`,
+      evidence: more === 0 ? shown : shown.with(-1, `${shown.at(-1)} (and ${more} more in ${output})`),
+      namedOperations: messages[0]?.operations ?? [],
+    },
+  };
+}
+
+/** In the order of their operations. A line that names an operation which does not exist stays as it is, and has no time. */
+function messagesOf(lines: readonly string[], ops: readonly Op[]): readonly Message[] {
+  const byIndex = new Map(pairOps(ops).map((one) => [one.invokeIndex, one]));
+  const messages = lines.map((line): Message => {
+    const [prefix = '', indexes] = naming.exec(line) ?? [];
+    const operations = indexes?.split(',').flatMap((index) => byIndex.get(Number(index)) ?? []) ?? [];
+    return { text: operations.length === 0 ? line : line.slice(prefix.length), operations };
+  });
+  const placeOf = ({ operations }: Message): number =>
+    operations.length === 0 ? ops.length : Math.max(...operations.map(({ invokeIndex }) => invokeIndex));
+  return messages.toSorted((one, other) => placeOf(one) - placeOf(other));
+}
+
+/** A loss and a duplicate often differ only in a count, so 0 counts as a word. The first number after a word is mostly a name: `seat 0`. */
+function withZeros(text: string): string {
+  return text.replaceAll(/(?<![\w.-])0(?![\w-]|\.\d)/g, (zero, at: number) =>
+    at === 0 || /[\d"']/.test(text.slice(0, at)) || text.startsWith('0 time', at) ? 'zero' : zero,
+  );
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.split('\n').flatMap((line) => line.trim().slice(0, lineLengthMax) || []);
+}
