@@ -19,6 +19,7 @@ export type * from './custom-fault.ts';
 export type * from './cuttable-links.ts';
 export type * from './demand.ts';
 export type * from './environment.ts';
+export type * from './exchange.ts';
 export type * from './fault-injector.ts';
 export type { CommandEnd, FinalCheckRequest, SeenFinalCheck } from './final-check.ts';
 export type * from './generator.ts';

@@ -175,7 +175,7 @@ export const policy = {
     /** A call may wait before its crash, so that other threads can answer for data that is not yet on the disk. */
     slowDisk: { promptShare: 0.5, delayMs: [5, 100] },
     /** The longest wait for each event. A rename often means a snapshot, which takes many writes. */
-    patience: { 'leader-change': 5, write: 6, start: 3, sync: 2, rename: 4, 'log-line': 4, function: 4 },
+    patience: { 'leader-change': 5, write: 6, start: 3, sync: 2, rename: 4, 'log-line': 4, function: 4, answer: 6 },
     /** Writes and syncs come in groups, and the first one is not always the one that matters. */
     laterEvent: { share: 0.2, nth: [2, 6] },
     /** Most faults come at the very moment of their event. The others find the node in the work that follows it. */
@@ -296,6 +296,23 @@ export const policy = {
     length: { usual: [0.125, 1], slowing: [0.5, 6], soon: [0, 2], longest: 3 },
     /** A leader is mostly away until its successor has served. What other faults have held back mostly arrives after later writes. */
     end: { untilServedShare: 0.75, soonShare: 0.25, writes: [1, 2] },
+  },
+
+  /** Faults between the effect of a request and its answer, in a system of several roles. Its timeouts have nothing to do with elections. */
+  answers: {
+    /** These episodes are short. They come on top of the others, as a share of those, and there are more while some are untried. */
+    share: { untried: 1.5, usual: 0.5 },
+    /** A lost answer costs least. A kill also ends what the caller would do about an error. The others need a timeout or a lease to end. */
+    weights: { lose: 4, kill: 2, late: 1, pause: 1 },
+    lengthMs: { lose: [80, 150], kill: [50, 500], late: [1000, 12_000], pause: [1000, 12_000] },
+    /** A request that is always followed by a sync of its callee has an effect, so it gets this many times the faults. */
+    syncedFactor: 5,
+    /** A kind of request that has come less often than this may never come again. */
+    countMin: 2,
+    /** Requests with the same words may be different steps of one job. */
+    later: { share: { usual: 0.25, withoutWords: 0.8 }, nth: [2, 6] },
+    /** A worker may look for jobs only every few seconds. */
+    patienceMs: 5000,
   },
 
   /** Crashes in the very first start of a node, which creates its files. No later start runs that code. */

@@ -77,6 +77,7 @@ tellCommand({
   files: [...world.files].toSorted(),
   ...(request.listsSeen === true && { seen: [...world.seen] }),
   ...(request.listsPlaces !== undefined && { places: world.aim.reached }),
+  ...(world.exchanges !== null && { exchanges: world.exchanges.all }),
   ...(inspected !== undefined && { inspected }),
   ...(world.wantsCrashStacks && { crashes: world.crashStacks.named() }),
   ...(threads.length > 0 && { threads }),

@@ -2,10 +2,12 @@
  * Three processes take part in a simulated run. The command starts the supervisor, and the supervisor starts the controller and the
  * nodes. The controller runs the clients and the faults as in any run, but it is supervised too, so its time is virtual.
  */
+
 import type { Secrets } from '#foundation';
 import type {
   CallRule,
   Command,
+  CountedExchange,
   Exit,
   Interference,
   InterferenceEffect,
@@ -66,6 +68,8 @@ export type SimulationRequest = Readonly<{
   listsSeen?: boolean;
   /** With it, the end has `places`. The steady work of a node recurs within `paceMs`. */
   listsPlaces?: Readonly<{ paceMs: number; hasFunctions: boolean }>;
+  /** Whether the end tells which requests the nodes have sent to each other (default: false). */
+  listsExchanges?: boolean;
   /** The functions that the user has named, which the programs must have (default: none). */
   namedFunctions?: readonly string[];
   /** What the command has prepared for the controller. */
@@ -168,6 +172,8 @@ export type SimulationEnd = Readonly<{
   files: readonly string[];
   /** Only with `listsSeen`: the paths outside the run whose status they asked for. */
   seen?: readonly string[];
+  /** Only with `listsExchanges`. */
+  exchanges?: readonly CountedExchange[];
   /** Only with `listsPlaces`. */
   places?: readonly ReachedPlace[];
   /** Absent: no JVM has run a class with probes. */

@@ -10,6 +10,7 @@ import type { AskForSites } from './holds/site-files.ts';
 import { Inspector } from './inspection/inspector.ts';
 import { WovenClasses } from './jvm/woven-classes.ts';
 import { Host } from './machine/host.ts';
+import type { Exchanges } from './network/exchanges.ts';
 import { Network } from './network/network.ts';
 import { places } from './places.ts';
 import type { FutexWaiter } from './processes/process.ts';
@@ -75,6 +76,8 @@ export class World {
   readonly seen: Set<string> = new Set();
   /** Null: the command wants no coverage. */
   reached: ReachedCode | null = null;
+  /** Null: the nodes do not serve yet, or the command does not ask which of them talk. */
+  exchanges: Exchanges | null = null;
   /** Null while it goes on. */
   end: EndReason | null = null;
   /** The most memory that a node has touched during its first start. */

@@ -12,6 +12,7 @@ const words: Readonly<Record<Interference['variant'], Readonly<{ noun: string; d
   'hold-one': held,
   overtake: held,
   reset: { ...held, deed: 'reset' },
+  lose: { ...held, deed: 'reset' },
   sync: { noun: 'sync', deed: 'stalled', miss: 'the nodes made no sync' },
   calls: { noun: 'system call', deed: 'stalled', miss: 'the nodes made no system call' },
   code: {

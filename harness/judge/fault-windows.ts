@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { ClockObservation, FaultKind, WindowFault } from '#interfaces';
-import { cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
+import { answeredText, cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
 import { wasUnready } from './earlier-releases.ts';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
@@ -141,7 +141,8 @@ function leaderText(event: WindowEvent): string {
 }
 
 function cueOf(event: WindowEvent): Pick<FaultWindow, 'cue'> {
-  const { on, node = null, name } = (event.phase === 'inject' ? event.cue : undefined) ?? {};
+  const { on, node = null, name, exchange } = (event.phase === 'inject' ? event.cue : undefined) ?? {};
+  if (exchange !== undefined) return { cue: `after ${answeredText(exchange)}` };
   return on === undefined || node === null
     ? {}
     : { cue: `after ${node} ${cueTexts[on]}${name === undefined ? '' : ` ${name}`}` };

@@ -93,15 +93,24 @@ export function planFaults(
 }
 
 /** @throws UsageError */
-function askedEvents(text: string, { can, testsClients }: SystemPlan<unknown>, environment: string): When {
+function askedEvents(
+  text: string,
+  { can, testsClients, nodes, roles }: SystemPlan<unknown>,
+  environment: string,
+): When {
+  const unsupervised = 'works only for a definition, with --environment sim';
   const unseen = 'can be seen only in the simulator; use --environment sim';
   try {
-    return parseWhen(text, {
-      ...(!traitsOf(environment).isVirtual && { sync: unseen, rename: unseen, 'log-line': unseen }),
-      ...(!can.has('supervision') && { function: 'works only for a definition, with --environment sim' }),
-      ...(testsClients === true && { write: 'cannot be seen in test commands' }),
-      ...(!can.has('leader') && { 'leader-change': 'needs "leader" in the definition' }),
-    });
+    return parseWhen(
+      text,
+      {
+        ...(!traitsOf(environment).isVirtual && { sync: unseen, rename: unseen, 'log-line': unseen }),
+        ...(!can.has('supervision') && { function: unsupervised, answer: unsupervised }),
+        ...(testsClients === true && { write: 'cannot be seen in test commands' }),
+        ...(!can.has('leader') && { 'leader-change': 'needs "leader" in the definition' }),
+      },
+      { nodes, roles },
+    );
   } catch (error) {
     throw error instanceof FaultPlanError ? new UsageError(`--when: ${error.message}`) : error;
   }

@@ -218,7 +218,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   when: {
     group: 'Faults',
     flag: '--when <events>',
-    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}=NAME, log-line=TEXT, or any (default: one fault in each --nemesis-interval)`,
+    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}=NAME, log-line=TEXT, answer=CALLER>CALLEE, or any (default: one fault in each --nemesis-interval)`,
     parse: (when, { system, request }) => {
       if (request.when === undefined) return {};
       requireCapabilities(system, ['cues'], '--when');

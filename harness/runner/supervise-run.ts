@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
 import type { System, VersionSource } from '#interfaces';
-import { hitsReads, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
+import { hitsReads, isStack, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
 import {
   type Gap,
   homeFolder,
@@ -166,6 +166,7 @@ async function simulate(
       ...(onPaths !== undefined && { listsSeen: true }),
       ...(listsPlaces !== false && {
         listsPlaces: { paceMs: plan.nemesisIntervalMs / 2, hasFunctions: listsPlaces === true },
+        listsExchanges: isStack(plan),
       }),
       // A new build may have lost a function. Then the run is only `unknown`.
       ...(repeats === undefined && { namedFunctions: namedFunctions(plan.when ?? '') }),

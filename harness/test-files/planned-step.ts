@@ -76,7 +76,7 @@ export function plannedStep(
 function cueOf(written: WrittenStep, setting: StepSetting): NonNullable<FaultStep['cue']> | null {
   const { when = setting.opensRound ? 'write' : null, by, times = 1, within, after = 0 } = written;
   if (when === null) return null;
-  const [event, ...more] = parseWhen(when, {}).events;
+  const [event, ...more] = parseWhen(when, {}, setting).events;
   if (event === undefined || more.length > 0) throw new UsageError(`"when" takes one event, not "${when}".`);
   if (by !== undefined && aimOf([by]) !== 'same')
     throw new UsageError(`"by" takes same, other1 and so on, not "${by}".`);

@@ -74,7 +74,7 @@ function movedStep(step: FaultStep, { specs, cluster, rng }: NamedPlacesRequest)
   const { cue, aim: _aim, plan, ...rest } = step;
   const fault = plan.on === 'nodes' ? plan.fault : plan;
   const [rule] = 'rules' in fault ? fault.rules : [];
-  if (cue?.text === undefined || !('rules' in fault) || rule === undefined) return step;
+  if (cue?.text === undefined || cue.on === 'answer' || !('rules' in fault) || rule === undefined) return step;
   const { kind, ending, variant } = fault;
   const isPlain = specs.some((spec) => spec.kind === kind && spec.variants === null && spec.files === undefined);
   const hasOwnEnding = kind !== 'crash' && ending !== null;

@@ -1,5 +1,7 @@
 import { suggestion } from '#foundation';
+import type { Exchange, NodesInRoles } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import { nodesCalled, parseExchange } from './answers.ts';
 import type { EpisodeEntry } from './episode-list.ts';
 
 /** The events that a fault can wait for, with their words in reports. */
@@ -10,6 +12,7 @@ export const cueTexts = {
   sync: 'began a sync',
   rename: 'renamed a file',
   'log-line': 'wrote a rare line',
+  answer: 'had a request answered',
   function: 'entered the function',
 } as const;
 
@@ -22,7 +25,7 @@ export type Cue = Readonly<{
   at?: string;
   /** The only nodes whose events count; absent: all. */
   among?: readonly string[];
-  /** A text that the line has to contain; absent: any rare line. Or the name of the function. */
+  /** A text that the line has to contain; absent: any rare line. Or the name of the function, or an `exchangeText`. */
   text?: string;
   /** 1: the first such event. */
   nth: number;
@@ -31,8 +34,14 @@ export type Cue = Readonly<{
   afterMs: number;
 }>;
 
-/** How a wait ended. `node` null: the event did not come. `name`: that of the function. */
-export type CueOutcome = Readonly<{ on: CueKind; node: string | null; waitedMs: number; name?: string }>;
+/** How a wait ended. `node` null: the event did not come. `name`: that of the function. `exchange`: what was answered. */
+export type CueOutcome = Readonly<{
+  on: CueKind;
+  node: string | null;
+  waitedMs: number;
+  name?: string;
+  exchange?: Exchange;
+}>;
 
 /** The value of `--when`. `isMixed`: it has `any`, so the faults also come in episodes, and not all of them wait. */
 export type When = Readonly<{
@@ -42,20 +51,30 @@ export type When = Readonly<{
   episodes?: readonly EpisodeEntry[];
 }>;
 
-/** `obstacles`: why an event cannot be seen in this run. @throws FaultPlanError */
-export function parseWhen(text: string, obstacles: Readonly<Partial<Record<CueKind, string>>>): When {
+/** `obstacles`: why an event cannot be seen in this run. `cluster`: has the names that an event may use. @throws FaultPlanError */
+export function parseWhen(
+  text: string,
+  obstacles: Readonly<Partial<Record<CueKind, string>>>,
+  cluster?: NodesInRoles,
+): When {
   const kinds = Object.keys(cueTexts) as readonly CueKind[];
   const entries = text.split(',').map((entry) => entry.trim());
   const events = entries.flatMap((entry): When['events'] => {
     if (entry === 'any')
-      return kinds.filter((on) => on !== 'function' && obstacles[on] === undefined).map((on) => ({ on }));
+      return kinds
+        .filter((on) => on !== 'function' && on !== 'answer' && obstacles[on] === undefined)
+        .map((on) => ({ on }));
     const [, word = '', line] = /^([^=]*)(?:=(.*))?$/s.exec(entry) ?? [];
     const on = kinds.find((kind) => kind === word);
     if (on === undefined) throw new FaultPlanError(`unknown event "${word}"; ${suggestion(word, [...kinds, 'any'])}`);
     if (obstacles[on] !== undefined) throw new FaultPlanError(`"${on}" ${obstacles[on]}.`);
     if (on === 'function' && (line ?? '') === '') throw new FaultPlanError(`"${entry}": write function=NAME.`);
     if (line === undefined) return [{ on }];
-    if ((on !== 'log-line' && on !== 'function') || line === '')
+    const exchange = on === 'answer' ? parseExchange(line) : undefined;
+    if (exchange && cluster) for (const name of [exchange.caller, exchange.callee]) nodesCalled(name, cluster);
+    if (exchange === null)
+      throw new FaultPlanError(`"${entry}": name who asks whom, as in answer=worker>db or answer=worker>db:insert.`);
+    if (!['log-line', 'function', 'answer'].includes(on) || line === '')
       throw new FaultPlanError(`"${entry}": only log-line takes =TEXT, with a text.`);
     return [{ on, text: line }];
   });

@@ -1,10 +1,11 @@
 import { logMessage } from '#foundation';
-import type { Cluster, NodeEvent, NodeEvents } from '#interfaces';
+import type { Cluster, Exchange, NodeEvent, NodeEvents } from '#interfaces';
+import { isWantedExchange, parseExchange } from './answers.ts';
 import type { Cue, CueKind, CueOutcome } from './cue.ts';
 import { LeaderWatch } from './leader-watch.ts';
 
 export type CuesParts = Readonly<{
-  cluster: Pick<Cluster, 'nodes' | 'status' | 'clock' | 'listen' | 'traps'>;
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'status' | 'clock' | 'listen' | 'traps'>;
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   intervalMs: number;
@@ -46,9 +47,15 @@ export class Cues implements Disposable {
     const startNs = cluster.clock.nowNs();
     const nodes = at === undefined ? among : [at];
     let count = 0;
+    let exchange: Exchange | undefined;
+    const wanted = parseExchange(text ?? '');
     const isMeant = (event: Seen): boolean => {
       if (nodes?.includes(event.node) === false) return false;
       if ('line' in event && !(text === undefined ? this.#isRare(event.line) : event.line.includes(text))) return false;
+      if (event.kind === 'answer') {
+        exchange = { caller: event.node, callee: event.callee, words: event.words };
+        if (wanted !== null && !isWantedExchange(exchange, wanted, cluster)) return false;
+      }
       return ++count >= nth;
     };
     const name = on === 'function' ? text : undefined;
@@ -58,7 +65,13 @@ export class Cues implements Disposable {
     );
     const waitedMs = Math.round((cluster.clock.nowNs() - startNs) / 1e6);
     if (node !== null && afterMs > 0) await cluster.clock.sleep(afterMs, signal);
-    return { on, node, waitedMs, ...(name !== undefined && { name }) };
+    return {
+      on,
+      node,
+      waitedMs,
+      ...(name !== undefined && { name }),
+      ...(node !== null && exchange !== undefined && { exchange }),
+    };
   }
 
   /** Whether one of the nodes ends in time. */

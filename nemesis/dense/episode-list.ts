@@ -5,6 +5,7 @@ import { FaultPlanError } from '../fault-plan-error.ts';
 import type { SingleSpec } from '../fault-spec.ts';
 import { parsePlace, placeText, printPlace } from '../place.ts';
 import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
+import { aimOfAnswer, answerOutcomes } from './answers.ts';
 import { isScripted, scriptedNames } from './episodes.ts';
 import { familyOf } from './families.ts';
 
@@ -67,7 +68,8 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
       return { name };
     }
     const pair = familiesOfPair(name);
-    const single = faultOfSingle(name);
+    const answer = aimOfAnswer(name);
+    const single = answer === null ? faultOfSingle(name) : answerOutcomes[answer.outcome];
     if (single !== null && specs?.map(faultName).includes(single) === false)
       throw new FaultPlanError(`"${name}": --nemesis has no "${single}"; ${suggestion(single, specs.map(faultName))}`);
     if (pair === null && single === null && name !== anyScripted && !isScripted(name))

@@ -11,8 +11,15 @@ import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-dec
  */
 const variants = ['hold', 'hold-one', 'overtake', 'reset'] as const;
 
+/** `lose`: the next data on a link is lost with its connection, and all later data passes. It is of use only at a chosen moment. */
+const namedVariants = ['lose'] as const;
+
 /** `seed`: for the choices that the simulator makes during the fault. */
-type Trouble = Readonly<{ kind: 'connection'; variant: (typeof variants)[number]; seed: number }>;
+type Trouble = Readonly<{
+  kind: 'connection';
+  variant: (typeof variants | typeof namedVariants)[number];
+  seed: number;
+}>;
 /** `links`: for each receiving node, the senders whose data is affected. */
 type OnLinks = Trouble & Readonly<{ links: Grudge }>;
 /** `peer`: the place of the only other node among the followers; null: all take part. */
@@ -22,6 +29,7 @@ type Plan = OnNodes<OnLinks> | OnLeader;
 /** Holds or resets TCP connections between nodes. */
 export const connection: FaultType<OnLinks, OnLeader> = {
   variants,
+  namedVariants,
   needs: ['supervision', 'bad-links'],
   hits: 'links',
   traits: { isDense: true, isRepeatable: true, skipsReadBack: true, excludedWith: 'link', trigger: 'link' },
@@ -31,7 +39,8 @@ export const connection: FaultType<OnLinks, OnLeader> = {
     const targets =
       entry.target?.kind === 'link' ? [entry.target] : targetsOf(entry, ['one', 'leader', 'minority'], cluster);
     const [widest] = targetsOf(entry, ['all'], cluster);
-    const cards = variantsOf(entry, variants).flatMap((variant) =>
+    const offered = entry.variants === null ? variants : [...variants, ...namedVariants];
+    const cards = variantsOf(entry, offered).flatMap((variant) =>
       targets.map(
         (aim): TargetCard<Plan> => ({
           target: aim,

@@ -9,6 +9,7 @@ import { fileTableOf, limitFiles } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import { newPipe, StandardPipes } from '../machine/standard-pipes.ts';
 import { ConnectionTrouble } from '../network/connection-trouble.ts';
+import { Exchanges } from '../network/exchanges.ts';
 import type { Route } from '../network/route.ts';
 import { killProcesses, signalProcess, startProgram } from '../processes/lifecycle.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -114,6 +115,7 @@ function controlOf(world: World): Control {
     beginServing: () => {
       world.startBytes = Math.max(0, ...world.nodes.map(({ memory }) => memory.touchedBytes));
       world.chatter.beginServing(agenda.nowNs);
+      if (request.listsExchanges === true) world.exchanges = new Exchanges();
       return world.aim.beginServing();
     },
     wantCrashStacks: () => void (world.wantsCrashStacks = true),

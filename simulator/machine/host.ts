@@ -79,6 +79,8 @@ export class Host {
   readonly #touchedAtNs = new Map<string, number>();
   #hasChanged = false;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
+  /** The number of syncs that its programs have begun. */
+  syncs = 0;
 
   constructor(world: World, name: string, index: number) {
     const { own } = nodePlaces(name);
@@ -167,6 +169,7 @@ export class Host {
 
   /** Tells the controller of an event, if it listens. */
   announce(kind: 'sync' | 'rename' | 'leader-line'): void {
+    if (kind === 'sync') this.syncs += 1;
     if (this.isNode && this.world.control.wanted.has(kind)) this.world.control.send({ kind, node: this.name });
   }
 }

@@ -8,6 +8,7 @@ import type { Thread } from '../processes/thread.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 import type { Address } from './addresses.ts';
 import type { PacketFate } from './connection-trouble.ts';
+import type { Conversation } from './exchanges.ts';
 import { nextRetryNs, type Route } from './route.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
 import { type TimedConnection, Timeouts } from './timeouts.ts';
@@ -40,6 +41,8 @@ export class ConnectionEnd implements TimedConnection {
   readonly address: Address;
   readonly timeouts: Timeouts;
   peer: ConnectionEnd = this;
+  /** Both ends share it. Null: they are not on two nodes. */
+  conversation: Conversation | null = null;
   /** Whether the handshake has succeeded. */
   isEstablished = false;
   isClosed = false;
@@ -196,6 +199,7 @@ export class ConnectionEnd implements TimedConnection {
     const count = arriving.length;
     const last = arriving.at(-1);
     this.#hasWritten = false;
+    this.conversation?.noteData(this.host, data, this.#arriving.length === 0);
     for (const [place, segment] of route.segmentsOf(data, count === 0).entries())
       this.#send('DATA', segment, place > 0);
     if (last?.kind === 'DATA' && route.waitsForNext()) last.atNs = Math.max(last.atNs, arriving[count]?.atNs ?? 0);

@@ -42,7 +42,7 @@ export class ConnectionTrouble {
   /** Decides about the next packet for `receiver`, which has come over `route`. */
   fateOf(receiver: ConnectionEnd, route: Route, kind: PacketKind): PacketFate {
     if (this.#variant === 'hold') return this.#strike(receiver, route, 'hold');
-    if (this.#variant !== 'reset' && this.#hit.has(receiver)) return 'hold';
+    if (!this.#resets && this.#hit.has(receiver)) return 'hold';
     if (kind !== 'DATA' || receiver.isClosed) return 'pass';
     const isFirst = !this.#hitRoutes.has(route);
     if (this.#variant === 'reset') {
@@ -50,6 +50,7 @@ export class ConnectionTrouble {
       return isReset ? this.#strike(receiver, route, this.#rng.pick(['reset-before', 'reset-after'])) : 'pass';
     }
     if (!isFirst) return 'pass';
+    if (this.#variant === 'lose') return route.isOpen ? this.#strike(receiver, route, 'reset-before') : 'pass';
     if (this.#variant === 'overtake') {
       const delayNs = Math.round(drawBetween(this.#rng, overtakeNs));
       this.#world.agenda.after(delayNs, () => this.#hasEnded || receiver.peer.sever());
@@ -59,8 +60,7 @@ export class ConnectionTrouble {
 
   /** It looks at the connections themselves. */
   effect(): InterferenceEffect {
-    const isReset = this.#variant === 'reset';
-    const hit = [...this.#hit].filter((end) => (isReset ? end.isClosed : end.hasBeenHeld));
+    const hit = [...this.#hit].filter((end) => (this.#resets ? end.isClosed : end.hasBeenHeld));
     const [first] = hit;
     return {
       hits: hit.length,
@@ -74,6 +74,10 @@ export class ConnectionTrouble {
     this.#hasEnded = true;
     for (const route of this.#routes) route.troubles.delete(this);
     for (const receiver of this.#hit) receiver.release();
+  }
+
+  get #resets(): boolean {
+    return this.#variant === 'reset' || this.#variant === 'lose';
   }
 
   #strike(receiver: ConnectionEnd, route: Route, fate: PacketFate): PacketFate {

@@ -8,6 +8,7 @@ import type { Descriptor } from '../processes/descriptor.ts';
 import type { World } from '../world.ts';
 import { type Address, isAny, sourceFor } from './addresses.ts';
 import { ConnectionEnd } from './connection-end.ts';
+import { Conversation } from './exchanges.ts';
 import { Inbox } from './inbox.ts';
 import { Ports } from './ports.ts';
 import { Route } from './route.ts';
@@ -99,6 +100,7 @@ export class Network {
     const own = new ConnectionEnd(this.#ends++, from, socket.address);
     const other = new ConnectionEnd(this.#ends++, to, address);
     [own.peer, other.peer, socket.end] = [other, own, own];
+    if (from !== to && from.isNode && to.isNode) own.conversation = other.conversation = new Conversation(from, to);
     own.options = socket.options;
     own.dial(copy, from.sockets.join(copy));
     return own;

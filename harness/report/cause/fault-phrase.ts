@@ -16,6 +16,8 @@ export function faultPhrase(fault: WindowFault, who: NodeWords): string {
   if (fault.kind === 'connection') {
     const senders = [...new Set(Object.values(fault.links).flat())];
     const receivers = Object.keys(fault.links).filter((node) => (fault.links[node] ?? []).length > 0);
+    if (fault.variant === 'lose')
+      return `the loss of a message from ${who(senders)} to ${who(receivers)}, with its connection`;
     const what = fault.variant === 'reset' ? 'a reset of connections' : 'data that is held back and arrives late';
     return `${what}, from ${who(senders)} to ${who(receivers)}`;
   }

@@ -157,5 +157,7 @@ function traitsOf({ plan, aim, cue }: FaultStep, [top]: readonly string[]): Step
           ? (rule?.call ?? (cue?.on === 'rename' ? 'rename' : null))
           : null,
     place: isExact ? printPlace(place) : null,
+    // The same fault at the answer to another request may show another bug.
+    ...(cue?.on === 'answer' && { call: cue.on, place: cue.text?.replace(/^.*>/, '') ?? null }),
   };
 }

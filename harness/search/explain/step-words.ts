@@ -1,5 +1,14 @@
 import type { WindowFault } from '#interfaces';
-import { cueTexts, type FaultPlan, type FaultStep, faultOnLeader, placeRuleOf, placeText } from '#nemesis';
+import {
+  answeredText,
+  cueTexts,
+  type FaultPlan,
+  type FaultStep,
+  faultOnLeader,
+  parseExchange,
+  placeRuleOf,
+  placeText,
+} from '#nemesis';
 import { faultPhrase, type NodeWords } from '../../report/cause/fault-phrase.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { performedSteps, type Round } from './fresh-plans.ts';
@@ -53,6 +62,8 @@ function plannedWords(steps: readonly FaultStep[], nodes: readonly string[]): re
     const isAnywhere = placeRuleOf(fault) !== null && 'nodes' in fault && fault.nodes.length > 1;
     const waits = cue !== undefined && aim !== 'cue' && cue.on !== 'write' && !(isNewLeader && isOnLeader);
     const phrase = faultPhrase(fault, isAnywhere ? () => 'a node' : own.words);
+    const exchange = waits && cue.on === 'answer' ? parseExchange(cue.text ?? '') : null;
+    if (exchange !== null) return `${phrase}, just after ${answeredText(exchange)}`;
     return waits
       ? `${phrase}, just after a node ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`
       : phrase;

@@ -1,5 +1,6 @@
 import type { Rng } from '#interfaces';
 import {
+  aimOfAnswer,
   allowsOutcome,
   anyScripted,
   type EpisodeEntry,
@@ -35,7 +36,8 @@ export function chooseEpisodes(
 ): readonly EpisodeEntry[] {
   const families = [...new Set(names.map(familyOf))];
   const isPossible = (cause: string): boolean =>
-    familiesOfPair(cause)?.every((family) => family === anyFamily || families.includes(family)) ?? !isAlone;
+    familiesOfPair(cause)?.every((family) => family === anyFamily || families.includes(family)) ??
+    (!isAlone && aimOfAnswer(cause) === null);
   const isCommon = ({ count: times }: Pick<PlaceCell, 'count'>): boolean => times >= commonVisits * memory.episodes;
   const choice: Choice = {
     isAllowed: (needs) => allowsOutcome(faults, needs),

@@ -1,10 +1,13 @@
 import { counted } from '#foundation';
 import { type Coverage, type CoverageReport, reachedIn } from '../../coverage/index.ts';
 import { readPlaces } from '../../run/reached-places.ts';
-import { runFiles } from '../../run/run-store.ts';
+import { type RunFiles, runFiles } from '../../run/run-store.ts';
+import { readSimulationRecord } from '../../run/simulation-record.ts';
+import { readPlan } from '../../run/stored-run.ts';
 import type { PlanAttempt } from '../hunt-runs.ts';
 import type { Reach } from '../page/timeline.ts';
 import type { RunChoices } from './change-runs.ts';
+import { betweenRoles } from './exchange-table.ts';
 import { HuntMemory } from './hunt-memory.ts';
 import { MemoryFile } from './memory-file.ts';
 import { type MemoryReport, memoryReport } from './memory-report.ts';
@@ -56,7 +59,10 @@ export class HuntLearning implements Disposable {
         changed.map(({ name }) => name),
       );
     const changedNs = changed.map(({ atNs }) => atNs);
-    const statistics = statisticsOf(performed, { places, freshNs, changedNs }, this.memory);
+    const statistics = {
+      ...statisticsOf(performed, { places, freshNs, changedNs }, this.memory),
+      ...(files && performed && exchangesIn(files)),
+    };
     (this.#file ?? this.memory).learn(statistics);
     return statistics;
   }
@@ -94,4 +100,9 @@ export class HuntLearning implements Disposable {
   [Symbol.dispose](): void {
     this.#file?.[Symbol.dispose]();
   }
+}
+
+function exchangesIn(files: RunFiles): Pick<RunStatistics, 'exchanges'> {
+  const { exchanges } = readSimulationRecord(files) ?? {};
+  return exchanges === undefined ? {} : { exchanges: betweenRoles(exchanges, readPlan(files)) };
 }

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { policy } from '#nemesis';
 import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
 import { ChangeRuns } from './change-runs.ts';
+import { type ExchangeCell, ExchangeTable, exchangesSchema } from './exchange-table.ts';
 import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
 import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
 import type { RunStatistics } from './run-statistics.ts';
@@ -14,6 +15,7 @@ export type SavedMemory = Readonly<{
   failoversMs: readonly number[];
   pairs: SavedPairs;
   places: readonly PlaceCell[];
+  exchanges: readonly ExchangeCell[];
   coverage: SavedCoverage;
 }>;
 
@@ -24,6 +26,7 @@ const schema = z.object({
   failoversMs: z.array(z.number()),
   pairs: pairsSchema,
   places: placesSchema,
+  exchanges: z.optional(exchangesSchema),
   coverage: z.unknown(),
 });
 
@@ -34,6 +37,7 @@ export class HuntMemory {
   readonly changeRuns: ChangeRuns = new ChangeRuns();
   pairs: PairTable = new PairTable();
   places: PlaceTable = new PlaceTable();
+  exchanges: ExchangeTable = new ExchangeTable();
   runs = 0;
   episodes = 0;
   /** The times that the latest changes of leader took. */
@@ -46,6 +50,7 @@ export class HuntMemory {
     this.coverage.merge(known.coverage);
     this.pairs = new PairTable(known.pairs);
     this.places = new PlaceTable(known.places);
+    this.exchanges = new ExchangeTable(known.exchanges);
     ({ runs: this.runs, episodes: this.episodes, failoversMs: this.failoversMs } = known);
     return true;
   }
@@ -58,11 +63,12 @@ export class HuntMemory {
     );
     this.pairs.learn(statistics);
     this.places.learn(statistics);
+    this.exchanges.learn(statistics);
   }
 
   save(): SavedMemory {
     const { runs, episodes, failoversMs } = this;
     const tables = { pairs: this.pairs.save(), places: this.places.save(), coverage: this.coverage.save() };
-    return { version: 1, runs, episodes, failoversMs, ...tables };
+    return { version: 1, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
   }
 }

@@ -1,6 +1,7 @@
 import { counted } from '#foundation';
 import type { Place } from '#interfaces';
 import { familiesOfPair, placeText } from '#nemesis';
+import type { ExchangeCell } from './exchange-table.ts';
 import type { HuntMemory } from './hunt-memory.ts';
 import type { SavedPairs } from './pair-table.ts';
 
@@ -14,12 +15,15 @@ export type MemoryReport = Readonly<{
     count: number;
     strikes: Readonly<Record<string, number>>;
   }>[];
+  /** Absent: the system has only one role. */
+  exchanges?: readonly ExchangeCell[];
 }>;
 
-export function memoryReport({ pairs, places }: HuntMemory, earlierRuns: number): MemoryReport {
+export function memoryReport({ pairs, places, exchanges }: HuntMemory, earlierRuns: number): MemoryReport {
   return {
     earlierRuns,
     pairs: pairs.save(),
+    ...(exchanges.save().length > 0 && { exchanges: exchanges.save() }),
     places: places
       .save()
       .filter(({ place, strikes }) => place.kind === 'call' || Object.keys(strikes).length > 0)
@@ -27,7 +31,7 @@ export function memoryReport({ pairs, places }: HuntMemory, earlierRuns: number)
   };
 }
 
-export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): readonly string[] {
+export function memoryLines({ earlierRuns, pairs, places, exchanges = [] }: MemoryReport): readonly string[] {
   const families = new Set(Object.keys(pairs).flatMap((name) => familiesOfPair(name) ?? []));
   const effective = Object.values(pairs).filter((cell) => cell.effective > 0).length;
   const calls = places.filter(({ kind }) => kind === 'call');
@@ -35,6 +39,7 @@ export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): reado
   const others = places.length - calls.length;
   const since = earlierRuns === 0 ? '' : ` (this includes ${counted(earlierRuns, 'run')} of earlier hunts)`;
   return [
+    ...exchangeLines(exchanges, since),
     ...(families.size === 0
       ? []
       : [`Of the ${families.size ** 2} ways to combine two kinds of fault, the hunt has tested ${effective}${since}.`]),
@@ -43,5 +48,14 @@ export function memoryLines({ earlierRuns, pairs, places }: MemoryReport): reado
       : [
           `Faults have hit ${struck} of the ${calls.length} places where the program uses the disk, and ${counted(others, 'place')} in code that rarely runs${since}.`,
         ]),
+  ];
+}
+
+function exchangeLines(exchanges: readonly ExchangeCell[], since: string): readonly string[] {
+  if (exchanges.length === 0) return [];
+  const links = [...new Set(exchanges.map(({ caller, callee }) => `${caller}>${callee}`))].toSorted().join(', ');
+  const struck = exchanges.filter(({ strikes }) => strikes > 0).length;
+  return [
+    `The roles talk over ${links}. Faults have hit the answers to ${struck} of their ${exchanges.length} kinds of request${since}.`,
   ];
 }

@@ -1,6 +1,6 @@
 /** What a hunt learns from one run. It is plain data that adds up, so hunts on several machines can share it. */
 import * as z from 'zod/mini';
-import type { Place } from '#interfaces';
+import type { CountedExchange, Place } from '#interfaces';
 import { diskCalls } from '#nemesis';
 
 const name = z.string().check(z.maxLength(2000));
@@ -17,6 +17,16 @@ export const placeSchema: z.ZodMiniType<Place> = z.union([
   z.object({ kind: z.literal('line'), words: name }),
 ]);
 
+const plainWords = name.check(z.regex(/^[\w .-]*$/));
+
+export const exchangeSchema: z.ZodMiniType<CountedExchange> = z.object({
+  caller: plainWords,
+  callee: plainWords,
+  words: plainWords,
+  count,
+  synced: count,
+});
+
 export type RunStatistics = Readonly<{
   /** For each leader that the run has removed to wait for the next one, the time that this took; null: none came. */
   failoversMs: readonly (number | null)[];
@@ -26,6 +36,8 @@ export type RunStatistics = Readonly<{
   places: readonly Readonly<{ place: Place; fingerprint: string; count: number; causes: readonly string[] }>[];
   /** The faults that have waited at a place. */
   aims: readonly Readonly<{ place: Place; outcome: string; isStruck: boolean }>[];
+  /** The requests between its roles (default: none). */
+  exchanges?: readonly CountedExchange[] | undefined;
 }>;
 
 /** For statistics from another machine. */
@@ -34,4 +46,5 @@ export const statisticsSchema: z.ZodMiniType<RunStatistics> = z.object({
   episodes: z.array(z.object({ name, isEffective: z.boolean(), isNovel: z.boolean() })),
   places: z.array(z.object({ place: placeSchema, fingerprint: name, count, causes: z.array(name) })),
   aims: z.array(z.object({ place: placeSchema, outcome: name, isStruck: z.boolean() })),
+  exchanges: z.optional(z.array(exchangeSchema)),
 });

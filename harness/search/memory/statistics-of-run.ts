@@ -47,7 +47,10 @@ export function performedFaults(ops: readonly Op[], { schedule }: Pick<RunPlan, 
         name: stepOf(opening)?.episode ?? '',
         startNs: opening.injectedNs,
         endNs: next?.injectedNs ?? lastNs,
-        isEffective: own.length >= 2 && own.slice(0, 2).every(({ outcome }) => outcome === 'effective'),
+        isEffective:
+          stepOf(opening)?.cue?.on === 'answer'
+            ? opening.cue !== undefined && opening.outcome === 'effective'
+            : own.length >= 2 && own.slice(0, 2).every(({ outcome }) => outcome === 'effective'),
       };
     }),
     changes: steps

@@ -1,0 +1,70 @@
+import type { CountedExchange } from '#interfaces';
+import type { Host } from '../machine/host.ts';
+import { requestWords } from './request-words.ts';
+
+const keptBytes = 160;
+/** A request of at most this size, such as COMMIT, says little without the one before it. */
+const shortBytes = 16;
+/** Keys and values may make each request a new kind. Beyond this number on one link, they count without their words. */
+const kindsMax = 64;
+
+/** The requests and answers on one connection between two nodes. What the callee sends first after a request is taken for its answer. */
+export class Conversation {
+  readonly #caller: Host;
+  readonly #callee: Host;
+  #request: Buffer | null = null;
+  #earlier: Buffer | null = null;
+  #syncsBefore = 0;
+
+  constructor(caller: Host, callee: Host) {
+    this.#caller = caller;
+    this.#callee = callee;
+  }
+
+  /** `hasReadAll`: no data is on its way to the sender. */
+  noteData(sender: Host, data: Buffer, hasReadAll: boolean): void {
+    if (sender === this.#caller) this.#noteRequest(data);
+    else if (this.#request !== null && hasReadAll) this.#noteAnswer(this.#request);
+  }
+
+  #noteRequest(data: Buffer): void {
+    if (this.#request === null) [this.#request, this.#syncsBefore] = [data, this.#callee.syncs];
+    else if (this.#request.length < keptBytes)
+      this.#request = Buffer.concat([this.#request, data.subarray(0, keptBytes)]);
+  }
+
+  #noteAnswer(request: Buffer): void {
+    const {
+      control,
+      exchanges,
+      request: { secrets },
+    } = this.#caller.world;
+    const earlier = request.length <= shortBytes ? this.#earlier : null;
+    [this.#request, this.#earlier] = [null, request.length <= shortBytes ? null : request];
+    if (exchanges === null && !control.wanted.has('answer')) return;
+    const parts = [earlier, request].map(
+      (bytes) => bytes && requestWords(bytes.subarray(0, keptBytes), secrets).join(' '),
+    );
+    const words = parts.filter(Boolean).join(' then ');
+    const [caller, callee] = [this.#caller.name, this.#callee.name];
+    exchanges?.add({ caller, callee, words, count: 1, synced: Number(this.#callee.syncs > this.#syncsBefore) });
+    if (control.wanted.has('answer')) control.send({ kind: 'answer', node: caller, callee, words });
+  }
+}
+
+/** Counts the kinds of requests between the nodes of a run. */
+export class Exchanges {
+  readonly #byLink = new Map<string, Map<string, CountedExchange>>();
+
+  get all(): readonly CountedExchange[] {
+    return [...this.#byLink.values()].flatMap((kinds) => [...kinds.values()]);
+  }
+
+  add(one: CountedExchange): void {
+    const link = `${one.caller}>${one.callee}`;
+    const kinds = this.#byLink.get(link) ?? new Map<string, CountedExchange>();
+    const words = kinds.has(one.words) || kinds.size < kindsMax ? one.words : '';
+    const { count = 0, synced = 0 } = kinds.get(words) ?? {};
+    this.#byLink.set(link, kinds.set(words, { ...one, words, count: count + one.count, synced: synced + one.synced }));
+  }
+}
