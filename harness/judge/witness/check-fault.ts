@@ -1,5 +1,5 @@
-import type { Grudge, WindowFault } from '#interfaces';
-import type { FaultPlan } from '#nemesis';
+import type { Grudge, NodesInRoles, WindowFault } from '#interfaces';
+import { type FaultPlan, hazardOf, leaderNodes, usualVictims } from '#nemesis';
 
 const oneWay: readonly string[] = ['deaf', 'mute', 'clients'];
 
@@ -7,14 +7,18 @@ const oneWay: readonly string[] = ['deaf', 'mute', 'clients'];
 export function checkFault(
   plan: FaultPlan,
   fault: WindowFault,
-  { leader, nodes }: Readonly<{ leader: string | null; nodes: number }>,
+  { leader, cluster }: Readonly<{ leader: string | null; cluster: NodesInRoles }>,
 ): readonly string[] {
   if (plan.on === 'overlap') {
     if (fault.kind !== 'overlap' || fault.faults.length !== plan.parts.length)
       return ['has different faults than planned'];
     return plan.parts.flatMap((part, place) => {
       const one = fault.faults[place];
-      return one === undefined ? [] : checkFault(part, one, { leader, nodes });
+      if (one === undefined) return [];
+      // The history names one leader. A part on that of another role has to hit a node of that role.
+      const candidates = part.on === 'leader' ? leaderNodes(cluster, part.role) : [];
+      const own = leader === null || candidates.includes(leader) ? leader : candidates.find((node) => isOn(one, node));
+      return checkFault(part, one, { leader: own ?? leader, cluster });
     });
   }
   if (plan.on === 'nodes' && JSON.stringify(fault) !== JSON.stringify(plan.fault)) {
@@ -23,9 +27,14 @@ export function checkFault(
   if (plan.on === 'leader' && (leader === null || !isOn(fault, leader))) {
     return [`should have hit the leader, but did not hit ${leader ?? 'one'}`];
   }
-  const wanted = plan.on === 'nodes' ? sizeOf(plan.target, nodes) : null;
+  const [word = null, role] = plan.on === 'nodes' ? (plan.target?.split(':').toReversed() ?? []) : [];
+  const usual = plan.on === 'nodes' ? usualVictims(cluster, hazardOf(plan.fault)) : [];
+  const nodes = (cluster.roles?.find(({ name }) => name === role)?.nodes ?? usual).length;
+  const wanted = sizeOf(word, nodes);
   const hit = 'nodes' in fault ? fault.nodes.length : null;
-  if (wanted !== null && hit !== null && hit !== wanted) {
+  // Earlier releases drew actions among the nodes of all roles.
+  const isAmongAll = fault.kind === 'action' && role === undefined && hit === sizeOf(word, cluster.nodes.length);
+  if (wanted !== null && hit !== null && hit !== wanted && !isAmongAll) {
     return [`should have hit ${plan.on === 'nodes' ? plan.target : ''} of ${nodes} nodes, but hit ${hit}`];
   }
   const link = fault.kind === 'partition' && !oneWay.includes(fault.variant) ? oneWayLink(fault.grudge) : null;

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
-import type { FaultKind } from '#interfaces';
-import { type FaultPlan, type FaultStep, kindOfWord, type NemesisEvent } from '#nemesis';
+import type { FaultKind, NodesInRoles } from '#interfaces';
+import { type FaultPlan, type FaultStep, kindOfWord, type NemesisEvent, peersOf } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { checkFault } from './check-fault.ts';
 
@@ -17,9 +17,10 @@ export function checkSchedule(
     nemesis,
     faultKinds,
     nodes,
+    roles,
     when,
     endsAtLostNode = false,
-  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'when' | 'endsAtLostNode'>,
+  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'roles' | 'when' | 'endsAtLostNode'>,
   { isWhole }: Readonly<{ isWhole: boolean }>,
 ): readonly string[] {
   const events = ops.flatMap(({ process, value, timeNs }) =>
@@ -33,7 +34,7 @@ export function checkSchedule(
       events: byWindow.get(place) ?? [],
     }),
   );
-  if (when !== undefined) return checkDense(windows, nodes);
+  if (when !== undefined) return checkDense(windows, { nodes, roles });
   const endsSchedule = (event: NemesisEvent): boolean =>
     event.phase === 'scene'
       ? event.isLast === true
@@ -54,30 +55,33 @@ export function checkSchedule(
       .filter((kind) => !kinds.has(kind))
       .map((kind) => `${kind} was requested, but the schedule has no such fault`),
     ...windows.flatMap((window) =>
-      isDue(window) || window.events.length > 0 ? checkWindow(window, nodes.length) : [],
+      isDue(window) || window.events.length > 0 ? checkWindow(window, { nodes, roles }) : [],
     ),
   ];
 }
 
-/** A dense schedule is cut off at the time limit, and its faults may end early. Its first node stands for the anchor of each fault. */
-function checkDense(windows: readonly Window[], nodes: readonly string[]): readonly string[] {
+/** A dense schedule is cut off at the time limit, and its faults may end early. The stand-in of each fault becomes its anchor. */
+function checkDense(windows: readonly Window[], cluster: NodesInRoles): readonly string[] {
   const last = windows.findLastIndex(({ step, events }) => step.isLastTry !== true && events.length > 0);
   const begun = windows.filter(
     ({ step, events }, place) =>
       (place <= last && step.isFallback !== true && step.isInFirstStart !== true) || events.length > 0,
   );
   return begun.flatMap(({ step, number, events }) => {
-    const [one, other] = [nodes[0], events.find((event) => event.phase === 'inject')?.anchor ?? nodes[0]].map((node) =>
-      JSON.stringify(node),
-    );
-    const swapped = JSON.stringify(step.plan).replaceAll(
+    const { plan, replaced = plan, standIn = cluster.nodes[0] ?? '' } = step;
+    const anchor = events.find((event) => event.phase === 'inject')?.anchor ?? standIn;
+    const [one, other] = [standIn, anchor].map((node) => JSON.stringify(node));
+    const swapped = JSON.stringify(plan).replaceAll(
       /"[^"]*"/g,
       (word) => (word === one ? other : word === other ? one : null) ?? word,
     );
-    return checkWindow(
-      { step: { ...step, healAfterMs: 0, plan: JSON.parse(swapped) as FaultPlan }, number, events },
-      nodes.length,
-    );
+    const check = (wanted: FaultPlan): readonly string[] =>
+      checkWindow({ step: { ...step, healAfterMs: 0, plan: wanted }, number, events }, cluster);
+    // With roles, a fault may stay on a target that the user has named, and need not follow its anchor into another role.
+    const mayStay =
+      (replaced.on === 'nodes' && replaced.target !== null) || !peersOf(cluster, standIn).includes(anchor);
+    if (step.standIn !== undefined && mayStay && check(plan).length === 0) return [];
+    return check(JSON.parse(swapped) as FaultPlan);
   });
 }
 
@@ -95,7 +99,7 @@ function ownNamesOf(plan: FaultPlan): readonly string[] {
   return 'name' in fault ? [fault.name] : [];
 }
 
-function checkWindow({ step, number, events }: Window, nodes: number): readonly string[] {
+function checkWindow({ step, number, events }: Window, cluster: NodesInRoles): readonly string[] {
   const { plan, healAfterMs, isMuted = false } = step;
   if (isMuted) return events.length === 0 ? [] : [`window ${number} was muted, but the history has a fault for it`];
   const injected = events.find((event) => event.phase === 'inject');
@@ -109,7 +113,7 @@ function checkWindow({ step, number, events }: Window, nodes: number): readonly 
   const lastedMs = (healing?.atMs ?? Number.POSITIVE_INFINITY) - (proved?.atMs ?? 0);
   const hasScenes = events.some(({ phase }) => phase === 'scene'); // they take their own time
   return [
-    ...checkFault(plan, fault, { leader, nodes }).map((sentence) => `window ${number} ${sentence}`),
+    ...checkFault(plan, fault, { leader, cluster }).map((sentence) => `window ${number} ${sentence}`),
     ...(proved !== undefined && !hasScenes && lastedMs < healAfterMs * lastedFractionMin
       ? [`the fault of window ${number} lasted ${Math.round(lastedMs)} ms instead of ${healAfterMs} ms`]
       : []),
