@@ -5,12 +5,8 @@ import type { SystemDefinition } from './definition.ts';
 import { processFaults } from './nodes/named-processes.ts';
 
 /** All faults that a definition adds, by their name in `--nemesis`. */
-export function customFaultsOf({
-  customFaults,
-  ownFaults,
-  processes = {},
-}: SystemDefinition): Readonly<Record<string, CustomFault>> {
-  return { ...processFaults(Object.keys(processes)), ...ownFaults, ...customFaults };
+export function customFaultsOf(definition: SystemDefinition): Readonly<Record<string, CustomFault>> {
+  return { ...processFaults(definition), ...definition.ownFaults, ...definition.customFaults };
 }
 
 /** The same faults, with `secrets` hidden in their evidence and their errors. */

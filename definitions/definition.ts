@@ -106,8 +106,8 @@ export type DefinitionFunctions = Readonly<{
    * images without a shell. It is the same for every start.
    */
   command?: (at: ClusterNode, s: Settings, occasion: StartOccasion) => string | readonly string[];
-  /** Shell commands that run beside `command` in each container, in the foreground. `kill@NAME` and `pause@NAME` hit only the named one. */
-  processes?: Readonly<Record<string, (at: ClusterNode, s: Settings) => string>>;
+  /** Shell commands that run beside `command`, or else beside `process`, in the foreground. In an image, `kill@NAME` and `pause@NAME` hit one of them. */
+  processes?: Readonly<Record<string, (at: ClusterNode & Partial<LocalNode>, s: Settings) => string>>;
   /**
    * The shell command that runs a node as a process of this machine, for `--environment process`, in the folder of the definition. With it,
    * a definition needs no image. Clients then reach a node at `port` of their `ClusterNode`. It takes the place of `command`, `files` and

@@ -242,6 +242,7 @@ export type Command = Readonly<{ file: string; args: readonly string[]; env: Rea
 /** A start of a local process. It has to listen on `listen`, unless it prints its ports. `filesFolder` is outside its data and the store. */
 export type ProcessStart = NodeStart &
   Pick<ClusterNode, 'namedPorts' | 'advertised'> &
+  Partial<Pick<StartInContainer, 'mayEndFile'>> &
   Readonly<{ isFirst: boolean; listen: Address; as?: StartAs; filesFolder?: string }>;
 
 /** How the nodes of a system run as processes of this machine. */
@@ -251,6 +252,8 @@ export interface ProcessSetup {
   files?(start: ProcessStart): Readonly<Record<string, string>>;
   /** The packages whose programs a simulation puts first on the PATH; absent: the nodes run those of this machine. */
   readonly version?: VersionSource;
+  /** Whether the command of a node starts named processes. They read `mayEndFile`, and are killed when it ends (default: false). */
+  readonly hasNamedProcesses?: boolean;
   /** The names of further ports on which a node listens (default: none). */
   readonly portNames?: readonly string[];
   /** For a node that chooses its ports and prints them: the ports in a line of its log; null for other lines. */

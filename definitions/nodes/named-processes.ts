@@ -1,5 +1,6 @@
 import { scriptQuoted, waitUntil } from '#foundation';
 import type { ClusterNode, CustomFault, NodeControl } from '#interfaces';
+import type { SystemDefinition } from '../definition.ts';
 
 /** In a node's log when a named process has ended without a fault. It omits the word before it, which may be hidden as part of a secret. */
 export const processEndAlarm = 'a process ended by itself';
@@ -19,24 +20,65 @@ export function launchScript(name: string, command: string, mayEndFile: string):
     `setsid sh -c ${scriptQuoted(`echo $$ >${pid}\n${command}`)}`,
     `status=$?; rm -f ${pid}`,
     `if rm ${killed} 2>/dev/null; then :`,
-    `elif [ -e ${scriptQuoted(mayEndFile)} ]; then echo "ballotproof: ${name} ended during a fault, with status $status"; sleep 1`,
-    `else echo "ballotproof: ${processEndAlarm}: ${name}, with status $status"; exit; fi`,
+    ...exitBranches(name, mayEndFile),
     `while [ -e ${down} ]; do sleep 0.1 2>/dev/null || sleep 1; done`,
     'done',
   ].join('\n');
   return `rm -f ${pid} ${killed} ${down}; printf '%s\\n' ${scriptQuoted(watched)} >${launcher}; sh ${launcher} &\n`;
 }
 
+/** The named processes that run beside `process`. Those of a definition with `command` are written for its image. */
+export function localProcesses({
+  command,
+  process,
+  processes = {},
+}: SystemDefinition): NonNullable<SystemDefinition['processes']> {
+  return command === undefined && process !== undefined ? processes : {};
+}
+
+/**
+ * As `launchScript`, for a node without a container. The process stays in the process group of the node, so that the faults of the node
+ * reach it. Its launcher is no child of the node's command, which may wait for all its children.
+ */
+export function localLaunchScript(name: string, command: string, mayEndFile: string): string {
+  return [
+    '(while :; do',
+    `/bin/sh -c ${scriptQuoted(command)}`,
+    // A fault may kill the processes of a node one by one, and reach the launcher last.
+    'status=$?; [ $status != 137 ] || sleep 0.1',
+    // An exit after that of the node's command is only a consequence.
+    'if ! kill -0 $$ 2>/dev/null || grep -qs "^State:.Z" /proc/$$/status; then exit',
+    ...exitBranches(name, mayEndFile),
+    'done &)\n',
+  ].join('\n');
+}
+
+function exitBranches(name: string, mayEndFile: string): readonly string[] {
+  return [
+    `elif [ -e ${scriptQuoted(mayEndFile)} ]; then echo "ballotproof: ${name} ended during a fault, with status $status"; sleep 1`,
+    `else echo "ballotproof: ${processEndAlarm}: ${name}, with status $status"; exit; fi`,
+  ];
+}
+
 /** The faults `kill@NAME` and `pause@NAME` for each named process. */
-export function processFaults(names: readonly string[]): Readonly<Record<string, CustomFault>> {
+export function processFaults(definition: SystemDefinition): Readonly<Record<string, CustomFault>> {
   return Object.fromEntries(
-    names.flatMap((name) => {
+    Object.keys(definition.processes ?? {}).flatMap((name) => {
+      // The general refusal would advise containers, which such a definition does not have.
+      const refusal = Object.hasOwn(localProcesses(definition), name) && {
+        needsContainers: false,
+        objection: () =>
+          `without an image, a fault hits all processes of a node; to hit ${name} alone, make it one of "roles"`,
+      };
       const { pid, killed, down } = filesOf(name);
       const send = (signal: string): string => `kill -${signal} -$(cat ${pid})`;
       const kill = `touch ${killed} ${down}; ${send('KILL')}`;
       return [
-        [`kill@${name}`, processFault(name, 'gone', { inject: kill, heal: `rm -f ${down}` })],
-        [`pause@${name}`, processFault(name, 'stopped', { inject: send('STOP'), heal: send('CONT') })],
+        [`kill@${name}`, { ...processFault(name, 'gone', { inject: kill, heal: `rm -f ${down}` }), ...refusal }],
+        [
+          `pause@${name}`,
+          { ...processFault(name, 'stopped', { inject: send('STOP'), heal: send('CONT') }), ...refusal },
+        ],
       ];
     }),
   );

@@ -7,7 +7,7 @@ import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import type { DefinedSystemParts } from './defined-system.ts';
 import { localNode } from './local-node.ts';
 import { inContainer } from './named-ports.ts';
-import { launchScript } from './named-processes.ts';
+import { launchScript, localLaunchScript, localProcesses } from './named-processes.ts';
 import { externalNodes } from './node-origins.ts';
 import { secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { imageSource } from './versions.ts';
@@ -71,24 +71,31 @@ export function processSetup(
 ): ProcessSetup {
   const { name, definition, nodes, unpackedVersion: version } = parts;
   const { versions } = definition;
+  const processes = Object.entries(localProcesses(definition));
   const roleOf = ({ node }: ProcessStart): SystemDefinition => declaredRoleOf(parts, node).definition;
   const nodeOf = (start: ProcessStart): LocalNode => inRole(localNode(start, nodes), parts);
   const called = caller(name, secrets);
   return {
     ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
+    hasNamedProcesses: processes.length > 0,
     portNames: Object.keys(definition.ports ?? {}),
     files: (start) =>
       called('files', () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...secrets }) ?? {}),
     command: (start) => {
-      const { node, isFirst, as = 'restart' } = start;
+      const { node, isFirst, as = 'restart', mayEndFile = '' } = start;
       const at = nodeOf(start);
       const { process, environment } = roleOf(start);
       onStart(at);
       const chosen = chosenOf(node);
       const inCommands = { ...chosen, ...secretMarks(secrets) };
-      const script = called('process', () =>
-        withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : as) ?? '', secrets),
+      const launches = called('processes', () =>
+        processes.map(([helper, commandOf]) =>
+          localLaunchScript(helper, withSecretVariables(commandOf(at, inCommands), secrets), mayEndFile),
+        ),
       );
+      const script =
+        launches.join('') +
+        called('process', () => withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : as) ?? '', secrets));
       const variables = called('environment', () => environment?.({ ...chosen, ...secrets }, at));
       return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
     },

@@ -1,6 +1,7 @@
 import type { NodeForm } from '#harness/plan';
 import type { LocalNode } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
+import { localProcesses } from './named-processes.ts';
 
 /** The data directory of the process in `sampleLaunch`. */
 export const sampleData = '/data-directory-of-the-node';
@@ -18,6 +19,7 @@ export function sampleLaunch(definition: SystemDefinition, form: NodeForm, setti
         process?.(at, settings, 'restart'),
         environment?.(settings, at),
         localFiles?.(at, settings),
+        ...Object.values(localProcesses(definition)).map((commandOf) => commandOf(at, settings)),
       ]);
     const beside = [files, ...Object.values(processes)].map((textOf) => textOf?.(node, settings));
     return JSON.stringify([command?.(node, settings, 'restart'), environment?.(settings, node), beside]);

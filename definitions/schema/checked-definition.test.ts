@@ -141,3 +141,12 @@ test('the bundled systems follow the schema', async () => {
   );
   expect(linesOf(() => systems.map(([name, system]) => checkedDefinition(system, name, '.')))).toEqual([]);
 });
+
+test('named processes begin in the folder of a module, unless they belong to an image', () => {
+  const keys = { process: () => 'kv', processes: { agent: () => 'agent' } };
+  const scriptWith = (more: object): string | undefined =>
+    asModule({ ...keys, ...more }).processes?.['agent']?.({ name: 'n1', index: 0, all: ['n1'], address: 'n1' }, {});
+  expect(scriptWith({ image: undefined })).toContain(folder);
+  expect(scriptWith({ command: () => 'kv' })).toBe('agent');
+  expect(() => scriptWith({})).toThrow('in an image, "processes" run beside "command"');
+});

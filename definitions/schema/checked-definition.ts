@@ -3,6 +3,7 @@ import { isObject, suggestion, UsageError } from '#foundation';
 import { checked, type Problem, warnOnce } from '#harness/yaml';
 import type { Proposers, RoleDefinition, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
+import { localProcesses } from '../nodes/named-processes.ts';
 import { customWorkloadsOf } from '../workload-definition.ts';
 import { dataKeys } from './data-keys.ts';
 import { moduleSchema } from './definition-schema.ts';
@@ -33,8 +34,13 @@ export function checkedDefinition(given: unknown, name: string, folder: string):
   const { proposers, roles } = whole;
   const inOwnFolder = ({ process }: Pick<Proposers, 'process'>): Pick<Proposers, 'process'> =>
     process === undefined ? {} : { process: (at, s, occasion) => inFolder(resolve(folder), process(at, s, occasion)) };
+  const helpers = Object.entries(localProcesses(whole)).map(([helper, commandOf]): [string, typeof commandOf] => [
+    helper,
+    (at, s) => inFolder(resolve(folder), commandOf(at, s)),
+  ]);
   return {
     ...whole,
+    ...(helpers.length > 0 && { processes: Object.fromEntries(helpers) }),
     ...resolvedData(whole, folder, name),
     ...((definition.actions ?? definition.members) !== undefined && { folder: resolve(folder) }),
     ...inOwnFolder(definition),

@@ -29,7 +29,7 @@ const rules = {
   dependencies: {
     ...needing('eventually', ['operations']),
     ...needing('client', keysOfProgram),
-    ...needing('command', ['processes']),
+    processes: anyKeyOf('command', 'process'),
     ...needing('quorums', ['changeQuorums']),
     ...needing('compose', ['profiles']),
   },

@@ -87,9 +87,11 @@ function* nodeRules(keys: Keys): Iterable<BrokenRule> {
       'localRead',
       '"localRead" needs the time in which a node catches up; add it, such as "agreeSeconds: 5".',
     );
+  const isOnlyLocal = keys.process !== undefined && origins.every((key) => keys[key] === undefined);
   // A process name becomes a target of faults, and a part of file names.
   for (const name of Object.keys(processes ?? {})) {
-    if (command === undefined) yield broken('processes', '"processes" run beside "command"; add it.');
+    if (command === undefined && !isOnlyLocal)
+      yield broken('processes', 'in an image, "processes" run beside "command"; add it.');
     if (!/^[a-z][\w-]*$/i.test(name))
       yield broken('processes', `a process name may contain only letters, digits and "-", not "${name}".`);
     if (/^(n\d+|one|minority|majority|all|leader|zone)$/.test(name))

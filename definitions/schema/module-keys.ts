@@ -94,7 +94,7 @@ const topKeys = {
   ),
   processes: optional(
     byName(code('(node, settings) => text'), '{ agent: agentCommand }'),
-    'A function for each command that runs beside `command`.',
+    'A function for each command that runs beside `command`, or else beside `process`.',
   ),
   proposers: optional(fields(proposerKeys, unknownKey(proposerKeys)), proposersMeaning),
   environment: optional(code('(settings, node) => variables'), 'Returns the environment variables of a node.'),

@@ -158,7 +158,7 @@ const topKeys: is.Shape = {
   ),
   processes: optional(
     byName(text, '{ agent: ./agent }'),
-    'Commands that run beside `command`, for `kill@NAME` and `pause@NAME`.',
+    'Commands that run beside `command`, or else beside `process`. In an image, `kill@NAME` and `pause@NAME` hit one of them.',
   ),
   proposers: optional(fields(proposerKeys, unknownKey(proposerKeys)), proposersMeaning),
   environment: optional(byName(text, '{ NODE_ID: "{number}" }'), 'The environment variables of a node.'),

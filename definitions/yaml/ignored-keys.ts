@@ -26,7 +26,12 @@ export function warnOfIgnoredKeys({ keys, file }: YamlSource, files: FilesField,
 
 function* ofEnvironment(keys: YamlDefinition, files: FilesField, { runsImage, isVirtual }: Run): Iterable<Ignored> {
   if (!runsImage && keys.process !== undefined) {
-    yield* among(keys, ['processes'], 'on nodes that run "process"; use --environment docker.');
+    if (keys.command !== undefined)
+      yield* among(
+        keys,
+        ['processes'],
+        'on nodes that run "process", because it belongs to "command"; use --environment docker.',
+      );
     if (!files.areNamed) yield* among(keys, ['files'], 'on nodes that run "process", unless {file:NAME} names one.');
   }
   if (runsImage && !isVirtual)

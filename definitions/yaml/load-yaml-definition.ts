@@ -71,7 +71,8 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     if (keys.port === undefined && !isOfProcess)
       throw file.error('"port" is missing: the client port, such as "port: 8080".');
   } else {
-    refuse(['processes'], 'without an image. Remove it, or add an image.');
+    if (keys.command !== undefined)
+      refuse(['processes'], 'beside a "command" without an image. Remove "command", or add an image.');
     if (!namesFile(keys)) refuse(['files'], 'without an image, unless a text has the path of a file, as {file:NAME}.');
     const hints = { port: ': a node has to listen on {port}', data: ': a node keeps its data in {data}', command: '' };
     for (const [key, hint] of Object.entries(hints)) {

@@ -64,7 +64,11 @@ export function nodeFields(source: YamlSource): Partial<SystemDefinition> {
     files: filesOf,
     ...(files.areNamed && { localFiles: filesOf }),
     ...(processes !== undefined && {
-      processes: mapped(processes, (template) => (at: ClusterNode, s: Settings) => script(template, at, s)),
+      processes: mapped(
+        processes,
+        (template) => (at: ClusterNode, s: Settings) =>
+          'peers' in at ? inFolder(folder, script(template, at, s)) : script(template, at, s),
+      ),
     }),
     ...commandsIn(keys),
     ...(proposers !== undefined && { proposers: { ...proposerData, ...commandsIn(proposers) } }),

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CollectedNode, NodeStart, System } from '#interfaces';
 
@@ -23,6 +23,12 @@ export class NodeFiles {
 
   get forStart(): Pick<NodeStart, 'directory' | 'dataDirectory' | 'logFile'> {
     return { directory: this.directory, dataDirectory: this.data, logFile: this.log };
+  }
+
+  /** Tells the launchers of the node's named processes whether a fault explains an exit. */
+  expectEnd(isExpected: boolean): void {
+    if (isExpected) writeFileSync(this.mayEnd, '');
+    else rmSync(this.mayEnd, { force: true });
   }
 
   /** The files that exist after the node has ended. */

@@ -1,4 +1,3 @@
-import { rmSync, writeFileSync } from 'node:fs';
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
@@ -149,10 +148,8 @@ export class ContainerDriver implements NodeDriver {
     return this.#renew({ keepsData: false });
   }
 
-  /** Tells the launchers of the node's named processes. */
   expectEnd(isExpected: boolean): void {
-    if (isExpected) writeFileSync(this.files.mayEnd, '');
-    else rmSync(this.files.mayEnd, { force: true });
+    this.files.expectEnd(isExpected);
   }
 
   runBeside(script: string): Promise<string> {

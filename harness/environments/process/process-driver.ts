@@ -154,6 +154,7 @@ export class ProcessDriver implements NodeDriver {
       node,
       installation: installedHere,
       ...this.files.forStart,
+      mayEndFile: this.files.mayEnd,
       peers: network.peersOf(node),
       isFirst: this.#latest === null,
       as,
@@ -237,6 +238,10 @@ export class ProcessDriver implements NodeDriver {
     return existsSync(sdkLibraryPath);
   }
 
+  expectEnd(isExpected: boolean): void {
+    if (this.#parts.setup.hasNamedProcesses === true) this.files.expectEnd(isExpected);
+  }
+
   readFile({ inData }: NodeFile): Promise<Buffer> {
     return readFile(join(this.dataDirectory, inData));
   }
@@ -274,6 +279,7 @@ export class ProcessDriver implements NodeDriver {
 
   #onExit(process: Process): void {
     process.hasExited = true;
+    if (this.#parts.setup.hasNamedProcesses === true) process.spawned.signal('SIGKILL');
     removeFaketimeMemory(process.spawned.pid);
     if (process !== this.#latest) return;
     void this.#watchClocks(); // its pid may become the session of somebody else

@@ -1,4 +1,3 @@
-import { rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { OperatingError, UsageError } from '#foundation';
@@ -98,10 +97,8 @@ export class ImageDriver extends SupervisedDriver {
     return this.container.image.id === this.container.service.image.id;
   }
 
-  /** Tells the launchers of the node's named processes. */
   expectEnd(isExpected: boolean): void {
-    if (isExpected) writeFileSync(this.files.mayEnd, '');
-    else rmSync(this.files.mayEnd, { force: true });
+    this.files.expectEnd(isExpected);
   }
 
   async runBeside(script: string): Promise<string> {

@@ -54,6 +54,7 @@ export class ProgramDriver extends SupervisedDriver {
       node,
       installation: { node: process.execPath, sources: fileURLToPath(programRoot) },
       ...this.files.forStart,
+      mayEndFile: this.files.mayEnd,
       peers,
       isFirst: this.#starts++ === 0 || this.repeatsFirstStart,
       as,
@@ -69,7 +70,12 @@ export class ProgramDriver extends SupervisedDriver {
     ask('start', node, { ...command, env }, router !== undefined);
     const lines = router?.attach(node, (text) => ask('writeInput', node, text));
     if (lines !== undefined) events.readers.set(node, lines);
-    return { exited: events.exitOf(node) };
+    const exited = events.exitOf(node);
+    return { exited: setup.hasNamedProcesses === true ? exited.finally(() => this.signal('SIGKILL')) : exited };
+  }
+
+  expectEnd(isExpected: boolean): void {
+    if (this.#parts.setup.hasNamedProcesses === true) this.files.expectEnd(isExpected);
   }
 
   readFile({ inData }: NodeFile): Promise<Buffer> {
