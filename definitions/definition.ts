@@ -55,7 +55,7 @@ export type SystemDefinition = DefinitionData &
   Readonly<{
     /** @internal Those of {phase1}, {classic}, {fast} and {quorums} that a YAML definition uses. */
     usedQuorumPlaceholders?: readonly string[];
-    /** @internal The folder in which the commands of actions run, without containers. */
+    /** @internal The folder in which the commands of actions and of `once` run, without containers. */
     folder?: string;
     /** @internal The HTTP statuses that a YAML definition lists in `fail`. */
     failStatuses?: readonly number[];
@@ -79,7 +79,13 @@ export type SystemDefinition = DefinitionData &
 
 /** One program of a system. What it leaves out, it takes from the top level of the definition. */
 export type RoleDefinition = RoleData &
-  Partial<Pick<DefinitionFunctions, 'command' | 'process' | 'environment' | 'files' | 'ready' | 'leader'>>;
+  Partial<
+    Pick<DefinitionFunctions, 'command' | 'process' | 'environment' | 'files' | 'ready' | 'leader' | 'once' | 'prepare'>
+  > &
+  Readonly<{
+    /** @internal The key `prepare` of a role in YAML. */
+    steps?: DefinedSteps['steps'];
+  }>;
 
 /** The nodes that only propose. Without a `command` or `process` of their own, they start like the acceptors. */
 export type Proposers = Pick<DefinitionFunctions, 'command' | 'process'> &
@@ -114,6 +120,8 @@ export type DefinitionFunctions = Readonly<{
    * `processes`.
    */
   process?: (at: LocalNode, s: Settings, occasion: 'first' | StartAs) => string;
+  /** The shell command that fills `at.data`, such as `initdb`. It runs once for a hunt, and a new node begins with a copy of its result. */
+  once?: (at: ClusterNode & Readonly<{ data: string }>, s: Settings) => string;
   /**
    * The different programs of a system, by their names. `ready`, `leader`, `digest` and `localRead` of the top level are called only for
    * the roles that serve clients.

@@ -143,6 +143,8 @@ export interface System extends NodesInRoles {
   readonly claims?: ClaimSource;
   /** Absent: its nodes become ready by themselves. */
   readonly firstSteps?: FirstSteps;
+  /** The same for single roles, by their names. The roles that start after one wait for its steps (default: none). */
+  readonly roleSteps?: ReadonlyMap<string, FirstSteps>;
   /** Called once with the first node, when all nodes are ready for the first time. */
   prepare?(at: NodeAddress): Promise<void>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
@@ -248,6 +250,8 @@ export type ProcessStart = NodeStart &
 /** How the nodes of a system run as processes of this machine. */
 export interface ProcessSetup {
   command(start: ProcessStart): Command;
+  /** The command that fills the data directory of a new node, with the folder in which it runs. Null or absent: it begins empty. */
+  once?(start: ProcessStart): (Command & Readonly<{ folder: string }>) | null;
   /** The files to write before this start: path in `filesFolder` → text. They may contain secrets (default: none). */
   files?(start: ProcessStart): Readonly<Record<string, string>>;
   /** The packages whose programs a simulation puts first on the PATH; absent: the nodes run those of this machine. */
@@ -322,4 +326,6 @@ export interface ContainerSetup {
    * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.
    */
   progressScript(node: ClusterNode): string | null;
+  /** The shell script that fills the data directories of a new node. Null or absent: they begin as in the image. */
+  once?(node: ClusterNode): string | null;
 }

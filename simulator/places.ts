@@ -32,7 +32,9 @@ export function packagesFolder(): string | null {
   return existsSync(folder) ? realpathSync(folder) : null;
 }
 
-export type NodePaths = Readonly<Record<'directory' | 'data' | 'log' | 'own' | 'temporary' | 'diskProbe', string>>;
+export type NodePaths = Readonly<
+  Record<'directory' | 'data' | 'log' | 'own' | 'temporary' | 'diskProbe' | 'firstData', string>
+>;
 
 /** `own` is in memory, and has what the supervisor keeps for the node. `diskProbe` is on its disk, but outside its data. */
 export function nodePlaces(node: string): NodePaths {
@@ -45,5 +47,6 @@ export function nodePlaces(node: string): NodePaths {
     own,
     temporary: `${own}/tmp`,
     diskProbe: `${own}/disk/probe`,
+    firstData: `${root}/first-data/${node}`,
   };
 }

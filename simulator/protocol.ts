@@ -64,6 +64,10 @@ export type SimulationRequest = Readonly<{
   sources: Readonly<Record<string, string>>;
   /** Files that are shown in place of the real ones, or of missing ones, by the real path (default: none). */
   earlierFiles?: Readonly<Record<string, string>>;
+  /** Whether each disk is saved as an archive in the directory of its node, for `firstData` of other runs (default: false). */
+  packsData?: boolean;
+  /** By node, such a directory. A new or erased disk has its data, all synced (default: the disks are empty). */
+  firstData?: Readonly<Record<string, string>>;
   /** Whether the end has `seen` (default: false). */
   listsSeen?: boolean;
   /** With it, the end has `places`. The steady work of a node recurs within `paceMs`. */

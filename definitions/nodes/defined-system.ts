@@ -16,7 +16,9 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
+import { listens } from '../roles/listens.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
+import { roleSteps } from '../roles/role-steps.ts';
 import { customWorkloadsOf, finalCheckOf } from '../workload-definition.ts';
 import type { DefinedUpgrade } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
@@ -138,18 +140,25 @@ export function definedSystem(given: DefinedSystemParts): System {
   const handles = 'leases' in customWorkloadsOf(definition) ? {} : { handles: new LeaseHandles() };
   const startMs = (definition.startSeconds ?? startSecondsDefault) * 1000;
   const acting = { definition, settings, secrets, nodeAt: actingAt };
+  const isLeading = async (address: NodeAddress): Promise<boolean> =>
+    roleOf(address.node)
+      .leader?.(at(address), settings)
+      .then(Boolean, () => false) ?? false;
+  const stepping = { ...acting, timeoutMs: startMs, startedAs, leads: isLeading };
   const firstSteps = new DefinedFirstSteps({
-    ...acting,
+    ...stepping,
     steps: definition.firstSteps?.steps ?? [],
-    timeoutMs: startMs,
-    startedAs,
-    leads: async (address) =>
-      mayLead.includes(address.node) &&
-      (roleOf(address.node)
-        .leader?.(at(address), settings)
-        .then(Boolean, () => false) ??
-        false),
+    isFor: definition.roles === undefined ? undefined : servesClients,
   });
+  const ofRoles = roleSteps(definition, stepping, (role, first) =>
+    prepareAt(at(first), { ...parts, definition: role }, secrets),
+  );
+  const readyOf = (node: string): SystemDefinition['ready'] => {
+    const role = declaredRoleOf(parts, node);
+    if (ofRoles.get(role.name)?.arePending === true) return (place) => listens(place, role.own.port);
+    const isPending = firstSteps.arePending && role.servesClients;
+    return (isPending ? definition.firstSteps?.listens : undefined) ?? role.definition.ready;
+  };
   const hasImage = canRunInContainers(definition) || imageSource(definition, parts.settings, null) !== null;
   const container = hasImage ? containerSetup(parts, secrets, chosenOf) : null;
   return {
@@ -159,6 +168,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     quorums: clusterQuorums(parts, quorums, definition.needs),
     readyTimeoutMs: startMs,
     ...(definition.firstSteps !== undefined && { firstSteps }),
+    ...(ofRoles.size > 0 && { roleSteps: ofRoles }),
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
     needsFolderSync: definition.needsFolderSync === true,
     allowedExits: definition.allowedExits ?? [],
@@ -186,8 +196,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     isReady: async (address) => {
       try {
         directory.add(at(address));
-        const isPending = firstSteps.arePending && servesClients(address);
-        const ready = (isPending ? definition.firstSteps?.listens : undefined) ?? roleOf(address.node).ready;
+        const ready = readyOf(address.node);
         const answer = await within(ready.call(definition, at(address), settings), readyTimeoutMs);
         onlyConnected.set(address.node, answer === 'listening');
         if (answer) return true;

@@ -30,6 +30,8 @@ export type FirstStepParts = Omit<DefinedActionParts, 'timeoutMs' | 'stop'> &
     timeoutMs: number;
     startedAs(at: ClusterNode): ClusterNode;
     leads(at: NodeAddress): Promise<boolean>;
+    /** Whether the steps are meant for a node (default: for all that `perform` gets). */
+    isFor?: ((at: NodeAddress) => boolean) | undefined;
   }>;
 
 const retryMs = 500;
@@ -48,7 +50,8 @@ export class DefinedFirstSteps implements FirstSteps {
     this.arePending = true;
   }
 
-  async perform(nodes: readonly SteppedNode[], signal: AbortSignal): Promise<void> {
+  async perform(all: readonly SteppedNode[], signal: AbortSignal): Promise<void> {
+    const nodes = all.filter(({ address }) => this.#parts.isFor?.(address) ?? true);
     for (const step of this.#parts.steps) {
       const { at, namesOther } = step;
       const targets =

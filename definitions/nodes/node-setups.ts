@@ -1,10 +1,11 @@
 import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
-import type { ClusterNode, ContainerSetup, LocalNode, ProcessSetup, ProcessStart } from '#interfaces';
+import type { ClusterNode, Command, ContainerSetup, LocalNode, ProcessSetup, ProcessStart } from '#interfaces';
 import { textOf } from '../clients/session-endpoint.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import type { DefinedSystemParts } from './defined-system.ts';
+import { inFolder } from './in-folder.ts';
 import { localNode } from './local-node.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript, localLaunchScript, localProcesses } from './named-processes.ts';
@@ -57,6 +58,15 @@ export function containerSetup(
       }
       return main.map((word) => withSecretValues(word, secrets));
     },
+    once: (node) => {
+      const { once, data: [folder] = [] } = roleOf(node);
+      if (once === undefined) return null;
+      if (folder === undefined)
+        throw new UsageError(
+          `${name}: in a container, "once" fills the folders of "data"; add that key for ${node.name}.`,
+        );
+      return called('once', () => inShell(once({ ...at(node), data: folder }, inCommands(node))));
+    },
     progressScript: (node) =>
       called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node))))),
   };
@@ -70,11 +80,19 @@ export function processSetup(
   onStart: (at: LocalNode) => void,
 ): ProcessSetup {
   const { name, definition, nodes, unpackedVersion: version } = parts;
-  const { versions } = definition;
+  const { versions, folder = '.' } = definition;
   const processes = Object.entries(localProcesses(definition));
   const roleOf = ({ node }: ProcessStart): SystemDefinition => declaredRoleOf(parts, node).definition;
   const nodeOf = (start: ProcessStart): LocalNode => inRole(localNode(start, nodes), parts);
   const called = caller(name, secrets);
+  const inCommands = ({ node }: ProcessStart): Settings => ({ ...chosenOf(node), ...secretMarks(secrets) });
+  const inShell = (script: string, start: ProcessStart): Command => {
+    const { environment } = roleOf(start);
+    const variables = called('environment', () =>
+      environment?.({ ...chosenOf(start.node), ...secrets }, nodeOf(start)),
+    );
+    return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
+  };
   return {
     ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
     hasNamedProcesses: processes.length > 0,
@@ -82,22 +100,25 @@ export function processSetup(
     files: (start) =>
       called('files', () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...secrets }) ?? {}),
     command: (start) => {
-      const { node, isFirst, as = 'restart', mayEndFile = '' } = start;
+      const { isFirst, as = 'restart', mayEndFile = '' } = start;
       const at = nodeOf(start);
-      const { process, environment } = roleOf(start);
+      const { process } = roleOf(start);
       onStart(at);
-      const chosen = chosenOf(node);
-      const inCommands = { ...chosen, ...secretMarks(secrets) };
       const launches = called('processes', () =>
         processes.map(([helper, commandOf]) =>
-          localLaunchScript(helper, withSecretVariables(commandOf(at, inCommands), secrets), mayEndFile),
+          localLaunchScript(helper, withSecretVariables(commandOf(at, inCommands(start)), secrets), mayEndFile),
         ),
       );
-      const script =
-        launches.join('') +
-        called('process', () => withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : as) ?? '', secrets));
-      const variables = called('environment', () => environment?.({ ...chosen, ...secrets }, at));
-      return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
+      const main = called('process', () =>
+        withSecretVariables(process?.(at, inCommands(start), isFirst ? 'first' : as) ?? '', secrets),
+      );
+      return inShell(launches.join('') + main, start);
+    },
+    once: (start) => {
+      const { once } = roleOf(start);
+      if (once === undefined) return null;
+      const script = called('once', () => withSecretVariables(once(nodeOf(start), inCommands(start)), secrets));
+      return { ...inShell(inFolder(folder, script), start), folder };
     },
   };
 }

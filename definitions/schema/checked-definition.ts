@@ -42,7 +42,9 @@ export function checkedDefinition(given: unknown, name: string, folder: string):
     ...whole,
     ...(helpers.length > 0 && { processes: Object.fromEntries(helpers) }),
     ...resolvedData(whole, folder, name),
-    ...((definition.actions ?? definition.members) !== undefined && { folder: resolve(folder) }),
+    ...((definition.actions ?? definition.members ?? definition.once ?? roles) !== undefined && {
+      folder: resolve(folder),
+    }),
     ...inOwnFolder(definition),
     ...(proposers !== undefined && { proposers: { ...proposers, ...inOwnFolder(proposers) } }),
     ...(roles !== undefined && {

@@ -64,6 +64,8 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
       '"services" selects nodes of "compose" or "containers"; add one of them, or remove it.',
       'modules',
     );
+  if (keys.once !== undefined && isExternal(keys))
+    yield broken('once', '"once" has no effect on nodes that are defined elsewhere; use "prepare".');
   const objection = versionsObjection(keys);
   if (objection !== null) yield broken('versions', objection);
 }

@@ -216,6 +216,7 @@ export type YamlDefinition = DefinitionData &
     }>;
     environment?: Readonly<Record<string, string>>;
     files?: Readonly<Record<string, string | Readonly<{ from?: string; template?: string }>>>;
+    once?: string;
     prepare?: readonly (string | Readonly<{ request?: string; command?: string; at?: 'leader' | 'all' | 'others' }>)[];
     claims?:
       | 'log'
@@ -317,6 +318,11 @@ export type YamlDefinition = DefinitionData &
           process?: string;
           environment?: Readonly<Record<string, string>>;
           files?: Readonly<Record<string, string | Readonly<{ from?: string; template?: string }>>>;
+          once?: string;
+          prepare?: readonly (
+            | string
+            | Readonly<{ request?: string; command?: string; at?: 'leader' | 'all' | 'others' }>
+          )[];
           ready?: YamlProbe;
           leader?: YamlProbe;
           term?: YamlProbe;

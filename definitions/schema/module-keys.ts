@@ -108,6 +108,10 @@ const topKeys = {
     'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes have died, the one with the highest number starts first.',
   ),
   ready: required(readyCode, readyMeaning),
+  once: optional(
+    code('(node, settings) => text'),
+    'Returns the command that fills `node.data`. It runs once for a hunt, as in YAML.',
+  ),
   prepare: optional(
     code('(node, settings) => promise'),
     'Is called once when all nodes are ready, for example to create tables.',
@@ -151,6 +155,8 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
     'process',
     'environment',
     'files',
+    'once',
+    'prepare',
     'ready',
     'leader',
   ]),

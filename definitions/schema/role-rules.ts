@@ -4,7 +4,7 @@ import { isExternal } from './is-external.ts';
 import type { BrokenRule } from './key-rules.ts';
 import type { DefinitionData, RoleData } from './key-types.ts';
 
-type Programs = Readonly<Partial<Record<'command' | 'process' | 'environment' | 'files', unknown>>>;
+type Programs = Readonly<Partial<Record<'command' | 'process' | 'environment' | 'files' | 'once', unknown>>>;
 type RoleKeys = RoleData & Programs;
 
 /** The keys that the rules of roles look at, in YAML or in a module. */
@@ -82,7 +82,7 @@ function* nameObjections(name: string, { settings = {}, secrets = [] }: KeysWith
 
 function* programObjections(role: RoleKeys, keys: KeysWithRoles): Iterable<Objection> {
   if (isExternal(keys)) {
-    const ofStart = [...imageKeys, 'count', 'after', 'command', 'process', 'environment', 'files', 'data'];
+    const ofStart = [...imageKeys, 'count', 'after', 'command', 'process', 'environment', 'files', 'data', 'once'];
     for (const key of ofStart.filter((one) => one in role))
       yield [key, `is defined elsewhere, so "${key}" has no effect; remove it.`];
     return;

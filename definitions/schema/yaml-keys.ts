@@ -167,9 +167,14 @@ const topKeys: is.Shape = {
     'Files that each node gets, such as its configuration. Each has a name, and a text with placeholders.',
     '`{file:NAME}` is the path of one. In a container, the name is its path.',
   ),
+  once: optional(
+    text,
+    'A command that fills `{data}`, such as `initdb -D {data}`.',
+    'It runs once for a hunt, and each node begins each run with a copy of its result.',
+  ),
   prepare: optional(
     list(step),
-    'Actions that run once, in order, when all nodes listen.',
+    'Actions that run at the start of each run, in order, when the nodes listen.',
     'Each is repeated until it succeeds. The nodes have to be ready only after the last one.',
   ),
   claims: optional(
@@ -268,5 +273,15 @@ const topKeys: is.Shape = {
 /** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
 export const yamlKeys: is.Shape = {
   ...topKeys,
-  roles: rolesKey(topKeys, ['command', 'process', 'environment', 'files', 'ready', 'leader', 'term']),
+  roles: rolesKey(topKeys, [
+    'command',
+    'process',
+    'environment',
+    'files',
+    'once',
+    'prepare',
+    'ready',
+    'leader',
+    'term',
+  ]),
 };

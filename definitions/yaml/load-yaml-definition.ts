@@ -44,7 +44,7 @@ export function loadYamlDefinition(path: string): SystemDefinition {
     startsPrograms: true,
     ...roleFields(source, clientFields),
   };
-  return { ...definition, ...prepareField(source, definition.ready) };
+  return { ...definition, folder: source.folder, ...prepareField(source, definition.ready) };
 }
 
 /** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */

@@ -33,7 +33,7 @@ const nodePlaceholders = ['node', 'index', 'number', 'address', 'port', 'nodes',
 /** Makes functions from the templates that describe the nodes. @throws UsageError */
 export function nodeFields(source: YamlSource): Partial<SystemDefinition> {
   const { keys, file, folder } = source;
-  const { dockerfile, processes, proposers, environment = {}, claims } = keys;
+  const { dockerfile, processes, proposers, environment = {}, claims, once } = keys;
   checkTemplates(source);
   const files = filesField(source, placeholdersOfNode(keys));
   const used = textsIn([keys, files.templates]).flatMap((text) => placeholdersIn(text));
@@ -71,6 +71,7 @@ export function nodeFields(source: YamlSource): Partial<SystemDefinition> {
       ),
     }),
     ...commandsIn(keys),
+    ...(once !== undefined && { once: (at, s) => script(once, at, s) }),
     ...(proposers !== undefined && { proposers: { ...proposerData, ...commandsIn(proposers) } }),
     ...(claims !== undefined && { claims: claimsField(claims, file.at('claims')) }),
     warnOfIgnoredKeys: (run) => warnOfIgnoredKeys(source, files, run),
@@ -98,7 +99,11 @@ function checkTemplates({ keys, file }: YamlSource): void {
     ] as const)
       checkPlaceholders(place, given, typeof given === 'string' ? [...known, 'occasion'] : known);
   }
-  for (const key of ['processes', 'environment'] as const) checkPlaceholders(file.at(key), keys[key], known);
+  for (const key of ['processes', 'environment', 'once'] as const) checkPlaceholders(file.at(key), keys[key], known);
+  const lists = ['nodes', 'peers', ...portPlaceholders(keys)];
+  const list = placeholdersIn(keys.once ?? '', known).find((name) => lists.includes(name));
+  if (list !== undefined)
+    throw file.at('once').error(`"once" runs before any node exists, so it cannot use {${list}}; use "prepare".`);
 }
 
 /** The placeholders of the texts that are the same for every start of a node. */

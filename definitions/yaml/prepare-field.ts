@@ -9,7 +9,7 @@ import { checkPlaceholders } from './check-placeholders.ts';
 import { clientPort } from './client-port.ts';
 import { connected, proxyHoldMs } from './connected.ts';
 import { placeholdersOfNode, withQuotedQuorums, type YamlSource } from './node-fields.ts';
-import { filledScript, nodeValues, placesOf } from './node-values.ts';
+import { containerPort, filledScript, nodeValues, placesOf } from './node-values.ts';
 import { type Placeholders, placeholdersIn } from './template.ts';
 
 type GivenStep = NonNullable<YamlDefinition['prepare']>[number];
@@ -18,8 +18,8 @@ type GivenStep = NonNullable<YamlDefinition['prepare']>[number];
 export function prepareField(
   source: YamlSource,
   ready: SystemDefinition['ready'],
-): Pick<SystemDefinition, 'firstSteps' | 'folder'> {
-  const { keys, file, folder } = source;
+): Pick<SystemDefinition, 'firstSteps'> {
+  const { keys } = source;
   if (keys.prepare === undefined) return {};
   const listens = async (at: ClusterNode, s: Settings): Promise<unknown> => {
     // The others need more of the first node than its port.
@@ -27,8 +27,13 @@ export function prepareField(
     await connected(at.address, clientPort(keys.port ?? null, at), proxyHoldMs);
     return 'listening';
   };
-  const steps = keys.prepare.map((given, index) => stepOf(given, file.at('prepare', index), source));
-  return { firstSteps: { listens, steps }, folder };
+  return { firstSteps: { listens, steps: prepareSteps(source) } };
+}
+
+/** The steps in `prepare` of a definition or a role. @throws UsageError */
+export function prepareSteps(source: YamlSource): readonly FirstStep[] {
+  const { keys, file } = source;
+  return (keys.prepare ?? []).map((given, index) => stepOf(given, file.at('prepare', index), source));
 }
 
 function stepOf(given: GivenStep, place: YamlValue, source: YamlSource): FirstStep {
@@ -69,7 +74,10 @@ function stepValues(
   { node, other, started }: Readonly<Record<'node' | 'other' | 'started', ClusterNode>>,
   s: Settings,
 ): Placeholders {
-  const port = clientPort(source.keys.port ?? null, node);
+  const port = clientPort(
+    (source.keys.roles === undefined ? source.keys.port : containerPort(source.keys, node.role ?? '')) ?? null,
+    node,
+  );
   const { hosts, formOf } = placesOf(started, port, source.keys);
   const otherAddress = formOf(other.name).replace('@', hosts[other.name] ?? '');
   return { ...otherValues(other), otherAddress, ...nodeValues(source, started, s, { port }) };

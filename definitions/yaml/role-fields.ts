@@ -5,6 +5,7 @@ import { withImagePaths } from '../schema/resolved-data.ts';
 import { roleData } from '../schema/role-keys.ts';
 import { nodeFields, type YamlSource } from './node-fields.ts';
 import { containerPort } from './node-values.ts';
+import { prepareSteps } from './prepare-field.ts';
 import { textsIn } from './template.ts';
 
 type YamlRole = NonNullable<YamlDefinition['roles']>[string];
@@ -34,6 +35,7 @@ function roleOf(name: string, own: YamlRole, whole: YamlSource, questions: Quest
     ...Object.fromEntries(Object.entries(own).filter(([key]) => Object.hasOwn(roleData, key))),
     ...withImagePaths(own, whole.folder),
     ...program,
+    ...(own.prepare !== undefined && { steps: prepareSteps(source) }),
     ...(data !== undefined && { data }),
     ...(port !== undefined && { port }),
     ...(isPortless(name, own, whole.keys) && { port: 'none' }),
@@ -55,7 +57,7 @@ function sourceOf(name: string, own: YamlRole, whole: YamlSource): YamlSource {
   };
   // Only an image of its own knows how to start the role.
   const command = keys.command ?? ((own.image ?? own.dockerfile) === undefined ? keys.process : undefined);
-  const usesData = mentions([command, keys.environment, keys.files], 'data');
+  const usesData = mentions([command, keys.once, keys.environment, keys.files], 'data');
   return {
     ...whole,
     keys: { ...(usesData && { data: [dataDefault] }), ...keys, ...(command !== undefined && { command }) },

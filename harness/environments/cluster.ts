@@ -16,7 +16,7 @@ import type {
   System,
   UnexpectedExit,
 } from '#interfaces';
-import { rolesOf } from '#nemesis';
+import { roleOfNode, rolesOf } from '#nemesis';
 import { NodeFaultInjector } from '../injectors/node-fault-injector.ts';
 import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
@@ -124,14 +124,19 @@ class NodeCluster implements Cluster {
 
   async start(signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs, firstStartFaults: faults } = this.#parts;
+    const filled = this.#members.flatMap(({ driver }) => driver.fillData?.(signal) ?? []);
+    if (filled.length > 0) await allOrFirstFailure(filled);
     const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
       this.#wereReady.clear();
       for (const group of this.#order.firstGroups)
         await Promise.all(group.map((node) => this.#firstReady(node, node.start(timeoutMs, until), until)));
     };
-    const parts = { cluster: this, nodes: this.#members, exits: this.#unexpectedExits, startAll, readyTimeoutMs };
+    const prepareRoles = (): Promise<void> => this.#prepareRoles(signal);
+    if (system.roleSteps !== undefined) await prepareRoles();
+    const exits = this.#unexpectedExits;
+    const parts = { cluster: this, nodes: this.#members, exits, startAll, prepareRoles, readyTimeoutMs };
     await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
-    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, signal);
+    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, this.#members, signal);
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
@@ -216,17 +221,32 @@ class NodeCluster implements Cluster {
     this.#isRemoved = true;
   }
 
+  /** Starts the groups of nodes up to the last one that has steps. No fault hits those, because half a step may not be repeatable. */
+  async #prepareRoles(signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    const pending = new Map(system.roleSteps);
+    for (const steps of pending.values()) steps.expect();
+    for (const group of this.#order.firstGroups) {
+      if (pending.size === 0) return;
+      await Promise.all(group.map((node) => this.#firstReady(node, node.start(readyTimeoutMs, signal), signal)));
+      for (const [role, steps] of pending) {
+        const nodes = group.filter(({ node }) => roleOfNode(system, node)?.name === role);
+        if (nodes.length > 0 && pending.delete(role)) await this.#performSteps(steps, nodes, signal);
+      }
+    }
+  }
+
   /** The nodes only listen so far. If one exits, that is the cause to report, and not the step that misses it. */
-  async #performSteps(steps: FirstSteps, signal: AbortSignal): Promise<void> {
+  async #performSteps(steps: FirstSteps, nodes: readonly Node[], signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs } = this.#parts;
     const beReady = (node: Node): Promise<void> => this.#firstReady(node, node.ready(readyTimeoutMs, signal), signal);
-    this.#wereReady.clear();
-    await steps.perform(this.#members, signal).catch(async (error: unknown) => {
-      await Promise.all(this.#members.filter(({ isRunning }) => !isRunning).map(beReady));
+    for (const { node } of nodes) this.#wereReady.delete(node);
+    await steps.perform(nodes, signal).catch(async (error: unknown) => {
+      await Promise.all(nodes.filter(({ isRunning }) => !isRunning).map(beReady));
       if (!(error instanceof UsageError)) throw error;
-      await withNodeLog(this, () => Promise.reject(error), { system, signal });
+      await withNodeLog(this, () => Promise.reject(error), { system, signal, node: nodes[0]?.node });
     });
-    await Promise.all(this.#members.map((node) => beReady(node).then(() => this.#wereReady.add(node.node))));
+    await Promise.all(nodes.map((node) => beReady(node).then(() => this.#wereReady.add(node.node))));
   }
 
   /** Waits for `ready`, and explains why a node has not become ready for the first time. */

@@ -200,7 +200,10 @@ export class Node implements FaultyNode, StatedNode {
   async erase(): Promise<void> {
     const { driver } = this;
     invariant(driver.erase !== undefined, 'the plan has checked that the members can change');
-    await this.#whileStopped(async () => driver.erase?.());
+    await this.#whileStopped(async () => {
+      await driver.erase?.();
+      await driver.fillData?.();
+    });
   }
 
   expectEnd(fault: Fault, isExpected: boolean): void {

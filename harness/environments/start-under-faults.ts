@@ -9,6 +9,8 @@ type StartParts = Readonly<{
   exits: UnexpectedExit[];
   /** Starts the nodes that are down, and waits until all are ready. */
   startAll: (timeoutMs: number, signal: AbortSignal) => Promise<void>;
+  /** Starts the roles that have steps of their own, and performs those. */
+  prepareRoles: () => Promise<void>;
   readyTimeoutMs: number;
 }>;
 
@@ -47,6 +49,7 @@ export async function startUnderFaults(
   await killAll();
   for (const node of nodes) await node.erase();
   repeatFirstStart(true);
+  await parts.prepareRoles();
   await startAll(readyTimeoutMs, signal);
   repeatFirstStart(false);
   exits.unshift(...ends.map((end) => ({ ...end, startsAfter })));

@@ -9,7 +9,7 @@ const linesMax = 3;
 export async function withNodeLog<Result>(
   cluster: Pick<Cluster, 'collect' | 'unexpectedExits' | 'assertions'>,
   act: () => Promise<Result>,
-  { system, signal }: Readonly<{ system: System; signal: AbortSignal }>,
+  { system, signal, node }: Readonly<{ system: System; signal: AbortSignal; node?: string | undefined }>,
 ): Promise<Result> {
   try {
     return await act();
@@ -18,7 +18,7 @@ export async function withNodeLog<Result>(
     const unexpectedExits = [...cluster.unexpectedExits()];
     const collected = await cluster.collect(signal);
     const seen = { unexpectedExits, collected, assertions: cluster.assertions?.() };
-    const [first] = collected;
+    const first = collected.find((one) => one.node === node) ?? collected[0];
     if (first === undefined || first.log === null) throw new RefusedCluster(error.message, seen);
     const tail = hiddenSecrets(await logTail(first.log, linesMax), system.secrets ?? {});
     const said = tail === '' ? 'is empty' : `ends with: ${tail.replaceAll('\n', ' / ')}`;

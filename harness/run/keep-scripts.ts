@@ -15,10 +15,10 @@ type Inputs = Readonly<{
 }>;
 
 export const scriptLimits: Readonly<Record<'files' | 'bytes', number>> = { files: 100, bytes: 2 ** 20 };
-const script = /(?:\.(?:py|[cm]?[jt]s|sh|rb|pl|lua|php)|\/package\.json)$/;
-/** A private key, a password in a URL, or a text that is assigned to a name such as `password`. */
+const script = /(?:\.(?:py|[cm]?[jt]s|sh|rb|pl|lua|php|sql)|\/package\.json)$/;
+/** A private key, a password in SQL or in a URL, or a text that is assigned to a name such as `password`. */
 export const credential: RegExp =
-  /PRIVATE KEY|:\/\/\w+:\w+@|(?:passw(?:or)?d|secret|token|_key)\w*["']?(?: *= *["']|=|: *["']?)[\w+/!@#-]{4}/i;
+  /PRIVATE KEY|(?:password|identified by) +'|:\/\/\w+:\w+@|(?:passw(?:or)?d|secret|token|_key)\w*["']?(?: *= *["']|=|: *["']?)[\w+/!@#-]{4}/i;
 
 /**
  * Copies the definition and the files of its project that the run needs, so that it can be repeated without the project. Runs are passed

@@ -1,6 +1,6 @@
 import { errorLine, orElse, seededRng, UsageError } from '#foundation';
 import { ask, places } from '#simulator';
-import { ControllerEvents, SupervisedEnvironment } from '../environments/simulated/index.ts';
+import { ControllerEvents, controlOnce, onceVariable, SupervisedEnvironment } from '../environments/simulated/index.ts';
 import { supervisedInterferences } from '../environments/simulated/supervised-faults.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -36,6 +36,8 @@ export async function controlSimulation(
     ask('realign');
     const test = await open(plan);
     ask('realign');
+    const onceOf = process.env[onceVariable];
+    if (onceOf !== undefined) return await controlOnce(test.system, onceOf, controllerEvents);
     const environment = new SupervisedEnvironment(controllerEvents);
     const { stop } = controllerEvents;
     await (workOf(test.plan) ?? testCluster)(

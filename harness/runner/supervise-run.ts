@@ -21,7 +21,7 @@ import {
   controllerVariables,
   namedVariables,
   passedVariables,
-  runSupervisor,
+  superviseWithOnce,
   upgradeVariable,
 } from '../environments/simulated/index.ts';
 import type { Service } from '../environments/simulated/service.ts';
@@ -138,7 +138,7 @@ async function simulate(
   };
   const isOfModel6 = stored !== null && modelOf(stored) < 7;
   const clockStepNs = longerStepNs ?? stored?.clockStepNs;
-  const end = await runSupervisor(
+  const end = await superviseWithOnce(
     {
       seed: plan.seed,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
@@ -184,6 +184,7 @@ async function simulate(
       }),
     },
     { onMessage, onProgram: coverage, onSites: programSites, stop, abandon },
+    { system, planFile: files.plan },
   );
   abandon.throwIfAborted();
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));

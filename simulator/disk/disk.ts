@@ -9,6 +9,7 @@ import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { DiskTrouble } from '../protocol.ts';
 import { bindDirectory, mountMemory, unmount } from '../sandbox/mounts.ts';
+import { packData, unpackData } from './data-archive.ts';
 import { inPages, pageBytes, type Range } from './file-content.ts';
 import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';
@@ -56,7 +57,7 @@ export class Disk {
     this.cache = new PageCache(journal);
     this.#unsyncedNames = host.world.request.needsFolderSync === true ? new UnsyncedNames() : null;
     this.names = new NameJournal(data, this.#own, journal, this.#unsyncedNames);
-    this.#commit();
+    this.#fill();
   }
 
   /** The error of a write or sync; 0: none. */
@@ -140,17 +141,18 @@ export class Disk {
     return isLost;
   }
 
-  /** Removes all files, so that no power failure brings them back. No program may be left. */
+  /** Makes it a new disk, so that no power failure brings its files back. No program may be left. */
   erase(): void {
     const data = `${this.#own}/data`;
     this.beginSync('everything')(true);
     for (const name of readdirSync(data)) rmSync(`${data}/${name}`, { recursive: true });
-    this.#commit();
+    this.#fill();
   }
 
   /** Copies the data to the directory of the run. No program may be left. */
   save(): void {
-    const { data } = nodePlaces(this.#host.name);
+    const { data, directory } = nodePlaces(this.#host.name);
+    if (this.#host.world.request.packsData === true) return packData(data, directory);
     unmount(data);
     execFileSync('cp', ['-R', '--sparse=always', `${this.#own}/data/.`, data], { stdio: 'pipe' });
   }
@@ -176,6 +178,14 @@ export class Disk {
       const file = statSync(link, { throwIfNoEntry: false });
       return file?.ino === inode && file.dev === this.device && (lstatSync(link).mode & constants.S_IWUSR) !== 0;
     }).length;
+  }
+
+  /** Gives the empty disk its first data. */
+  #fill(): void {
+    const { name, world } = this.#host;
+    const { data, firstData } = nodePlaces(name);
+    if (Object.hasOwn(world.request.firstData ?? {}, name)) unpackData(data, firstData);
+    this.#commit();
   }
 
   #commit(): void {

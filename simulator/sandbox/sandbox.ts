@@ -31,6 +31,7 @@ export function prepareSandbox({
   networks,
   processors,
   earlierFiles = {},
+  firstData = {},
 }: SimulationRequest): void {
   if (process.pid !== 1) throw new Error('the supervisor has to be the first process of its own namespaces');
   process.umask(0o022);
@@ -40,6 +41,7 @@ export function prepareSandbox({
     [folders.home, places.home],
     [folders.project, places.project],
     [packagesFolder(), places.packages],
+    ...Object.entries(firstData).map(([node, folder]) => [folder, nodePlaces(node).firstData] as const),
   ] as const;
   // The next mounts may hide them.
   const opened = shown.flatMap(([real, at]) => (real === null ? [] : [[openSync(real, O_PATH), at] as const]));

@@ -1,6 +1,7 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
+import { UsageError } from '#foundation';
 import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
 import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../../injectors/clock/index.ts';
 import { dataFiles } from '../../injectors/data-files.ts';
@@ -8,6 +9,7 @@ import type { NodeDisk } from '../../injectors/disk/index.ts';
 import type { NodeLife } from '../../injectors/faulty-node.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { NodeFiles } from '../node-files.ts';
+import { finishOnce } from '../once/finish-once.ts';
 import { progressIn } from '../revival.ts';
 import { imageId } from './build-image.ts';
 import { containerFile } from './container-file.ts';
@@ -142,6 +144,19 @@ export class ContainerDriver implements NodeDriver {
   async reconfigure(): Promise<void> {
     const isSame = fixedLaunch(this.#parts) === this.#launch && this.#isUpgraded === (this.#upgradeImage !== null);
     if (!isSame) await this.#renew({ keepsData: true });
+  }
+
+  async fillData(signal?: AbortSignal): Promise<void> {
+    const { setup, place, system } = this.#parts;
+    const script = setup.once?.(place) ?? null;
+    if (script === null) return;
+    if (typeof scriptOf(this.#parts, 'first') !== 'string')
+      throw new UsageError(
+        `${system.name}: in Docker, "once" needs a shell; give ${this.node} a "command" that is one string.`,
+      );
+    await this.#run(script);
+    await finishOnce(containerExit(this.#container), this, system, signal);
+    await this.disk?.sync();
   }
 
   erase(): Promise<void> {

@@ -15,6 +15,7 @@ import { noCommand, programProblem } from '../docker/refused-start.ts';
 import { scriptFailure, scriptTimeoutMs } from '../docker/run-in-container.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { NodeFiles } from '../node-files.ts';
+import { finishOnce } from '../once/finish-once.ts';
 import { progressIn } from '../revival.ts';
 import { execScript } from './job-scripts.ts';
 import { MirroredLog } from './mirrored-log.ts';
@@ -93,6 +94,15 @@ export class PodDriver implements NodeDriver {
     if (next === this.#container) return;
     await next.takeDataOf(this.#container);
     [this.#container, this.#givenFiles] = [next, null];
+  }
+
+  async fillData(signal?: AbortSignal): Promise<void> {
+    const { setup, place, system } = this.#parts;
+    const script = setup.once?.(place) ?? null;
+    if (script === null) return;
+    await this.#giveFiles();
+    const job = await this.#launch(['/bin/sh', '-c', script], `>${outputPipe} 2>&1`);
+    await finishOnce(this.#exitOf(job), this, system, signal);
   }
 
   async erase(): Promise<void> {

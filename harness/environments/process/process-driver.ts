@@ -25,6 +25,7 @@ import { DataWitness } from './data-witness.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
 import type { NamedPort } from './named-port.ts';
 import { NodeLimits } from './node-limits.ts';
+import { copyData, processOnce } from './process-once.ts';
 import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
 
 export type ProcessDriverParts = Readonly<{
@@ -81,6 +82,8 @@ export class ProcessDriver implements NodeDriver {
   readonly #dataWitness: DataWitness | null;
   readonly #limits: NodeLimits;
   #latest: Process | null = null;
+  /** The result of `once`. */
+  #firstData: string | null = null;
 
   constructor(parts: ProcessDriverParts) {
     this.#parts = parts;
@@ -193,6 +196,17 @@ export class ProcessDriver implements NodeDriver {
         deviation: `${node} was restarted with another data directory than the one it had before`,
       }),
     };
+  }
+
+  async fillData(signal?: AbortSignal): Promise<void> {
+    const { data } = this.files;
+    const parts = { ...this.#parts, data, marks: { [nodeVariable]: this.#mark }, pids: () => this.pids() };
+    this.#firstData ??= await processOnce(parts, signal);
+    if (this.#firstData === null) return;
+    if (parts.hasDisk) this.disk ??= await NodeDisk.create(data);
+    await mkdir(data, { recursive: true });
+    await copyData(this.#firstData, data);
+    await this.disk?.sync();
   }
 
   async erase(): Promise<void> {

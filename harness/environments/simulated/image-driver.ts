@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { OperatingError, UsageError } from '#foundation';
-import type { ClusterNode, ContainerSetup, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
+import type { ClusterNode, ContainerSetup, Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
 import { ask } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
@@ -67,6 +67,11 @@ export class ImageDriver extends SupervisedDriver {
     return {
       exited: container.start(typeof script === 'string' ? this.#inShell(script, '"command" is one string') : script),
     };
+  }
+
+  /** Starts `once` in place of the node. */
+  startOnce(): Promise<Exit> {
+    return this.container.start(this.#inShell(this.#parts.setup.once?.(this.#place) ?? '', '"once" is a script'));
   }
 
   override signal(name: NodeJS.Signals): void {
