@@ -82,7 +82,7 @@ test('a step that never succeeds is reported with its line and the answer', asyn
 });
 
 test.each([
-  ['./ctl init', 'For a shell command, write "{ command: ... }"'],
+  ['PSOT /init', 'For a shell command, write "{ command: ... }"'],
   ['{ request: POST /, at: leader }', '"at: leader" needs the key "leader"'],
 ])('"prepare: %s" is refused', (step, expected) => {
   expect(() => loadText(['process: kv', `prepare: ${step}`, register])).toThrow(expected);

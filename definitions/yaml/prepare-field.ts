@@ -1,3 +1,4 @@
+import { scriptQuoted } from '#foundation';
 import type { YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
@@ -10,9 +11,12 @@ import { clientPort } from './client-port.ts';
 import { connected, proxyHoldMs } from './connected.ts';
 import { placeholdersOfNode, withQuotedQuorums, type YamlSource } from './node-fields.ts';
 import { containerPort, filledScript, nodeValues, placesOf } from './node-values.ts';
-import { type Placeholders, placeholdersIn } from './template.ts';
+import { filled, type Placeholders, placeholdersIn } from './template.ts';
 
 type GivenStep = NonNullable<YamlDefinition['prepare']>[number];
+
+/** A step that is such a text is meant as a request, even if it has a mistake. Any other text is a command. */
+const request = /^\s*(?:[A-Z]+\s|(?:get|put|post|patch|delete)\s|(?:https?:)?\/\S*$|$)/;
 
 /** Makes functions from the key `prepare`. `ready`: that of the definition. @throws UsageError */
 export function prepareField(
@@ -38,7 +42,8 @@ export function prepareSteps(source: YamlSource): readonly FirstStep[] {
 
 function stepOf(given: GivenStep, place: YamlValue, source: YamlSource): FirstStep {
   const { keys } = source;
-  const text = actionText(given, place);
+  const text =
+    typeof given === 'string' ? { template: given, place, isCommand: !request.test(given) } : actionText(given, place);
   const { template, isCommand } = text;
   const at = typeof given === 'string' ? undefined : given.at;
   if (at === 'leader' && keys.leader === undefined)
@@ -63,7 +68,11 @@ function stepOf(given: GivenStep, place: YamlValue, source: YamlSource): FirstSt
       const secrets = secretsOf(s);
       const values = stepValues(source, { node, other, started }, { ...s, ...secretMarks(secrets) });
       const script = filledScript(template, values, source, 'peers' in started);
-      return run(withSecretVariables(withQuotedQuorums(script, keys, s), secrets));
+      // A container has these variables anyway.
+      const variables = Object.entries((keys.roles !== undefined && 'peers' in started && keys.environment) || {})
+        .filter(([name]) => /^[A-Za-z_]\w*$/.test(name))
+        .map(([name, value]) => `export ${name}=${scriptQuoted(filled(value, values))}\n`);
+      return run(withSecretVariables(variables.join('') + withQuotedQuorums(script, keys, s), secrets));
     },
   };
 }

@@ -124,8 +124,7 @@ class NodeCluster implements Cluster {
 
   async start(signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs, firstStartFaults: faults } = this.#parts;
-    const filled = this.#members.flatMap(({ driver }) => driver.fillData?.(signal) ?? []);
-    if (filled.length > 0) await allOrFirstFailure(filled);
+    for (const { driver } of this.#members) if (driver.fillData !== undefined) await driver.fillData(signal);
     const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
       this.#wereReady.clear();
       for (const group of this.#order.firstGroups)
