@@ -55,7 +55,7 @@ export { type AnyModel, ModelError } from './models/model.ts';
 export { isModelFile, ModelFileError } from './models/model-file.ts';
 export { anomalySentence, otherAnomalies, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';
-export { busError, crashReader } from './oracles/crash-reports.ts';
+export { busError, crashReader, runtimeError } from './oracles/crash-reports.ts';
 export type {
   AssertionGap,
   LocalRead,

@@ -43,7 +43,11 @@ export function definedProfile(
       allowedAssertions: system.allowedAssertions ?? [],
       leaderLog: system.leaderLog,
     },
-    alarmTest: () => alarmTest({ ...system, faults: plan.schedule.flatMap((step) => plannedWords(step.plan)) }),
+    alarmTest: (node) =>
+      alarmTest(
+        { ...system, roles: plan.roles, faults: plan.schedule.flatMap((step) => plannedWords(step.plan)) },
+        node,
+      ),
     audit: async (files, record) => {
       const audit = await auditDefined(plan, files, record.ops, record.writesInTurn);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };

@@ -3,7 +3,7 @@ import { commitOf } from '#harness/runner';
 import type { SystemVersion } from '#interfaces';
 import type { Settings } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
-import { imageSource } from './nodes/versions.ts';
+import { roleImages } from './roles/role-images.ts';
 
 /** `image`: the value of `--image`. `isUnpacked`: the nodes run the unpacked programs of their version (default: false). */
 type Nodes = Readonly<{ settings: Settings; image: string | null; runsImage: boolean; isUnpacked?: boolean }>;
@@ -15,15 +15,18 @@ export async function systemVersion(
 ): Promise<SystemVersion> {
   // The folder of a bundled definition has the commit of Ballotproof.
   const commit = isBundled ? null : await commitOf(dirname(source));
-  const image = runsImage ? imageSource(definition, settings, asked) : null;
+  const images = runsImage ? [...roleImages(definition, settings, asked).values()] : [];
+  const names = new Set(images.flatMap((image) => ('name' in image ? image.name : [])));
   const { version = '' } = settings;
   // A version that selects the image says nothing about an installed program, or about another image.
-  const selectsImage = definition.versions !== undefined || definition.image?.includes('{version}') === true;
+  const selectsImage =
+    definition.versions !== undefined ||
+    [definition, ...Object.values(definition.roles ?? {})].some(({ image }) => image?.includes('{version}') === true);
   const isInUse = !selectsImage || isUnpacked || (runsImage && asked === null);
   return {
     name,
     ...(commit !== null && { commit }),
     ...(version !== '' && isInUse && { version }),
-    ...(image !== null && 'name' in image && { image: image.name }),
+    ...(names.size > 0 && { image: [...names].join(', ') }),
   };
 }

@@ -1,5 +1,5 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
-import { missingTunnels } from '#harness/environments';
+import { type FoundNode, missingTunnels } from '#harness/environments';
 import { missingDisks } from '#harness/injectors';
 import {
   type AskedRun,
@@ -39,7 +39,7 @@ import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaredRoles } from './roles/declared-roles.ts';
-import { planRoles } from './roles/plan-roles.ts';
+import { hasVolumes, planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf } from './workload-definition.ts';
 
@@ -53,8 +53,9 @@ export type DefinitionOptions = Readonly<{
   changeTo: string;
 }>;
 
-/** `nodes`: the names of nodes that are defined elsewhere. `hasVolumes`: a Compose file gives each a volume for its state. */
-export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly string[] | null; hasVolumes?: boolean }>;
+/** `nodes`: the names of nodes that are defined elsewhere. `found`: what is known about them. */
+export type DefinitionToRun = LoadedDefinition &
+  Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[] }>;
 
 type DefinedFields = Readonly<{ system: PlannedDefinition }>;
 type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
@@ -160,7 +161,7 @@ export function capabilitiesOf(
   definition: SystemDefinition,
   environment: string,
   settings: Settings = definition.settings ?? {},
-  { image, hasVolumes = false }: Readonly<{ image?: string | undefined; hasVolumes?: boolean }> = {},
+  { image, found = [] }: Readonly<{ image?: string | undefined; found?: readonly FoundNode[] }> = {},
 ): ReadonlySet<Capability> {
   const { start, quorums, needs } = definition;
   const roles = declaredRoles(definition);
@@ -168,7 +169,9 @@ export function capabilitiesOf(
   const { isVirtual, hasContainers, isRemote = false } = traitsOf(environment);
   const isInContainers = hasContainers && canRunInContainers(definition);
   const form = nodeForm(definition, environment, image);
-  const withData = roles.filter((role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes));
+  const withData = roles.filter(
+    (role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, found)),
+  );
   const hasData = withData.length > 0;
   // Whether the definition decides how a node starts, and whether the run owns its disks and links.
   const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
@@ -218,7 +221,7 @@ function nodeForm(definition: SystemDefinition, environment: string, image: stri
 
 function planned(
   given: Given,
-  { name, source, definition, isBundled = false, nodes: external = null, hasVolumes = false }: DefinitionToRun,
+  { name, source, definition, isBundled = false, nodes: external = null, found = [] }: DefinitionToRun,
   certificatesOf: CertificateFinder,
 ): SystemPlan<DefinedFields> {
   const { needs, alarms = [], workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
@@ -238,9 +241,9 @@ function planned(
   }
   definition.warnOfIgnoredKeys?.({ runsImage: form === 'image', isVirtual });
   const settings = { ...defaultSettings(definition), ...set };
-  const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, hasVolumes });
+  const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, found });
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
-  const cluster = planRoles(definition, { asked: given, quorums, external, form, settings });
+  const cluster = planRoles(definition, { asked: given, quorums, external, found, form, settings });
   const changeTo = planRollingChange(given, quorums, { name, can }, definition);
   checkCustomWorkloads(name, definition, given.workload);
   refuseOldData(given.workload, { name, definition });

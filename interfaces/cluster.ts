@@ -57,6 +57,10 @@ export type UnexpectedExit = Readonly<{
   isStuck?: boolean;
 }>;
 
+/** How often a node of a role with `restarts` has ended by itself, and how it did so last. `isLooping`: it did not stay up at the end. */
+export type NodeRestarts = Pick<UnexpectedExit, 'node' | 'status' | 'logTail'> &
+  Readonly<{ count: number; isLooping: boolean }>;
+
 /** Paths of a node's files after `collect`; null: there is no such file. */
 export type CollectedNode = Readonly<{
   node: string;
@@ -116,6 +120,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   /** Resolves when every node serves clients. @throws OperatingError NODE_NOT_READY, naming the node */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   unexpectedExits(): readonly UnexpectedExit[];
+  /** Complete after `collect`. Absent: none. */
+  restarts?(): readonly NodeRestarts[];
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
   deviations?(): readonly string[];
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */

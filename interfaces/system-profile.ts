@@ -79,7 +79,7 @@ export type SystemProfile = Readonly<{
    */
   oracles?: Readonly<{ hasLocalReads: boolean; allowedAssertions: readonly string[]; leaderLog?: string | undefined }>;
   /** Makes a test for the lines of one log, in their order: whether `audit` will take the line for an alarm or a crash. Absent: it takes none. */
-  alarmTest?(): (line: string) => boolean;
+  alarmTest?(node: string): (line: string) => boolean;
   /** The system's own check of the nodes' files, which may also compare them with the record of the harness. */
   audit(files: readonly CollectedNode[], record: HarnessRecord): Promise<SystemAudit>;
   /** A diagram of a violation that `audit` found; absent or null: there is none. */

@@ -198,12 +198,14 @@ export interface FirstSteps {
 
 export type SteppedNode = Readonly<{ address: NodeAddress; isRunning: boolean }> & Pick<ActionRequest, 'runBeside'>;
 
-/** What nodes run after an upgrade. `image` and `version`, for containers and for a simulation, are absent if they stay the same. */
+/** What nodes run after an upgrade. `images`, by node, and `version`, for a simulation, have only what changes. */
 export type Upgrade = Readonly<{
   /** For example `version=3.5`. */
   text: string;
-  image?: ImageSource;
+  images?: NodeImages;
   version?: VersionSource;
+  /** The nodes of the roles that it does not change (default: none). */
+  unchanged?: readonly string[];
   /** The nodes that get the upgrade at their next start, or have it. */
   nodes: Set<string>;
 }>;
@@ -232,7 +234,7 @@ export type FailedStart = Readonly<{
   /** How the node ended, in words; null if it is running but not ready. */
   exit: string | null;
   readyTimeoutMs: number;
-  /** How often the engine has restarted its container (default: 0). */
+  /** How often it was restarted after an exit (default: 0). */
   restarts?: number;
   /** The ports on which the node listens for other hosts; null: unknown. */
   ports: readonly number[] | null;
@@ -282,6 +284,8 @@ export type ImageSource =
   | Readonly<{ folder: string }>
   | Readonly<{ name: string }>;
 
+export type NodeImages = Readonly<Record<string, ImageSource>>;
+
 /** Packages of conda-forge, or else of a release of Debian. The first package of a list has the version. */
 export type VersionSource = Readonly<{ version: string; conda?: readonly string[]; debian?: readonly string[] }>;
 
@@ -289,8 +293,12 @@ export type VersionSource = Readonly<{ version: string; conda?: readonly string[
  * Nodes that are defined or started externally. `compose`: the absolute paths of Compose files, with the `profiles` to enable;
  * `isList`: the definition lists the files, so no override file is added.
  * `containers`: the label, as `name=value`, of containers that are already running. `services` selects among them.
+ * `ofRoles`: the services belong to roles, so each replica is a node; those of `restarting` may exit.
  */
-export type ExternalNodes = Readonly<{ services?: readonly string[] }> &
+export type ExternalNodes = Readonly<{
+  services?: readonly string[];
+  ofRoles?: Readonly<{ restarting: readonly string[] }>;
+}> &
   (
     | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>
     | Readonly<{ containers: string }>
@@ -299,7 +307,7 @@ export type ExternalNodes = Readonly<{ services?: readonly string[] }> &
 /** How the nodes of a system run in containers. */
 export interface ContainerSetup {
   /** `installation`: the image of the harness, with Node, libfaketime and the sources. For external nodes, all other fields are unused. */
-  readonly image: ImageSource | ExternalNodes | Readonly<{ installation: true }>;
+  readonly image: Readonly<{ byNode: NodeImages }> | ExternalNodes | Readonly<{ installation: true }>;
   /**
    * The ports of a node that reaches its peers only at `NodeStart.peers`. Its links are then cut by port and can pass through proxies, and
    * the controller reaches it on 127.0.0.1. Absent: nodes reach each other by name, on any port.
@@ -312,8 +320,8 @@ export interface ContainerSetup {
   /** Whether the first node has to be ready before the others start. */
   readonly startsFirstAlone: boolean;
   environment(node: ClusterNode): Readonly<Record<string, string>>;
-  /** The data directories in the image. They lose unsynced data when the power fails. Absent: a node uses `NodeStart.dataDirectory`. */
-  readonly data?: readonly string[];
+  /** The data directories in the image of a node. They lose unsynced data when the power fails. Absent: a node uses `NodeStart.dataDirectory`. */
+  data?(node: string): readonly string[];
   /** Files that the container gets before its first start: path → text. */
   files(node: ClusterNode): Readonly<Record<string, string>>;
   /**

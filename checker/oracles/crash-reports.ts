@@ -6,6 +6,9 @@ export type CrashReport = Readonly<{ what: string; text: string }>;
 /** A mapped file on a broken or full disk causes it too. */
 export const busError = 'a bus error';
 
+/** An uncaught exception or a panic. */
+export const runtimeError = 'a runtime error';
+
 /** Recognizes the reports of runtimes, sanitizers and shells. Give the result each line of a log in turn; null: it is no report. */
 export function crashReader(): (line: string) => CrashReport | null {
   let heading = '';
@@ -76,16 +79,16 @@ const signs: readonly Sign[] = [
     pattern:
       /^(?:\*\*\* (?:stack smashing|buffer overflow) detected \*\*\*|double free or corruption|corrupted (?:double-linked list|size vs\. prev_size)|(?:free|malloc|realloc|munmap_chunk|malloc_consolidate)\(\): (?:invalid|double free|corrupted|unaligned|memory corruption)).*/,
   },
-  ...runtimeErrors.map((pattern) => ({ what: 'a runtime error', pattern })),
-  { what: 'a runtime error', pattern: new RegExp(`^(?:${rustBugs}).*`), after: /thread '.*' .*panicked at / },
+  ...runtimeErrors.map((pattern) => ({ what: runtimeError, pattern })),
+  { what: runtimeError, pattern: new RegExp(`^(?:${rustBugs}).*`), after: /thread '.*' .*panicked at / },
   {
-    what: 'a runtime error',
+    what: runtimeError,
     pattern: new RegExp(`^${javaBugs}.*`),
     after: /\b(?:fatal|uncaught|unrecoverable|exiting abnormally)\b/i,
   },
   // Python, if nothing has caught it. The server of the standard library logs such errors for malformed requests.
   {
-    what: 'a runtime error',
+    what: runtimeError,
     pattern: /^(?:Attribute|Index|Recursion|Type)Error: .*/,
     after: /Traceback .*\n.* in (?:<module>|_bootstrap_inner)$/,
   },

@@ -3,7 +3,7 @@ import { held, lastError, type OracleVerdict, type Probes, type RunRecords, unte
 const checker = 'leader';
 
 /** `leader` tells the leader from the others, until the end of the run. Faults are aimed with it, and terms come from it. */
-export function leaderIsSeen({ nodes, probes }: RunRecords): readonly OracleVerdict[] {
+export function leaderIsSeen({ nodes: all, mayLead: nodes = all, probes }: RunRecords): readonly OracleVerdict[] {
   if (probes?.declared.includes('leader') !== true) return [];
   const gap = gapIn(probes, nodes);
   if (gap !== null) return [untested(checker, gap)];

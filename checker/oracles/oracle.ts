@@ -97,6 +97,8 @@ export type NodeRecords = Readonly<{
 export type RunRecords = NodeRecords &
   Readonly<{
     nodes: readonly string[];
+    /** The nodes that are asked whether they lead (default: `nodes`). */
+    mayLead?: readonly string[] | undefined;
     ops: readonly Op[];
     allowedAssertions?: readonly string[];
     /** The text of `leaderLog`, and the lines that have it. */

@@ -1,15 +1,17 @@
 import { rmdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { orElse, UsageError } from '#foundation';
-import { externalNodeNames } from '#harness/environments';
+import { externalNodeNames, type FoundNode } from '#harness/environments';
 import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, traitsOf } from '#harness/plan';
 import { createRun, readJson, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, superviseRun, timeStamp } from '#harness/runner';
+import type { NodesInRoles } from '#interfaces';
 import type { SystemDefinition } from '../definition.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { type DefinedRunPlan, type DefinitionOptions, testedDefinition } from '../tested-definition.ts';
 import { commandsWorkload } from './commands-workload.ts';
+import { setUpRoles } from './set-up-roles.ts';
 import { isSuccess, SetUpServices } from './set-up-services.ts';
 import { startSetUp, testSetUp } from './test-set-up.ts';
 
@@ -36,7 +38,7 @@ export const setUpOptions: Readonly<Record<keyof SetUpOptions, OptionHelp>> = {
 };
 
 type SetUpSystem = TestedSystem<DefinitionOptions, Readonly<{ system: PlannedDefinition }>>;
-type SetUp = Readonly<{ source: string; definition: SystemDefinition; controller: URL; nodes: readonly string[] }>;
+type SetUp = NodesInRoles & Readonly<{ source: string; definition: SystemDefinition; controller: URL }>;
 
 /** `environment`: the simulator. `say` gets the choice of the nodes. */
 export type SetUpContext = Readonly<{
@@ -56,18 +58,21 @@ export async function loadSetUp(options: SetUpOptions, place: SetUpContext): Pro
   const definition = definitionOf(source, options.allow ?? []);
   const setUp = { source, definition, controller };
   const names = options.services?.split(',').map((name) => name.trim()) ?? (await chooseNodes(setUp, place));
-  const found = await externalNodeNames(externalNodes(definition) ?? { compose: [] }, {}, [...new Set(names)]);
-  return setUpSystem({ ...setUp, ...found });
+  const { nodes, found } = await externalNodeNames(externalNodes(definition) ?? { compose: [] }, {}, [
+    ...new Set(names),
+  ]);
+  return setUpSystem({ ...setUp, nodes, found, roles: setUpRoles(found) });
 }
 
 /** The system of a planned run of a set-up, whose Compose file is now at `source`. Starts nothing. @throws UsageError */
-export function plannedSetUp({ system, nodes }: DefinedRunPlan, source: string, controller: URL): SetUpSystem {
+export function plannedSetUp({ system, nodes, roles }: DefinedRunPlan, source: string, controller: URL): SetUpSystem {
   const file = composeFileOf(source);
   return setUpSystem({
     source: file,
     definition: definitionOf(file, system.allowedAssertions ?? []),
     controller,
     nodes,
+    roles,
   });
 }
 
@@ -90,7 +95,7 @@ function definitionOf(source: string, allowedAssertions: readonly string[]): Sys
   };
 }
 
-function setUpSystem(setUp: SetUp & Readonly<{ hasVolumes?: boolean }>): SetUpSystem {
+function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly FoundNode[] }>): SetUpSystem {
   const tested = testedDefinition({ name: 'the set-up', ...setUp });
   return {
     ...tested,
@@ -102,6 +107,7 @@ function setUpSystem(setUp: SetUp & Readonly<{ hasVolumes?: boolean }>): SetUpSy
       const planned = tested.plan(given, preset);
       return {
         ...planned,
+        ...(roles !== undefined && { roles }),
         own: { system: { ...planned.own.system, isSetUp: true } },
         defaults: { ...planned.defaults, nemesis: 'partition,pause' },
         testsClients: true,

@@ -105,9 +105,10 @@ function withJobs(cluster: Cluster, services: SetUpServices): Cluster {
       return { fault, probe: async () => idle, heal: async () => undefined };
     },
   };
-  const { nodes, clock, listen } = cluster;
+  const { nodes, roles, clock, listen } = cluster;
   return {
     nodes,
+    roles,
     clock,
     ...(listen !== undefined && { listen }),
     faults: services.stopFaults.watching(faults),

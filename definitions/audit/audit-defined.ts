@@ -31,7 +31,7 @@ export async function auditDefined(
   const { system } = plan;
   const { name, needs, hasLeader } = system;
   const faults = plan.schedule.flatMap((step) => plannedWords(step.plan));
-  const logs = await auditLogs(files, { ...system, faults, ops });
+  const logs = await auditLogs(files, { ...system, roles: plan.roles, faults, ops });
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
     ...(system.hasDigest === true ? [] : ['state digests']),

@@ -1,7 +1,7 @@
-import { busError, crashReader, type Op, type SeenLeader } from '#checker';
+import { busError, crashReader, type Op, runtimeError, type SeenLeader } from '#checker';
 import { isCutLog } from '#foundation';
 import { mayFailMappedFiles } from '#harness/environments';
-import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
+import type { AuditFinding, CollectedNode, NodesInRoles, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { forEachLine } from './for-each-line.ts';
@@ -11,6 +11,7 @@ import { termAfter } from './term-after.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
 export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog'> &
+  Pick<NodesInRoles, 'roles'> &
   Readonly<{ faults: readonly string[]; ops: readonly Op[]; timeoutMs?: number }>;
 
 type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
@@ -31,7 +32,7 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
   if (log === null) return { alarms: [], findings: [], leaders: [] };
   const { leaderLog, timeoutMs = 30_000 } = run;
-  const signIn = signReader(run);
+  const signIn = signReader(run, node);
   const messages = new Set<string>();
   const crashes = new Map<string, Readonly<{ quoted: string; lines: ReportLines }>>();
   const allowedLines = [] as string[];
@@ -88,8 +89,8 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
 }
 
 /** For a run that is still going on. It does not know what the clients have sent, so `auditLogs` may still excuse a line. */
-export function alarmTest(run: Omit<LoggedRun, 'ops'>): (line: string) => boolean {
-  const signIn = signReader({ ...run, ops: [] });
+export function alarmTest(run: Omit<LoggedRun, 'ops'>, node: string): (line: string) => boolean {
+  const signIn = signReader({ ...run, ops: [] }, node);
   return (line) => (signIn(line, true) ?? 'allowed') !== 'allowed';
 }
 
@@ -97,7 +98,7 @@ export function alarmTest(run: Omit<LoggedRun, 'ops'>): (line: string) => boolea
 type Sign = 'alarm' | 'allowed' | Readonly<{ what: string }>;
 
 /** Reads the lines of one log in their order. `isStart`: the text is no later part of a long line. */
-function signReader(run: LoggedRun): (line: string, isStart: boolean) => Sign | null {
+function signReader(run: LoggedRun, node: string): (line: string, isStart: boolean) => Sign | null {
   const { allowedAlarms, faults, ops } = run;
   // Runs of earlier releases keep their rule: only alarms count, and all of them are texts.
   const isEarlier = allowedAlarms === undefined;
@@ -105,13 +106,17 @@ function signReader(run: LoggedRun): (line: string, isStart: boolean) => Sign | 
     isEarlier ? (line: string) => line.includes(entry) : logPattern(entry),
   );
   const allowed = (allowedAlarms ?? []).map(logPattern);
-  const excused = faults.some(mayFailMappedFiles) ? busError : null;
+  const mayExit = run.roles?.some(({ nodes, restarts }) => restarts === true && nodes.includes(node)) === true;
+  const excused: readonly string[] = [
+    ...(faults.some(mayFailMappedFiles) ? [busError] : []),
+    ...(mayExit ? [runtimeError] : []),
+  ];
   const reportIn = crashReader();
   const isEcho = echoTest(ops);
   return (line, isStart) => {
     const report = isEarlier || !isStart ? null : reportIn(line);
     const isAlarm = alarms.some((matches) => matches(line));
-    if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return null;
+    if (!isAlarm && (report === null || excused.includes(report.what) || isEcho(report.text))) return null;
     if (allowed.some((matches) => matches(line))) return 'allowed';
     return isAlarm ? 'alarm' : report;
   };

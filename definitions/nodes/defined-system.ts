@@ -20,7 +20,7 @@ import { listens } from '../roles/listens.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { roleSteps } from '../roles/role-steps.ts';
 import { customWorkloadsOf, finalCheckOf } from '../workload-definition.ts';
-import type { DefinedUpgrade } from './defined-upgrade.ts';
+import { type DefinedUpgrade, upgradeOfNodes } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
 import { DefinedFirstSteps } from './first-steps.ts';
 import { inContainer } from './named-ports.ts';
@@ -249,7 +249,7 @@ export function definedSystem(given: DefinedSystemParts): System {
         assignJoin,
       },
     }),
-    ...(upgrade !== null && { upgrade: { ...upgrade, nodes: upgraded } }),
+    ...(upgrade !== null && { upgrade: upgradeOfNodes(parts, upgrade, upgraded) }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
     ...(definition.changeQuorums !== undefined && {

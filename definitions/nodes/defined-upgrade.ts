@@ -2,11 +2,14 @@ import type { NodeForm } from '#harness/plan';
 import type { Upgrade } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
+import { type DefinedNodes, declaredRoleOf } from '../roles/node-roles.ts';
+import { imagesByNode, type RoleImages, roleImages, takesAskedImage } from '../roles/role-images.ts';
 import { sampleLaunch } from './sample-launch.ts';
-import { imageSource, versionNumber } from './versions.ts';
+import { versionNumber } from './versions.ts';
 
-/** `settings`: those that differ on an upgraded node. */
-export type DefinedUpgrade = Omit<Upgrade, 'nodes'> & Readonly<{ settings: Settings }>;
+/** `settings`: those that differ on an upgraded node. `roles`: those that change; absent: all do. */
+export type DefinedUpgrade = Pick<Upgrade, 'text' | 'version'> &
+  Readonly<{ settings: Settings; images?: RoleImages; roles?: readonly string[] }>;
 
 /** The upgrade of a run, from the key `upgrade` and from `--set upgrade`. Null: there is none, or it would not change these nodes. */
 export function definedUpgrade(
@@ -21,16 +24,32 @@ export function definedUpgrade(
   const after = { ...settings, ...changed };
   const words = [...Object.entries(changed).map((entry) => entry.join('=')), ...(named === null ? [] : [named])];
   const base = { text: words.join(', '), settings: changed };
-  if (form === 'image') {
-    const image = imageSource(definition, after, named);
-    const isOther = named !== null || JSON.stringify(image) !== JSON.stringify(imageSource(definition, settings, null));
-    if (image !== null && isOther) return { ...base, image };
-  } else if (named !== null) return null;
-  else if (versions !== undefined && after['version'] !== settings['version'])
+  if (form === 'program' && named !== null) return null;
+  if (form === 'program' && versions !== undefined && after['version'] !== settings['version'])
     return isVirtual ? { ...base, version: { version: after['version'] ?? '', ...versions } } : null;
+  const all = declaredRoles(definition);
+  const before = roleImages(definition, settings, null);
+  const replaced = all.filter((role) => named !== null && takesAskedImage(role, all)).map(({ name }) => name);
+  const images = new Map(
+    [...(form === 'image' ? roleImages(definition, after, named) : [])].filter(
+      ([role, image]) => replaced.includes(role) || JSON.stringify(image) !== JSON.stringify(before.get(role)),
+    ),
+  );
   const differs = (role: SystemDefinition): boolean =>
     sampleLaunch(role, form, after) !== sampleLaunch(role, form, settings);
-  return declaredRoles(definition).some((role) => differs(role.definition)) ? base : null;
+  const roles = all.filter((role) => images.has(role.name) || differs(role.definition)).map(({ name }) => name);
+  if (roles.length === 0) return null;
+  return { ...base, ...(images.size > 0 && { images }), ...(definition.roles !== undefined && { roles }) };
+}
+
+/** The upgrade for the nodes of a run. `nodes`: as in `Upgrade`. */
+export function upgradeOfNodes(
+  cluster: DefinedNodes,
+  { images, roles, ...upgrade }: DefinedUpgrade,
+  nodes: Set<string>,
+): Upgrade {
+  const unchanged = cluster.nodes.filter((node) => roles?.includes(declaredRoleOf(cluster, node).name) === false);
+  return { ...upgrade, ...(images !== undefined && { images: imagesByNode(cluster, images) }), unchanged, nodes };
 }
 
 /** The image that `--set upgrade` names; null: it names a version, or nothing. */

@@ -1,4 +1,4 @@
-import { UsageError } from '#foundation';
+import { counted, UsageError } from '#foundation';
 import type { FailedStart } from '#interfaces';
 
 /** `refusal`: why the node did not count as ready when it was last asked; null: unknown. */
@@ -8,14 +8,17 @@ const tailLengthMax = 600;
 
 /** The error for a node that does not start as its definition describes. It has the problem, the remedy and the end of the log. */
 export function failedStart(failure: FailedDefinedStart): UsageError {
-  const { system, node, driver, exit, readyTimeoutMs, refusal, log } = failure;
+  const { system, node, driver, exit, readyTimeoutMs, refusal, log, restarts = 0 } = failure;
+  const often = restarts === 0 ? '' : ` It was restarted ${counted(restarts, 'time')}.`;
   const why = refusal === null ? '' : ` (${refusal})`;
   if (driver === 'program') {
     const end = log.tail === '' ? 'It wrote no log.' : `The end of its log: ${log.tail.replaceAll('\n', ' | ')}`;
-    return new UsageError(`${system}: ${node} ${exit ?? `was not ready within ${readyTimeoutMs} ms${why}`}. ${end}`);
+    return new UsageError(
+      `${system}: ${node} ${exit ?? `was not ready within ${readyTimeoutMs} ms${why}`}.${often} ${end}`,
+    );
   }
   const what = exit === null ? `was not ready within ${readyTimeoutMs / 1000} s${why}` : `${exit} before it was ready`;
-  const advice = driver === 'external' ? externalAdvice(failure) : containerAdvice(failure);
+  const advice = driver === 'external' ? externalAdvice(failure, often) : `${often}${containerAdvice(failure)}`;
   const lines = log.tail.split('\n').map((line) => line.trim());
   const text = lines.filter((line) => line !== '').join(' / ');
   const end = text === '' ? 'Its log is empty' : `Its log ends with: ${text.slice(-tailLengthMax)}`;
@@ -27,9 +30,8 @@ function containerAdvice({ exit, ports }: FailedStart): string {
   return `${listening(ports)} Check "port", "ready" and "command" in the definition, or raise "startSeconds".`;
 }
 
-function externalAdvice({ exit, restarts = 0 }: FailedStart): string {
+function externalAdvice({ exit }: FailedStart, often: string): string {
   const check = exit === null ? ' Check "port" and "ready" in the definition, or raise "startSeconds".' : '';
-  const often = restarts === 0 ? '' : ` It was restarted ${restarts} times.`;
   return `${check}${often} If it is not a node, list the nodes in "services".`;
 }
 

@@ -29,8 +29,14 @@ export function externalNodes(definition: SystemDefinition): ExternalNodes | nul
   return externals.get(definition) ?? null;
 }
 
-function externalSource({ compose, containers, profiles, services }: SystemDefinition): ExternalNodes | null {
-  const selected = services === undefined ? {} : { services };
+function externalSource({ compose, containers, profiles, services, roles }: SystemDefinition): ExternalNodes | null {
+  const restarting = Object.values(roles ?? {}).flatMap((role) =>
+    role.restart === 'always' ? (role.services ?? []) : [],
+  );
+  const selected = {
+    ...(services !== undefined && { services }),
+    ...(roles !== undefined && { ofRoles: { restarting } }),
+  };
   if (compose !== undefined)
     return {
       compose: [compose].flat(),

@@ -4,6 +4,7 @@ import { textOf } from '../clients/session-endpoint.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
+import { imagesByNode, roleImages } from '../roles/role-images.ts';
 import type { DefinedSystemParts } from './defined-system.ts';
 import { inFolder } from './in-folder.ts';
 import { localNode } from './local-node.ts';
@@ -11,7 +12,6 @@ import { inContainer } from './named-ports.ts';
 import { launchScript, localLaunchScript, localProcesses } from './named-processes.ts';
 import { externalNodes } from './node-origins.ts';
 import { secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
-import { imageSource } from './versions.ts';
 
 /** How the nodes run in containers; null: they cannot. `chosenOf`: the settings of a node at its next start. */
 export function containerSetup(
@@ -25,23 +25,21 @@ export function containerSetup(
   const inShell = (script: string): string => withSecretVariables(script, secrets);
   const { progress, start } = definition;
   const roleOf = (node: ClusterNode): SystemDefinition => declaredRoleOf(parts, node.name).definition;
-  const { data = [], processes = {} } = definition;
+  const { processes = {} } = definition;
   const called = caller(name, secrets);
   const at = (node: ClusterNode): ClusterNode => inRole(inContainer(node, definition.ports), parts);
-  const [ofFirstRole = null] = declaredRoles(definition).map((role) =>
-    imageSource(role.definition, parts.settings, image),
-  );
-  const source = externalNodes(definition) ?? ofFirstRole;
-  if (source === null) return null;
+  const external = externalNodes(definition);
+  const images = roleImages(definition, parts.settings, image);
+  if (external === null && images.size < declaredRoles(definition).length) return null;
   return {
-    image: source,
+    image: external ?? { byNode: imagesByNode(parts, images) },
     startsFirstAlone: start === 'first-alone',
     environment: (node) =>
       called('environment', () => ({
         ...secretVariables(secrets),
         ...roleOf(node).environment?.(settings(node), at(node)),
       })),
-    data,
+    data: (node) => declaredRoleOf(parts, node).definition.data ?? [],
     files: (node) => called('files', () => roleOf(node).files?.(at(node), settings(node)) ?? {}),
     script: (node, occasion, { mayEndFile }) => {
       const { command } = roleOf(node);

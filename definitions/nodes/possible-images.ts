@@ -1,7 +1,7 @@
 import type { ImageSource } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
+import { roleImages } from '../roles/role-images.ts';
 import { definedUpgrade } from './defined-upgrade.ts';
-import { imageSource } from './versions.ts';
 
 /** As in `System`. `image`: the value of `--image`. */
 export function possibleImages(
@@ -14,7 +14,7 @@ export function possibleImages(
     [settings],
   );
   return drawn.flatMap((one) => [
-    ...[imageSource(definition, one, image) ?? []].flat(),
-    ...[definedUpgrade(definition, one, { form: 'image', isVirtual: false })?.image ?? []].flat(),
+    ...roleImages(definition, one, image).values(),
+    ...(definedUpgrade(definition, one, { form: 'image', isVirtual: false })?.images?.values() ?? []),
   ]);
 }

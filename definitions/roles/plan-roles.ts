@@ -1,4 +1,5 @@
 import { UsageError, wholeNumber } from '#foundation';
+import type { FoundNode } from '#harness/environments';
 import type { NodeForm } from '#harness/plan';
 import type { Role } from '#interfaces';
 import { clientsSender } from '#nemesis';
@@ -7,6 +8,7 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import { keepsData } from '../nodes/keeps-data.ts';
 import { inOrderOf } from '../quorums/plan-declared-quorums.ts';
 import { type DeclaredRole, declaredRoles } from './declared-roles.ts';
+import { takesAskedImage } from './role-images.ts';
 
 /** What decides the nodes of a run, besides its definition. */
 export type RoleContext = Readonly<{
@@ -15,6 +17,7 @@ export type RoleContext = Readonly<{
   quorums: QuorumSystem | null;
   /** The nodes that are defined elsewhere; null: the definition starts them. */
   external: readonly string[] | null;
+  found: readonly FoundNode[];
   form: NodeForm;
   settings: Settings;
 }>;
@@ -40,11 +43,21 @@ export function planRoles(
   return definition.roles === undefined && roles.length === 1 ? { nodes } : { nodes, roles };
 }
 
+/** Whether a Compose file gives each node of a role a volume for its state. Without `roles`, all nodes of the file need one. */
+export function hasVolumes({ own: { services }, definition }: DeclaredRole, found: readonly FoundNode[]): boolean {
+  const nodes = found.filter(({ service }) => definition.roles === undefined || services?.includes(service) === true);
+  return nodes.length > 0 && nodes.every((node) => node.hasVolumes);
+}
+
 function refuseOptions(roles: readonly DeclaredRole[], { asked, external }: RoleContext): void {
   const option = (['nodes', 'image'] as const).find((name) => asked[name] !== undefined);
   if (external !== null && option !== undefined)
     throw new UsageError(
       `--${option} does not work here: the nodes are ${external.join(', ')}, which are defined elsewhere.`,
+    );
+  if (asked.image !== undefined && !roles.some((role) => takesAskedImage(role, roles)))
+    throw new UsageError(
+      '--image replaces the image of the top level, but each role has its own; write one as "image: NAME:{tag}" with a setting, and use --set.',
     );
   if (asked.nodes !== undefined && !roles.some(({ votes }) => votes))
     throw new UsageError('--nodes does not say which role it means; change "count" of that role in the definition.');
@@ -55,7 +68,7 @@ function nodesOf(role: DeclaredRole, all: readonly DeclaredRole[], context: Role
   const { asked, external } = context;
   const quorums = votes ? context.quorums : null;
   if (external !== null) {
-    const nodes = externalNodesOf(role, all, external);
+    const nodes = externalNodesOf(role, all, external, context.found);
     return quorums === null ? nodes : inOrderOf(quorums, nodes);
   }
   if (quorums !== null && quorums.kind !== 'cardinality') return nodeNames(quorums);
@@ -68,10 +81,13 @@ function nodesOf(role: DeclaredRole, all: readonly DeclaredRole[], context: Role
 
 /** A role that names no services has all that are left. */
 function externalNodesOf(
-  { name, own: { services } }: DeclaredRole,
+  { name, own: { services: named, needs }, definition }: DeclaredRole,
   all: readonly DeclaredRole[],
   external: readonly string[],
+  found: readonly FoundNode[],
 ): readonly string[] {
+  const byService = Map.groupBy(found, ({ service }) => service);
+  const services = named?.flatMap((service) => byService.get(service)?.map(({ node }) => node) ?? service);
   const stranger = services?.find((service) => !external.includes(service));
   if (stranger !== undefined) {
     throw new UsageError(
@@ -80,12 +96,20 @@ function externalNodesOf(
   }
   const nodes = services ?? external.filter((node) => all.every(({ own }) => own.services?.includes(node) !== true));
   if (nodes.length === 0) throw new UsageError(`no node is left for the ${name}; give the other role fewer services.`);
+  if (definition.roles !== undefined && typeof needs === 'number' && needs > nodes.length)
+    throw new UsageError(`the role ${name} needs ${needs} nodes, but has ${nodes.length}; lower "needs".`);
   return [...new Set(nodes)];
 }
 
-function plannedRole(role: DeclaredRole, nodes: readonly string[], { external, form, settings }: RoleContext): Role {
+function plannedRole(
+  role: DeclaredRole,
+  nodes: readonly string[],
+  { external, found, form, settings }: RoleContext,
+): Role {
   const { name, own, definition, servesClients, votes } = role;
   const { needs, after, faults } = own;
+  const isContacted = found.some((one) => nodes.includes(one.node) && one.isContacted);
+  const isDataKnown = external === null || (definition.roles !== undefined && definition.compose !== undefined);
   return {
     name,
     nodes,
@@ -96,7 +120,7 @@ function plannedRole(role: DeclaredRole, nodes: readonly string[], { external, f
     ...(after !== undefined && { after }),
     ...(own.restart === 'always' && { restarts: true }),
     ...(faults !== undefined && { faults }),
-    ...(own.port === 'none' && { isPortless: true }),
-    ...(external === null && !keepsData(definition, form, settings) && { isDataless: true }),
+    ...(own.port === 'none' && !isContacted && { isPortless: true }),
+    ...(isDataKnown && !keepsData(definition, form, settings) && !hasVolumes(role, found) && { isDataless: true }),
   };
 }

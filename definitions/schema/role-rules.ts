@@ -82,7 +82,8 @@ function* nameObjections(name: string, { settings = {}, secrets = [] }: KeysWith
 
 function* programObjections(role: RoleKeys, keys: KeysWithRoles): Iterable<Objection> {
   if (isExternal(keys)) {
-    const ofStart = [...imageKeys, 'count', 'after', 'command', 'process', 'environment', 'files', 'data', 'once'];
+    const ofStart = [...imageKeys, 'count', 'after', 'command', 'process', 'environment', 'files', 'once'];
+    if (keys.compose === undefined) ofStart.push('data');
     for (const key of ofStart.filter((one) => one in role))
       yield [key, `is defined elsewhere, so "${key}" has no effect; remove it.`];
     return;
@@ -100,14 +101,14 @@ function* programObjections(role: RoleKeys, keys: KeysWithRoles): Iterable<Objec
 
 function* keyObjections(name: string, role: RoleKeys, keys: KeysWithRoles): Iterable<Objection> {
   const { roles = {} } = keys;
-  const { after = [], faults = [], needs, ports = {}, count = role.services?.length ?? 1 } = role;
+  const { after = [], faults = [], needs, ports = {}, count = 1 } = role;
   const others = Object.entries(roles).flatMap(([other, own]) => (other === name ? [] : [own]));
   for (const unknown of after.filter((one) => !Object.hasOwn(roles, one)))
     yield ['after', `starts after "${unknown}", which is no role; ${suggestion(unknown, Object.keys(roles))}`];
   const earlier = new Set(after);
   for (const one of earlier) for (const next of roles[one]?.after ?? []) earlier.add(next);
   if (earlier.has(name)) yield ['after', 'would have to start after itself; remove one "after" of that circle.'];
-  if (typeof needs === 'number' && needs > count)
+  if (typeof needs === 'number' && needs > count && !isExternal(keys))
     yield ['needs', `needs ${needs} nodes, but has ${count}; raise "count".`];
   if (needs === 0 && others.length === 0) yield ['needs', 'is the only one, so it needs at least 1 node.'];
   if (role.clients === true && role.port === 'none')

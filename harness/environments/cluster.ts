@@ -10,6 +10,7 @@ import type {
   FirstStartFaults,
   FirstSteps,
   NodeEvents,
+  NodeRestarts,
   StateDigest,
   StatusReport,
   Steering,
@@ -24,6 +25,7 @@ import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';
+import { NodeNotReady } from './node-not-ready.ts';
 import { RefusedCluster } from './refused-cluster.ts';
 import { StartOrder } from './start-order.ts';
 import { startUnderFaults } from './start-under-faults.ts';
@@ -127,8 +129,9 @@ class NodeCluster implements Cluster {
     for (const { driver } of this.#members) if (driver.fillData !== undefined) await driver.fillData(signal);
     const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
       this.#wereReady.clear();
-      for (const group of this.#order.firstGroups)
-        await Promise.all(group.map((node) => this.#firstReady(node, node.start(timeoutMs, until), until)));
+      for (const group of this.#order.firstGroups) {
+        await Promise.all(group.map((node) => this.#firstReady(node, firstStart(node, timeoutMs, until), until)));
+      }
     };
     const prepareRoles = (): Promise<void> => this.#prepareRoles(signal);
     if (system.roleSteps !== undefined) await prepareRoles();
@@ -140,6 +143,8 @@ class NodeCluster implements Cluster {
     await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
     await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address), { system, signal });
+    // A node that restarts may have needed all the others, and the steps above.
+    for (const node of this.#members.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
   }
 
   connect(node: string): Endpoint {
@@ -177,6 +182,10 @@ class NodeCluster implements Cluster {
     return this.#unexpectedExits;
   }
 
+  restarts(): readonly NodeRestarts[] {
+    return this.#members.flatMap(({ lives }) => lives.restarts ?? []);
+  }
+
   deviations(): readonly string[] {
     return [...this.#deviations, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.deviation?.() ?? [])];
   }
@@ -189,7 +198,9 @@ class NodeCluster implements Cluster {
     return this.#members.flatMap(({ node, offDisk }) => (offDisk?.path ? [{ node, path: offDisk.path }] : []));
   }
 
-  async collect(): Promise<readonly CollectedNode[]> {
+  async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
+    const restarting = this.#members.filter(({ comesBack }) => comesBack);
+    if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
     this.#resources.router?.end();
     for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
       await offDisk?.look();
@@ -258,7 +269,9 @@ class NodeCluster implements Cluster {
       if (!isNotReady || signal.aborted || node.isClosed) throw error;
       const failure = system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
       if (!(failure instanceof UsageError)) throw failure;
-      const unexpectedExits = this.#unexpectedExits.filter((exit) => this.#wereReady.has(exit.node));
+      const unexpectedExits = this.#unexpectedExits.filter(
+        (exit) => this.#wereReady.has(exit.node) && !isOnTrial(this.#named(exit.node)),
+      );
       throw new RefusedCluster(failure.message, { unexpectedExits, assertions: this.assertions() });
     }
   }
@@ -304,6 +317,22 @@ class NodeCluster implements Cluster {
     invariant(found !== undefined, 'a cluster has the requested node', { name });
     return found;
   }
+}
+
+/** Whether a node has started well only if it stays up, because it restarts, or because no client would miss it. */
+function isOnTrial({ role }: Node): boolean {
+  return role !== undefined && (role.restarts === true || !(role.servesClients || role.votes === true));
+}
+
+/** A node without a port is ready at once, so the roles after it wait until it has run for a while. */
+function firstStart(node: Node, timeoutMs: number, signal: AbortSignal): Promise<void> {
+  const ready = node.start(timeoutMs, signal);
+  const { isPortless = false, restarts = false } = node.role ?? {};
+  return isPortless && !restarts && isOnTrial(node) ? ready.then(() => stayUp(node, signal)) : ready;
+}
+
+async function stayUp({ node, lives }: Node, signal: AbortSignal): Promise<void> {
+  if (!(await lives.staysUp(signal))) throw new NodeNotReady(node, 'did not stay up.');
 }
 
 /** Like `Promise.all`, but fails only after all tasks have ended, so that everything can be removed. */

@@ -58,6 +58,8 @@ export class NodeEnds {
       .map((fault) => ('variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind));
     const isClosed = this.#parts.isClosed();
     if (isClosed || exit === undefined) return isClosed || excuses.length > 0;
+    // It may have exited just before a kill.
+    if (this.#parts.restarts && 'code' in exit && isOwnStatus(exit.code)) return true;
     if (isExcusedEnd(excuses, exit) && !(await isCrashOfMember(excuses, exit, () => log.tail()))) return true;
     return isAskedEnd(askedEnd, exit, stopCodes);
   }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { invariant, OperatingError, SystemClock, waitUntil } from '#foundation';
+import { errorMessage, invariant, OperatingError, SystemClock, waitUntil } from '#foundation';
 import type {
   ActionRequest,
   FailedStart,
@@ -8,6 +8,7 @@ import type {
   NodeAddress,
   NodeCalls,
   NodeOutput,
+  Role,
   StartAs,
   StartOccasion,
   StatusReport,
@@ -23,6 +24,7 @@ import { Upkeep } from '../injectors/upkeep.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { exitText, isMissingProgram } from './exit.ts';
 import { type End, type Incarnation, NodeEnds } from './node-ends.ts';
+import { NodeLives } from './node-lives.ts';
 import { NodeLog } from './node-log.ts';
 import { NodeNotReady } from './node-not-ready.ts';
 import { OffDiskState } from './off-disk-state.ts';
@@ -70,6 +72,8 @@ export class Node implements FaultyNode, StatedNode {
   });
   /** Null: its processes are simulated, or out of reach. */
   readonly offDisk: OffDiskState | null;
+  readonly role: Role | undefined;
+  readonly lives: NodeLives;
   readonly #parts: NodeParts;
   readonly #traced?: TracedCalls;
   readonly #log: NodeLog;
@@ -95,12 +99,15 @@ export class Node implements FaultyNode, StatedNode {
     this.clocks = driver.clocks;
     this.offDisk = driver.processes === undefined ? null : new OffDiskState(driver);
     this.#log = new NodeLog(driver, parts.system);
-    this.#restarts = roleOfNode(parts.system, this.node)?.restarts === true;
+    this.role = roleOfNode(parts.system, this.node);
+    this.#restarts = this.role?.restarts === true;
+    const { allowedExits = [] } = parts.system;
+    this.lives = new NodeLives({ node: this.node, allowedExits, isOver: () => this.#isOver() });
     this.#ends = new NodeEnds({
       node: this.node,
       log: this.#log,
       stopCodes: parts.system.stopCodes,
-      allowedExits: parts.system.allowedExits ?? [],
+      allowedExits,
       restarts: this.#restarts,
       excuses: () => [...this.#excuses, ...this.upkeep.excuses],
       isClosed: () => this.#isClosed,
@@ -167,6 +174,15 @@ export class Node implements FaultyNode, StatedNode {
     return this.#current?.end === null;
   }
 
+  get comesBack(): boolean {
+    return this.#restarts && this.upkeep.wanted !== null && !this.#isOver();
+  }
+
+  async postponeRestart(holder: object): Promise<void> {
+    this.upkeep.hold(holder);
+    await this.#starting;
+  }
+
   /** Whether a caller is waiting for the node to start. */
   get isStarting(): boolean {
     return this.#startsPending > 0;
@@ -210,6 +226,8 @@ export class Node implements FaultyNode, StatedNode {
     if (isExpected) this.#excuses.add(fault);
     else this.#excuses.delete(fault);
     this.driver.expectEnd?.(this.#excuses.size > 0);
+    // Its exit may have had nothing to do with the fault, which then does not start it.
+    if (this.#restarts && this.#current !== null && this.#isOver()) this.#restartIfIntended(this.#current);
   }
 
   async recover({ fault, from, timeoutMs }: Recovery, signal: AbortSignal): Promise<void> {
@@ -237,6 +255,7 @@ export class Node implements FaultyNode, StatedNode {
   }
 
   async isHealthy(): Promise<boolean> {
+    if (this.role?.isPortless === true && this.comesBack && this.lives.hasFinished) return true;
     return (await this.ask((at) => this.#parts.system.isReady(at))) === true;
   }
 
@@ -263,12 +282,11 @@ export class Node implements FaultyNode, StatedNode {
 
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
     if (timeoutMs === doNotWait) return;
-    const isOver = (): boolean => (!this.isRunning && !this.upkeep.isExpectedBack) || this.#isClosed;
     // Each question may start a client program, so a node that never answers is asked less and less often.
     const everyMs = Math.max(20, Math.round((this.#parts.intervalMs ?? 0) / readyAsksPerInterval));
     const patience = { timeoutMs, everyMs, pauseShare: 1 / 25, signal };
-    const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), patience);
-    if (isReady && !isOver()) {
+    const isReady = await waitUntil(async () => this.#isOver() || (await this.isHealthy()), patience);
+    if (isReady && !this.#isOver()) {
       if (this.#current !== null) this.#current.recovery = null;
       this.offDisk?.noteReady();
       return;
@@ -287,10 +305,13 @@ export class Node implements FaultyNode, StatedNode {
   /** The facts about a first start that failed. */
   async failedStart(readyTimeoutMs: number): Promise<FailedStart> {
     const { node, driver } = this;
-    const exit = this.#current?.end?.status ?? null;
+    const { restarts } = this.lives;
+    const loop = restarts?.isLooping === true ? restarts : null;
+    const exit = loop?.status ?? this.#current?.end?.status ?? null;
     const listening = await driver.listening?.(node).catch(() => undefined);
-    const log = { path: driver.files.log, tail: await this.#log.tail() };
-    return { node, driver: driver.kind, exit, readyTimeoutMs, ports: listening?.ports ?? null, log };
+    const log = { path: driver.files.log, tail: loop?.logTail ?? (await this.#log.tail()) };
+    const ports = listening?.ports ?? null;
+    return { node, driver: driver.kind, exit, readyTimeoutMs, restarts: restarts?.count ?? 0, ports, log };
   }
 
   async act(name: string, number: number, nodes: Pick<ActionRequest, 'member' | 'other'>): Promise<void> {
@@ -351,6 +372,10 @@ export class Node implements FaultyNode, StatedNode {
     return { node: this.node, lives: this.#log.lives };
   }
 
+  #isOver(): boolean {
+    return (!this.isRunning && !this.upkeep.isExpectedBack) || this.#isClosed;
+  }
+
   #inSequence(act: () => Promise<void>): Promise<void> {
     const done = this.#starting.then(act);
     this.#starting = done.catch(() => null);
@@ -377,6 +402,7 @@ export class Node implements FaultyNode, StatedNode {
     const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     this.upkeep.noteStart();
+    this.lives.noteStart();
     void this.#watch(this.#current, started);
     this.#exited = started.exited.catch(() => null);
     if (started.deviation !== undefined) this.#parts.onDeviation(started.deviation);
@@ -393,16 +419,9 @@ export class Node implements FaultyNode, StatedNode {
       }),
     );
     current.end = end;
+    if (current === this.#current) this.lives.noteEnd();
     this.#parts.onEvent('exit');
-    if (this.#ends.isIntended(current, end.exit))
-      return this.upkeep
-        .restartAfter(
-          new SystemClock().sleep(
-            restartPauseMs[this.#restarts ? 'always' : 'allowedExit'],
-            new AbortController().signal,
-          ),
-        )
-        .catch(() => undefined);
+    if (this.#restartIfIntended(current)) return;
     if (await this.#ends.isExpected(current, end.exit))
       return current === this.#current ? this.upkeep.noteExit().catch(() => undefined) : undefined; // the cluster may be closed
     current.hasFailed = end.exit === undefined || !('code' in end.exit) || end.exit.code !== 0;
@@ -412,6 +431,23 @@ export class Node implements FaultyNode, StatedNode {
     await this.#ends.report(end, recovery);
     const { restartTimeoutMs } = this.driver;
     if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
+  }
+
+  #restartIfIntended(current: Incarnation): boolean {
+    const { end } = current;
+    if (end === null || !this.#ends.isIntended(current, end.exit)) return false;
+    if (this.#restarts && !this.#isClosed) void this.lives.noteRestart(end, this.#log.tail());
+    const pauseMs = restartPauseMs[this.#restarts ? 'always' : 'allowedExit'];
+    // An attached container keeps its restart policy, so the engine may be faster.
+    const pause =
+      this.driver.isAttached === true
+        ? waitUntil(async () => (await this.life()) !== null, { timeoutMs: pauseMs, everyMs: 100 })
+        : new SystemClock().sleep(pauseMs, new AbortController().signal);
+    this.upkeep.restartAfter(pause).catch((error: unknown) => {
+      if (this.#restarts && !this.#isClosed)
+        this.#parts.onDeviation(`${this.node} could not be restarted: ${errorMessage(error)}`);
+    });
+    return true;
   }
 
   /** Takes over the node if somebody else restarts it. */

@@ -1,4 +1,4 @@
-import type { ActionRequest, Fault, NodeCalls, StartAs } from '#interfaces';
+import type { ActionRequest, Fault, NodeCalls, Role, StartAs } from '#interfaces';
 import type { FaultyDisk } from './disk/index.ts';
 import type { FileTables } from './file-table.ts';
 import type { Upkeep } from './upkeep.ts';
@@ -21,6 +21,11 @@ export interface FaultyNode {
   readonly node: string;
   /** The current incarnation, running or stopped; null when the node is down. */
   life(): Promise<NodeLife | null>;
+  readonly role?: Role | undefined;
+  /** Whether its role restarts it, and no fault has killed it. Without a life it is then between two lives (default: false). */
+  readonly comesBack?: boolean;
+  /** No further life begins until `upkeep` releases the holder. */
+  postponeRestart?(holder: object): Promise<void>;
   /** Sends a signal to the latest process. Does nothing when that has ended. */
   signal(name: NodeJS.Signals): void | Promise<void>;
   /**

@@ -72,7 +72,11 @@ export class FullFileTable implements PreparedFault {
     const pid = await pidOf(node);
     const table = pid === null ? null : await (node.fileTables ?? machineFileTables).of(pid);
     if (pid === null || table === null) {
-      return { inForce: this.#before.size > 0, healed: false, evidence: `${node.node} has exited` };
+      return {
+        inForce: this.#before.size > 0,
+        healed: this.#healed.signal.aborted && node.comesBack === true,
+        evidence: `${node.node} has exited`,
+      };
     }
     const isFull = isFullTable(table);
     const isReady = !isFull && (await node.isHealthy());

@@ -9,6 +9,9 @@ import { afterFault, combineObservations, type NodeFaultParts, type NodeObservat
  */
 export type KillParts = Omit<NodeFaultParts, 'clock'> & Readonly<{ mayHaveExited?: boolean; graceMs?: number }>;
 
+/** A node between two lives is kept down, as if it were killed at its first instruction. */
+const nextLife: NodeLife = { key: '', process: 'about to restart', state: null };
+
 /**
  * Sends SIGKILL to each node. The proof is that its process has ended, its ports are closed and no other one replaces it. Healing
  * starts the node again with its data. A node that had ended before the fault is not started, so that its own failure stays visible.
@@ -33,7 +36,7 @@ export class KillFault implements ActiveFault {
   async begin(): Promise<void> {
     await Promise.all(
       this.#nodes.map(async (node) => {
-        const life = await node.life();
+        const life = (await node.life()) ?? (node.comesBack === true ? nextLife : null);
         if (life !== null) this.#killed.set(node, life);
         this.#portsBefore.set(node, (await node.openPorts?.()) ?? []);
       }),
@@ -56,6 +59,8 @@ export class KillFault implements ActiveFault {
       return { inForce: false, healed: true, evidence: `${node.node} was already down before the kill` };
     }
     const life = await node.life();
+    if (life === null && node.comesBack === true)
+      return afterFault(`${node.node} restarts by itself and`, await becomesHealthy(node));
     const open = life === null ? ((await node.openPorts?.()) ?? []) : [];
     // Another container may share the network of a node, and keep a port of its own.
     if (open.length > 0 && this.#portsBefore.get(node)?.every((port) => open.includes(port)) === true) {

@@ -1,6 +1,17 @@
 import { invariant } from '#foundation';
-import type { Clock, ClusterNode, CuttableLinks, Interferences, QuorumNode, System, Traps } from '#interfaces';
+import type {
+  ActiveFault,
+  Clock,
+  ClusterNode,
+  CuttableLinks,
+  Fault,
+  Interferences,
+  QuorumNode,
+  System,
+  Traps,
+} from '#interfaces';
 import { placeRuleOf } from '#nemesis';
+import { acrossRestarts, restartingTargets } from './across-restarts.ts';
 import { ActionFault } from './action-fault.ts';
 import { BegunFaults, type Injectors, type PreparedFault } from './begun-faults.ts';
 import { CallFault } from './call-fault.ts';
@@ -57,6 +68,7 @@ const patienceMsMin = 60_000;
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
   readonly #nodes: NodeFaultInjectorParts['nodes'];
+  readonly #clock: Clock;
   readonly #changes: readonly MemberChange[];
 
   constructor(parts: NodeFaultInjectorParts) {
@@ -64,6 +76,13 @@ export class NodeFaultInjector extends BegunFaults {
     super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: doNotWait }, shared));
     this.#nodes = parts.nodes;
     this.#changes = shared.begun;
+    this.#clock = parts.clock;
+  }
+
+  override inject(fault: Fault, signal: AbortSignal, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault> {
+    const inject = (): Promise<ActiveFault> => super.inject(fault, signal, how);
+    const nodes = restartingTargets(fault, this.#nodes);
+    return nodes.length === 0 ? inject() : acrossRestarts(inject, { fault, nodes, clock: this.#clock, signal });
   }
 
   override async healAll(signal: AbortSignal): Promise<void> {
@@ -88,6 +107,9 @@ function injectors(
     readyTimeoutMs,
   });
   const { members, upgrade } = parts.system ?? {};
+  const mayIgnore = nodes.flatMap(({ node, role }) =>
+    role?.servesClients === false && role.votes !== true ? node : [],
+  );
   const changeMember = (fault: MemberFault['fault']): MemberFault => {
     invariant(members !== undefined, 'the plan has checked that the members can change');
     return new MemberFault({ ...on(fault), ...shared, all: nodes, members });
@@ -137,7 +159,7 @@ function injectors(
         return prepare({ kind: 'upgrade', variant: 'rollback', nodes: fault.nodes });
       return new DefinedFault({ fault, definition, nodes, places, settings, readyTimeoutMs });
     },
-    clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),
+    clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock, mayIgnore }),
     quorums: (fault, prepare) => {
       const assign = parts.system?.assignQuorums;
       return assign === undefined

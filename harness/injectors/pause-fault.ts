@@ -13,6 +13,8 @@ export class PauseFault implements ActiveFault {
   readonly #nodes: readonly FaultyNode[];
   readonly #readyTimeoutMs: number;
   readonly #paused = new Set<FaultyNode>();
+  /** A node between two lives is kept down, as if it were paused at its first instruction. */
+  readonly #postponed = new Set<FaultyNode>();
 
   constructor(parts: Omit<NodeFaultParts, 'clock'>) {
     this.fault = parts.fault;
@@ -23,6 +25,10 @@ export class PauseFault implements ActiveFault {
   async begin(): Promise<void> {
     await Promise.all(
       this.#nodes.map(async (node) => {
+        if (node.comesBack === true) {
+          this.#postponed.add(node);
+          await node.postponeRestart?.(this);
+        }
         if ((await node.life()) === null) return;
         this.#paused.add(node);
         await node.signal('SIGSTOP');
@@ -32,6 +38,7 @@ export class PauseFault implements ActiveFault {
     await waitUntil(async () => (await this.#running()).every(({ state }) => state === stopped), {
       timeoutMs: stopTimeoutMs,
     });
+    for (const node of this.#postponed) if ((await node.life()) !== null) await this.#release(node);
   }
 
   async probe(): Promise<ProbeResult> {
@@ -40,8 +47,14 @@ export class PauseFault implements ActiveFault {
 
   async heal(signal: AbortSignal): Promise<void> {
     await Promise.all([...this.#paused].map(async (node) => node.signal('SIGCONT')));
+    for (const node of this.#postponed) await this.#release(node);
     const running = (await this.#running()).map(({ node }) => node);
     await Promise.all(running.map((node) => node.ready(this.#readyTimeoutMs, signal)));
+  }
+
+  async #release(node: FaultyNode): Promise<void> {
+    this.#postponed.delete(node);
+    await node.upkeep?.release(this);
   }
 
   /** The paused nodes that have not ended, with their state. */
@@ -52,14 +65,18 @@ export class PauseFault implements ActiveFault {
 
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const life = await node.life();
+    if (life === null && this.#postponed.has(node))
+      return { inForce: true, healed: false, evidence: `${node.node} is held before its restart` };
     if (life === null) return { inForce: false, healed: true, evidence: `${node.node} is not running` };
     if (life.state === stopped && this.#readyTimeoutMs === doNotWait) {
       return { inForce: true, healed: false, evidence: `${node.node}, ${life.process}, is in state ${stopped}` };
     }
     const isHealthy = life.state === stopped ? await node.isHealthy() : await becomesHealthy(node);
-    // The kernel accepts connections for a paused program.
-    const answers = isHealthy && node.hasOnlyConnected?.() !== true;
-    const health = answers ? 'is ready' : isHealthy ? 'accepts connections' : 'is not ready';
+    // The kernel accepts connections for a paused program. The `ready` of a node without a port does not ask the node itself.
+    const isPortless = node.role?.isPortless === true;
+    const answers = isHealthy && !isPortless && node.hasOnlyConnected?.() !== true;
+    const silence = isPortless ? 'has no port' : 'accepts connections';
+    const health = answers ? 'is ready' : isHealthy ? silence : 'is not ready';
     return {
       inForce: life.state === stopped && !answers,
       healed: life.state !== null && life.state !== stopped && isHealthy,

@@ -41,7 +41,7 @@ export class RestartFault implements PreparedFault {
 
   async begin(signal: AbortSignal): Promise<void> {
     const lives = await Promise.all(this.#parts.nodes.map((node) => node.life()));
-    this.#victims = this.#parts.nodes.filter((_, place) => lives[place] !== null);
+    this.#victims = this.#parts.nodes.filter((node, place) => lives[place] !== null || node.comesBack === true);
     if (this.fault.variant === 'swizzle') {
       for (const node of this.#victims) {
         await this.#kill(node);

@@ -32,7 +32,7 @@ export class UpgradeFault implements PreparedFault {
 
   async begin(signal: AbortSignal): Promise<void> {
     const { nodes, upgrade, clock, readyTimeoutMs, patienceMs } = this.#parts;
-    this.#waiting = nodes.filter(({ node }) => !upgrade.nodes.has(node));
+    this.#waiting = nodes.filter(({ node }) => !upgrade.nodes.has(node) && upgrade.unchanged?.includes(node) !== true);
     let isOver = false;
     this.#work = this.#roll(signal).finally(() => (isOver = true));
     this.#work.catch(() => undefined); // healing reports it
@@ -56,7 +56,9 @@ export class UpgradeFault implements PreparedFault {
     }
     if (this.#hasSameImage) return { effective: false, healed: false, evidence: `${upgrade.text} is the same image` };
     if (names !== '') return { effective: true, healed: false, evidence: `${names} restarted with ${upgrade.text}` };
-    const evidence = this.#waiting.length === 0 ? 'the nodes had the upgrade before' : 'no node has restarted yet';
+    const isSpared = this.fault.nodes.every((node) => upgrade.unchanged?.includes(node) === true);
+    const why = isSpared ? 'the upgrade does not change these nodes' : 'the nodes had the upgrade before';
+    const evidence = this.#waiting.length === 0 ? why : 'no node has restarted yet';
     return { effective: true, isIdle: true, healed: false, evidence };
   }
 
@@ -77,9 +79,10 @@ export class UpgradeFault implements PreparedFault {
   async #roll(signal: AbortSignal): Promise<void> {
     for (const node of this.#waiting) {
       // A node that has failed by itself is not started, so that its failure stays visible.
-      if ((await node.life()) === null) return;
+      if ((await node.life()) === null && node.comesBack !== true) return;
       await this.#stop(node, { isUpgraded: true }, signal);
-      this.#hasSameImage ||= this.#parts.upgrade.image !== undefined && (await node.hasFirstImage?.()) === true;
+      this.#hasSameImage ||=
+        this.#parts.upgrade.images?.[node.node] !== undefined && (await node.hasFirstImage?.()) === true;
       await this.#start(node, 'an upgrade', signal, () => this.#upgraded.push(node));
     }
   }

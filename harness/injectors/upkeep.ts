@@ -38,6 +38,11 @@ export class Upkeep {
     return this.#errors;
   }
 
+  /** The node is not started until `release`. */
+  hold(holder: object): void {
+    this.#holders.add(holder);
+  }
+
   /** Kills the node. It is not started until `release`. */
   async holdDown(holder: object): Promise<void> {
     this.#holders.add(holder);
@@ -66,7 +71,7 @@ export class Upkeep {
   }
 
   /** The node has ended on purpose, and expects a supervisor to start it again. @throws OperatingError */
-  async restartAfter(pause: Promise<void>): Promise<void> {
+  async restartAfter(pause: Promise<unknown>): Promise<void> {
     this.#holders.add(pause);
     await pause;
     await this.release(pause);

@@ -5,6 +5,7 @@ import { healingProblems } from './fault-windows.ts';
 /** A run, and what its nodes have shown of themselves. */
 export type RecordedRun = Readonly<{
   nodes: readonly string[];
+  mayLead?: readonly string[];
   ops: readonly Op[];
   records: NodeRecords;
   profile: Pick<SystemProfile, 'oracles'>;
@@ -12,7 +13,7 @@ export type RecordedRun = Readonly<{
 }>;
 
 /** The verdicts of the oracles. */
-export function judgeRecords({ nodes, ops, records, profile, audit }: RecordedRun): readonly NamedVerdict[] {
+export function judgeRecords({ nodes, mayLead, ops, records, profile, audit }: RecordedRun): readonly NamedVerdict[] {
   if (profile.oracles === undefined) return [];
   return oracleVerdicts({
     ...records,
@@ -20,6 +21,7 @@ export function judgeRecords({ nodes, ops, records, profile, audit }: RecordedRu
     // A node that is still cut off cannot catch up.
     ...(healingProblems(ops).length > 0 && { localReads: [] }),
     nodes,
+    mayLead,
     ops,
     allowedAssertions: profile.oracles.allowedAssertions,
   });

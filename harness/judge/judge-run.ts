@@ -1,7 +1,7 @@
 import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
 import type { SystemProfile } from '#interfaces';
-import { clientNodes } from '#nemesis';
+import { clientNodes, leaderNodes } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
@@ -80,7 +80,14 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     audit,
     oracles: [
       ...(profile.hasFinalCheck === true ? judgeFinalCheck(observations?.finalCheck, { ops, nodes: plan.nodes }) : []),
-      ...judgeRecords({ nodes: clientNodes(plan), ops, records: observations?.records ?? {}, profile, audit }),
+      ...judgeRecords({
+        nodes: clientNodes(plan),
+        mayLead: leaderNodes(plan),
+        ops,
+        records: observations?.records ?? {},
+        profile,
+        audit,
+      }),
     ],
     contradictions: checkRecord({ plan, profile, ops, observations }),
     deviations: loss === null ? [...(observations?.mishaps ?? []), ...cuts] : [loss],

@@ -1,4 +1,6 @@
 import type { Op } from '#checker';
+import { counted } from '#foundation';
+import type { NodeRestarts } from '#interfaces';
 import { crashOf, crashText } from './crash.ts';
 import { nemesisEvent } from './fault-windows.ts';
 import { firstErrorLine } from './first-error-line.ts';
@@ -57,4 +59,11 @@ export function exitSentence(exit: UnexpectedExit): string {
     message === '' ? '' : `; ${firstErrorLine([message]) < 0 ? 'last log' : 'first error'} line: ${message}`;
   const excuse = hasFailedRead === true ? ', perhaps because it gave up a file that it could not read earlier' : '';
   return `${node} ${startsAfter === undefined ? 'ended by itself' : `cannot start after ${startsAfter}`} (${crashText(crash, status)})${excuse}${quoted}`;
+}
+
+export function restartSentence({ node, count, status, logTail, isLooping }: NodeRestarts): string {
+  const often = `ended by itself and was restarted ${counted(count, 'time')}`;
+  if (!isLooping) return `${node} ${often}, as its role allows`;
+  const { message } = crashOf({ logTail });
+  return `${node} did not stay up at the end of the run. It ${often}, and last ${status}${message === '' ? '' : `: ${message}`}`;
 }

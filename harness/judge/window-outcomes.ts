@@ -16,15 +16,19 @@ export function idleWindows({ windows }: RunFacts, { counts }: Readonly<{ counts
   const isProved = (kind: WindowFacts['kind']): boolean =>
     windows.some((other) => isEffective(other) && (other.kind === kind || other.kind === 'partition'));
   return windows
-    .filter((window) => !isOfDisk(window))
+    .filter((window) => !isOfMachine(window))
     .filter(
       ({ outcome, kind, hitsCalls, repairs, actions }) =>
         outcome === 'idle' && hitsCalls !== true && (repairs ?? actions) === undefined && isProved(kind) === counts,
     );
 }
 
-export function isOfDisk({ kind, repairs }: WindowFacts): boolean {
-  return kind === 'power' || (kind === 'disk' && repairs === undefined);
+/** Whether the fault hits the processes, the clock or the disk of a node. */
+export function isOfMachine({ kind, repairs }: WindowFacts): boolean {
+  return (
+    ['power', 'kill', 'stop', 'pause', 'restart', 'starve', 'clock'].includes(kind) ||
+    (kind === 'disk' && repairs === undefined)
+  );
 }
 
 export function leavesQuorum(window: WindowFacts): boolean {

@@ -6,6 +6,7 @@ import { heldImage } from '../environments/docker/held-image.ts';
 import { ensureNodeImage } from '../environments/docker/node-image.ts';
 import { tunnelPackages } from '../environments/docker/relay/relayed-links.ts';
 import { pulledImage, systemImage } from '../environments/docker/system-image.ts';
+import { eachImage, imageSources } from '../environments/images/each-image.ts';
 import { imageSettings } from '../environments/images/image-settings.ts';
 import type { PodApi } from '../environments/kubernetes/pod-api.ts';
 import { isArchive } from '../plan/image-name.ts';
@@ -54,11 +55,9 @@ export class ClusterImages {
   }
 
   /** Offers all images of a system at once, so that `missing` names them together. */
-  async offerAll({ name, container, upgrade }: System): Promise<void> {
-    for (const source of [container?.image, upgrade?.image]) {
-      if (source !== undefined && !('installation' in source || 'compose' in source || 'containers' in source))
-        await this.offer(source, name);
-    }
+  async offerAll(system: System): Promise<void> {
+    for (const sources of [imageSources(system.container), system.upgrade?.images])
+      await eachImage(system, sources, (source, { owner }) => this.offer(source, owner));
   }
 
   /** The error for a pod that cannot get its image. */

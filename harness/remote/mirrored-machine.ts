@@ -150,7 +150,7 @@ export function huntTrials(system: TestedSystem, fixed: FixedOptions, planner?: 
       throw new UsageError(
         `${system.name} has a Compose file, and workers have no Compose to read it. Leave out --on.`,
       );
-    const sources = JSON.stringify([program?.version, container?.image, upgrade?.version, upgrade?.image]);
+    const sources = JSON.stringify([program?.version, container?.image, upgrade?.version, upgrade?.images]);
     if (!trials.has(sources)) trials.set(sources, { system, test, planners });
   }
   return [...trials.values()];

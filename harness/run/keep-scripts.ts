@@ -27,8 +27,11 @@ export const credential: RegExp =
 export function keepScripts(files: RunFiles, { project, definition }: DefinitionPaths, inputs: Inputs): void {
   const { system, seen, record } = inputs;
   const { secrets = {}, container } = system;
-  const image = container?.image ?? { name: '' };
-  const recipes = 'compose' in image ? image.compose : 'folder' in image ? [join(image.folder, 'Dockerfile')] : [];
+  const image = container?.image ?? { byNode: {} };
+  const built = Object.values('byNode' in image ? image.byNode : {}).flatMap((one) =>
+    'folder' in one ? one.folder : [],
+  );
+  const recipes = 'compose' in image ? image.compose : [...new Set(built)].map((folder) => join(folder, 'Dockerfile'));
   // A path with ".." may have left the project.
   const relatives = seen
     .filter((path) => path.startsWith(`${places.aboveProject}/`))

@@ -1,6 +1,6 @@
 import { lacksAnswers } from '#checker';
 import type { Cluster } from '#interfaces';
-import { clientNodes } from '#nemesis';
+import { clientNodes, leaderNodes } from '#nemesis';
 import type { NodeReports } from './node-reports.ts';
 
 const askTimeoutMs = 2000;
@@ -14,13 +14,15 @@ export async function waitForAnswers(
 ): Promise<void> {
   const { clock } = cluster;
   const nodes = clientNodes(cluster);
+  const mayLead = leaderNodes(cluster);
+  const asked = [...new Set([...nodes, ...mayLead])];
   let untilNs: number | undefined;
-  while (lacksAnswers({ ...reports.records, nodes, ops: [] })) {
+  while (lacksAnswers({ ...reports.records, nodes, mayLead, ops: [] })) {
     untilNs ??= clock.nowNs() + timeoutMs * 1e6;
     if (clock.nowNs() >= untilNs) return;
     await clock.sleep(askAgainMs, signal);
     await Promise.all(
-      nodes.flatMap((node) => [cluster.status(node, askTimeoutMs), cluster.digest(node, askTimeoutMs)]),
+      asked.flatMap((node) => [cluster.status(node, askTimeoutMs), cluster.digest(node, askTimeoutMs)]),
     );
   }
 }

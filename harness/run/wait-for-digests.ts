@@ -1,5 +1,6 @@
 import type { NodeDigest } from '#checker';
 import type { Cluster } from '#interfaces';
+import { rolesOf } from '#nemesis';
 
 const askTimeoutMs = 2000;
 const askAgainMs = 200;
@@ -9,21 +10,22 @@ const askAgainMs = 200;
  * digests of the nodes that answered.
  */
 export async function waitForDigests(
-  cluster: Pick<Cluster, 'nodes' | 'digest' | 'clock'>,
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'digest' | 'clock'>,
   timeoutMs: number,
   signal: AbortSignal,
 ): Promise<readonly NodeDigest[]> {
   const untilNs = cluster.clock.nowNs() + timeoutMs * 1e6;
+  // Only nodes with clients are asked. Stored runs have waited for voters too, and have to repeat that.
+  const nodes = rolesOf(cluster).flatMap((role) => (role.servesClients || role.votes === true ? role.nodes : []));
   for (;;) {
     const answers = await Promise.all(
-      cluster.nodes.map(async (node) => {
+      nodes.map(async (node) => {
         const answer = await cluster.digest(node, askTimeoutMs);
         return answer === null ? [] : [{ node, ...answer }];
       }),
     );
     const digests = answers.flat();
-    const isComparable =
-      digests.length === cluster.nodes.length && new Set(digests.map(({ applied }) => applied)).size === 1;
+    const isComparable = digests.length === nodes.length && new Set(digests.map(({ applied }) => applied)).size === 1;
     if (isComparable || cluster.clock.nowNs() >= untilNs) return digests;
     await cluster.clock.sleep(askAgainMs, signal);
   }

@@ -331,9 +331,10 @@ async function simulatedHosts(
     hasDiskFaults,
     signal,
   });
-  const { services, upgrade } = prepared;
+  const { services } = prepared;
   const ids = Object.fromEntries(services.map(({ name, image }) => [name, image.id]));
-  writeJson(files.images, { ...ids, ...(upgrade !== null && { [upgradeName]: upgrade.id }) });
+  const upgrades = services.flatMap(({ name, upgrade }) => (upgrade ? [[upgradeName(name), upgrade.id]] : []));
+  writeJson(files.images, { ...ids, ...Object.fromEntries(upgrades) });
   return {
     nodes: services.map(({ name }) => name),
     networks: Object.fromEntries(

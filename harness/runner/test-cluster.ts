@@ -226,6 +226,7 @@ async function observeCluster(
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
   const deviations = cluster.deviations?.() ?? [];
+  const restarts = cluster.restarts?.() ?? [];
   const offDisk = cluster.offDisk?.() ?? [];
   const records = {
     ...reports?.records,
@@ -249,6 +250,7 @@ async function observeCluster(
     unexpectedExits: cluster.unexpectedExits(),
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
     ...(deviations.length > 0 && { mishaps: deviations }),
+    ...(restarts.length > 0 && { restarts }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),

@@ -36,7 +36,7 @@ export class ViolationWatch implements Disposable {
     this.#run = run;
     this.#history = new GrowingHistory(workload, { mayLag: profile.agreeMs !== undefined });
     this.#logs = plan.nodes.flatMap((node) =>
-      profile.alarmTest === undefined ? [] : new GrowingLog(nodePlaces(node).log, profile.alarmTest()),
+      profile.alarmTest === undefined ? [] : new GrowingLog(nodePlaces(node).log, profile.alarmTest(node)),
     );
   }
 

@@ -85,7 +85,7 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
     more: Partial<System> = {},
   ): Promise<NodeDriver> {
     const setup: ContainerSetup = {
-      image: source,
+      image: { byNode: { n1: source } },
       startsFirstAlone: false,
       environment: () => ({}),
       files: () => ({}),
@@ -95,7 +95,7 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
     };
     const system = { name: 'busybox', nodes: ['n1'], container: setup, ...more } as System;
     const place = { runId: 'pods', directory: join(source.folder, 'run'), seed: 1, faults: ['replace-member'] };
-    const nodes = new PodCluster({ api, system, setup, source, place });
+    const nodes = new PodCluster({ api, system, setup, place });
     onTestFinished(() => nodes.remove(), 120_000);
     const [driver] = (await nodes.create(never)).drivers as [NodeDriver];
     mkdirSync(driver.files.assertions);
@@ -167,9 +167,13 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
     const [old, next] = ['old', 'new'].map((name) =>
       imageOf(name, withShell, `RUN mkdir /data && echo ${name} | tee /version >/data/starts && chown -R 77 /data`),
     ) as [{ folder: string }, { folder: string }];
-    const upgrade = { text: 'new', image: next, nodes: new Set<string>() };
+    const upgrade = { text: 'new', images: { n1: next }, nodes: new Set<string>() };
     const script = (): string => 'cat /version >>/data/starts; sed -i s/a/b/ /etc/own; exec sleep 1000';
-    const driver = await driverOf(old, { data: ['/data'], files: () => ({ '/etc/own': 'a' }), script }, { upgrade });
+    const driver = await driverOf(
+      old,
+      { data: () => ['/data'], files: () => ({ '/etc/own': 'a' }), script },
+      { upgrade },
+    );
     const starts = async (): Promise<string | undefined> => {
       const { exited } = await driver.start(async () => 'restart');
       await expect.poll(() => driver.runBeside?.('cat /etc/own; pidof sleep'), patiently).toMatch(/^b/);

@@ -43,8 +43,12 @@ export function chosenContainers(
   const names = [...named.keys()].toSorted((left, right) => left.localeCompare(right, 'en', { numeric: true }));
   if (names.length === 0)
     throw new UsageError(`no container has the label ${label}; "docker ps --filter label=${label}" lists them.`);
+  const replicasOf = (service: string): readonly string[] =>
+    count.has(service) && !named.has(service)
+      ? names.filter((name) => named.get(name)?.Labels[serviceLabel] === service)
+      : [service];
   return new Map(
-    (services ?? names).map((name) => {
+    (services?.flatMap(replicasOf) ?? names).map((name) => {
       const container = named.get(name);
       if (container === undefined) {
         throw new UsageError(`no container with the label ${label} is called "${name}"; ${suggestion(name, names)}`);

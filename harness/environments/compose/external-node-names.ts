@@ -1,13 +1,22 @@
 import type { Secrets } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
 import { engineOrThrow } from '../docker/engine.ts';
-import { containersLabelled } from './external-containers.ts';
-import { projectNodes } from './project-nodes.ts';
+import { containersLabelled, serviceLabel } from './external-containers.ts';
+import { imageOrigin, isContacted, projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
 import { stateVolumes } from './state-volumes.ts';
 
+/** What is known about a node before it starts. `hasVolumes`: a Compose file gives it a volume for its state. `origin` stands for its image. */
+export type FoundNode = Readonly<{
+  node: string;
+  service: string;
+  origin: string;
+  hasVolumes: boolean;
+  isContacted: boolean;
+}>;
+
 /**
- * The names of externally defined nodes, and whether a Compose file gives each a volume for its state. Starts nothing.
+ * The names of externally defined nodes, and what is known about each. Starts nothing.
  * `services` chooses among those of a Compose file.
  * @throws UsageError, without `secrets`, when they cannot be determined or used
  */
@@ -15,12 +24,26 @@ export async function externalNodeNames(
   source: ExternalNodes,
   secrets: Secrets = {},
   services: readonly string[] | undefined = source.services,
-): Promise<Readonly<{ nodes: readonly string[]; hasVolumes: boolean }>> {
+): Promise<Readonly<{ nodes: readonly string[]; found: readonly FoundNode[] }>> {
   if ('compose' in source) {
     const project = await readProject(source, secrets);
     const nodes = projectNodes(project, { ...source, ...(services !== undefined && { services }) });
-    return { nodes, hasVolumes: nodes.every((node) => stateVolumes(project.file, node).length > 0) };
+    const { file, replicas = [] } = project;
+    const found = nodes.map((node) => ({
+      node,
+      service: [...replicas].find(([, names]) => names.includes(node))?.[0] ?? node,
+      origin: imageOrigin(file.services[node] ?? {}, file),
+      hasVolumes: stateVolumes(file, node).length > 0,
+      isContacted: isContacted(node, file),
+    }));
+    return { nodes, found };
   }
   const { docker } = await engineOrThrow();
-  return { nodes: [...(await containersLabelled(docker, source)).keys()], hasVolumes: false };
+  const containers = await containersLabelled(docker, source);
+  const found = [...containers].map(async ([node, id]): Promise<FoundNode> => {
+    const { Config, Image: origin } = await docker.getContainer(id).inspect();
+    const service = Config.Labels[serviceLabel] ?? node;
+    return { node, service, origin, hasVolumes: false, isContacted: Object.keys(Config.ExposedPorts ?? {}).length > 0 };
+  });
+  return { nodes: [...containers.keys()], found: await Promise.all(found) };
 }

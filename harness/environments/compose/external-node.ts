@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
-import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
+import type { Endpoint, NodeAddress, NodeFile, Role, StartOccasion, System } from '#interfaces';
+import { roleOfNode } from '#nemesis';
 import { type ClockAgent, NodeClocks, PatchedClocks } from '../../injectors/clock/index.ts';
 import type { NodeLife } from '../../injectors/faulty-node.ts';
 import { containerFile } from '../docker/container-file.ts';
@@ -34,6 +35,9 @@ export type ExternalNodeParts = Readonly<{
   renewRules(): Promise<void>;
 }>;
 
+/** The engine notices an exit within this time. */
+const exitSeenMs = 2000;
+
 /** The driver of a node in an externally defined container. */
 export class ExternalNode implements NodeDriver {
   readonly kind = 'external';
@@ -47,6 +51,7 @@ export class ExternalNode implements NodeDriver {
   readonly processes?: NonNullable<NodeDriver['processes']>;
   readonly serverClocks: PatchedClocks | null;
   logStamps: readonly LogMark[] = [];
+  readonly #role: Role | undefined;
   readonly #network: NodeNetwork;
   readonly #parts: ExternalNodeParts;
 
@@ -54,6 +59,7 @@ export class ExternalNode implements NodeDriver {
     this.#parts = parts;
     this.#network = parts.network;
     this.node = parts.network.node;
+    this.#role = roleOfNode(parts.system, this.node);
     this.isAttached = parts.isAttached;
     this.files = parts.files;
     if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
@@ -63,6 +69,8 @@ export class ExternalNode implements NodeDriver {
 
   /** Waits until the node serves clients for the first time. Until then it may exit, provided that the engine restarts it. */
   async settle(all: readonly ExternalNode[], readyTimeoutMs: number, signal: AbortSignal): Promise<void> {
+    // Its lives may be too short to be seen here.
+    if (this.#role?.restarts === true && this.#role.isPortless === true) return;
     const { system } = this.#parts;
     const seen: { exit: string | null; restarts: number } = { exit: null, restarts: 0 };
     const isSettled = await waitUntil(
@@ -137,13 +145,26 @@ export class ExternalNode implements NodeDriver {
   async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
     const { container } = this.#network;
     await this.serverClocks?.watch({ file: 'cgroup', text: container.id });
-    if ((await occasion()) !== 'first') await unlessRefused([304], () => container.start());
+    const isFirst = (await occasion()) === 'first';
+    const restarts = this.#role?.restarts === true;
+    // The engine would start it behind the back of faults, and without the rules of a partition.
+    if (restarts && isFirst && !this.isAttached) await container.update({ RestartPolicy: { Name: 'no' } });
+    if (restarts && (await container.inspect()).State.Restarting) await this.stop(0);
+    if (restarts || !isFirst) await unlessRefused([304], () => container.start());
     return { exited: containerExit(container).finally(() => this.#network.left()) };
   }
 
   /** Starts filtering the packets of the new network. */
   async afterStart(): Promise<void> {
-    await this.#network.join();
+    const life = await this.life();
+    try {
+      await this.#network.join();
+    } catch (error) {
+      // A container that has already ended has no network. Its exit is judged like any other.
+      const hasEnded = async (): Promise<boolean> => life === null || (await this.life())?.key !== life.key;
+      if (await waitUntil(hasEnded, { timeoutMs: exitSeenMs, everyMs: 100 })) return this.#network.left();
+      throw error;
+    }
     await this.#parts.renewRules();
     await this.#network.prove();
   }

@@ -3,7 +3,7 @@ import { buildOf, imageName } from './built-images.ts';
 import { type ComposeFile, type ComposeService, instancesOf, networksOf } from './compose-file.ts';
 import type { UserProject } from './read-project.ts';
 
-type Project = Pick<UserProject, 'file' | 'disabled' | 'path'>;
+type Project = Pick<UserProject, 'file' | 'disabled' | 'path' | 'replicas'>;
 
 /** What a definition says about its nodes. */
 type Choice = Readonly<{ services?: readonly string[]; profiles?: readonly string[] }>;
@@ -14,7 +14,7 @@ type Choice = Readonly<{ services?: readonly string[]; profiles?: readonly strin
  */
 export function projectNodes(project: Project, choice: Choice): readonly string[] {
   const { file, disabled, path } = project;
-  const nodes = choice.services ?? likelyNodes(project, choice);
+  const nodes = choice.services?.flatMap((name) => project.replicas?.get(name) ?? name) ?? likelyNodes(project, choice);
   const waiting = nodes.filter((name) => name in disabled);
   if (waiting.length > 0) throw new UsageError(`${profileQuestion(waiting, project)}.`);
   for (const name of nodes) {
@@ -102,10 +102,19 @@ function largestGroups(file: ComposeFile): readonly (readonly string[])[] {
   const byImage = largestBy(({ image, build }) => (image === undefined ? dockerfileOf(build) : imageName(image)));
   if ((byImage[0]?.length ?? 0) > 1) return byImage;
   // Each node may have its own name for the same image.
-  return largestBy((service) => {
-    const build = buildOf(service, file);
-    return build === undefined ? imageName(service.image ?? '') : dockerfileOf(build);
-  });
+  return largestBy((service) => imageOrigin(service, file));
+}
+
+/** A text that is the same for the services with the same image. */
+export function imageOrigin(service: ComposeService, file: ComposeFile): string {
+  const build = buildOf(service, file);
+  return build === undefined ? imageName(service.image ?? '') : dockerfileOf(build);
+}
+
+/** Whether the file shows that a service takes connections: it lists a port, or another one names it. */
+export function isContacted(name: string, { services }: ComposeFile): boolean {
+  const { [name]: own = {}, ...others } = services;
+  return (own.ports ?? own.expose) !== undefined || Object.values(others).some((other) => mentions(other, name, own));
 }
 
 function dockerfileOf(build: ComposeService['build']): string {

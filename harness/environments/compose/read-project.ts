@@ -1,12 +1,14 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileTextOrNull, isObject, type Secrets, suggestion, UsageError } from '#foundation';
+import type { ExternalNodes } from '#interfaces';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
 import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { parsedConfig } from './compose-text.ts';
+import { roleServices } from './role-services.ts';
 
 /** The Compose files of a definition. `isList`: they were given as a list, so no override file is added. */
-export type ProjectSource = Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>;
+export type ProjectSource = Extract<ExternalNodes, { compose: unknown }>;
 
 /** The user's project, as Compose would start it. */
 export type UserProject = Readonly<{
@@ -17,6 +19,8 @@ export type UserProject = Readonly<{
   folder: string;
   /** It has only the services that start. */
   file: ComposeFile & Readonly<{ name: string }>;
+  /** The services of `file` that stand for the replicas of a role's service (default: none). */
+  replicas?: ReadonlyMap<string, readonly string[]>;
   /** The services that do not start, because none of their profiles is enabled. */
   disabled: Readonly<Record<string, ComposeService>>;
   /** The variables from which configs and secrets take their text. */
@@ -78,11 +82,12 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   const starts = ([, { profiles = [] }]: readonly [string, ComposeService]): boolean =>
     profiles.length === 0 || enabled.some((profile) => profile === '*' || profiles.includes(profile));
   const name = file.name ?? projectName(variables.COMPOSE_PROJECT_NAME || (named?.name ?? basename(folder)));
+  const services = Object.fromEntries(Object.entries(file.services).filter(starts));
   return {
     compose,
     path,
     folder,
-    file: { ...file, name, services: Object.fromEntries(Object.entries(file.services).filter(starts)) },
+    ...roleServices({ file: { ...file, name, services }, path }, source),
     disabled: Object.fromEntries(all.filter((service) => !starts(service))),
     variables: await valuesOf(textVariables(file)),
   };

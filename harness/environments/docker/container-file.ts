@@ -1,6 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { extract } from 'tar-stream';
+import { refusalStatus } from './engine.ts';
 
 const timeoutMs = 60_000;
 
@@ -15,4 +16,15 @@ export async function containerFile(container: Docker.Container, path: string): 
     return content;
   }
   throw new Error(`${path} is not a file`);
+}
+
+export async function hasPath(container: Docker.Container, path: string): Promise<boolean> {
+  try {
+    const answer = (await container.infoArchive({ path })) as Partial<NodeJS.ReadableStream>;
+    answer.resume?.();
+    return true;
+  } catch (error) {
+    if (refusalStatus(error) === 404) return false;
+    throw error;
+  }
 }

@@ -4,7 +4,13 @@ import type { NodeLife } from '../../injectors/faulty-node.ts';
 import { unlessRefused } from './engine.ts';
 
 /** The engine's information about a container's process. */
-export type ContainerState = Readonly<{ Running: boolean; Paused: boolean; Pid: number; StartedAt: string }>;
+export type ContainerState = Readonly<{
+  Running: boolean;
+  Paused: boolean;
+  Restarting: boolean;
+  Pid: number;
+  StartedAt: string;
+}>;
 
 /** The kernel's state letter for a stopped process. */
 const stopped = 'T';
@@ -12,7 +18,7 @@ const stopped = 'T';
 /** The current incarnation of a container; null when it is not running. */
 export async function containerLife(container: Docker.Container): Promise<NodeLife | null> {
   const state = await containerState(container);
-  if (state === null || !state.Running) return null;
+  if (state === null || !state.Running || state.Restarting) return null;
   const { Pid, StartedAt, Paused } = state;
   return {
     key: `${Pid}/${StartedAt}`,

@@ -77,11 +77,16 @@ function hasSecrets(secrets: Secrets): boolean {
   return Object.keys(secrets).length > 0;
 }
 
-/** Copies the files of a definition into a container that has not started yet. */
-export async function copyFiles(container: Docker.Container, files: Readonly<Record<string, string>>): Promise<void> {
+/** Copies the files of a definition into a container that has not started yet. Any user may write to the new `folders`. */
+export async function copyFiles(
+  container: Docker.Container,
+  files: Readonly<Record<string, string>>,
+  folders: readonly string[] = [],
+): Promise<void> {
   const entries = Object.entries(files);
-  if (entries.length === 0) return;
+  if (entries.length + folders.length === 0) return;
   const archive = pack();
+  for (const path of folders) archive.entry({ name: path.replace(/^\/+/, ''), type: 'directory', mode: 0o777 });
   for (const [path, text] of entries) archive.entry({ name: path.replace(/^\/+/, ''), mode: 0o644 }, text);
   archive.finalize();
   const chunks: Buffer[] = [];

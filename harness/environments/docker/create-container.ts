@@ -6,6 +6,7 @@ import type { NodeClocks } from '../../injectors/clock/index.ts';
 import { NodeDisk } from '../../injectors/disk/index.ts';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeFiles } from '../node-files.ts';
+import { hasPath } from './container-file.ts';
 import {
   type ContainerStart,
   copyFiles,
@@ -40,7 +41,12 @@ export async function createContainer(parts: ContainerParts, resources: NodeReso
   const container = await parts.docker.createContainer(options).catch((error: unknown) => {
     throw explainedRefusal(error, parts);
   });
-  await copyFiles(container, parts.setup.files(parts.place));
+  const { system, setup, place } = parts;
+  // A role may run the command of its process, which expects that {data} exists.
+  const missing: string[] = [];
+  for (const path of system.roles === undefined ? [] : (setup.data?.(place.name) ?? []))
+    if (!(await hasPath(container, path))) missing.push(path);
+  await copyFiles(container, setup.files(place), missing);
   return container;
 }
 
@@ -64,12 +70,8 @@ export async function replaceContainer(
   resources: NodeResources,
   { keepsData }: Readonly<{ keepsData: boolean }> = { keepsData: true },
 ): Promise<Docker.Container> {
-  const {
-    docker,
-    name,
-    image,
-    setup: { data = [] },
-  } = parts;
+  const { docker, name, image, setup, place } = parts;
+  const data = setup.data?.(place.name) ?? [];
   if (!keepsData && resources.disk !== null) await fillFromImage(resources.disk, { docker, image, data });
   const container = await createContainer({ ...parts, name: `${name}-next` }, resources);
   // A dedicated disk is mounted in both containers, so it needs no copy.
@@ -83,7 +85,8 @@ export async function replaceContainer(
 }
 
 /** The disk of a node. It holds the node's data directory, or the directories of the image that the system names. */
-export async function diskFor({ docker, image, setup: { data } }: ContainerParts, files: NodeFiles): Promise<NodeDisk> {
+export async function diskFor({ docker, image, setup, place }: ContainerParts, files: NodeFiles): Promise<NodeDisk> {
+  const data = setup.data?.(place.name);
   if (data === undefined) return NodeDisk.create(files.data);
   const disk = await NodeDisk.create(join(files.directory, 'disk'));
   await fillFromImage(disk, { docker, image, data });
@@ -115,7 +118,7 @@ function containerOptions(
       Binds: [
         `${files.directory}:${directoryInside}:z`,
         ...(library === null ? [] : [`${library}:${sdkLibraryPath}:ro,z`]),
-        ...(disk === null ? [] : diskBinds(disk, setup.data ?? [])),
+        ...(disk === null ? [] : diskBinds(disk, setup.data?.(place.name) ?? [])),
       ],
       ...(setup.isConfined === true && { CapDrop: ['ALL'], SecurityOpt: ['no-new-privileges'], ReadonlyRootfs: true }),
     },

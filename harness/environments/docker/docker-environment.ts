@@ -11,6 +11,7 @@ import { noFaults, supportedFaults, unsupervised } from '../../injectors/support
 import { startCluster } from '../cluster.ts';
 import { ExternalCluster } from '../compose/external-cluster.ts';
 import type { ClusterDriver } from '../drivers.ts';
+import { eachImage, imageSources } from '../images/each-image.ts';
 import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
 import { engineOrThrow, findEngine, isEngine } from './engine.ts';
 import type { HeldImage } from './held-image.ts';
@@ -101,7 +102,7 @@ export class DockerEnvironment implements Environment {
     const parts = { ...prepared, name, labels, system, place: { ...place, directory } };
     const start = (driver: ClusterDriver): Promise<Cluster> =>
       startCluster({ driver, system, runDirectory: directory, readyTimeoutMs }, signal);
-    const { engine, holderImage } = prepared;
+    const { engine } = prepared;
     const { image: source } = setup;
     await this.reach(system, signal);
     if ('compose' in source || 'containers' in source) {
@@ -110,9 +111,9 @@ export class DockerEnvironment implements Environment {
     const noTunnels = needsRelay(system, place) ? missingTunnels() : null;
     if (noTunnels !== null) throw new UsageError(`${noTunnels}.`);
     const held: HeldImage[] = [];
-    const hold = async (of: string, from: ImageSource): Promise<string> => {
+    const hold = async (from: ImageSource, { owner }: Readonly<{ owner: string }>): Promise<string> => {
       const store = dirname(dirname(directory)); // a run is stored in STORE/PRESET/RUN
-      const image = await systemImage(engine, { system: of, source: from, store, announce: this.#announce }, signal);
+      const image = await systemImage(engine, { system: owner, source: from, store, announce: this.#announce }, signal);
       held.push(image);
       return image.id;
     };
@@ -121,11 +122,11 @@ export class DockerEnvironment implements Environment {
     };
     try {
       const tunnels = needsRelay(system, place) ? { packages: tunnelPackages } : null;
-      const tunnelImage = tunnels === null ? null : await hold('the tunnels between nodes', tunnels);
-      const image = 'installation' in source ? holderImage : await hold(system.name, source);
-      const upgradeImage = system.upgrade?.image === undefined ? null : await hold(system.name, system.upgrade.image);
+      const tunnelImage = tunnels === null ? null : await hold(tunnels, { owner: 'the tunnels between nodes' });
+      const images = await eachImage(system, imageSources(setup), hold);
+      const upgradeImages = await eachImage(system, system.upgrade?.images, hold);
       signal.throwIfAborted();
-      return await start(new DockerCluster({ ...parts, setup, image, upgradeImage, tunnelImage, releaseImages }));
+      return await start(new DockerCluster({ ...parts, setup, images, upgradeImages, tunnelImage, releaseImages }));
     } catch (error) {
       await releaseImages();
       throw error;

@@ -26,10 +26,10 @@ function start(
   { secrets: hidden = {}, ...setup }: Partial<ContainerSetup> & Pick<System, 'secrets'>,
 ): Promise<Cluster> {
   const container: ContainerSetup = {
-    image: { name: image },
+    image: { byNode: { n1: { name: image } } },
     startsFirstAlone: false,
     environment: () => hidden,
-    data: [],
+    data: () => [],
     files: () => ({ '/serve.cjs': serve, '/plain.txt': '' }),
     script: () => null,
     progressScript: () => null,

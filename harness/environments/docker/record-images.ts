@@ -1,6 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ContainerSetup } from '#interfaces';
 import type { NodeDriver } from '../drivers.ts';
+import { imageSources } from '../images/each-image.ts';
 import { versionFile } from './versions/version-build.ts';
 
 type ImagedNode = Readonly<{ node: string; image(): Promise<string> }>;
@@ -13,9 +15,12 @@ export async function recordImages(runDirectory: string, nodes: readonly ImagedN
 
 /** Copies the version file of each node's image to the node's directory. Only images of packages have one. */
 export async function recordVersions(
-  nodes: readonly Required<Pick<NodeDriver, 'files' | 'readFile'>>[],
+  nodes: readonly Required<Pick<NodeDriver, 'node' | 'files' | 'readFile'>>[],
+  setup: ContainerSetup,
 ): Promise<void> {
   const record = async (node: (typeof nodes)[number]): Promise<void> => {
+    const source = imageSources(setup)[node.node] ?? {};
+    if (!('packages' in source || 'version' in source)) return;
     const version = await node.readFile({ inData: '', inContainer: versionFile });
     await writeFile(node.files.version, version);
   };

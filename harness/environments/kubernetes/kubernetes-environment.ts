@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { invariant, NoRoute, UsageError } from '#foundation';
-import type { Capabilities, Cluster, Environment, ImageSource, RunContext, System } from '#interfaces';
+import type { Capabilities, Cluster, Environment, RunContext, System } from '#interfaces';
 import { missingClockPatch } from '../../injectors/clock/index.ts';
 import { supportedFaults, unsupervised } from '../../injectors/supported-faults.ts';
 import { startCluster } from '../cluster.ts';
@@ -53,14 +53,14 @@ export class KubernetesEnvironment implements Environment {
   }
 
   async reach(system: System): Promise<void> {
-    imageOf(system);
+    refuseNodes(system);
     if (this.#api === null) throw new OutsideOfCluster(system);
   }
 
   /** @throws NodeLost too */
   async start(system: System, place: RunContext, signal: AbortSignal): Promise<Cluster> {
     const api = this.#api;
-    const source = imageOf(system);
+    refuseNodes(system);
     if (api === null) throw new OutsideOfCluster(system);
     const { container: setup, readyTimeoutMs = usualReadyTimeoutMs } = system;
     invariant(setup !== undefined, 'the plan has checked that the system runs in containers');
@@ -70,7 +70,7 @@ export class KubernetesEnvironment implements Environment {
     if (noTunnels !== undefined) throw new UsageError(`the links between pods cannot be delayed: ${noTunnels}.`);
     const directory = resolve(place.directory);
     await mkdir(directory, { recursive: true });
-    const driver = new PodCluster({ api, system, setup, source, place: { ...place, directory } });
+    const driver = new PodCluster({ api, system, setup, place: { ...place, directory } });
     const parts = { driver, system, runDirectory: directory, readyTimeoutMs };
     return startCluster(parts, AbortSignal.any([signal, driver.lost])).catch((error: unknown) => {
       driver.lost.throwIfAborted();
@@ -79,13 +79,17 @@ export class KubernetesEnvironment implements Environment {
   }
 }
 
-/** @throws UsageError if somebody else defines the nodes */
-function imageOf({ name, container }: System): ImageSource | 'ballotproof' {
+/** @throws UsageError if somebody else defines the nodes, or if their names are none for pods */
+function refuseNodes({ name, nodes, container }: System): void {
   invariant(container !== undefined, 'the plan has checked that the system runs in containers');
   const { image } = container;
-  if ('installation' in image) return 'ballotproof';
-  if (!('compose' in image || 'containers' in image)) return image;
-  throw new UsageError(
-    `${name}: the nodes of "${'compose' in image ? 'compose' : 'containers'}" cannot run in pods. Give the definition an "image" or a "dockerfile", or use --environment docker.`,
-  );
+  if ('compose' in image || 'containers' in image)
+    throw new UsageError(
+      `${name}: the nodes of "${'compose' in image ? 'compose' : 'containers'}" cannot run in pods. Give the definition an "image" or a "dockerfile", or use --environment docker.`,
+    );
+  const odd = nodes.find((node) => !/^[a-z\d-]{0,31}[a-z\d]$/.test(node));
+  if (odd !== undefined)
+    throw new UsageError(
+      `${name}: a pod cannot be called ${odd}. Use up to 32 lowercase letters, digits and inner dashes in the name.`,
+    );
 }

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { hiddenSecrets, OperatingError, type Secrets, scriptQuoted, UsageError } from '#foundation';
+import { hiddenSecrets, OperatingError, type Secrets, scriptQuoted, shellQuoted, UsageError } from '#foundation';
 import { sdkLibraryPath } from '#simulator';
 import { filesInside } from '../docker/container-start.ts';
 import { hasSdkLibrary } from '../docker/sdk-library-mount.ts';
@@ -69,6 +69,12 @@ export class NodeContainer {
     for (const [path, text] of entries) await this.#holder.write(sharedFile(path), text);
     const copied = entries.map(([path]) => path).filter((path) => !this.spec.files.includes(path));
     if (copied.length > 0) await this.#chore('write the "files" of the definition', copyScript(copied), UsageError);
+  }
+
+  /** Creates the data folders that the image lacks, if its user may. */
+  async createData(): Promise<void> {
+    if (this.#data.length > 0)
+      await this.#chore('create its data', `mkdir -p ${this.#data.map(shellQuoted).join(' ')} || true`);
   }
 
   /** Keeps the data of the image, for `erase`. */

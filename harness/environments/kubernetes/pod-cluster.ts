@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { isIPv4 } from 'node:net';
 import { NodeLost, OperatingError, UsageError } from '#foundation';
-import type { ClusterNode, ContainerSetup, ImageSource, RunContext, System } from '#interfaces';
+import type { ClusterNode, ContainerSetup, RunContext, System } from '#interfaces';
 import { linkDelays, noDelays } from '../../injectors/links/link-delays.ts';
 import { linkQuality, linkSteering } from '../../injectors/links/link-steering.ts';
 import type { ProxyNetwork } from '../../injectors/links/proxy-network.ts';
@@ -14,6 +14,7 @@ import { tunnelPort } from '../docker/relay/packet-relay.ts';
 import { needsRelay, RelayedLinks } from '../docker/relay/relayed-links.ts';
 import { RoutedLinks } from '../docker/routed-links.ts';
 import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import { eachImage, imageSources } from '../images/each-image.ts';
 import { NodeContainer, type NodeContainerSpec, nodeContainerSpec } from './node-container.ts';
 import { hostsFile, sharedFile } from './node-pod.ts';
 import type { NodeWish, PodApi, RunningPod } from './pod-api.ts';
@@ -26,8 +27,6 @@ export type PodClusterParts = Readonly<{
   api: PodApi;
   system: System;
   setup: ContainerSetup;
-  /** The image of the nodes. */
-  source: ImageSource | 'ballotproof';
   place: RunContext;
 }>;
 
@@ -59,7 +58,7 @@ export class PodCluster implements ClusterDriver {
   }
 
   async create(signal: AbortSignal): Promise<ClusterResources> {
-    const { system, setup, source, place } = this.#parts;
+    const { system, setup, place } = this.#parts;
     const planned = await this.#plan();
     signal.throwIfAborted();
     const pods = await this.#createPods(planned.map(({ wish }) => wish));
@@ -81,7 +80,7 @@ export class PodCluster implements ClusterDriver {
       ),
     );
     await recordImages(place.directory, drivers);
-    if (source !== 'ballotproof' && ('packages' in source || 'version' in source)) await recordVersions(drivers);
+    await recordVersions(drivers, setup);
     await packets?.open(gateway, tunnelsIn(holders), signal);
     if (proxies !== null) await allOrFirstFailure(holders.map((holder) => reachProxiedLinks(holder, proxies)));
     const filter = new LinkFilter(holders, { ports, controlPort, ...(packets !== null && { tunnelPort }) });
@@ -100,29 +99,31 @@ export class PodCluster implements ClusterDriver {
   }
 
   async #plan(): Promise<readonly PlannedPod[]> {
-    const { api, system, setup, source, place } = this.#parts;
-    const image = await api.image(source);
-    const upgrade = system.upgrade?.image ?? null;
-    const upgradeImage = upgrade && (await api.image(upgrade));
-    return system.nodes.map((node) => {
+    const { api, system, setup, place } = this.#parts;
+    const images = await eachImage(system, imageSources(setup), (source) => api.image(source));
+    const upgradeImages = await eachImage(system, system.upgrade?.images, (source) => api.image(source));
+    const pods = system.nodes.map(async (node): Promise<PlannedPod> => {
+      const image = images.get(node) ?? (await api.image('ballotproof'));
+      const upgradeImage = upgradeImages.get(node) ?? null;
       // The paths of the files have to be known before the pod has an address.
       const files = Object.keys(setup.files(this.#placeOf(node, '0.0.0.0')));
       const wishes = { files, isConfined: setup.isConfined === true };
       const first = nodeContainerSpec('node', image, wishes);
       const upgraded = upgradeImage && nodeContainerSpec('upgraded', upgradeImage, wishes);
       const token = randomBytes(32).toString('hex');
-      const wish = {
+      const wish: NodeWish = {
         ...wishes,
         cluster: this.#name,
         node,
         tokenHash: createHash('sha256').update(token).digest('hex'),
-        image: source,
-        upgrade,
+        image: imageSources(setup)[node] ?? 'ballotproof',
+        upgrade: system.upgrade?.images?.[node] ?? null,
         capabilities: holderCapabilities(place),
         hasTunnel: needsRelay(system, place),
       };
       return { node, wish, token, first, upgraded };
     });
+    return Promise.all(pods);
   }
 
   async #createPods(wishes: readonly NodeWish[]): Promise<readonly RunningPod[]> {
@@ -155,9 +156,10 @@ export class PodCluster implements ClusterDriver {
     const { secrets = {} } = system;
     const hosts = Object.entries(addresses).map(([name, at]) => `${at}\t${name}\n`);
     await holder.write(sharedFile(hostsFile), `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost\n${hosts.join('')}`);
-    const parts = { holder, data: setup.data ?? [], secrets };
+    const parts = { holder, data: setup.data?.(node) ?? [], secrets };
     const first = new NodeContainer(planned.first, parts);
     const upgraded = planned.upgraded && new NodeContainer(planned.upgraded, parts);
+    if (system.roles !== undefined) await first.createData();
     if (changesMembers(place)) for (const container of [first, upgraded]) await container?.keepFirstData();
     const hasShell = (await first.obstacleTo('/bin/sh', {})) === null;
     const port = setup.ports?.peer;

@@ -13,10 +13,14 @@ type Stored = Readonly<{ file?: string; content?: string; environment?: string }
 type Use = Readonly<{ mode?: string | number }>;
 
 /**
- * `data`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
+ * `dataOf`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
  * `hasDiskFaults`, because a sync takes time there, and the seeds of other runs would change their meaning.
  */
-type MountRules = Readonly<{ nodes: readonly string[]; data: readonly string[]; hasDiskFaults: boolean }>;
+type MountRules = Readonly<{
+  nodes: readonly string[];
+  dataOf: (node: string) => readonly string[];
+  hasDiskFaults: boolean;
+}>;
 
 /** Decides where the mounts of each service lie in a simulation. */
 export class ProjectMounts {
@@ -25,13 +29,14 @@ export class ProjectMounts {
   readonly #keys = new Map<string, string>();
   readonly #project: UserProject;
   readonly #nodes: readonly string[];
-  readonly #data: readonly string[];
+  readonly #dataOf: MountRules['dataOf'];
   /** The folders on the disks of nodes that other services have too, by `volumeId`. */
   readonly #shared = new Map<string | null, Readonly<{ node: string; name: string }>>();
 
-  constructor(project: UserProject, { nodes, data, hasDiskFaults }: MountRules) {
-    [this.#project, this.#nodes, this.#data] = [project, nodes, data];
+  constructor(project: UserProject, { nodes, dataOf, hasDiskFaults }: MountRules) {
+    [this.#project, this.#nodes, this.#dataOf] = [project, nodes, dataOf];
     for (const node of hasDiskFaults ? nodes : []) {
+      const data = dataOf(node);
       for (const mount of stateVolumes(project.file, node)) {
         if (
           mount.isShared &&
@@ -58,7 +63,8 @@ export class ProjectMounts {
     const givenAt = (path: string): Mount =>
       given.find(({ target }) => isSame(target, path)) ?? { type: 'volume', target: path };
     const own = stateVolumes(file, name).flatMap(({ target, isShared }) => (isShared ? [] : target));
-    const wanted = this.#data.length > 0 ? this.#data : [...own, ...ofImage.filter(isFree)];
+    const data = this.#nodes.includes(name) ? this.#dataOf(name) : [];
+    const wanted = data.length > 0 ? data : [...own, ...ofImage.filter(isFree)];
     const onDisk = this.#nodes.includes(name)
       ? wanted.filter((path) => !this.#shared.has(volumeId(givenAt(path))))
       : [];

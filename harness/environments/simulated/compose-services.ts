@@ -56,7 +56,7 @@ export async function composeServices(
   const hosts = hostsOf(project, all);
   const mounts = new ProjectMounts(project, {
     nodes,
-    data: container?.data ?? [],
+    dataOf: (node) => container?.data?.(node) ?? [],
     hasDiskFaults: request.hasDiskFaults,
   });
   const [services, roots]: [Service[], Record<string, string>] = [[], {}];
@@ -87,7 +87,7 @@ export async function composeServices(
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
     });
   }
-  return { services, upgrade: null, sources: { ...roots, ...mounts.sources } };
+  return { services, sources: { ...roots, ...mounts.sources } };
 }
 
 /** All services share one network, in which each has one address. */

@@ -2,12 +2,12 @@ import { readFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { OperatingError, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
+import { roleOfNode } from '#nemesis';
 import { ask } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
 import { progressIn } from '../revival.ts';
 import type { ControllerEvents } from './controller-events.ts';
-import type { ServiceImage } from './service.ts';
 import type { Additions, SupervisedContainer } from './supervised-container.ts';
 import { SupervisedDriver } from './supervised-driver.ts';
 
@@ -15,8 +15,6 @@ export type ImageDriverParts = Readonly<{
   container: SupervisedContainer;
   system: System;
   setup: ContainerSetup;
-  /** The image of upgraded nodes; null: it is the same. */
-  upgrade: ServiceImage | null;
   events: ControllerEvents;
 }>;
 
@@ -54,6 +52,7 @@ export class ImageDriver extends SupervisedDriver {
   async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
     const { container } = this;
     const why = await occasion();
+    if (roleOfNode(this.#parts.system, this.node)?.restarts === true) container.dropPolicy();
     if (container.exited !== null && (why === 'first' || ask('life', this.node) !== null))
       return { exited: container.exited };
     const start = {
@@ -128,7 +127,8 @@ export class ImageDriver extends SupervisedDriver {
   }
 
   #additions(): Additions {
-    const { system, setup, upgrade, container } = this.#parts;
+    const { system, setup, container } = this.#parts;
+    const { upgrade } = container.service;
     const image = (system.upgrade?.nodes.has(this.node) === true ? upgrade : null) ?? container.service.image;
     // The services of a set-up have a folder in it already.
     const own = system.services === undefined ? undefined : image.settings.variables['ANTITHESIS_OUTPUT_DIR'];

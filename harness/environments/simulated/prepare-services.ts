@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { invariant } from '#foundation';
 import type { System } from '#interfaces';
 import { hostAddress } from '#simulator';
+import { eachImage } from '../images/each-image.ts';
 import { type ExportRequest, exportedImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
 import { composeServices } from './compose-services.ts';
@@ -14,32 +15,39 @@ export type Prepared = PreparedServices & Readonly<{ sources: Readonly<Record<st
 export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &
   Readonly<{ pinned: Readonly<Record<string, string>>; hasDiskFaults: boolean }>;
 
-/** The name under which a run records the image of its upgrade. */
-export const upgradeName = '(upgrade)';
+/** The name under which a run records the image of an upgraded node. Earlier releases have one for all, without a node. */
+export function upgradeName(node = ''): string {
+  return `${node}(upgrade)`;
+}
 
 /** Exports the images of a system, and describes its containers. Only this step may need an engine. @throws UsageError */
 export async function prepareServices(system: System, request: PrepareRequest): Promise<Prepared> {
-  const { name, nodes, container: setup, upgrade: wanted } = system;
+  const { nodes, container: setup, upgrade: wanted } = system;
   invariant(setup !== undefined, 'the plan has checked that the system has an image');
-  const { image: source, data = [] } = setup;
+  const { image: source } = setup;
   if ('compose' in source) return composeServices(system, source, request);
-  invariant(
-    !('containers' in source || 'installation' in source),
-    'the plan has checked that the image can be exported',
+  invariant('byNode' in source, 'the plan has checked that the image can be exported');
+  const { pinned } = request;
+  const images = await eachImage(system, source.byNode, (one, { node, owner }) =>
+    exportedImage(one, { ...request, system: owner, pinned: pinned[node] }),
   );
-  const asked = (container = ''): ExportRequest => ({ ...request, system: name, pinned: request.pinned[container] });
-  const image = await exportedImage(source, asked(nodes[0]));
-  const upgrade = wanted?.image === undefined ? null : await exportedImage(wanted.image, asked(upgradeName));
+  const upgrades = await eachImage(system, wanted?.images, (one, { node, owner }) =>
+    exportedImage(one, { ...request, system: owner, pinned: pinned[upgradeName(node)] ?? pinned[upgradeName()] }),
+  );
   const hosts = nodes.map((node, index) => ({
     name: node,
     hostname: node,
     address: hostAddress(node, index),
     aliases: [],
   }));
-  const services = hosts.map(
-    (host): Service => ({
+  const services = hosts.map((host): Service => {
+    const [image, upgrade] = [images.get(host.name), upgrades.get(host.name)];
+    invariant(image !== undefined, 'each node has an image');
+    const data = setup.data?.(host.name) ?? [];
+    return {
       ...host,
       image: withoutRoot(image),
+      ...(upgrade !== undefined && { upgrade: withoutRoot(upgrade) }),
       mounts: diskFolders(data, request.hasDiskFaults ? image.settings.volumes : []).map((target, place) => ({
         kind: 'disk',
         name: String(place),
@@ -51,10 +59,10 @@ export async function prepareServices(system: System, request: PrepareRequest): 
       keepsInput: false,
       hooks: [],
       published: {},
-    }),
-  );
-  const sources = Object.fromEntries([image, upgrade ?? image].map(({ id, root }) => [id, root]));
-  return { services, upgrade: upgrade && withoutRoot(upgrade), sources };
+    };
+  });
+  const sources = Object.fromEntries([...images.values(), ...upgrades.values()].map(({ id, root }) => [id, root]));
+  return { services, sources };
 }
 
 /** `data`, and the volumes of the image that lie outside it. */

@@ -14,6 +14,8 @@ export type Service = Readonly<{
   name: string;
   /** Its settings are those of the service. */
   image: ServiceImage;
+  /** Its image after an upgrade; absent: it is the same. */
+  upgrade?: ServiceImage;
   hostname: string;
   address: string;
   /** Its other host names. */
@@ -40,7 +42,7 @@ export type Service = Readonly<{
 }>;
 
 /** What the command prepares for the controller of nodes that run images. The nodes come first, in their order. */
-export type PreparedServices = Readonly<{ services: readonly Service[]; upgrade: ServiceImage | null }>;
+export type PreparedServices = Readonly<{ services: readonly Service[] }>;
 
 /** The files with which a container finds the others. `more`: further lines of /etc/hosts. */
 export function nameFiles(

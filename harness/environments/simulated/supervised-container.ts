@@ -31,6 +31,7 @@ export class SupervisedContainer implements RunningService {
   #additions: Additions;
   #installed = '';
   #isHeld = false;
+  #hasPolicy = true;
   #pauseMs: number = restartMs.first;
   #timer: NodeJS.Timeout | undefined;
 
@@ -96,6 +97,12 @@ export class SupervisedContainer implements RunningService {
     clearTimeout(this.#timer);
   }
 
+  /** From now on somebody else restarts it. */
+  dropPolicy(): void {
+    this.#hasPolicy = false;
+    clearTimeout(this.#timer);
+  }
+
   /** Runs a command in its root, and returns the output. @throws OperatingError unless it ends with status 0 in time */
   async run(
     words: readonly string[],
@@ -137,7 +144,7 @@ export class SupervisedContainer implements RunningService {
 
   #restartsAfter(exit: Exit): boolean {
     const { restart } = this.service;
-    if (restart === null || this.#isHeld || this.restarts === restart.times) return false;
+    if (restart === null || !this.#hasPolicy || this.#isHeld || this.restarts === restart.times) return false;
     return restart.after === 'any' || !('code' in exit && exit.code === 0);
   }
 

@@ -131,7 +131,7 @@ async function imageNodes(
 ): Promise<Members> {
   const { container: setup, nodes, services: hooks } = system;
   invariant(setup !== undefined, 'the plan has checked that the system has a program or an image');
-  const { services, upgrade } = ask('prepared') as PreparedServices;
+  const { services } = ask('prepared') as PreparedServices;
   const variablesOf = ({ name }: Service): Readonly<Record<string, string>> =>
     hooks?.prepare(nodePlaces(name).directory) ??
     (nodes.includes(name) ? {} : withAssertionVariables(assertions.folderOf(name)));
@@ -140,8 +140,8 @@ async function imageNodes(
   );
   const drivers = containers
     .slice(0, nodes.length)
-    .map((container) => new ImageDriver({ container, system, setup, upgrade, events }));
-  if ('packages' in setup.image || 'version' in setup.image) await recordVersions(drivers);
+    .map((container) => new ImageDriver({ container, system, setup, events }));
+  await recordVersions(drivers, setup);
   if ('compose' in setup.image) {
     await composeUp(containers, signal);
     using _checks = runHealthChecks(containers);

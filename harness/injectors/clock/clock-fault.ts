@@ -20,6 +20,8 @@ export type ClockFaultParts = Readonly<{
   fault: Extract<Fault, { kind: 'clock' }>;
   /** All nodes of the cluster. The clocks of the others are recorded too. */
   nodes: readonly ClockedNode[];
+  /** The nodes that may never read their clocks, such as a worker without work (default: none). */
+  mayIgnore?: readonly string[];
   clock: Clock;
 }>;
 
@@ -36,13 +38,15 @@ const goodBoundMs = 3;
 export class ClockFault implements PreparedFault {
   readonly fault: Extract<Fault, { kind: 'clock' }>;
   readonly #nodes: readonly ClockedNode[];
+  readonly #mayIgnore: readonly string[];
   readonly #clock: Clock;
   /** Readings before the fault, without nodes that did not respond. */
   readonly #before = new Map<ClockedNode, ClockReading>();
   readonly #healed = new AbortController();
   #strobes: Promise<unknown> = Promise.resolve();
 
-  constructor({ fault, nodes, clock }: ClockFaultParts) {
+  constructor({ fault, nodes, clock, mayIgnore = [] }: ClockFaultParts) {
+    this.#mayIgnore = mayIgnore;
     this.fault = fault;
     this.#nodes = nodes;
     this.#clock = clock;
@@ -65,7 +69,12 @@ export class ClockFault implements PreparedFault {
     const bystanders = this.#nodes.filter((node) => victims.every((victim) => victim.node !== node));
     const others = await Promise.all(bystanders.map((node) => this.#glance(node)));
     const clocks = [...seen.map(({ clock }) => clock), ...others].filter((clock) => clock !== null);
-    return { ...combineObservations(seen), clocks };
+    const isExcused = (at: number): boolean =>
+      !this.#healed.signal.aborted && this.#mayIgnore.includes(victims[at]?.node.node ?? '');
+    const judged = seen.filter(({ clock }, at) => clock !== null || !isExcused(at));
+    if (judged.length === 0 && seen.length > 0)
+      return { ...combineObservations(seen), effective: true, isIdle: true, clocks };
+    return { ...combineObservations(judged), clocks };
   }
 
   async heal(): Promise<void> {

@@ -1,0 +1,6 @@
+ARG BASE=debian:bookworm-slim
+FROM $BASE
+RUN apt-get update && apt-get install -y --no-install-recommends python3-minimal && rm -rf /var/lib/apt/lists/*
+COPY stack.py /
+ENV LISTEN=0.0.0.0
+STOPSIGNAL SIGKILL

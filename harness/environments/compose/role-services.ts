@@ -1,0 +1,77 @@
+import { UsageError } from '#foundation';
+import type { ExternalNodes } from '#interfaces';
+import { type ComposeService, instancesOf, networksOf } from './compose-file.ts';
+import type { UserProject } from './read-project.ts';
+
+type Project = Pick<UserProject, 'file' | 'path'>;
+type Replicas = ReadonlyMap<string, readonly string[]>;
+
+/**
+ * The file in which each replica of a role is a service of its own, such as `api1`, so that it can be a node. The name of the service still
+ * leads to all of them. `replicas` has their names, by service. @throws UsageError
+ */
+export function roleServices(
+  { file, path }: Project,
+  { services: chosen = [], ofRoles }: Pick<ExternalNodes, 'services' | 'ofRoles'>,
+): Pick<UserProject, 'file' | 'replicas'> {
+  if (ofRoles === undefined) return { file };
+  const replicas: Replicas = new Map(
+    chosen.flatMap((name) => {
+      const length = instancesOf(file.services[name] ?? {});
+      const names = Array.from({ length }, (_, index) => `${name}${/\d$/.test(name) ? '-' : ''}${index + 1}`);
+      const taken = length > 1 && names.find((one) => one in file.services);
+      if (taken)
+        throw new UsageError(
+          `${path}: a replica of ${name} would be called ${taken}, like another service; rename one of them.`,
+        );
+      return length > 1 ? [[name, names] as const] : [];
+    }),
+  );
+  const services = Object.entries(file.services).flatMap(([name, given]) => {
+    const service = withReplicasOfOthers(ofRoles.restarting.includes(name) ? restarting(given) : given, replicas);
+    const hostsOf = (number: number): readonly string[] => [
+      name,
+      `${file.name}-${name}-${number}`,
+      `${file.name}_${name}_${number}`,
+    ];
+    return (
+      replicas.get(name)?.map((node, index) => [node, replica(service, hostsOf(index + 1))] as const) ?? [
+        [name, service] as const,
+      ]
+    );
+  });
+  return { file: { ...file, services: Object.fromEntries(services) }, replicas };
+}
+
+/** The policy covers only the start of the project. After that the harness restarts the node. */
+function restarting({ deploy, ...service }: ComposeService): ComposeService {
+  const { restart_policy: _, ...rest } = deploy ?? {};
+  return { ...service, ...(Object.keys(rest).length > 0 && { deploy: rest }), restart: 'always' };
+}
+
+function replica({ scale: _, deploy, ...service }: ComposeService, hosts: readonly string[]): ComposeService {
+  const networks = Object.entries(networksOf(service)).map(
+    ([key, network]) => [key, { ...network, aliases: [...(network?.aliases ?? []), ...hosts] }] as const,
+  );
+  return {
+    ...service,
+    ...(deploy !== undefined && { deploy: { ...deploy, replicas: 1 } }),
+    ...(networks.length > 0 && { networks: Object.fromEntries(networks) }),
+  };
+}
+
+function withReplicasOfOthers(service: ComposeService, replicas: Replicas): ComposeService {
+  const { depends_on: needed, links } = service;
+  const needs = Object.entries(needed ?? {}).flatMap(([name, how]) =>
+    (replicas.get(name) ?? [name]).map((one) => [one, how] as const),
+  );
+  const linked = (link: string): readonly string[] => {
+    const [name = '', alias = name] = link.split(':');
+    return replicas.get(name)?.map((one) => `${one}:${alias}`) ?? [link];
+  };
+  return {
+    ...service,
+    ...(needed !== undefined && { depends_on: Object.fromEntries(needs) }),
+    ...(Array.isArray(links) && { links: links.map(String).flatMap(linked) }),
+  };
+}

@@ -1,0 +1,53 @@
+import { SystemClock, waitUntil } from '#foundation';
+import type { NodeRestarts } from '#interfaces';
+import type { End } from './node-ends.ts';
+
+/** `isOver`: the node is down, and nobody will start it. */
+type LivesParts = Readonly<{ node: string; allowedExits: readonly number[]; isOver(): boolean }>;
+
+/** A program that has run so long has started well, as in supervisord. */
+const steadyMs = 1000;
+/** A node that restarts gets several tries. */
+const triesMs = 10_000;
+
+/** Tells whether a node stays up, and counts the exits after which it is restarted. Often nothing else shows that a worker works. */
+export class NodeLives {
+  /** Null: there was none. */
+  restarts: NodeRestarts | null = null;
+  /** Whether the node is down because it has finished its work. */
+  hasFinished = false;
+  readonly #parts: LivesParts;
+  /** It began with the present life; null: the node is down. */
+  #age: SystemClock | null = null;
+
+  constructor(parts: LivesParts) {
+    this.#parts = parts;
+  }
+
+  noteStart(): void {
+    this.#age = new SystemClock();
+    this.hasFinished = false;
+  }
+
+  noteEnd(): void {
+    this.#age = null;
+  }
+
+  /** A node that ends without an error has finished a piece of work, however short its life was. */
+  async noteRestart({ exit, status }: End, tail: Promise<string>): Promise<void> {
+    const { node, allowedExits } = this.#parts;
+    const { count = 0, logTail: earlier = '', isLooping = false } = this.restarts ?? {};
+    this.hasFinished = exit !== undefined && 'code' in exit && [0, ...allowedExits].includes(exit.code);
+    this.restarts = { node, count: count + 1, status, logTail: earlier, isLooping };
+    const logTail = await tail;
+    this.restarts = { ...this.restarts, logTail };
+  }
+
+  /** Waits for a life that lasts, or that finishes its work. */
+  async staysUp(signal: AbortSignal): Promise<boolean> {
+    const isSteady = (): boolean => this.hasFinished || (this.#age?.nowNs() ?? 0) >= steadyMs * 1e6;
+    const isLooping = !(await waitUntil(() => this.#parts.isOver() || isSteady(), { timeoutMs: triesMs, signal }));
+    this.restarts &&= { ...this.restarts, isLooping };
+    return !isLooping && !this.#parts.isOver();
+  }
+}
