@@ -60,7 +60,7 @@ export async function checkSystemCommand(
   const withoutFaults = await planned(calmCheckOptions);
   const { isVirtual } = traitsOf(name);
   const test = isVirtual
-    ? await planned(simulationCheckOptions(withoutFaults.plan.nodes.length, loaded.definition.hunt?.without))
+    ? await planned(simulationCheckOptions(withoutFaults.plan, loaded.definition.hunt?.without))
     : withoutFaults;
   const { plan, profile } = test;
   const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});

@@ -78,3 +78,15 @@ test('a log that was cut does not pass, and has no half line', async () => {
     expect.stringMatching(/^unknown: .* was cut/),
   ]);
 });
+
+test.each([
+  ['panic: runtime error: invalid memory address\n[signal SIGSEGV: segmentation violation]', 0],
+  ['ReferenceError: job is not defined', 0],
+  ['WARNING: DATA RACE', 1],
+  ['Segmentation fault', 1],
+  ['2 lost pages', 1],
+])('"%s" gives a role that restarts %i violations', async (text, count) => {
+  const restarting = (node: string) => [{ name: 'worker', nodes: [node], servesClients: false, restarts: true }];
+  expect(await audited(`${text}\n`, { alarms, allowedAlarms: [], roles: restarting('n1') })).toHaveLength(count);
+  expect(await audited(`${text}\n`, { alarms, allowedAlarms: [], roles: restarting('n2') })).toHaveLength(1);
+});

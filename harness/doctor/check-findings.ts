@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import { restartSentence } from '../judge/node-exits.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import type { CutOutcome } from './cut-request.ts';
 
@@ -48,6 +49,10 @@ export function answersFinding({
       text: `answers: ${verdict.reasons.slice(0, 3).join(' ')}`,
     },
   ];
+}
+
+export function restartFindings(restarts: RunFacts['restarts'] = []): readonly CheckFinding[] {
+  return restarts.map((one) => (one.isLooping ? problem : good)(`restart: ${restartSentence(one)}`));
 }
 
 /** The finding about the driver's behaviour on a cut connection. */

@@ -1,5 +1,7 @@
 import { readHistory } from '#checker';
 import { invariant, visibleText } from '#foundation';
+import type { NodesInRoles } from '#interfaces';
+import { exposedNodes } from '#nemesis';
 import type { RunFacts, WindowFacts } from '../judge/run-facts.ts';
 import { isEffective } from '../judge/window-outcomes.ts';
 import type { RunRequest } from '../plan/run-options.ts';
@@ -7,12 +9,14 @@ import type { PlannedTest } from '../plan/tested-system.ts';
 import { type RunDifference, runDifference } from '../run/run-difference.ts';
 import { NotSimulated } from '../runner/supervise-run.ts';
 import type { PlanTrial } from './check-declarations.ts';
-import { answersFinding, type CheckFinding, operationFindings } from './check-findings.ts';
+import { answersFinding, type CheckFinding, operationFindings, restartFindings } from './check-findings.ts';
 import type { TrialRuns } from './trial-runs.ts';
 
 /** A short run with a kill and, if there are links to cut, a partition. `without`: faults that the system need not survive. */
-export function simulationCheckOptions(nodeCount: number, without: readonly string[] = []): RunRequest {
-  const faults = (nodeCount > 1 ? ['kill', 'partition'] : ['kill']).filter((fault) => !without.includes(fault));
+export function simulationCheckOptions(cluster: NodesInRoles, without: readonly string[] = []): RunRequest {
+  const faults = (cluster.nodes.length > 1 ? ['kill', 'partition'] : ['kill']).filter(
+    (kind) => !without.includes(kind) && exposedNodes(cluster, { kind }).length > 0,
+  );
   const nemesisInterval = String(8 / Math.max(1, faults.length));
   return { nemesis: faults.join(',') || 'none', nemesisInterval, timeLimit: '8' };
 }
@@ -68,10 +72,11 @@ async function trafficFinding(test: PlannedTest, plan: PlanTrial, runs: TrialRun
   return { kind: 'problem', text };
 }
 
-function faultFindings({ windows, notHealed, unexpectedExits }: RunFacts): readonly CheckFinding[] {
+function faultFindings({ windows, notHealed, unexpectedExits, restarts }: RunFacts): readonly CheckFinding[] {
   const ended = [...new Set(unexpectedExits.map(({ node }) => node))];
   return [
     ...windows.map(windowFinding),
+    ...restartFindings(restarts),
     ...notHealed.map((why): CheckFinding => ({ kind: 'problem', text: `recovery: ${why}` })),
     ...ended.map((node): CheckFinding => ({ kind: 'problem', text: `nodes: ${node} ended by itself; see its log` })),
   ];

@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import { errorMessage, seededRng } from '#foundation';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
-import { clientNodes } from '#nemesis';
+import { clientNodes, exposedNodes } from '#nemesis';
 import { checkByCommand, stagger, until } from '#workloads';
 import { judgeFinalCheck } from '../judge/judge-final-check.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -12,7 +12,7 @@ import { runFinalCheck } from '../run/run-final-check.ts';
 import { together } from '../run/together.ts';
 import { WarmUp } from '../run/warm-up.ts';
 import type { RunWorkload } from '../run/workloads.ts';
-import { type CheckFinding, cutFinding, operationFindings } from './check-findings.ts';
+import { type CheckFinding, cutFinding, operationFindings, restartFindings } from './check-findings.ts';
 import { cutRequest } from './cut-request.ts';
 import { nodeFailures } from './node-failures.ts';
 
@@ -43,6 +43,7 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
     await checkCluster({ ...check, tell }, cluster, either);
     for (const failure of await nodeFailures(cluster, { profile: test.profile, directory }, either))
       tell({ kind: 'violation', text: `${failure} (while the nodes were killed one at a time)` });
+    restartFindings(cluster.restarts?.()).forEach(tell);
   } finally {
     lost.throwIfAborted();
   }
@@ -120,8 +121,12 @@ async function killEach(
   signal: AbortSignal,
 ): Promise<boolean> {
   const { clock } = cluster;
+  const victims = exposedNodes(plan, { kind: 'kill' });
+  const spared = plan.nodes.filter((node) => !victims.includes(node));
+  if (spared.length > 0) tell({ kind: 'skipped', text: `kill: "faults" spares ${spared.join(', ')}` });
+  if (victims.length === 0) return true;
   let longestNs = 0;
-  for (const node of plan.nodes) {
+  for (const node of victims) {
     const startNs = clock.nowNs();
     const fault = await cluster.faults.inject({ kind: 'kill', nodes: [node] }, signal);
     try {

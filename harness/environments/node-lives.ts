@@ -3,7 +3,12 @@ import type { NodeRestarts } from '#interfaces';
 import type { End } from './node-ends.ts';
 
 /** `isOver`: the node is down, and nobody will start it. */
-type LivesParts = Readonly<{ node: string; allowedExits: readonly number[]; isOver(): boolean }>;
+type LivesParts = Readonly<{
+  node: string;
+  allowedExits: readonly number[];
+  isOver(): boolean;
+  life(): Promise<unknown>;
+}>;
 
 /** A program that has run so long has started well, as in supervisord. */
 const steadyMs = 1000;
@@ -45,7 +50,9 @@ export class NodeLives {
 
   /** Waits for a life that lasts, or that finishes its work. */
   async staysUp(signal: AbortSignal): Promise<boolean> {
-    const isSteady = (): boolean => this.hasFinished || (this.#age?.nowNs() ?? 0) >= steadyMs * 1e6;
+    // A busy machine may report an exit late.
+    const isSteady = async (): Promise<boolean> =>
+      this.hasFinished || ((this.#age?.nowNs() ?? 0) >= steadyMs * 1e6 && (await this.#parts.life()) !== null);
     const isLooping = !(await waitUntil(() => this.#parts.isOver() || isSteady(), { timeoutMs: triesMs, signal }));
     this.restarts &&= { ...this.restarts, isLooping };
     return !isLooping && !this.#parts.isOver();

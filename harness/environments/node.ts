@@ -102,7 +102,12 @@ export class Node implements FaultyNode, StatedNode {
     this.role = roleOfNode(parts.system, this.node);
     this.#restarts = this.role?.restarts === true;
     const { allowedExits = [] } = parts.system;
-    this.lives = new NodeLives({ node: this.node, allowedExits, isOver: () => this.#isOver() });
+    this.lives = new NodeLives({
+      node: this.node,
+      allowedExits,
+      isOver: () => this.#isOver(),
+      life: () => this.life(),
+    });
     this.#ends = new NodeEnds({
       node: this.node,
       log: this.#log,
