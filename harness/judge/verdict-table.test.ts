@@ -46,7 +46,23 @@ const messageLoop = { nodes: ['n1', 'n2'], packets: 90_000, fromMs: 1000, toMs: 
 const loopSentence =
   'n1, n2 kept passing messages to each other, far more than their clients asked for: 90000 packets within 2.0 s. The simulator then slowed their links, so that the run could end';
 
+const restarted = { node: 'mail', count: 3, status: 'exited with status 1', logTail: 'Error: no queue\n' };
+
 const cases: readonly Case[] = [
+  [
+    'restarts of a node',
+    { restarts: [{ ...restarted, isLooping: false }] },
+    'valid',
+    0,
+    'mail ended by itself and was restarted 3 times, as its role allows',
+  ],
+  [
+    'a node that does not stay up',
+    { restarts: [{ ...restarted, isLooping: true }] },
+    'unknown',
+    2,
+    'mail did not stay up at the end of the run. It ended by itself and was restarted 3 times, and last exited with status 1: Error: no queue',
+  ],
   ['endless messages', { messageLoop }, 'invalid', 1, loopSentence],
   [
     'endless messages, which may be no violation',
