@@ -44,5 +44,5 @@ function startImage(system: System, node: string, events: ControllerEvents): Pro
   const service = (ask('prepared') as PreparedServices).services.find(({ name }) => name === node);
   invariant(setup !== undefined && service !== undefined, 'a node without a program has an image');
   const container = new SupervisedContainer(service, events);
-  return new ImageDriver({ container, system, setup, upgrade: null, events }).startOnce();
+  return new ImageDriver({ container, system, setup, events }).startOnce();
 }
