@@ -72,7 +72,8 @@ const runHelp: HelpPage = {
   details: [
     `Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap.
 ${namedFaults.map(({ word, variants }) => `  ${word.padEnd(14)} ${inLines(variants, 17).trimStart()}`.trimEnd()).join('\n')}`,
-    `Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.`,
+    `Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for partition, link and connection one link such as n1>n2.`,
+    'With roles: a role such as api for one of its nodes, api:all, api:majority, api:minority, db:leader, and links such as api>db.',
     'link:loss, link:duplicate and link:reorder take a rate in percent, such as link:loss=20 (default: a random rate).',
     'delay, crash and error hit system calls. They can be limited to some files, and can end in a kill or a power failure: delay:write=wal+kill.',
     'quorum:scenes holds the messages between the nodes of a --system, and lets them reach drawn quorums. Its windows may outlast --time-limit.',

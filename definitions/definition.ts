@@ -1,5 +1,5 @@
 import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, StartOccasion } from '#interfaces';
-import type { ClaimsDefinition } from './defined-claims.ts';
+import type { ClaimsDefinition } from './claims/defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
 import type { DefinitionData, RoleData } from './schema/key-types.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';

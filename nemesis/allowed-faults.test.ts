@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Fault, Role } from '#interfaces';
-import { hitNodes } from './allowed-faults.ts';
+import { hitLinks, hitNodes } from './allowed-faults.ts';
 import { renamedFault, trueNames } from './dense/anchor.ts';
 import { parseWhen } from './dense/cue.ts';
 import { faultOnLeader } from './fault-plan.ts';
 import { parseFaultSpecs } from './fault-spec.ts';
-import { grudgeLinks } from './grudge.ts';
 import { roleOfNode } from './roles.ts';
 import { type FaultStep, planSchedule } from './schedule.ts';
 
@@ -68,9 +67,7 @@ test.each([null, 'any'])('each kind hits all roles that may get it and no other,
 
 test.each([null, 'any'])('a link is hit only if one of its ends may get the fault, with --when %s', (when) => {
   const links = faultsOf(planned('partition,link,connection', when)).flatMap((fault) =>
-    grudgeLinks('grudge' in fault ? fault.grudge : 'links' in fault ? fault.links : {}).map(
-      ({ from, to }) => `${fault.kind} ${from}>${to}`,
-    ),
+    hitLinks(fault).map(({ from, to }) => `${fault.kind} ${from}>${to}`),
   );
   expect(links).toContain('partition db1>mail');
   expect(links.filter((link) => !/api|^partition (?!clients).*db/.test(link))).toEqual([]);

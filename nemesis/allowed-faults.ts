@@ -4,7 +4,7 @@ import { faultSource, type LeaderPlan } from './fault-kinds.ts';
 import type { FaultPlan, SinglePlan } from './fault-plan.ts';
 import { FaultPlanError } from './fault-plan-error.ts';
 import type { SingleSpec } from './fault-spec.ts';
-import { grudgeLinks } from './grudge.ts';
+import { grudgeLinks, type Link } from './grudge.ts';
 import { leaderNodes, rolesOf } from './roles.ts';
 import { isWord, namedNodes } from './target.ts';
 
@@ -16,7 +16,7 @@ export function isAllowed(plan: FaultPlan, cluster: NodesInRoles): boolean {
   const isExposed = (node: string): boolean => exposed.includes(node);
   if (plan.on === 'leader') return leaderNodes(cluster, plan.role).every(isExposed);
   const { fault } = plan;
-  const links = grudgeLinks('grudge' in fault ? fault.grudge : 'links' in fault ? fault.links : {});
+  const links = hitLinks(fault);
   return hitNodes(fault).every(isExposed) && links.every(({ from, to }) => isExposed(from) || isExposed(to));
 }
 
@@ -31,6 +31,17 @@ export function onExposed(plan: SinglePlan, cluster: NodesInRoles): SinglePlan |
 /** The nodes that a fault hits; none if it hits links. */
 export function hitNodes(fault: Fault): readonly string[] {
   return 'skews' in fault ? Object.keys(fault.skews) : 'nodes' in fault ? fault.nodes : [];
+}
+
+/** The links that a fault hits; none if it hits nodes. */
+export function hitLinks(fault: Fault): readonly Link[] {
+  return grudgeLinks('grudge' in fault ? fault.grudge : 'links' in fault ? fault.links : {});
+}
+
+/** Whether the fault hits only this node, or only links of it. */
+export function isAround(fault: Fault, node: string): boolean {
+  const links = hitLinks(fault);
+  return hitNodes(fault).every((hit) => hit === node) && links.every(({ from, to }) => from === node || to === node);
 }
 
 export function hazardOf(fault: Fault | LeaderPlan): Hazard {

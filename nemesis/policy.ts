@@ -271,7 +271,7 @@ export const policy = {
     /** A crash at a call waits only this long, because the pair is about the moment of its other step. */
     crashPatience: 0.5,
     /** Whom the next step hits. Steps that meet at one node matter most. */
-    roles: {
+    positions: {
       afterLeader: ['leader', 'leader', 'follower', 'follower', 'follower', 'follower', 'successor'],
       afterFollower: ['leader', 'leader', 'same', 'same', 'same', 'follower'],
     },

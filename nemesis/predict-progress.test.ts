@@ -74,11 +74,11 @@ test('a fast quorum alone may also choose a value', () => {
 test.each<readonly [string, Fault, string]>([
   ['one node of each role is dead', { kind: 'kill', nodes: ['p1', 'n1'] }, 'must'],
   ['most nodes live, but only one acceptor', { kind: 'kill', nodes: ['n1', 'n2'] }, 'cannot'],
-  ['all acceptors live, but no proposer', { kind: 'kill', nodes: ['p1', 'p2'] }, 'cannot'],
-  ['a proposer has a quorum', split(['p1', 'n1'], ['p2', 'n2', 'n3']), 'must'],
-  ['the quorum has no proposer', split(['p1', 'p2', 'n1'], ['n2', 'n3']), 'cannot'],
+  ['all acceptors live, but no front node', { kind: 'kill', nodes: ['p1', 'p2'] }, 'cannot'],
+  ['a front node has a quorum', split(['p1', 'n1'], ['p2', 'n2', 'n3']), 'must'],
+  ['the quorum has no front node', split(['p1', 'p2', 'n1'], ['n2', 'n3']), 'cannot'],
   ['clients reach only acceptors', partition({ p1: ['clients'], p2: ['clients'] }), 'cannot'],
-])('with proposers that do not vote: %s', (_what, fault, expected) => {
+])('with front nodes that do not vote: %s', (_what, fault, expected) => {
   const roles = withFrontNodes(cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: null }), 2);
   expect(predictProgress([fault], ['p1', 'p2', 'n1', 'n2', 'n3'], roles)).toBe(expected);
 });

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { prepareRun, type RunPlan } from '#harness/plan';
 import { retestCommands } from '#harness/subcommand';
 import { type OpenTestFile, openTestFile } from '#harness/test-files';
-import { faultOnLeader, grudgeLinks } from '#nemesis';
+import { faultOnLeader, grudgeLinks, leaderNodes } from '#nemesis';
 import { testFileText } from '../harness/test-files/test-file-text.ts';
 import { withoutEmptySteps, writtenSteps } from '../harness/test-files/written-steps.ts';
 import { loadSystem } from './load-system.ts';
@@ -23,11 +23,21 @@ register: { read: "GET /{key}", write: "PUT /{key} {value}" }
 actions: { compact: POST /compact, transfer: "POST /transfer/{other}" }
 `,
 );
+writeFileSync(
+  join(folder, 'shop.yml'),
+  `roles:
+  api: { count: 2, clients: true, process: "api {port} {db}" }
+  db: { count: 3, process: "db {port} {data}", leader: GET /status -> role == leader }
+  lock: { count: 2, process: "lock {port} {data}", leader: GET /status -> role == leader }
+  worker: { process: "worker {db}", faults: [kill] }
+register: { read: "GET /{key}", write: "PUT /{key} {value}" }
+`,
+);
 const opened = (text: string): Promise<OpenTestFile> =>
   openTestFile(join(folder, 't.yaml'), { load: loadSystem, text });
 
 /** Everything about the faults that a file has to keep. */
-function essence({ schedule, nodes, when }: RunPlan, count: number): unknown {
+function essence({ schedule, nodes, roles, when }: RunPlan, count: number): unknown {
   return schedule
     .slice(0, count)
     .map(({ plan, aim, cue, atMs, healAfterMs, burst, hitWithinMs, untilWrites }, index) => ({
@@ -40,12 +50,19 @@ function essence({ schedule, nodes, when }: RunPlan, count: number): unknown {
       aim: plan.on === 'leader' ? 'leader' : aim,
       faults: (plan.on === 'overlap' ? plan.parts : [plan]).map((part) => {
         if (part.on === 'quorums') return part.choice.variant;
-        const fault = part.on === 'leader' ? faultOnLeader(part, nodes, 'n1') : part.fault;
+        const fault =
+          part.on === 'leader'
+            ? faultOnLeader(part, nodes, leaderNodes({ nodes, roles }, part.role)[0] ?? '')
+            : part.fault;
         const links = 'grudge' in fault ? fault.grudge : 'links' in fault && when !== undefined ? fault.links : {};
         return [
           fault.kind,
           'variant' in fault && !('grudge' in fault) && fault.variant,
-          new Set(grudgeLinks(links).map(({ from, to }) => `${from}>${to}`)),
+          new Set(
+            grudgeLinks(links)
+              .map(({ from, to }) => `${from}>${to}`)
+              .toSorted(),
+          ),
           new Set('nodes' in fault ? fault.nodes : Object.keys('skews' in fault ? fault.skews : {})),
           'rules' in fault && [fault.rules[0], fault.ending],
           'other' in fault && fault.other,
@@ -74,7 +91,7 @@ test.each([
   expect(essence(again, length)).toEqual(essence(plan, length));
 });
 
-test('roles follow the leader, node1 changes with the round, and a name stays', async () => {
+test('targets follow the leader, node1 changes with the round, and a name stays', async () => {
   const file = await opened('system: kv.yaml\nrounds: 2\nsteps: [kill@follower2, pause@node1, power@n3]');
   const on = (node: string) => ({ plan: { fault: { nodes: [node] } } });
   const first = { ...on('n3'), aim: 'leader', isOpening: true, cue: { on: 'write' } };
@@ -95,7 +112,7 @@ test.each([
   ['kil', 'did you mean "kill"'],
   ['kill@follower5', 'none of the nodes'],
   ['kill@that', 'add "when"'],
-  ['kill@leader n2', 'mixes roles'],
+  ['kill@leader n2', 'mixes targets'],
   ['kill,pause', 'remove the comma'],
   ['restart', 'windows: true'],
   ['{ fault: kill, nth: 2 }', 'does not apply'],
@@ -116,5 +133,51 @@ test('a pattern gives one command for each file, and has to match one', () => {
     `retest ${definition} --seeds 2`,
     'retest b.yaml --seeds 2',
   ]);
-  expect(() => retestCommands(`${folder}/*.yml`)).toThrow('no file matches');
+  expect(() => retestCommands(`${folder}/*.json`)).toThrow('no file matches');
+});
+
+async function shopPlan(options: object): Promise<RunPlan> {
+  const system = await loadSystem(join(folder, 'shop.yml'));
+  return prepareRun<object, object>('register', { ...options, environment: 'sim', seed: '3' }, system);
+}
+
+test.each([
+  { nemesis: 'partition,kill,pause,power,crash,link,connection,stop@lock:leader', when: 'any', timeLimit: '100' },
+  { nemesis: 'crash', when: 'function=save', timeLimit: '100' },
+  { nemesis: 'partition,kill,power,partition@api>db,pause@lock:leader', timeLimit: '400' },
+])('with roles, the written steps of $nemesis give the same faults again', async (options) => {
+  const plan = await shopPlan(options);
+  const { length } = plan.schedule;
+  const file = { system: 'shop.yml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
+  const again = (await opened(testFileText(file, ''))).plan(9).plan;
+  const faults = (of: RunPlan) => (essence(of, length) as { faults: unknown }[]).map((step) => step.faults);
+  expect(faults(again)).toEqual(faults(plan));
+});
+
+test.each(['kill@worker', 'kill@api', 'kill@api2', 'pause@db:all', 'partition@api>db', 'kill@lock:leader'])(
+  '%s is written as it was given',
+  async (nemesis) => {
+    expect(writtenSteps(await shopPlan({ nemesis }), 1)).toMatchObject([{ fault: nemesis }]);
+  },
+);
+
+test('a role is another of its nodes in each round, and "by" limits an event to a role', async () => {
+  const steps = '[kill@api, { fault: power@that, when: sync, by: lock }, pause@other1]';
+  const { schedule } = (await opened(`{ system: shop.yml, rounds: 2, steps: ${steps} }`)).plan(1).plan;
+  const on = (node: string) => ({ plan: { fault: { nodes: [node] } } });
+  expect(schedule.slice(0, 4)).toMatchObject([
+    on('api1'),
+    { ...on('lock1'), standIn: 'lock1', cue: { among: ['lock1', 'lock2'] } },
+    { ...on('lock2'), standIn: 'lock1' },
+    on('api2'),
+  ]);
+});
+
+test.each([
+  ['pause@api worker', '"faults" of the role worker does not list pause'],
+  ['power@api', 'the role api keeps no data'],
+  ['kill@wroker', 'did you mean "worker"?'],
+  ['{ fault: kill@that, when: sync, by: dbs }', 'did you mean "db"?'],
+])('with roles, %s is refused', async (step, reason) => {
+  await expect(opened(`{ system: shop.yml, steps: [${step}] }`)).rejects.toThrow(reason);
 });

@@ -7,7 +7,7 @@ import { parseFaultSpecs, plannedWords, rolesOf, tightKinds, votingNodes } from 
 import { type QuorumSystem, systemText } from '#quorums';
 import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
 import type { ClientUse } from '../claims/claim-instances.ts';
-import { nonVoters } from '../defined-claims.ts';
+import { nonVoters } from '../claims/defined-claims.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumsOfRun } from '../quorums/declared-quorums.ts';
@@ -93,7 +93,7 @@ export async function auditDefinedClaims(
     .split(',')
     .flatMap((entry) => (/^\s*quorum(?![\w-])/.test(entry) ? parseFaultSpecs(entry, nodes, names) : []));
   return auditClaims(files, {
-    proposers: nonVoters(plan),
+    nonVoters: nonVoters(plan),
     quorums,
     later: asked === null ? quorumsOfRun(system).slice(1) : [],
     tightKinds: tightKinds(specs, nodes, clusterQuorums(plan, quorums, undefined)),

@@ -3,7 +3,7 @@ import { nodeFiles, type RunFiles, readObservations } from '#harness/run';
 import type { NamedVerdict } from '#interfaces';
 import { votingNodes } from '#nemesis';
 import { nodeNames, type QuorumSystem } from '#quorums';
-import { nonVoters } from '../defined-claims.ts';
+import { nonVoters } from '../claims/defined-claims.ts';
 import { type AuditedPlan, auditDefinedClaims, claimQuorums } from './audit-defined.ts';
 
 /** Verdicts on claims, and the quorums that they were checked against. */

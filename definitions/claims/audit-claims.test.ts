@@ -7,11 +7,11 @@ import { type is, YamlValue } from '#harness/yaml';
 import type { QuorumSystem } from '#quorums';
 import { withPaxosRoles } from '#quorums';
 import { OutputByLife } from '../../harness/environments/output-by-life.ts';
-import { definedClaims, plannedClaims } from '../defined-claims.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { yamlKeys } from '../schema/yaml-keys.ts';
 import { claimsField } from '../yaml/claims-field.ts';
 import { auditClaims, type ClaimsAudit } from './audit-claims.ts';
+import { definedClaims, plannedClaims } from './defined-claims.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -83,7 +83,7 @@ async function audited(
   const audit = await auditClaims(files, {
     quorums,
     later,
-    proposers,
+    nonVoters: proposers,
     tightKinds: { wanted: ['classic'], impossible: [] },
     source: 'log',
     isLossy: false,

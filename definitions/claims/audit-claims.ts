@@ -22,7 +22,7 @@ export type AuditedClaims = Readonly<{
   /** The quorums to which rolling restarts changed the nodes. */
   later: readonly QuorumSystem[];
   /** The nodes that never vote (default: none). */
-  proposers?: readonly string[] | undefined;
+  nonVoters?: readonly string[] | undefined;
   tightKinds: TightKinds;
   /** Where the claims were looked for, such as `log`. */
   source: string;
@@ -36,14 +36,14 @@ export type AuditedClaims = Readonly<{
 
 /** Checks the claims that a run has collected. The acceptors among `files` are in the order of the nodes of the quorums. */
 export async function auditClaims(files: readonly CollectedNode[], audited: AuditedClaims): Promise<ClaimsAudit> {
-  const { quorums, later, proposers = [], tightKinds, source, isLossy } = audited;
+  const { quorums, later, nonVoters = [], tightKinds, source, isLossy } = audited;
   const nodes = await Promise.all(
     files.map(async ({ node, claims = null }): Promise<NodeClaims> => {
       return {
         node,
         claims: claims === null ? [] : await storedClaims(claims),
         mayLack: isLossy ? 'any' : 'end',
-        isProposer: proposers.includes(node),
+        isProposer: nonVoters.includes(node),
       };
     }),
   );

@@ -5,13 +5,13 @@ import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateD
 import { leaderNodes } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
 import { usualAliases } from '#workloads';
+import { definedClaims } from '../claims/defined-claims.ts';
 import { LeaseHandles } from '../clients/lease-handles.ts';
 import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
 import { type WitnessedSession, witnessed } from '../clients/witnessed-session.ts';
 import { repeatCheck } from '../commands/repeat-check.ts';
 import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
 import { attemptAction } from '../defined-actions.ts';
-import { definedClaims } from '../defined-claims.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';

@@ -1,5 +1,14 @@
 import type { FaultKind } from '#interfaces';
-import { type FaultPlan, faultSource, namedFaults, parseFaultSpecs, partsOf, plannedKind, targetWords } from '#nemesis';
+import {
+  type FaultPlan,
+  faultSource,
+  leaderTarget,
+  namedFaults,
+  parseFaultSpecs,
+  partsOf,
+  plannedKind,
+  targetWords,
+} from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { WindowFacts } from './run-facts.ts';
 
@@ -69,7 +78,7 @@ function placesOf(plan: FaultPlan): readonly FaultAndTarget[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(placesOf);
   if (plan.on === 'quorums') return [{ kind: 'quorum', fault: `quorum ${plan.choice.variant}`, target: null }];
   const fault = plan.on === 'leader' ? plan : plan.fault;
-  const target = plan.on === 'leader' ? 'leader' : plan.target;
+  const target = plan.on === 'leader' ? leaderTarget(plan) : plan.target;
   if (fault.kind === 'own' || fault.kind === 'action') return [{ kind: fault.kind, fault: fault.name, target }];
   if ('rules' in fault && fault.rules[0]?.place !== undefined)
     return [{ kind: fault.kind, fault: `${fault.variant} at a place`, target }];

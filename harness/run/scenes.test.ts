@@ -25,14 +25,14 @@ const mistakes: readonly Mistake[] = [
   'votes below a promise',
   'lowers its promise',
   'compares with its vote, not its promise',
-  'shares rounds with other proposers',
+  'shares rounds with other nodes',
   'forgets promises',
   'forgets votes',
 ];
 
 const stores: readonly Omit<Play, 'count' | 'mistake'>[] = [
   { protocol: 'register', setting: '5/4/2', hasCas: false, transport: 'udp' },
-  { protocol: 'register', setting: '3/2/2', proposers: 2 },
+  { protocol: 'register', setting: '3/2/2', frontNodes: 2 },
   { protocol: 'log', setting: '3/2/2', hasCas: false },
 ];
 
@@ -64,7 +64,7 @@ test.each<readonly [Protocol, string, Mistake]>([
   expect(await verdictOf({ protocol, setting, mistake })).toBe('invalid');
 });
 
-test('a proposer that forgets only its own votes fails more than one scene in 125', async () => {
+test('a node that forgets only its own votes fails more than one scene in 125', async () => {
   const store = { protocol: 'register', setting: '3/2/2', mistake: 'forgets its own votes' } as const;
   const { scenes } = await playScenes({ ...store, count: 2500, goesOn: true });
   expect(scenes.filter(({ isViolated }) => isViolated).length).toBeGreaterThan(20);

@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import { renamedStep } from '#nemesis';
+import { peersOf, renamedStep } from '#nemesis';
 import type { ListedOp } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { FailureClues, IssuedOp } from './failure-clues.ts';
@@ -66,7 +66,9 @@ function onlySuspect(plan: RunPlan, { suspect, leaders }: FailureClues): Smaller
   const step = plan.schedule[suspect];
   if (step === undefined) return null;
   const [one = '', other = ''] = leaders ?? [];
-  const moved = renamedStep(step, (node) => (node === one ? other : node === other ? one : node));
+  const moved = !peersOf(plan, one).includes(other)
+    ? step
+    : renamedStep(step, (node) => (node === one ? other : node === other ? one : node));
   const change = `only window ${suspect + 1} of ${plan.schedule.length}, ${faultText(moved.plan)}`;
   return { change, one: closedUp(plan, [moved]) };
 }

@@ -73,6 +73,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   const shared = {
     system: planned,
     nodes,
+    roles: base.roles,
     intervalMs,
     hasWindows,
     zones: file.options?.['zones'],
@@ -90,7 +91,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
         if (written.firstStart === true && round > 0) continue;
         const local = places?.get(index) ?? [];
         const own = local.length === 0 ? written : { ...written, at: local.slice((seed + round) % local.length) };
-        const setting = { ...shared, round, rng, number: index + 1, opensRound: index === opening };
+        const { standIn } = schedule.findLast(({ aim }) => aim !== undefined) ?? {};
+        const setting = { ...shared, standIn, round, rng, number: index + 1, opensRound: index === opening };
         const { step, clock: mode } = at(yaml.at('steps', index), () => plannedStep(own, setting));
         if (clock !== null && mode !== null && mode !== clock)
           throw yaml.at('steps', index).error('clock:rate cannot be combined with other clock faults; remove one.');

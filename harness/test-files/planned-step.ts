@@ -1,12 +1,12 @@
-import { UsageError } from '#foundation';
+import { orElse, seededRng, UsageError } from '#foundation';
 import type { ClockMode } from '#interfaces';
-import { type FaultStep, faultTraits, parseWhen, plannedKind } from '#nemesis';
+import { aimInRoles, type FaultStep, faultTraits, leaderNodes, nodesCalled, parseWhen, plannedKind } from '#nemesis';
 import { requireCapabilities } from '../plan/capabilities.ts';
-import { aimOf, nodeOf } from './roles.ts';
 import { type FaultSetting, stepFault } from './step-fault.ts';
+import { aimOf, isName, nodeOf, wordsOf } from './targets.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
 
-/** `number`: of the step, from 1. `count`: of all steps. `opensRound`: it is the first step after the first start. */
+/** `number`: of the step, from 1. `count`: of all steps. `opensRound`: it is the first step after the first start. `standIn`: that of the last aimed step. */
 export type StepSetting = FaultSetting &
   Readonly<{ number: number; count: number; opensRound: boolean; intervalMs: number }>;
 
@@ -24,21 +24,28 @@ const neededKeys: Readonly<Record<string, keyof WrittenStep>> = {
 /** A written step as the nemesis performs it, with the pause before it as its time. Pure. @throws UsageError; FaultPlanError */
 export function plannedStep(
   written: WrittenStep,
-  setting: StepSetting,
+  given: StepSetting,
 ): Readonly<{ step: FaultStep; clock: ClockMode | null }> {
-  const { system, nodes, number, opensRound, intervalMs, hasWindows } = setting;
+  const setting = { ...given, standIn: standInOf(written, given) };
+  const { system, nodes, standIn, number, opensRound, intervalMs, hasWindows } = setting;
   refuseKeys(written, setting);
   const isMuted = written.fault === noFault;
+  const { roles: _roles, ...withoutRoles } = system;
   // A fault of links ends no other fault, so the muted step does not either.
   const {
     plan,
     clock,
     aim: implied,
-  } = stepFault(isMuted ? { ...written, fault: `partition:clients@${nodes[0]}` } : written, setting);
+  } = isMuted
+    ? stepFault({ ...written, fault: `partition:clients@${nodes[0]}` }, { ...setting, system: withoutRoles })
+    : stepFault(written, setting);
   const aim = written.aim === undefined ? implied : aimOf([written.aim]);
   const base = { plan, atMs: written.wait ?? 0, ...(isMuted && { isMuted }) };
   if (hasWindows) {
-    if (aim !== undefined) throw new UsageError('with "windows", the only roles are leader, node1, node2 and so on.');
+    if (aim !== undefined)
+      throw new UsageError(
+        'with "windows", a step can be aimed only at the leader alone; write leader, a name, or node1.',
+      );
     return { step: { ...base, healAfterMs: written.for ?? intervalMs / 2 }, clock };
   }
   if (plan.on === 'overlap') throw new UsageError(`"${written.fault}": steps overlap anyway; give each fault its own.`);
@@ -47,7 +54,8 @@ export function plannedStep(
   if (aim === 'leader' || written.when === 'leader-change') requireCapabilities(system, ['leader'], 'this step');
   const healAfterMs = written.for ?? usual.for * intervalMs;
   if (written.firstStart === true) {
-    if (aim !== undefined) throw new UsageError('nodes have no roles in their first start; write node1 or all.');
+    if (aim !== undefined)
+      throw new UsageError('a step cannot be aimed in the first start; write a name, node1 or all.');
     return { step: { ...base, healAfterMs, isInFirstStart: true }, clock };
   }
   const cue = cueOf(written, setting);
@@ -62,6 +70,8 @@ export function plannedStep(
     healAfterMs,
     ...(aim !== undefined && { aim }),
     ...(cue !== null && { cue }),
+    ...(aim !== undefined &&
+      standIn !== undefined && { ...(!isMuted && aimInRoles({ plan, aim, cue }, standIn, setting)), standIn }),
     ...((opensRound || written.afterHeal === true) && { isOpening: true, episode: 'test file' }),
     ...(strikes && { strikeWithinMs: strikeWithin, ...(written.background !== true && { hitWithinMs: strikeWithin }) }),
     ...(writes !== undefined && { burst: { writes, ...(writesBefore !== undefined && { leadMs: writesBefore }) } }),
@@ -72,16 +82,45 @@ export function plannedStep(
   return { step, clock };
 }
 
+/** With roles: a node of the role at which the step is aimed. If any role may have its event, it is one that may get the fault. */
+function standInOf(written: WrittenStep, setting: StepSetting): string | undefined {
+  if (setting.roles === undefined) return undefined;
+  const words = wordsOf(written.aim ?? `${written.fault.split('@')[1]?.split('+')[0]} ${written.other}`);
+  const aim = aimOf(words.filter((word) => !isName(word, setting)));
+  const [usualNode] = leaderNodes(setting);
+  if (aim === 'leader') return usualNode;
+  if (aim !== 'cue') return setting.standIn ?? usualNode;
+  const among = eventNodes(written, setting) ?? setting.nodes;
+  const all = [...among.filter((node) => node === usualNode), ...among];
+  const fits = (standIn: string): boolean =>
+    orElse(() => stepFault(written, { ...setting, standIn, rng: seededRng(0) }), null) !== null;
+  return all.find(fits) ?? all[0];
+}
+
+/** The nodes that `by` names, directly or by their roles; null: it names none. */
+function eventNodes({ by }: WrittenStep, setting: StepSetting): readonly string[] | null {
+  if (by === undefined || setting.roles === undefined || (aimOf([by]) !== undefined && !isName(by, setting)))
+    return null;
+  return wordsOf(by).flatMap((name) => nodesCalled(name, setting));
+}
+
 /** A round begins with a write, which shows that the cluster has recovered from the one before. */
 function cueOf(written: WrittenStep, setting: StepSetting): NonNullable<FaultStep['cue']> | null {
   const { when = setting.opensRound ? 'write' : null, by, times = 1, within, after = 0 } = written;
   if (when === null) return null;
   const [event, ...more] = parseWhen(when, {}, setting).events;
   if (event === undefined || more.length > 0) throw new UsageError(`"when" takes one event, not "${when}".`);
-  if (by !== undefined && aimOf([by]) !== 'same')
-    throw new UsageError(`"by" takes same, other1 and so on, not "${by}".`);
+  const among = eventNodes(written, setting);
+  if (by !== undefined && among === null && aimOf([by]) !== 'same')
+    throw new UsageError(`"by" takes a role, same, other1 and so on, not "${by}".`);
   const withinMs = within ?? usual.within * setting.intervalMs;
-  return { ...event, ...(by !== undefined && { at: nodeOf(by, setting) }), nth: times, withinMs, afterMs: after };
+  return {
+    ...event,
+    ...(among === null ? by !== undefined && { at: nodeOf(by, setting) } : { among }),
+    nth: times,
+    withinMs,
+    afterMs: after,
+  };
 }
 
 function refuseKeys(written: WrittenStep, { hasWindows, number, count }: StepSetting): void {

@@ -6,7 +6,7 @@ import { sceneMisses } from './scene-effects.ts';
 import { noFault, type WrittenStep } from './test-file.ts';
 
 /** What kept a step from taking effect in a run, with the reason as a part of a sentence. `start`: it never began. */
-export type Miss = Readonly<{ of: 'start' | 'event' | 'role' | 'fault'; why: string }>;
+export type Miss = Readonly<{ of: 'start' | 'event' | 'target' | 'fault'; why: string }>;
 
 /** For each written step, why it took effect in no round of a run; null: it did in one. Pure. */
 export function stepMisses(
@@ -28,12 +28,12 @@ export function stepMisses(
   const windows = new Map(faultWindows(ops).map((window) => [window.number - 1, window]));
   const missOf = ({ fault, when, at }: WrittenStep, place: number): Miss | null | undefined => {
     const [injection, window] = [injections.get(place), windows.get(place)];
-    if (injection === undefined) return window && { of: 'role', why: window.evidence };
+    if (injection === undefined) return window && { of: 'target', why: window.evidence };
     if (when !== undefined && injection.cue?.node === null)
       return { of: 'event', why: `its event "${when}" did not come` };
     if (fault === noFault || window === undefined) return null;
     if (plan.schedule[place]?.aim === 'leader' && (injection.anchor ?? injection.leader) === undefined)
-      return { of: 'role', why: 'there was no leader' };
+      return { of: 'target', why: 'there was no leader' };
     // A kill or a cut may be too short for a probe. Only a fault that waits for the program can miss it.
     const isCertain = window.isUnprobed === true && !('rules' in injection.fault) && !isDeclared(window.kind);
     if (window.outcome === 'effective' || isCertain) return null;

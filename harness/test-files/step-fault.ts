@@ -1,22 +1,29 @@
-import { invariant, suggestion, UsageError } from '#foundation';
-import type { ClockMode, Rng } from '#interfaces';
+import { invariant, seededRng, suggestion, UsageError } from '#foundation';
+import type { ClockMode, Rng, Role } from '#interfaces';
 import {
   aimedGrudge,
+  aimedLike,
   type Fault,
   type FaultPlan,
   grudgeLinks,
+  hazardOf,
+  hitLinks,
+  hitNodes,
+  isAllowed,
+  peersOf,
   placeFault,
   placeOutcomes,
+  protectionOf,
   targetWords,
   zonesOfRun,
 } from '#nemesis';
 import { planFaults } from '../plan/plan-faults.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
-import { type Aim, aimOf, type Cast, linksOf, nodeOf, shapes, wordsOf } from './roles.ts';
+import { type Aim, aimOf, type Cast, isName, linksOf, nodeOf, nodesOf, shapes, wordsOf } from './targets.ts';
 import type { WrittenStep } from './test-file.ts';
 import { readPlace } from './written-place.ts';
 
-/** `zones`: the value of `--zones`. `hasWindows`: the schedule is not dense, so its only role is the leader. */
+/** `zones`: the value of `--zones`. `hasWindows`: the schedule is not dense, so its only anchor is the leader. */
 export type FaultSetting = Cast &
   Readonly<{ system: SystemPlan<unknown>; zones: string | undefined; hasWindows: boolean; rng: Rng }>;
 
@@ -24,31 +31,38 @@ export type StepFault = Readonly<{ plan: FaultPlan; aim: Aim; clock: ClockMode |
 
 type SinglePlan = Extract<FaultPlan, { on: 'overlap' }>['parts'][number];
 
-/** One of the faults that overlap in a step. `entry`: for `--nemesis`. `roles`: its true target; null: the entry has it. */
-type Part = Readonly<{ entry: string; roles: string | null }>;
+/** One of the faults that overlap in a step. `entry`: for `--nemesis`. `words`: its true target; null: the entry has it. */
+type Part = Readonly<{ entry: string; words: string | null }>;
 
-/** The fault of a step. It is drawn as an entry of `--nemesis` is, and then gets the roles and the details of the step. @throws UsageError */
+/** The fault of a step. It is drawn as an entry of `--nemesis` is, and then gets the target and the details of the step. @throws UsageError */
 export function stepFault(step: WrittenStep, setting: FaultSetting): StepFault {
   const { system, nodes, rng } = setting;
   if (step.at?.[0] !== undefined) return atPlace(step, step.at[0], setting);
   if (step.fault.includes(','))
     throw new UsageError(`"${step.fault}": a step has one fault, and spaces separate its nodes; remove the comma.`);
   const parts = overlapping(step.fault).map((text) => partOf(text, setting));
-  const { schedule, clock } = planFaults(parts.map(({ entry }) => entry).join('+'), system, {
-    environment: 'sim',
-    seed: rng.int(0, 2 ** 30),
-    timeLimitMs: 1000,
-    nemesisIntervalMs: 1000,
-    zones: zonesOfRun(setting.zones, nodes, system.zones),
-    askedClock: null,
-  });
+  // The entry of a link names any node, so only the finished fault shows whether the roles allow it.
+  const roles = parts.every(({ words }) => words !== null) ? system.roles?.map(unprotected) : undefined;
+  const { schedule, clock } = planFaults(
+    parts.map(({ entry }) => entry).join('+'),
+    { ...system, ...(roles && { roles }) },
+    {
+      environment: 'sim',
+      seed: rng.int(0, 2 ** 30),
+      timeLimitMs: 1000,
+      nemesisIntervalMs: 1000,
+      zones: zonesOfRun(setting.zones, nodes, system.zones),
+      askedClock: null,
+    },
+  );
   const drawn = schedule[0]?.plan;
   invariant(drawn !== undefined, 'an entry has a window');
   const used = new Set<string>();
   const finished = (plan: SinglePlan, at: number): SinglePlan => {
     if (plan.on === 'leader') return withDetails(plan, step, used);
-    const roles = parts[at]?.roles ?? null;
-    const fault = withDetails(roles === null ? plan.fault : onRoles(plan.fault, roles, setting), step, used);
+    const words = parts[at]?.words ?? null;
+    const fault = withDetails(words === null ? plan.fault : onTarget(plan.fault, words, setting), step, used);
+    refuseProtected(fault, step.fault, system);
     const { other } = step;
     const takesOther = other !== undefined && (fault.kind === 'action' || fault.kind.endsWith('-member'));
     if (takesOther) used.add('other');
@@ -66,14 +80,29 @@ export function stepFault(step: WrittenStep, setting: FaultSetting): StepFault {
         : finished(drawn, 0);
   const unused = (['nth', 'delay', 'offset', 'other'] as const).find((key) => key in step && !used.has(key));
   if (unused !== undefined) throw new UsageError(`"${unused}" does not apply to ${step.fault}; remove it.`);
-  const words = wordsOf([...parts.map(({ roles }) => roles), step.other].join(' '));
-  const roles = words.filter((word) => !nodes.includes(word));
-  const aim = aimOf(roles);
+  const words = wordsOf([...parts.map(({ words }) => words), step.other].join(' '));
+  const aim = aimOf(words.filter((word) => !isName(word, setting)));
+  const isOfOtherRole = (word: string): boolean =>
+    isName(word, setting) && (!nodes.includes(word) || !peersOf(setting, word).includes(setting.standIn ?? word));
   const isForeign = (word: string): boolean =>
-    !['*', 'clients'].includes(word) && aimOf([word]) !== aim && !/^other\d*$/.test(word);
+    !['*', 'clients'].includes(word) && !isOfOtherRole(word) && aimOf([word]) !== aim && !/^other\d*$/.test(word);
   if (aim !== undefined && words.some(isForeign))
-    throw new UsageError(`"${step.fault}" mixes roles that may be the same node; give each a step of its own.`);
+    throw new UsageError(`"${step.fault}" mixes targets that may be the same node; give each a step of its own.`);
   return { plan, aim, clock };
+}
+
+function unprotected({ faults: _faults, isDataless: _isDataless, ...role }: Role): Role {
+  return role;
+}
+
+/** @throws UsageError if the fault hits a role that must not get it */
+function refuseProtected(fault: Fault, text: string, system: SystemPlan<unknown>): void {
+  if (isAllowed({ on: 'nodes', target: null, fault }, system)) return;
+  const hit = [...hitNodes(fault), ...hitLinks(fault).flatMap(({ from, to }) => [from, to])];
+  const roles = (system.roles ?? []).filter(({ nodes }) => nodes.some((node) => hit.includes(node)));
+  throw new UsageError(
+    `"${text}": ${roles.flatMap((role) => protectionOf(role, hazardOf(fault)) ?? []).join(', and ')}.`,
+  );
 }
 
 /** A fault at calls and its ending stay together, with their one target at the end. */
@@ -88,24 +117,25 @@ function partOf(text: string, setting: FaultSetting): Part {
   const { system, nodes, hasWindows } = setting;
   const isOfProcess = text.includes('@') && Object.hasOwn(system.customFaults ?? {}, text.split(':')[0] ?? '');
   const [, head = '', sign, target] = (isOfProcess ? /^([^:]*)(:)(.+)$/ : /^([^@]*)(@)(.+)$/).exec(text) ?? [];
-  if (target === undefined) return { entry: text, roles: null };
+  if (target === undefined) return { entry: text, words: null };
   if (hasWindows && wordsOf(target).includes('leader') && (target === 'leader' || /^(link|connection)/.test(head)))
-    return { entry: `${head}${sign}leader`, roles: null };
-  if (/^zone\b/.test(target) || (target !== 'leader' && targetWords.some((word) => word === target)))
-    return { entry: text, roles: null };
-  const first = target.includes('>') ? nodes[0] : nodeOf(wordsOf(target)[0] ?? '', setting);
-  return { entry: `${head === 'partition' ? 'partition:isolate' : head}${sign}${first}`, roles: target };
+    return { entry: `${head}${sign}leader`, words: null };
+  const isDrawn = /^zone\b/.test(target) || /^[^\s>]+:(leader|majority|minority)$/.test(target);
+  if (isDrawn || (target !== 'leader' && targetWords.some((word) => word === target)))
+    return { entry: text, words: null };
+  const first = target.includes('>') ? nodes[0] : nodesOf(wordsOf(target)[0] ?? '', setting)[0];
+  return { entry: `${head === 'partition' ? 'partition:isolate' : head}${sign}${first}`, words: target };
 }
 
-function onRoles(fault: Fault, roles: string, cast: Cast): Fault {
-  if ('links' in fault) return { ...fault, links: linksOf(roles, cast) };
-  if (roles.includes('>')) {
-    if (!('grudge' in fault)) throw new UsageError(`"${roles}": only partition, link and connection can hit links.`);
-    const grudge = linksOf(roles, cast);
+function onTarget(fault: Fault, words: string, cast: Cast): Fault {
+  if ('links' in fault) return { ...fault, links: linksOf(words, cast) };
+  if (words.includes('>')) {
+    if (!('grudge' in fault)) throw new UsageError(`"${words}": only partition, link and connection can hit links.`);
+    const grudge = linksOf(words, cast);
     const isMutual = grudgeLinks(grudge).every(({ from, to }) => grudge[from]?.includes(to));
     return { ...fault, variant: isMutual ? 'bridge' : 'deaf', grudge };
   }
-  const victims = [...new Set(wordsOf(roles).map((word) => nodeOf(word, cast)))];
+  const victims = [...new Set(wordsOf(words).flatMap((word) => nodesOf(word, cast)))];
   if ('grudge' in fault) {
     const shape = shapes.find((one) => one === fault.variant) ?? 'isolate';
     return { ...fault, grudge: aimedGrudge(shape, cast.nodes, victims) };
@@ -149,7 +179,11 @@ function atPlace({ fault, at: _at, nth = 1, ...rest }: WrittenStep, text: string
     const known = all.map(({ outcome }) => outcome);
     throw new UsageError(`"${word}" cannot happen at "${text}"; ${suggestion(word, known)}`);
   }
-  const { plan, aim } = stepFault({ ...rest, fault: `${found.needs}@${target}` }, setting);
-  invariant(plan.on === 'nodes' && 'nodes' in plan.fault, 'a fault at calls has nodes');
-  return { plan: placeFault(place, found.outcome, plan.fault.nodes, setting.rng, { nth, files }), aim, clock: null };
+  const on = (nodes: readonly string[], rng: Rng) => placeFault(place, found.outcome, nodes, rng, { nth, files });
+  // A fault in a function needs no disk, although its entry does.
+  const mayHit = ({ nodes }: Role): boolean => isAllowed(on(nodes, seededRng(0)), setting);
+  const roles = setting.roles?.map((role) => (mayHit(role) ? unprotected(role) : role));
+  const system = { ...setting.system, ...(roles && { roles }) };
+  const { plan, aim } = stepFault({ ...rest, fault: `${found.needs}@${target}` }, { ...setting, system });
+  return { plan: aimedLike(plan, on(plan.on === 'nodes' ? hitNodes(plan.fault) : [], setting.rng)), aim, clock: null };
 }

@@ -1,23 +1,74 @@
-import { type Fault, type FaultPlan, faultName, faultOnLeader, placeRuleOf } from '#nemesis';
+import type { NodesInRoles } from '#interfaces';
+import {
+  clientNodes,
+  type Fault,
+  type FaultPlan,
+  type FaultStep,
+  faultName,
+  faultOnLeader,
+  leaderNodes,
+  leaderTarget,
+  peersOf,
+  placeRuleOf,
+  roleOfNode,
+} from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { rotated } from '../search/laboratory/repeated-steps.ts';
-import { type Aim, aimOf, linksText, roleOf, shapeOf, wordsOf } from './roles.ts';
+import { isChosen } from '../search/laboratory/repeated-steps.ts';
+import { type Aim, aimOf, isName, linksText, positionOf, shapeOf, wordsFor, wordsOf } from './targets.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
 import { writtenPlace } from './written-place.ts';
 
 /** The first steps of a plan, as a test file has them. Choices without a key, such as the speed of a slow link, are drawn again. Pure. */
 export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep[] {
-  const steps = plan.schedule.slice(0, count);
-  const { nodes, nemesisIntervalMs: intervalMs } = plan;
+  const all = plan.schedule.slice(0, count);
+  const named = new Set<string>();
+  const steps = stepsWith(all, plan, (node) => {
+    named.add(node);
+    return node;
+  });
+  if (plan.roles === undefined || plan.zones !== undefined) return steps;
+  // If the steps single out only one node of a role, any of them will do.
+  const isFree = (node: string): boolean =>
+    peersOf(plan, node).length > 1 &&
+    peersOf(plan, node).every((peer) => peer === node || !named.has(peer)) &&
+    !all.some(
+      (step) => step.cue?.at === node || (isChosen(step, plan) && JSON.stringify(step.plan).includes(`"${node}"`)),
+    );
+  return stepsWith(all, plan, (node) => (isFree(node) ? `${roleOfNode(plan, node)?.name}:one` : node)).map((step) =>
+    step.fault.includes('>') ? step : { ...step, fault: step.fault.replaceAll(':one', '') },
+  );
+}
+
+/** `nameOf`: the word for a node that has no position. */
+function stepsWith(
+  steps: readonly FaultStep[],
+  plan: RunPlan,
+  nameOf: (node: string) => string,
+): readonly WrittenStep[] {
+  const { nodes, roles, zones, nemesisIntervalMs: intervalMs } = plan;
   const opening = steps.findIndex(({ isInFirstStart }) => isInFirstStart !== true);
+  let aimedAt = leaderNodes(plan)[0] ?? '';
   return steps.map((step, index): WrittenStep => {
-    const aim: Aim = step.plan.on === 'leader' ? 'leader' : step.aim;
-    const isChosen = aim === undefined && rotated(step, plan, 1) === step;
-    const wordOf = (node: string): string => (isChosen ? node : roleOf(node, aim, nodes));
-    const written = step.isMuted === true ? { fault: noFault } : writtenFault(step.plan, nodes, wordOf);
+    const { standIn = nodes[0] ?? '' } = step;
+    const mayBeAnchor = step.cue?.among ?? [...leaderNodes(plan), ...clientNodes(plan)];
+    if (step.aim === 'leader' || (step.aim === 'cue' && mayBeAnchor.includes(standIn))) aimedAt = standIn;
+    const isOfAnchor = peersOf(plan, standIn).includes(aimedAt);
+    const aim: Aim =
+      step.plan.on === 'leader' && step.plan.role === undefined ? 'leader' : isOfAnchor ? step.aim : undefined;
+    const cast = { nodes, roles, standIn };
+    const keepsNames =
+      (aim === undefined || roles !== undefined) &&
+      (isChosen(step, plan) || (aim === undefined && zones !== undefined));
+    const wordOf = (node: string): string => {
+      const word = keepsNames ? node : positionOf(node, aim, cast);
+      return word === node ? nameOf(node) : word;
+    };
+    const written = step.isMuted === true ? { fault: noFault } : writtenFault(step.plan, plan, wordOf);
     if (plan.when === undefined) return { ...written, for: step.healAfterMs };
-    const { cue, burst, hitWithinMs, strikeWithinMs = hitWithinMs, untilStep = count } = step;
-    const implied = aimOf(wordsOf(`${written.fault.split('@')[1] ?? ''} ${written.other ?? ''}`));
+    const { cue, burst, hitWithinMs, strikeWithinMs = hitWithinMs, untilStep = steps.length } = step;
+    const implied = aimOf(
+      wordsOf(`${written.fault.split('@')[1] ?? ''} ${written.other ?? ''}`).filter((word) => !isName(word, plan)),
+    );
     const unless = (usualValue: number, value?: number): number | undefined =>
       value === usualValue ? undefined : value;
     const isLive = step.isMuted !== true;
@@ -27,7 +78,10 @@ export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep
       afterHeal: (index > opening && step.isOpening) || undefined,
       wait: unless(0, step.atMs - (steps[index - 1]?.atMs ?? 0)),
       when: cue && (cue.text === undefined ? cue.on : `${cue.on}=${cue.text}`),
-      by: cue?.at && roleOf(cue.at, 'same', nodes),
+      by:
+        cue?.at === undefined
+          ? cue?.among && rolesText(cue.among, plan)
+          : positionOf(cue.at, isOfAnchor ? 'same' : undefined, cast),
       times: unless(1, cue?.nth),
       within: index === opening && cue?.on === 'write' ? undefined : unless(usual.within * intervalMs, cue?.withinMs),
       after: unless(0, cue?.afterMs),
@@ -72,29 +126,48 @@ export function withoutEmptySteps(steps: readonly WrittenStep[]): readonly Writt
   });
 }
 
-function writtenFault(plan: FaultPlan, nodes: readonly string[], wordOf: (node: string) => string): WrittenStep {
-  if (plan.on === 'quorums') return { fault: `quorum:${plan.choice.variant}` };
-  if (plan.on === 'overlap') {
-    const parts = plan.parts.map((part) => writtenFault(part, nodes, wordOf));
-    return Object.assign({}, ...parts, { fault: parts.map(({ fault }) => fault).join('+') });
-  }
-  if (plan.on === 'nodes') return ofFault(plan.fault, nodes, wordOf);
-  return ofFault(faultOnLeader(plan, nodes, nodes[0] ?? ''), nodes, (node) => roleOf(node, 'leader', nodes));
+function rolesText(nodes: readonly string[], cluster: NodesInRoles): string {
+  return wordsFor(nodes, cluster, (node) => node)
+    .join(' ')
+    .replaceAll(':all', '');
 }
 
-function ofFault(fault: Fault, nodes: readonly string[], wordOf: (node: string) => string): WrittenStep {
+function writtenFault(plan: FaultPlan, cluster: NodesInRoles, wordOf: (node: string) => string): WrittenStep {
+  if (plan.on === 'quorums') return { fault: `quorum:${plan.choice.variant}` };
+  if (plan.on === 'overlap') {
+    const parts = plan.parts.map((part) => writtenFault(part, cluster, wordOf));
+    return Object.assign({}, ...parts, { fault: parts.map(({ fault }) => fault).join('+') });
+  }
+  if (plan.on === 'nodes') return ofFault(plan.fault, cluster, wordOf);
+  const { nodes, roles } = cluster;
+  const [standIn = ''] = leaderNodes(cluster, plan.role);
+  const written = ofFault(faultOnLeader(plan, nodes, standIn), cluster, (node) =>
+    positionOf(node, 'leader', { nodes, roles, standIn }),
+  );
+  return plan.role === undefined
+    ? written
+    : { ...written, fault: written.fault.replace(/@.*/, `@${leaderTarget(plan)}`) };
+}
+
+function ofFault(fault: Fault, cluster: NodesInRoles, wordOf: (node: string) => string): WrittenStep {
+  const { nodes } = cluster;
   const name = 'variant' in fault ? `${faultName(fault)}:${fault.variant}` : faultName(fault);
-  const on = (some: readonly string[]): string => (some.length === nodes.length ? 'all' : some.map(wordOf).join(' '));
+  const on = (some: readonly string[]): string =>
+    some.length === nodes.length ? 'all' : wordsFor(some, cluster, wordOf).join(' ');
   if ('grudge' in fault) {
     const found = shapeOf(fault.grudge, nodes);
-    const rest = found === null ? `@${linksText(fault.grudge, nodes, wordOf)}` : `:${found.shape}@${on(found.victims)}`;
+    const rest =
+      found === null ? `@${linksText(fault.grudge, cluster, wordOf)}` : `:${found.shape}@${on(found.victims)}`;
     return { fault: `partition${rest}` };
   }
   if ('links' in fault) {
     const { lost, repeated, reordered, delayMs } = 'trouble' in fault ? fault.trouble : {};
     const share = lost ?? repeated ?? reordered;
     const percent = share === undefined ? '' : `=${Number((share * 100).toFixed(1))}`;
-    return { fault: `${name}${percent}@${linksText(fault.links, nodes, wordOf)}`, ...(delayMs && { delay: delayMs }) };
+    return {
+      fault: `${name}${percent}@${linksText(fault.links, cluster, wordOf)}`,
+      ...(delayMs && { delay: delayMs }),
+    };
   }
   if ('skews' in fault) {
     const [skew, ...more] = Object.values(fault.skews);

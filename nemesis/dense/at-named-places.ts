@@ -103,7 +103,7 @@ function movedStep(step: FaultStep, { specs, cluster, rng }: NamedPlacesRequest)
 }
 
 /** `plan` with the target of `like`. */
-function aimedLike(like: FaultPlan, plan: FaultPlan): FaultPlan {
+export function aimedLike(like: FaultPlan, plan: FaultPlan): FaultPlan {
   if (plan.on !== 'nodes' || !('rules' in plan.fault)) return plan;
   const { nodes: _, ...trouble } = plan.fault;
   if (like.on === 'leader') return { on: 'leader', ...trouble, ...ledRole(like) };

@@ -14,9 +14,9 @@ import { isRemoving, sortOfFamily } from './families.ts';
 import type { FaultDraws } from './fault-draws.ts';
 
 /** `same`: the node of the step before. `follower`: another one. `successor`: the leader that has replaced the one of the step before. */
-type Role = 'leader' | 'follower' | 'same' | 'successor';
+type Position = 'leader' | 'follower' | 'same' | 'successor';
 
-const { third, roles, leaderShare, relief, atWrite, gap, length, end } = policy.pairs;
+const { third, positions, leaderShare, relief, atWrite, gap, length, end } = policy.pairs;
 
 /** A step before its times are known. `node`: its target; of an action at the leader, the other node. */
 type Aimed = Readonly<{ plan: SinglePlan; family: string; node: string; isAtSuccessor: boolean }>;
@@ -54,11 +54,11 @@ function aimed(draws: FaultDraws, situation: Situation): Aimed | null {
   const { rng, nodes } = draws;
   const { anchor, family, before } = situation;
   const spec = draws.specOf(family);
-  const role = roleOf(draws, situation);
-  const isAtSuccessor = role === 'successor';
+  const position = positionOf(draws, situation);
+  const isAtSuccessor = position === 'successor';
   const others = rng.shuffled(without(nodes, [anchor, before?.node ?? anchor]));
   const isAfterFollower = before !== undefined && before.node !== anchor;
-  const follower = (isAfterFollower && role !== 'follower' ? before.node : others[0]) ?? nodes.at(-1) ?? anchor;
+  const follower = (isAfterFollower && position !== 'follower' ? before.node : others[0]) ?? nodes.at(-1) ?? anchor;
   if (
     spec.kind === 'action' &&
     isWord(spec.target, 'leader') &&
@@ -68,7 +68,7 @@ function aimed(draws: FaultDraws, situation: Situation): Aimed | null {
     const plan = draws.faultOf({ ...spec, target: null }, [anchor]);
     return plan === null ? null : { plan: withOther(draws, plan, follower), family, node: follower, isAtSuccessor };
   }
-  const node = role === 'leader' || isAtSuccessor ? anchor : follower;
+  const node = position === 'leader' || isAtSuccessor ? anchor : follower;
   const extra =
     isRemoving(family) && draws.chance(policy.pairs.minorityShare) ? Math.max(0, Math.ceil(nodes.length / 2) - 2) : 0;
   const drawn = draws.stepOf(spec, [node, ...without(others, [node]).slice(0, extra)]);
@@ -81,7 +81,7 @@ function aimed(draws: FaultDraws, situation: Situation): Aimed | null {
   return { plan: withOther(draws, plan, node === anchor ? follower : anchor), family, node, isAtSuccessor };
 }
 
-function roleOf(draws: FaultDraws, { anchor, family, before, isLast }: Situation): Role {
+function positionOf(draws: FaultDraws, { anchor, family, before, isLast }: Situation): Position {
   if (before === undefined)
     return draws.chance(family === 'connection' ? leaderShare.firstHeld : leaderShare.first) ? 'leader' : 'follower';
   const isAfterLeader = before.node === anchor;
@@ -93,11 +93,11 @@ function roleOf(draws: FaultDraws, { anchor, family, before, isLast }: Situation
     draws.chance(isLast || before.family === 'connection' ? leaderShare.decidingRemoval : leaderShare.removal)
   )
     return 'leader';
-  const isCutOff = (role: Role): boolean =>
-    family === 'partition' && before.family === family && role === (isAfterLeader ? 'leader' : 'same');
-  const isPossible = (role: Role): boolean =>
-    role === 'successor' ? hasRemoved && draws.sees('leader-change') : !isCutOff(role);
-  return draws.rng.pick(roles[isAfterLeader ? 'afterLeader' : 'afterFollower'].filter(isPossible));
+  const isCutOff = (position: Position): boolean =>
+    family === 'partition' && before.family === family && position === (isAfterLeader ? 'leader' : 'same');
+  const isPossible = (position: Position): boolean =>
+    position === 'successor' ? hasRemoved && draws.sees('leader-change') : !isCutOff(position);
+  return draws.rng.pick(positions[isAfterLeader ? 'afterLeader' : 'afterFollower'].filter(isPossible));
 }
 
 /** A fault of connections on the data that the leader sends, to all or to `node`. Other faults stay as they are. */

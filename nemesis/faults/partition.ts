@@ -108,7 +108,7 @@ function cardsOf(
   }
   if (entry.target?.kind === 'link') {
     const { target } = entry;
-    const grudge = variant === 'isolate' ? bothWays(target.links) : target.links;
+    const grudge = variant === 'isolate' ? bothWays(target.links, nodes) : target.links;
     return [{ target, rank, draw: () => planned(printTarget(target), grudge) }];
   }
   return targetsOf(entry, ['one', 'minority', 'leader'], cluster, variant).map((target) => ({
@@ -122,10 +122,9 @@ function cardsOf(
   }));
 }
 
-function bothWays(links: Grudge): Grudge {
-  const ends = grudgeEnds(links);
+function bothWays(links: Grudge, nodes: readonly string[]): Grudge {
   const isCut = (from: string, to: string): boolean => links[to]?.includes(from) === true;
-  return grudgeOf(ends.map((node) => [node, ends.filter((other) => isCut(node, other) || isCut(other, node))]));
+  return grudgeOf(nodes.map((node) => [node, nodes.filter((other) => isCut(node, other) || isCut(other, node))]));
 }
 
 function isAimed(variant: Variant): variant is AimedVariant {

@@ -1,3 +1,4 @@
+import { roleOfNode } from '#nemesis';
 import { crashKey, crashOf, sanitizerText, stackText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import { serverWords } from './server-errors.ts';
@@ -21,6 +22,7 @@ export function crashList({ facts, plan }: JudgedViolations): readonly string[] 
   ];
   const groups = Map.groupBy(all, (crash) =>
     JSON.stringify([
+      roleOfNode(plan, crash.node)?.name,
       crash.how,
       crash.sanitizer === undefined ? crashKey(crash, plan.nodes) : sanitizerText(crash.sanitizer),
     ]),

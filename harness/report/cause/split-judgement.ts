@@ -5,6 +5,7 @@
 
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
+import { roleOfNode, rolesOf } from '#nemesis';
 import { type Crash, crashKey, crashOf, sanitizerKey, sanitizerText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import { finalChecker } from '../../judge/judge-final-check.ts';
@@ -124,7 +125,19 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         });
     }),
   ];
-  return all.filter(({ judgement }) => judgement.findings.length > 0);
+  return all.filter(({ judgement }) => judgement.findings.length > 0).map(withRole);
+}
+
+/** Different programs may end in the same words, so the kind of a report names the role of its node. */
+function withRole(part: JudgementPart): JudgementPart {
+  const {
+    kind,
+    earlierKinds = [],
+    judgement: { facts, plan },
+  } = part;
+  const [report] = [...facts.unexpectedExits, ...facts.alarms, ...(facts.loggedCrashes ?? [])];
+  const role = report && rolesOf(plan).length > 1 ? roleOfNode(plan, report.node) : undefined;
+  return role === undefined ? part : { ...part, kind: `${role.name}: ${kind}`, earlierKinds: [kind, ...earlierKinds] };
 }
 
 type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;

@@ -18,7 +18,7 @@ export type Mistake =
   | 'tries a write again'
   | 'votes below a promise'
   | 'compares with its vote, not its promise'
-  | 'shares rounds with other proposers'
+  | 'shares rounds with other nodes'
   | 'reads without writing back';
 
 export type ModelSetting = Readonly<{
@@ -146,7 +146,7 @@ export class ModelNode {
   *#prepare(names: readonly string[]): Task<Readonly<{ round: number; cells: (place: number) => Cell[] }> | null> {
     const cells = this.#makes('forgets its rounds') ? undefined : this.#cells;
     const seen = names.flatMap((name) => [this.#counters.get(name) ?? 0, cells?.get(name)?.promised ?? 0]);
-    const own = this.#makes('shares rounds with other proposers') ? 0 : [...this.#nodes.keys()].indexOf(this.#name);
+    const own = this.#makes('shares rounds with other nodes') ? 0 : [...this.#nodes.keys()].indexOf(this.#name);
     const round = 100 * (Math.floor(Math.max(...seen) / 100) + 1) + own;
     for (const name of names) this.#counters.set(name, round);
     const size = this.#setting.sizes.phase1 - Number(this.#makes('is one promise short'));

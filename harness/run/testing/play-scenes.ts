@@ -6,7 +6,7 @@ import { SceneRequests } from '#workloads';
 import { ModelNetwork, type Transport } from './model-network.ts';
 import { type Mistake, ModelNode, type Protocol } from './model-paxos.ts';
 
-/** `count`: of the scenes, which end at a wrong answer unless it `goesOn`. `proposers`: how many nodes only propose (default: none). */
+/** `count`: of the scenes, which end at a wrong answer unless it `goesOn`. `frontNodes`: how many nodes only propose (default: none). */
 export type Play = Readonly<{
   count: number;
   goesOn?: boolean;
@@ -15,7 +15,7 @@ export type Play = Readonly<{
   mistake: Mistake | null;
   transport?: Transport;
   hasCas?: boolean;
-  proposers?: number;
+  frontNodes?: number;
   seed?: number;
 }>;
 
@@ -27,12 +27,12 @@ export async function playScenes(
 ): Promise<
   Readonly<{ verdict: string; scenes: readonly PlayedScene[]; claims: ReadonlyMap<string, readonly object[]> }>
 > {
-  const { count, goesOn = false, protocol, mistake, transport = 'tcp', hasCas = true, proposers = 0, seed = 1 } = play;
+  const { count, goesOn = false, protocol, mistake, transport = 'tcp', hasCas = true, frontNodes = 0, seed = 1 } = play;
   const sizes = parseSetting(play.setting);
   const named = (letter: string, length: number) => Array.from({ length }, (_, place) => `${letter}${place + 1}`);
   const acceptors = named('n', sizes.nodes);
-  const nodes = [...named('p', proposers), ...acceptors];
-  const quorums = withFrontNodes(cardinalityFamily(sizes), proposers);
+  const nodes = [...named('p', frontNodes), ...acceptors];
+  const quorums = withFrontNodes(cardinalityFamily(sizes), frontNodes);
   const network = new ModelNetwork(transport, seed);
   const models = new Map<string, ModelNode>();
   const setting = { protocol, acceptors, mistake, sizes: { ...sizes, fast: sizes.fast ?? 0 } };

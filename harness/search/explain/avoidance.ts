@@ -4,8 +4,8 @@
  */
 
 import * as z from 'zod/mini';
-import type { Place } from '#interfaces';
-import { type FaultStep, familyOf, isNamed, namesIn, printPlace, tellingSorts } from '#nemesis';
+import type { NodesInRoles, Place } from '#interfaces';
+import { type FaultStep, familyOf, hitNodes, isNamed, namesIn, printPlace, tellingSorts } from '#nemesis';
 import { functionOfSite } from '#simulator';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withMuted, withoutRaces, withoutSceneSorts } from '../laboratory/edit-plan.ts';
@@ -20,6 +20,8 @@ export type StepTraits = Readonly<{
   /** The kind of call at which it strikes, and the printed place; null: any. */
   call: string | null;
   place: string | null;
+  /** The roles whose nodes it hits. Absent: they are not known, or the nodes are equal. */
+  roles?: readonly string[] | undefined;
 }>;
 
 /** A trigger, and the families of the other steps that were needed with it. `racing`: the functions of a race (default: all). */
@@ -36,6 +38,7 @@ export const avoidedSchema: z.ZodMiniType<Avoided> = z.object({
     hitsLeader: z.nullable(z.boolean()),
     call: z.nullable(z.string()),
     place: z.nullable(z.string()),
+    roles: z.optional(z.array(z.string())),
   }),
   context: z.array(z.string()),
   racing: z.optional(z.array(z.string())),
@@ -49,11 +52,11 @@ const holdsFamily = 'threads:held';
 /** `place`: the call at which the trigger struck. `enough`: the steps that suffice, with the trigger; empty: they are not known. */
 export function avoidedOf(
   { step, place, enough }: Readonly<{ step: FaultStep; place: Place | null; enough: readonly FaultStep[] }>,
-  nodes: readonly string[],
+  cluster: NodesInRoles,
 ): Avoided {
-  const own = traitsOf(step, nodes);
+  const own = traitsOf(step, cluster);
   const atCall = place?.kind === 'call' ? { call: place.call, place: printPlace(place), hitsLeader: null } : {};
-  const families = enough.map((one) => traitsOf(one, nodes).family);
+  const families = enough.map((one) => traitsOf(one, cluster).family);
   const at = families.lastIndexOf(own.family);
   return { trigger: { ...own, ...atCall }, context: families.filter((_, other) => other !== at) };
 }
@@ -81,7 +84,7 @@ export function isRace({ trigger }: Avoided): boolean {
 }
 
 /** For a finding that still comes: its trigger is avoided wherever it is, on any node. */
-export function widened({ trigger }: Avoided): Avoided {
+export function widened({ trigger: { roles: _roles, ...trigger } }: Avoided): Avoided {
   return {
     trigger: { ...trigger, hitsLeader: null, place: null, ...(trigger.call !== 'rename' && { call: null }) },
     context: [],
@@ -90,7 +93,7 @@ export function widened({ trigger }: Avoided): Avoided {
 
 /** The plan with those steps muted that look like one of the triggers. Pure. */
 export function avoiding(plan: RunPlan, avoided: readonly Avoided[]): RunPlan {
-  const all = plan.schedule.map((step) => traitsOf(step, plan.nodes));
+  const all = plan.schedule.map((step) => traitsOf(step, plan));
   const isMuted = (index: number): boolean =>
     avoided.some(({ trigger, context }) => {
       const own = all[index];
@@ -131,13 +134,15 @@ function isLike(own: StepTraits, trigger: StepTraits): boolean {
   return (
     own.family === trigger.family &&
     (own.losesPower || !trigger.losesPower) &&
+    (own.roles?.some((role) => trigger.roles?.includes(role) ?? true) ?? true) &&
     agrees(own.hitsLeader, trigger.hitsLeader) &&
     (trigger.call === null || own.call === trigger.call) &&
     agrees(own.place, trigger.place)
   );
 }
 
-function traitsOf({ plan, aim, cue }: FaultStep, [top]: readonly string[]): StepTraits {
+function traitsOf({ plan, aim, cue, standIn }: FaultStep, cluster: NodesInRoles): StepTraits {
+  const top = standIn ?? cluster.nodes[0];
   const fault = plan.on === 'nodes' ? plan.fault : plan;
   const [rule] = 'rules' in fault ? fault.rules : [];
   const place = rule?.place;
@@ -146,7 +151,11 @@ function traitsOf({ plan, aim, cue }: FaultStep, [top]: readonly string[]): Step
   const cutOff =
     'grudge' in fault ? Object.keys(fault.grudge).filter((node) => (fault.grudge[node] ?? []).length > 1) : null;
   const hit = 'nodes' in fault ? fault.nodes : cutOff;
+  const victims =
+    aim === 'cue' && cue?.on !== 'write' ? (cue?.among ?? []) : plan.on === 'nodes' ? hitNodes(plan.fault) : [];
+  const roles = (cluster.roles ?? []).filter(({ nodes }) => nodes.some((node) => victims.includes(node)));
   return {
+    ...(roles.length > 0 && { roles: roles.map(({ name }) => name) }),
     family: familyOf(namesIn(plan).at(-1) ?? ''),
     losesPower: ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power'),
     hitsLeader: plan.on === 'leader' ? true : isByLeader && hit !== null ? hit.includes(top ?? '') : null,

@@ -1,9 +1,10 @@
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
-import { type FaultPlan, type FaultStep, onExposed, placeFault, triggerSorts } from '#nemesis';
+import { type FaultPlan, type FaultStep, onExposed, peersOf, placeFault, triggerSorts } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { lastEpisodes, type Round } from './fresh-plans.ts';
+import { inHitRoles } from './in-hit-roles.ts';
 import { changesName, type StruckCall } from './struck-call.ts';
 
 /** The numbers of earlier episodes with which the last one is tried. */
@@ -16,9 +17,8 @@ export function candidateRounds(
   kept: readonly BegunStep[],
   struck: Readonly<{ step: BegunStep; call: StruckCall | null }> | null,
 ): readonly Round[] {
-  const all = earlierEpisodes.map((earlier) =>
-    lastEpisodes({ ...plan, schedule: plan.schedule.map(onAllItsNodes) }, kept, earlier),
-  );
+  const schedule = inHitRoles({ ...plan, schedule: plan.schedule.map(onAllItsNodes) }, kept);
+  const all = earlierEpisodes.map((earlier) => lastEpisodes({ ...plan, schedule }, kept, earlier));
   const rounds = all.filter((round, at) => round.live.length !== all[at - 1]?.live.length);
   if (struck === null || struck.call === null || plan.when === undefined) return rounds;
   const { step, call } = struck;
@@ -26,7 +26,8 @@ export function candidateRounds(
   const isExact = rule !== undefined && (rule.place !== undefined || rule.files !== null);
   const isOneNode = 'nodes' in step.fault && step.fault.nodes.length === 1;
   if (isExact || !isOneNode || !changesName(call.place)) return rounds;
-  return rounds.map((round) => pinned(round, { index: step.index, ...call }, plan));
+  const nodes = peersOf(plan, 'nodes' in step.fault ? (step.fault.nodes[0] ?? '') : '');
+  return rounds.map((round) => pinned(round, { index: step.index, ...call }, { ...plan, nodes }));
 }
 
 /** One node may have sufficed in the stored run. In another run, it is not known which node will make the call that the fault waits for. */

@@ -58,7 +58,7 @@ export function conclusion(
         ? null
         : {
             window: struck.step.index + 1,
-            text: triggerWords(struck.step, struck.call),
+            text: triggerWords(struck.step, struck.call, found.plan),
             atMs: Math.round(struck.step.effectMs),
             ...(isOfShortRun && { isOfShortRun }),
             twins: [
@@ -70,7 +70,7 @@ export function conclusion(
             ],
           },
     enough: best && {
-      steps: roundWords(best.round, best.run.plan.nodes),
+      steps: roundWords(best.round, best.run.plan),
       rounds: best.rounds,
       seeds: seeds(fresh?.measured ?? []),
       failedSeeds: seeds(fresh?.measured.filter(({ outcome }) => outcome === 'fails') ?? []),
@@ -137,7 +137,7 @@ export function avoidedIn(answers: Answers, { trigger, needsDataLoss, racing }: 
   const hasWaited =
     'cue' in step || step.hitWithinMs !== undefined || (struck !== null && 'rules' in struck.step.fault);
   const place = planned === own && hasWaited ? (struck?.call?.place ?? null) : null;
-  const avoided = avoidedOf({ step, place, enough: live }, milder.failing.plan.nodes);
+  const avoided = avoidedOf({ step, place, enough: live }, milder.failing.plan);
   // Any power failure may lose that data, and other bugs can mostly be reached with kills.
   return needsDataLoss === true ? widened(avoided) : avoided;
 }

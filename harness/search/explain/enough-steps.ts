@@ -3,7 +3,7 @@ import { withMuted, withoutRaces } from '../laboratory/edit-plan.ts';
 import { type Experiment, type Experimenter, type Failed, odds } from './experimenter.ts';
 import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, likelySteps } from './last-step.ts';
-import { losesData, withoutDataLoss } from './milder-twins.ts';
+import { canSpareData, withoutDataLoss } from './milder-twins.ts';
 import { asHappened, atAnyMoment } from './without-cues.ts';
 
 /** `rounds`: the candidates, the smallest first. `last`: the index of the last step that the stored run needs. */
@@ -190,7 +190,7 @@ export class EnoughSteps {
   async #dropDataLoss(): Promise<void> {
     if (this.best === null || this.#search.keepsDataLoss === true) return;
     const { round, run } = this.best;
-    if (!liveSteps(round).some(losesData)) return;
+    if (!canSpareData(liveSteps(round), run.plan)) return;
     const steps = round.steps.map((one) => ({ ...one, step: withoutDataLoss(one.step) }));
     const { isLossShown = false, isGuess = false, last } = this.#search;
     // A twin asks the same about the trigger, so a shorter run is enough then.

@@ -1,5 +1,14 @@
-import type { CallRule, Fault } from '#interfaces';
-import { type FaultPlan, type FaultStep, isAllowed, placeOutcomes, triggerSorts } from '#nemesis';
+import type { CallRule, Fault, NodesInRoles } from '#interfaces';
+import {
+  type FaultPlan,
+  type FaultStep,
+  hitLinks,
+  isAllowed,
+  placeOutcomes,
+  roleOfNode,
+  triggerSorts,
+  trueNames,
+} from '#nemesis';
 import { withReplaced } from '../laboratory/edit-plan.ts';
 import type { Experiment, Experimenter, Failed, Passed } from './experimenter.ts';
 
@@ -39,7 +48,10 @@ export async function milderTwins(
   const [sentences, notNeeded]: [string[], string[]] = [[], []];
   for (const twinsOf of respects) {
     const step = failing.plan.schedule[index];
-    for (const { plan, instead, spares } of step === undefined ? [] : twinsOf(step.plan)) {
+    if (step === undefined) break;
+    const nameOf = trueNames(first.plan, step, first.steps.find((one) => one.index === index)?.anchor ?? null);
+    const roleOf: RoleOf = (node) => roleOfNode(first.plan, nameOf(node))?.name;
+    for (const { plan, instead, spares } of twinsOf(step.plan, roleOf)) {
       if (!mayRun()) break;
       if (!isAllowed(plan, failing.plan)) continue;
       const question = instead.replace(/^./, (letter) => letter.toLowerCase());
@@ -65,10 +77,15 @@ export async function milderTwins(
   return { failing, nearest, sentences, notNeeded, needsDataLoss };
 }
 
+/** The name of the role that a node of a plan had in the run; undefined: it stands for the clients. */
+type RoleOf = (node: string) => string | undefined;
+
 /** The last one gives the nearest twin. */
-const respects: readonly ((plan: FaultPlan) => readonly Twin[])[] = [
+const respects: readonly ((plan: FaultPlan, roleOf: RoleOf) => readonly Twin[])[] = [
   oneOfOverlap,
   killForPower,
+  oneRole,
+  twoRoles,
   oneNode,
   errorOnce,
   acrossCall,
@@ -90,6 +107,12 @@ export function losesData({ plan, isMuted }: Pick<FaultStep, 'plan' | 'isMuted'>
   return isMuted !== true && triggerSorts(plan).includes('power');
 }
 
+/** Whether some of the steps lose data, and the roles allow kills in their place. */
+export function canSpareData(steps: readonly FaultStep[], cluster: NodesInRoles): boolean {
+  const losing = steps.filter(losesData);
+  return losing.length > 0 && losing.every(({ plan }) => isAllowed(asKill(plan), cluster));
+}
+
 /** The step with a kill in place of its power failure, if it has one. */
 export function withoutDataLoss(step: FaultStep): FaultStep {
   return losesData(step) ? { ...step, plan: asKill(step.plan), replaced: step.replaced ?? step.plan } : step;
@@ -103,10 +126,42 @@ function asKill<Plan extends FaultPlan>(plan: Plan): Plan {
   return changed(plan, { ending: 'kill', keepsNames: false, variant: variant.replace('power', 'crash') });
 }
 
-function oneNode(plan: FaultPlan): readonly Twin[] {
+/** Each role that the fault hits, alone. */
+function oneRole(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
+  const { nodes = [], rules: [rule] = [] } = troubleOf(plan) ?? {};
+  const groups = Map.groupBy(nodes, roleOf);
+  if (plan.on !== 'nodes' || groups.size < 2 || rule?.place !== undefined) return [];
+  return Array.from(groups, ([role, own]) => ({
+    plan: { ...changed(plan, { nodes: own }), target: null },
+    instead: `With only ${role} hit`,
+    spares: 'the same fault on the other roles',
+  }));
+}
+
+/** Each pair of roles whose links the fault hits, alone. */
+function twoRoles(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
+  if (plan.on !== 'nodes') return [];
+  const { fault } = plan;
+  const groups = Map.groupBy(hitLinks(fault), ({ from, to }) => {
+    const [one, other] = [from, to].map((end) => roleOf(end) ?? `the ${end}`).toSorted();
+    return one === other ? `within ${one}` : `between ${one} and ${other}`;
+  });
+  if (groups.size < 2) return [];
+  return Array.from(groups, ([where, own]) => {
+    const ends = Object.keys('grudge' in fault ? fault.grudge : 'links' in fault ? fault.links : {});
+    const links = Object.fromEntries(ends.map((end) => [end, own.flatMap(({ from, to }) => (to === end ? from : []))]));
+    return {
+      plan: { ...plan, target: null, fault: { ...fault, ...('grudge' in fault ? { grudge: links } : { links }) } },
+      instead: `With only the links ${where} hit`,
+      spares: 'the same fault on the other links',
+    };
+  });
+}
+
+function oneNode(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
   const { nodes = [], rules: [rule] = [] } = troubleOf(plan) ?? {};
   // A fault at a place waits on several nodes, and strikes only one.
-  if (nodes.length < 2 || rule?.place !== undefined) return [];
+  if (nodes.length < 2 || new Set(nodes.map(roleOf)).size > 1 || rule?.place !== undefined) return [];
   const one = changed(plan, { nodes: nodes.slice(0, 1) });
   return [
     {

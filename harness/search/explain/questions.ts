@@ -17,7 +17,7 @@ import { EnoughSteps } from './enough-steps.ts';
 import { type Experimenter, type Failed, odds } from './experimenter.ts';
 import { liveSteps, type Round, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, guesses, lastStep, likelySteps, type StoredSteps, withoutFault } from './last-step.ts';
-import { losesData, milderTwins, withoutDataLoss } from './milder-twins.ts';
+import { canSpareData, losesData, milderTwins, withoutDataLoss } from './milder-twins.ts';
 import { calmPlan, hasOtherFaults, NeededHolds } from './needed-holds.ts';
 
 export type Questions = Readonly<{
@@ -123,7 +123,7 @@ async function askOfWholeRun(questions: Questions, answers: Answers, exact: Expe
   };
   const askWithKills = async (): Promise<void> => {
     const { plan: twin } = milder.failing;
-    if (milder.needsDataLoss || !twin.schedule.some(losesData)) return;
+    if (milder.needsDataLoss || !canSpareData(twin.schedule, twin)) return;
     const kills = varied(twin, twin.schedule.map(withoutDataLoss));
     stored.withKills = await lab.run(kills, 'with kills in place of all power failures', { failing: odds.likely });
   };

@@ -1,24 +1,31 @@
-import type { WindowFault } from '#interfaces';
+import type { NodesInRoles, WindowFault } from '#interfaces';
 import {
   answeredText,
   cueTexts,
   type FaultPlan,
   type FaultStep,
   faultOnLeader,
+  leaderNodes,
   parseExchange,
+  peersOf,
   placeRuleOf,
   placeText,
+  rolesOf,
 } from '#nemesis';
 import { faultPhrase, type NodeWords } from '../../report/cause/fault-phrase.ts';
+import { isChosen } from '../laboratory/repeated-steps.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { performedSteps, type Round } from './fresh-plans.ts';
+import { and, NodeNames } from './node-names.ts';
 import type { StruckCall } from './struck-call.ts';
 import { asHappened } from './without-cues.ts';
 
-const and = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
-
 /** A step of one run, with its true nodes. `struck`: the call to the disk at which it ended its node, or just after which it did. */
-export function triggerWords({ fault, leader, window }: BegunStep, struck: StruckCall | null): string {
+export function triggerWords(
+  { fault, leader, window }: BegunStep,
+  struck: StruckCall | null,
+  cluster: NodesInRoles,
+): string {
   const { shown: call = null, earlier = null } = struck ?? {};
   const since = earlier === null ? '' : `, ${Math.ceil(earlier.agoMs)} ms after its ${placeText(earlier.shown)}`;
   const who: NodeWords = (nodes) => and(nodes.map((node) => (node === leader ? `${node} (the leader)` : node)));
@@ -29,45 +36,59 @@ export function triggerWords({ fault, leader, window }: BegunStep, struck: Struc
     return `${faultPhrase({ ...fault, rules }, who)}${since}`;
   }
   const moment = call === null ? window.cue : `after its ${placeText(call)}`;
-  return `${faultPhrase(fault, who)}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
+  return `${faultPhrase(fault, who, rolesOf(cluster).length > 1)}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
 }
 
 /** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. */
-export function roundWords(round: Round, nodes: readonly string[]): readonly string[] {
+export function roundWords(round: Round, cluster: NodesInRoles): readonly string[] {
   const planned = round.live.toSorted((one, other) => one - other);
-  const words = plannedWords(performedSteps(asHappened(round)), nodes);
+  const words = plannedWords(performedSteps(asHappened(round)), cluster);
   return round.live.map((index) => words[planned.indexOf(index)] ?? '');
 }
 
-/** With roles in place of the nodes, because those differ from run to run. */
-function plannedWords(steps: readonly FaultStep[], nodes: readonly string[]): readonly string[] {
-  const [top = ''] = nodes;
-  let roles = new Roles(nodes, null);
-  const unaimed = new Roles(nodes, null);
-  return steps.flatMap(({ plan, aim, cue, isMuted }) => {
+/** With words such as "the leader" in place of the nodes, because those differ from run to run. */
+function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): readonly string[] {
+  const hasRoles = rolesOf(cluster).length > 1;
+  let names = new NodeNames(cluster, null);
+  const unaimed = new NodeNames(cluster, null);
+  return steps.flatMap((step) => {
+    const { plan, aim, cue, isMuted } = step;
+    const [standIn = ''] = plan.on === 'leader' ? leaderNodes(cluster, plan.role) : [step.standIn ?? cluster.nodes[0]];
     const isNewLeader = cue?.on === 'leader-change';
     const isOnLeader = aim === 'leader' || plan.on === 'leader' || (aim === 'cue' && isNewLeader);
     const aimed = isOnLeader
-      ? isNewLeader
-        ? 'the new leader'
-        : 'the leader'
+      ? { standIn, noun: isNewLeader ? 'the new leader' : 'the leader', clause: '' }
       : cue && isMuted !== true
-        ? `a node that has just ${eventWords(cue)}`
+        ? { standIn, noun: 'a node', clause: ` that has just ${eventWords(cue)}` }
         : null;
-    const own = isOnLeader || aim === 'cue' ? new Roles(nodes, aimed) : aim === 'same' ? roles : unaimed;
-    if (aim !== undefined) roles = own;
+    const own = isOnLeader || aim === 'cue' ? new NodeNames(cluster, aimed) : aim === 'same' ? names : unaimed;
+    if (aim !== undefined) names = own;
     if (isMuted === true) return [];
-    const fault = withNodes(plan, nodes, top);
+    const fault = withNodes(plan, cluster);
     if (fault === null) return 'a fault along the quorums';
     const isAnywhere = placeRuleOf(fault) !== null && 'nodes' in fault && fault.nodes.length > 1;
-    const waits = cue !== undefined && aim !== 'cue' && cue.on !== 'write' && !(isNewLeader && isOnLeader);
-    const phrase = faultPhrase(fault, isAnywhere ? () => 'a node' : own.words);
+    // The only node of a role is called by its name, which does not tell the event.
+    const tellsEvent = aim === 'cue' && (!hasRoles || peersOf(cluster, standIn).length > 1);
+    const waits = cue !== undefined && !tellsEvent && cue.on !== 'write' && !(isNewLeader && isOnLeader);
+    const who: NodeWords = isAnywhere
+      ? (some) => anyOf(some, cluster)
+      : hasRoles && isChosen(step, cluster)
+        ? and
+        : own.words;
+    const phrase = faultPhrase(fault, who, hasRoles);
     const exchange = waits && cue.on === 'answer' ? parseExchange(cue.text ?? '') : null;
     if (exchange !== null) return `${phrase}, just after ${answeredText(exchange)}`;
     return waits
-      ? `${phrase}, just after a node ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`
+      ? `${phrase}, just after ${anyOf(cue.at === undefined ? (cue.among ?? []) : [cue.at], cluster)} ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`
       : phrase;
   });
+}
+
+/** The words for whichever of these nodes comes first. */
+function anyOf(some: readonly string[], cluster: NodesInRoles): string {
+  const [role, ...others] = rolesOf(cluster).filter(({ nodes }) => nodes.some((node) => some.includes(node)));
+  if (role === undefined || others.length > 0 || rolesOf(cluster).length === 1) return 'a node';
+  return role.nodes.length === 1 ? and(role.nodes) : `a node of ${role.name}`;
 }
 
 function eventWords({ on, text }: NonNullable<FaultStep['cue']>): string {
@@ -75,45 +96,9 @@ function eventWords({ on, text }: NonNullable<FaultStep['cue']>): string {
   return text === undefined ? perfect : `${perfect} "${text}"`;
 }
 
-function withNodes(plan: FaultPlan, nodes: readonly string[], leader: string): WindowFault | null {
+function withNodes(plan: FaultPlan, cluster: NodesInRoles): WindowFault | null {
+  const faultOf = (part: Extract<FaultPlan, { on: 'nodes' | 'leader' }>) =>
+    part.on === 'nodes' ? part.fault : faultOnLeader(part, cluster.nodes, leaderNodes(cluster, part.role)[0] ?? '');
   if (plan.on === 'quorums') return null;
-  if (plan.on !== 'overlap') return plan.on === 'nodes' ? plan.fault : faultOnLeader(plan, nodes, leader);
-  return {
-    kind: 'overlap',
-    faults: plan.parts.map((part) => (part.on === 'nodes' ? part.fault : faultOnLeader(part, nodes, leader))),
-  };
-}
-
-/** Names the nodes of the steps that share an anchor. The first node of a plan stands for the anchor, if that has a `role`. */
-class Roles {
-  readonly #nodes: readonly string[];
-  readonly #role: string | null;
-  readonly #named = new Set<string>();
-
-  constructor(nodes: readonly string[], role: string | null) {
-    this.#nodes = nodes;
-    this.#role = role;
-  }
-
-  readonly words: NodeWords = (some) => {
-    const [top] = this.#role === null ? [] : this.#nodes;
-    const others = some.filter((node) => node !== top && this.#nodes.includes(node));
-    if (some.length > 1 && this.#nodes.every((node) => some.includes(node))) return 'all nodes';
-    const isLed = this.#role?.endsWith('leader') === true;
-    const noun = isLed ? 'follower' : 'node';
-    const hasOther = [...this.#named].some((node) => node !== top || !isLed);
-    const [only = ''] = others;
-    const one = this.#named.has(only) ? `the same ${noun}` : `${hasOther ? 'another' : 'a'} ${noun}`;
-    const many =
-      top !== undefined && others.length === this.#nodes.length - 1 ? `the other nodes` : `${others.length} ${noun}s`;
-    const anchor =
-      top !== undefined && this.#named.has(top) ? `the same ${isLed ? 'leader' : 'node'}` : (this.#role ?? '');
-    const parts = [
-      ...(top !== undefined && some.includes(top) ? [anchor] : []),
-      ...(others.length === 0 ? [] : [others.length === 1 ? one : many]),
-      ...some.filter((node) => !this.#nodes.includes(node)).map((end) => `the ${end}`),
-    ];
-    for (const node of others.length > 1 ? some.filter((node) => node === top) : some) this.#named.add(node);
-    return and(parts);
-  };
+  return plan.on === 'overlap' ? { kind: 'overlap', faults: plan.parts.map(faultOf) } : faultOf(plan);
 }

@@ -5,6 +5,7 @@ import {
   type FaultStep,
   faultOnLeader,
   kindsIn,
+  leaderNodes,
   type NemesisEvent,
   namedFaults,
   namesIn,
@@ -129,7 +130,9 @@ export function withHitTargets(plan: RunPlan, events: readonly NemesisEvent[]): 
     const leader = leaders.get(window);
     if (leader === undefined || step.plan.on === 'quorums') return step;
     const hit = (part: SinglePlan): SinglePlan =>
-      part.on === 'leader' ? { on: 'nodes', target: leader, fault: faultOnLeader(part, plan.nodes, leader) } : part;
+      part.on === 'leader' && leaderNodes(plan, part.role).includes(leader)
+        ? { on: 'nodes', target: leader, fault: faultOnLeader(part, plan.nodes, leader) }
+        : part;
     const { plan: fault } = step;
     return { ...step, plan: fault.on === 'overlap' ? { on: 'overlap', parts: fault.parts.map(hit) } : hit(fault) };
   });
@@ -145,7 +148,7 @@ export function faultText(plan: FaultPlan): string {
   if (plan.on === 'quorums') return `quorum ${plan.choice.variant}`;
   if (plan.on === 'leader') {
     const name = 'name' in plan ? plan.name : plannedWords(plan).join().replace(':', ' ');
-    return `${name} on the leader`;
+    return `${name} on the leader${plan.role === undefined ? '' : ` of ${plan.role}`}`;
   }
   const { text, targets } = describeFault(plan.fault);
   return 'nodes' in plan.fault ? text : `${text} (${targets})`;

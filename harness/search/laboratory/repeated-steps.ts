@@ -1,4 +1,5 @@
-import { type FaultStep, faultTraits, kindsIn, renamedStep } from '#nemesis';
+import type { NodesInRoles } from '#interfaces';
+import { type FaultStep, faultTraits, kindsIn, peersOf, renamedStep } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { withWindows } from './edit-plan.ts';
 
@@ -23,14 +24,18 @@ export function repeatedWindows(plan: RunPlan, rounds: number): RunPlan {
   return { ...withWindows(plan, steps.flat()), timeLimitMs: rounds * Math.max(timeLimitMs, roundMs) };
 }
 
-/** The step with each node replaced by a later one. It stays if it is aimed at a role, or if the user has chosen its nodes. */
-export function rotated(step: FaultStep, { nodes, zones, roles }: RunPlan, places: number): FaultStep {
-  const parts = step.plan.on === 'overlap' ? step.plan.parts : [step.plan];
-  const isChosen = parts.some(
-    (part) => part.on === 'nodes' && part.target?.split(/[^\w.-]+/).some((word) => nodes.includes(word)),
-  );
-  if (step.aim !== undefined || isChosen || zones !== undefined || roles !== undefined) return step;
-  const later = (node: string): string =>
-    nodes.includes(node) ? (nodes[(nodes.indexOf(node) + places) % nodes.length] ?? node) : node;
-  return renamedStep(step, later);
+/** The step with each node replaced by a later one of its role. It stays if it has an anchor, or if the user has chosen its nodes. */
+export function rotated(step: FaultStep, plan: RunPlan, places: number): FaultStep {
+  if (step.aim !== undefined || isChosen(step, plan) || plan.zones !== undefined) return step;
+  return renamedStep(step, (node) => {
+    const peers = peersOf(plan, node);
+    return peers[(peers.indexOf(node) + places) % peers.length] ?? node;
+  });
+}
+
+/** Whether the target of the step names a node. */
+export function isChosen({ plan, replaced = plan }: FaultStep, { nodes, roles }: NodesInRoles): boolean {
+  return [plan, ...(roles === undefined ? [] : [replaced])]
+    .flatMap((one): readonly FaultStep['plan'][] => (one.on === 'overlap' ? one.parts : [one]))
+    .some((part) => part.on === 'nodes' && part.target?.split(/[^\w.-]+/).some((word) => nodes.includes(word)));
 }

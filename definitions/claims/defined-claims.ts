@@ -3,8 +3,8 @@ import { type Secrets, UsageError } from '#foundation';
 import type { NodeForm } from '#harness/plan';
 import type { NodesInRoles, System } from '#interfaces';
 import { votingNodes } from '#nemesis';
-import { type ClaimParser, collectClaims } from './claims/collect-claims.ts';
-import type { SystemDefinition } from './definition.ts';
+import type { SystemDefinition } from '../definition.ts';
+import { type ClaimParser, collectClaims } from './collect-claims.ts';
 
 /** Where the nodes write their promises, votes and choices, and in which words. */
 export type ClaimsDefinition = Readonly<{
