@@ -34,6 +34,7 @@ export { unpassable } from './quorums/plan-declared-quorums.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
+export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
 export { capabilitiesOf, type DefinedRunPlan, definitionOptions, testedDefinition } from './tested-definition.ts';
 export { customWorkloadsOf } from './workload-definition.ts';

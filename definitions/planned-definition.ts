@@ -1,4 +1,4 @@
-import type { GivenOption } from '#interfaces';
+import type { GivenOption, WorkloadDefinition } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
 
 /** A defined system in the plan of a run: the data needed to repeat and judge the run without the definition. */
@@ -38,6 +38,8 @@ export type PlannedDefinition = Readonly<{
   hasLocalRead?: boolean;
   /** Whether the run ends with the command of `eventually`; absent: no. */
   hasFinalCheck?: boolean;
+  /** The rules of the key `operations`; absent: the definition has none. */
+  ownOperations?: WorkloadDefinition['operations'];
   /** As in the definition. */
   leaderLog?: string;
   allowedAssertions?: readonly string[];

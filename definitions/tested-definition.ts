@@ -41,7 +41,7 @@ import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaredRoles } from './roles/declared-roles.ts';
 import { hasVolumes, planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
-import { customWorkloadsOf, finalCheckOf } from './workload-definition.ts';
+import { customWorkloadsOf, finalCheckOf, ownWorkloadName } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
 export type DefinitionOptions = Readonly<{
@@ -270,6 +270,9 @@ function planned(
     ...(definition.digest !== undefined && { hasDigest: true }),
     ...(definition.localRead !== undefined && { hasLocalRead: true }),
     ...(finalCheckOf(definition, given.workload) !== null && { hasFinalCheck: true }),
+    ...(definition.finalCheck?.workload === ownWorkloadName && {
+      ownOperations: customWorkloadsOf(definition)[ownWorkloadName]?.operations,
+    }),
     ...(definition.leaderLog !== undefined && { leaderLog: definition.leaderLog }),
     ...(definition.allowedAssertions !== undefined && { allowedAssertions: [definition.allowedAssertions].flat() }),
     promisesRecovery: definition.promisesRecovery === true,

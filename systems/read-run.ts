@@ -8,6 +8,7 @@ import {
   definedProfile,
   isMaelstromSource,
   maelstromProfile,
+  storedOwnWorkload,
 } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
 import { type RunFiles, readPlan, runFiles } from '#harness/run';
@@ -51,8 +52,11 @@ export function repeatableRun(
 }
 
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
+  const { ownOperations } = plan.system;
   const custom = async () =>
-    customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source))).definition);
+    ownOperations !== undefined
+      ? storedOwnWorkload(ownOperations)
+      : customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source))).definition);
   const profile = definedProfile(plan, custom, controller);
   const run = { files, plan, profile: isMaelstromSource(profile.source) ? maelstromProfile(plan, profile) : profile };
   return {

@@ -115,6 +115,7 @@ export const columns: Readonly<Record<string, Column>> = {
     // In YAML, it is a key of registers, so the polls of the correct store lag.
     fits: ({ format, workload, hasKeys = true }) => hasKeys && (format === 'module' || workload === 'register'),
   },
+  eventually: { keys: ['eventually'], sample: 'register', bug: 'audit', fits: (row) => row.format === 'yaml' },
   claims: { keys: ['claims'], sample: 'keyed-lock', bug: 'votes' },
   alarms: { keys: ['alarms', 'allowedAlarms'], sample: 'single-queue', bug: 'alarm' },
   assertions: { keys: ['allowedAssertions'], sample: 'keyed-queue', bug: 'assertion' },

@@ -9,6 +9,12 @@ import { startBallotproof } from './start-ballotproof.ts';
 /** Starts hiding-store.py, and is followed by its arguments. */
 export const storeCommand: string = `exec python3 -S ${shellQuoted(join(import.meta.dirname, 'hiding-store.py'))}`;
 
+/** The key `eventually` for that store. */
+export const auditCheck: object = {
+  command: `python3 -S ${shellQuoted(join(import.meta.dirname, 'hiding-audit.py'))} {address} {port}`,
+  within: 0,
+};
+
 /** The ways in which hiding-store.py hides a part: it never answers, fails after a while, always answers the same, or never matches. */
 export const hidings = ['silent', 'late', 'same', 'other'] as const;
 
@@ -84,6 +90,13 @@ export const declaredChecks: Readonly<Record<string, DeclaredCheck>> = {
     workload: 'log',
   },
   'yaml leases': { bug: 'gap', part: 'held', yaml: { leases }, workload: 'leases', sample: 'same' },
+  'yaml eventually': {
+    bug: 'audit',
+    part: 'audit',
+    yaml: { operations: { put: 'PUT /kv/{shared}/{unique}' }, eventually: auditCheck },
+    workload: 'operations',
+    limits: ['same'],
+  },
   'yaml actions': { ...wipe, yaml: { actions: { wipe: operate } }, sample: 'other' },
   'yaml members': { ...replace, yaml: { members: { remove: operate }, nodes: 3 }, sample: 'silent' },
   'yaml claims': { bug: 'votes', part: 'claims', yaml: { claims: 'log', needs: 'majority' }, sample: 'late' },
@@ -158,6 +171,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
   ],
   'says how clients work': [
     'client',
+    'operations',
     'keys',
     'headers',
     'tls',

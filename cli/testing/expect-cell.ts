@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from 'vitest';
 import type { Cell } from './crossed-checks.ts';
-import { storeCommand } from './declared-checks.ts';
+import { auditCheck, storeCommand } from './declared-checks.ts';
 import { startBallotproof } from './start-ballotproof.ts';
 
 const correct = 'excusable';
@@ -33,6 +33,7 @@ const yaml = {
   term: 'term',
   digest: { request: 'GET /dump', applied: 'applied', hash: 'hash' },
   localRead: 'GET /local/{key}',
+  eventually: auditCheck,
   actions: { wipe: 'POST /operate -> done' },
   members: { remove: 'POST /operate -> done' },
   register: {

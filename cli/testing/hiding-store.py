@@ -17,6 +17,7 @@ BUGS, with commas between them. Most begin with the entry BUG_FROM:
 These concern only one part, or the operations of store_operations.py:
   wrong-term, wrong-leaderLog, wrong-digest, wrong-localRead
                that part of n2 contradicts n1
+  audit        the audit lists a wrong entry
   assertion    an assertion of n2 fails
   repeats      a request that is sent twice takes effect twice
   torn         a transaction makes only its first change
@@ -180,6 +181,8 @@ def serve(method, route, key="", value="", expected="", *more):
         if done is True and "operator" in bugs:
             write("*", None)
         return 200, {"done": done}
+    if route == "audit":
+        return 200, shown("audit", [BUG_FROM] if has("audit") else [], [], None)
     if route == "send":
         write(key, int(value))
         return 200, len(log)

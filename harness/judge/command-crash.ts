@@ -4,7 +4,7 @@ import type { CommandEnd } from '#interfaces';
 const stack =
   /^Traceback \(most recent|^\s+File ".*", line \d|^\s+at \S.*(:\d+|\))$|^goroutine \d+ \[|^\S+:\d+:in [`']|^stack traceback:/;
 const noConnection =
-  /connection (refused|reset|timed out)|\bECONN[A-Z]+|(not|n't|unable to|failed to) (connect|reach)\b/i;
+  /connection (refused|reset|timed out)|\bECONN[A-Z]+|(could not|couldn't|cannot|can't|unable to|failed to) connect\b/i;
 const complaint =
   /(error|exception)\b|\b(fatal|panic|cannot|can't|could not|couldn't|unable to|failed to|not found|no such|denied|killed|timed out|timeout)\b|\bline \d+[:.]|^curl: /i;
 
