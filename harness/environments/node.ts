@@ -260,7 +260,9 @@ export class Node implements FaultyNode, StatedNode {
   }
 
   async isHealthy(): Promise<boolean> {
-    if (this.role?.isPortless === true && this.comesBack && this.lives.hasFinished) return true;
+    // Between two lives nobody can ask it. The end of the run shows whether it stays up.
+    const mayRest = this.role?.isPortless === true && this.comesBack;
+    if (mayRest && (this.lives.hasFinished || (await this.driver.isReachable?.()) === false)) return true;
     return (await this.ask((at) => this.#parts.system.isReady(at))) === true;
   }
 

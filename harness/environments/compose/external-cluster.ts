@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes, LinkObservation } from '#interfaces';
-import { clientsSender, type Link } from '#nemesis';
+import { clientsSender, type Link, rolesOf } from '#nemesis';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
@@ -54,7 +54,8 @@ export class ExternalCluster implements ClusterDriver {
       const container = docker.getContainer(id);
       return new NodeNetwork({ docker, node, container, name, image, packetFilter, labels, all: () => networks });
     });
-    const links = new ExternalLinks(networks, { ports: null });
+    const restarting = rolesOf(system).flatMap(({ nodes, restarts }) => (restarts === true ? nodes : []));
+    const links = new ExternalLinks(networks, restarting);
     const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
     const clockAgent = await startClockContainer(this.#parts); // it is removed with the other containers
     const shared = { clockAgent, system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
@@ -115,11 +116,23 @@ export class ExternalCluster implements ClusterDriver {
 
 /** The links between externally defined containers. A stopped container has no network, so its links cannot be dialled. */
 class ExternalLinks extends LinkFilter {
+  readonly #restarting: readonly string[];
+
+  constructor(networks: readonly NodeNetwork[], restarting: readonly string[]) {
+    super(networks, { ports: null });
+    this.#restarting = restarting;
+  }
+
   /** Nothing passes on a link of a stopped container. Its rules are restored when it starts. */
   override async observe(links: readonly Link[]): Promise<readonly LinkObservation[]> {
     const runs = (end: string): boolean => end === clientsSender || this.holderOf(end).address !== '';
     const dialled = links.filter(({ from, to }) => runs(from) && runs(to));
     const seen = await super.observe(dialled);
-    return links.map((link) => seen[dialled.indexOf(link)] ?? 'cut');
+    return links.map((link) => {
+      const state = seen[dialled.indexOf(link)];
+      // A node that restarts by itself loses its network at any time. The next one has only the cuts that are in force.
+      const isPassing = [link.from, link.to].some((end) => this.#restarting.includes(end)) && !this.isCut(link);
+      return isPassing && state !== 'cut' ? 'passes' : (state ?? 'cut');
+    });
   }
 }

@@ -54,6 +54,8 @@ export class ExternalNode implements NodeDriver {
   readonly #role: Role | undefined;
   readonly #network: NodeNetwork;
   readonly #parts: ExternalNodeParts;
+  /** Its addresses in the rules of the others. */
+  #ruledSources: string | null = null;
 
   constructor(parts: ExternalNodeParts) {
     this.#parts = parts;
@@ -165,7 +167,10 @@ export class ExternalNode implements NodeDriver {
       if (await waitUntil(hasEnded, { timeoutMs: exitSeenMs, everyMs: 100 })) return this.#network.left();
       throw error;
     }
-    await this.#parts.renewRules();
+    // New rules reset the counters that prove a partition.
+    const sources = this.#network.sources.join();
+    if (sources !== this.#ruledSources) await this.#parts.renewRules();
+    this.#ruledSources = sources;
     await this.#network.prove();
   }
 

@@ -119,14 +119,17 @@ export class NodeNetwork implements FilteredNetwork {
       ...filterAgentOptions(packetFilter),
       HostConfig: { NetworkMode: `container:${this.container.id}`, ...filterRights },
     });
-    this.#helper = helper;
     const agent = new FilterAgent(this.node, agentLines(docker, await agentStream(helper)));
-    await helper.start();
+    await helper.start().catch(async (error: unknown) => {
+      await removeContainer(docker, helper.id);
+      throw error;
+    });
+    this.#helper = helper;
     if (before === null && / ?-A /.test(await agent.savedRules())) {
       throw new UsageError(`${this.node} cannot be a node: it has its own packet filter rules.`);
     }
-    if (this.#rules !== '') await agent.setRules(this.#rules);
     this.#agent = agent;
+    if (this.#rules !== '') await agent.setRules(this.#rules);
     if (before !== null) await removeContainer(docker, before.id);
   }
 
@@ -140,19 +143,28 @@ export class NodeNetwork implements FilteredNetwork {
 
   async setRules(ruleSet: string): Promise<void> {
     this.#rules = ruleSet;
-    await this.#agent?.setRules(ruleSet);
+    await this.#ask((agent) => agent.setRules(ruleSet));
   }
 
   async counters(): Promise<ReadonlyMap<string, LinkCounters>> {
-    return (await this.#agent?.counters()) ?? new Map<string, LinkCounters>();
+    return (await this.#ask((agent) => agent.counters())) ?? new Map<string, LinkCounters>();
   }
 
   async listeningPorts(): Promise<readonly number[]> {
-    return (await this.#agent?.listeningPorts()) ?? [];
+    return (await this.#ask((agent) => agent.listeningPorts())) ?? [];
   }
 
   async dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
-    return (await this.#agent?.dial(host, port, timeoutMs)) ?? 'silent';
+    return (await this.#ask((agent) => agent.dial(host, port, timeoutMs))) ?? 'silent';
+  }
+
+  /** A restart may replace the agent before it answers. Then the new one is asked. */
+  async #ask<Answer>(question: (agent: FilterAgent) => Promise<Answer>): Promise<Answer | undefined> {
+    const agent = this.#agent;
+    if (agent === null) return undefined;
+    return question(agent).catch((error: unknown) =>
+      agent === this.#agent ? Promise.reject(error) : this.#ask(question),
+    );
   }
 }
 

@@ -161,6 +161,6 @@ function tagOf(source: string): string {
   return createHash('sha256').update(source).digest('hex').slice(0, 16);
 }
 
-async function baseImage({ docker }: Engine): Promise<string> {
+export async function baseImage({ docker }: Engine): Promise<string> {
   return (await imageId(docker, baseImages.own)) === null ? baseImages.public : baseImages.own;
 }

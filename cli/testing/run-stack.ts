@@ -1,0 +1,19 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { startBallotproof } from './start-ballotproof.ts';
+
+/** Runs one of the definitions of `stack.py`. `options` have spaces between them, and `more` may contain some. */
+export async function runStack(
+  definition: 'processes' | 'images' | 'services',
+  options: string,
+  ...more: readonly string[]
+): Promise<Readonly<{ status: number | null; output: string }>> {
+  const store = mkdtempSync(join(tmpdir(), 'roles-'));
+  onTestFinished(() => rmSync(store, { recursive: true }));
+  const system = join(import.meta.dirname, '../../definitions/roles/testing', `${definition}.yaml`);
+  const usual = ['--system', system, '--store', store, '--seed', '1', '--rate', '10'];
+  const { status, stdout, stderr } = await startBallotproof('run', ...usual, ...options.split(' '), ...more).ended;
+  return { status, output: `${stdout}${stderr}` };
+}
