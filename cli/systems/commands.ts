@@ -7,7 +7,7 @@ import type { CheckSystemOptions } from './check.ts';
 export function addSystems(systems: Command, end: (status: number) => void): void {
   withHelp(systems, {
     notes: ['Without a command, it lists the bundled systems.'],
-    example: ['systems new my-kv'],
+    example: ['systems new my-kv', 'systems new my-shop --roles'],
   }).action(async () => end(await (await import('./list.ts')).listSystems()));
   withHelp(systems.command('new'), { example: ['systems new my-kv'] })
     .description('create a working example system that you can adapt; with an image if you have a Dockerfile')
@@ -16,8 +16,9 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
       'name of the system; NAME.yaml and the folder NAME (if it exists: NAME-example) are created here',
     )
     .option('--client <kind>', 'http (requests in YAML), program (in any language) or module (JavaScript)', 'http')
-    .action(async (name: string, { client }: Readonly<{ client: string }>) =>
-      end((await import('./new.ts')).newSystem(name, process.cwd(), client)),
+    .option('--roles', 'several different programs, with a workload and a check of their own')
+    .action(async (name: string, { client, roles }: Readonly<{ client: string; roles?: boolean }>) =>
+      end((await import('./new.ts')).newSystem(name, process.cwd(), client, roles)),
     );
   withHelp(systems.command('check'), checkHelp)
     .description('start a system once and report problems that would break a run')

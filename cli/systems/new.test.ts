@@ -76,6 +76,18 @@ test('a module also gets an image beside a Dockerfile', async () => {
   expect((await loadDefinition(join(folder, 'shop.mjs'))).definition.dockerfile).toBe(join(folder, 'shop'));
 });
 
+test('--roles writes a service with workers, and each program that it names', async () => {
+  expect(() => newSystem('shop', folder, 'module', true)).toThrow('--roles and --client module cannot be combined');
+  newSystem('shop', folder, 'http', true);
+  const { definition } = await loadDefinition(join(folder, 'shop.yaml'));
+  expect(Object.keys(definition.roles ?? {})).toEqual(['api', 'worker']);
+  expect(
+    read('shop.yaml')
+      .match(/(?<=shop\/)\w+\.py/g)
+      ?.toSorted(),
+  ).toEqual(readdirSync(join(folder, 'shop')));
+});
+
 test('an invalid name is rejected', () => {
   expect(() => newSystem('../elsewhere', folder)).toThrow('is not a valid system name');
 });

@@ -10,10 +10,13 @@ type Example = Readonly<{ code: string; ownImage: string | undefined; hasProgram
 
 /**
  * Writes the definition of a small key-value store, and the store itself, into `folder`. It runs as processes, and also in containers if
- * the user has a Dockerfile. `client`: the value of `--client`. Replaces no file. @throws UsageError
+ * the user has a Dockerfile. `client`: the value of `--client`. With `hasRoles` it writes a service with workers instead.
+ * Replaces no file. @throws UsageError
  */
-export function newSystem(given: string, folder: string, client = 'http'): number {
+export function newSystem(given: string, folder: string, client = 'http', hasRoles = false): number {
   const kind = oneOf('--client', client, ['http', 'program', 'module']);
+  if (hasRoles && kind !== 'http')
+    throw new UsageError(`--roles and --client ${kind} cannot be combined; the example with roles has HTTP clients.`);
   const name = given.replace(kind === 'module' ? /\.mjs$/ : /\.ya?ml$/i, '');
   if (!/^[a-z\d][\w-]*$/i.test(name)) {
     const remedy = /\.[cm]?[jt]s$/.test(given)
@@ -28,12 +31,13 @@ export function newSystem(given: string, folder: string, client = 'http'): numbe
   if (taken !== undefined) throw new UsageError(`${taken} already exists; choose another name, or remove it.`);
   const ownImage = [`./${name}`, '.'].find((path) => existsSync(join(folder, path, 'Dockerfile')));
   const example = { code, ownImage, hasProgram: kind === 'program' };
-  const programs = {
-    'server.py': exampleText('my-kv/server.py'),
-    ...(example.hasProgram && { 'client.py': exampleText('client.py') }),
-    ...(ownImage !== undefined && { Dockerfile: exampleText('my-kv/Dockerfile') }),
-  };
-  const definition = kind === 'module' ? moduleText(example) : yamlText(example, schemaPath(folder));
+  const schema = schemaPath(folder);
+  const programs = hasRoles ? rolePrograms() : storePrograms(example);
+  const definition = hasRoles
+    ? rolesText(example, schema)
+    : kind === 'module'
+      ? moduleText(example)
+      : yamlText(example, schema);
   try {
     mkdirSync(join(folder, code));
     for (const [path, text] of Object.entries(programs)) writeFileSync(join(folder, code, path), text);
@@ -48,6 +52,25 @@ Try it, then replace the parts that are marked with CHANGE:
 The simulator needs Linux. Without --environment sim, both commands start real nodes.
 `);
   return 0;
+}
+
+function storePrograms({ hasProgram, ownImage }: Example): Readonly<Record<string, string>> {
+  return {
+    'server.py': exampleText('my-kv/server.py'),
+    ...(hasProgram && { 'client.py': exampleText('client.py') }),
+    ...(ownImage !== undefined && { Dockerfile: exampleText('my-kv/Dockerfile') }),
+  };
+}
+
+function rolePrograms(): Readonly<Record<string, string>> {
+  const names = ['init.py', 'api.py', 'worker.py', 'check.py'];
+  return Object.fromEntries(names.map((name) => [name, exampleText(`my-jobs/${name}`)]));
+}
+
+function rolesText({ code }: Example, schema: string): string {
+  return `# yaml-language-server: $schema=${schema}
+# A system for Ballotproof to test. In its package, docs/roles.md explains this file, and docs/reference.md has all keys.
+${exampleText('my-jobs.yaml').replaceAll('my-jobs', code)}`;
 }
 
 const notes = {
