@@ -41,7 +41,7 @@ export function documentedDefinitions(page: string, content: string): readonly D
   });
 }
 
-const nodeKeys = ['packages', 'image', 'dockerfile', 'process', 'compose', 'containers'];
+const nodeKeys = ['packages', 'image', 'dockerfile', 'process', 'compose', 'containers', 'roles'];
 const clientKeys = ['register', 'client', 'leases', 'operations'];
 
 /** `language`: that of a code block, or the extension of a file. Returns null if the text is no definition. */

@@ -106,6 +106,7 @@ function missingFor(script: Script): string | null {
     ...(needsDocker(script) ? ['docker'] : []),
     ...(text.match(/(?<=--system )(?:etcd|redis|zookeeper|nats)\b|^cc\b/gm) ?? []),
     ...(/python3|--system \S*\//.test(text) ? ['python3'] : []),
+    ...(text.includes('payouts.yaml') ? ['postgresql', 'simulator'] : []),
     ...(isSimulated && text.includes('--system') ? ['simulator'] : []),
     ...(!isSimulated && text.includes('+power') ? ['disks', 'tracing'] : []),
   ];

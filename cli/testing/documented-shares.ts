@@ -3,7 +3,7 @@ import { documentedSteps, type Script, type Step } from './documented-steps.ts';
 
 /**
  * Each page is in one share, so that CI runs no command twice. The long tests run `tutorial`, `first` and `cheap`. Each other share is the
- * acceptance case `manual-SHARE`, and has to fit the time that `dev/acceptance/rota.ts` gives it.
+ * acceptance case `manual-SHARE`, and has to fit the time that `dev/acceptance/rota.ts` gives it. `roles` is too slow for that, and runs weekly.
  */
 export type Share =
   | 'tutorial'
@@ -15,6 +15,7 @@ export type Share =
   | 'faults'
   | 'paxos'
   | 'races'
+  | 'roles'
   | 'others';
 
 const listedPages: Readonly<Record<string, Share>> = {
@@ -24,6 +25,7 @@ const listedPages: Readonly<Record<string, Share>> = {
   'docs/faults.md': 'faults',
   'docs/watches.md': 'faults',
   'docs/races.md': 'races',
+  'docs/roles.md': 'roles',
   'docs/paxos/hunting.md': 'cheap',
   'docs/paxos/replay.md': 'cheap',
   'docs/paxos/tutorial.md': 'paxos',

@@ -52,6 +52,11 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     redis: fromDebian('redis-server', '/usr/bin/redis-server'),
     zookeeper: fromDebian('zookeeper', '/usr/share/java/zookeeper.jar'),
     nats: fromDebian('nats-server', '/usr/sbin/nats-server'),
+    postgresql: fromDebian(
+      'postgresql python3-psycopg2',
+      '/usr/bin/pg_ctlcluster',
+      '/usr/lib/python3/dist-packages/psycopg2',
+    ),
     actionlint: unless(isInstalled('actionlint'), 'run ".ci/install actionlint" as root'),
     corpora: unless(
       corpora !== undefined && existsSync(join(corpora, 'INDEX.tsv')),

@@ -1,0 +1,4 @@
+import { documentedRuns } from '../../cli/testing/documented-runs.ts';
+import { pagesOf } from '../../cli/testing/documented-shares.ts';
+
+documentedRuns(pagesOf('roles'));
