@@ -18,7 +18,7 @@ const usage = `Usage: npm run acceptance -- [NAME…] [--short] [--part K/N] | -
   --part    only every Nth test of a case, beginning with the Kth
   --turns   print the turns of the weekly rota as JSON
   --rota    short runs of the few cases that CI runs for this commit
-  --list    list the tests of every case
+  --list    list the tests of the cases, and run none
 Example: npm run acceptance -- counterexamples`;
 
 const config = ['--config', 'vitest.acceptance.config.ts'];
@@ -51,8 +51,7 @@ async function main(argv: string[]): Promise<number> {
     return 0;
   }
   if (!isPart(values.part)) return refuse(`--part "${values.part}" names no part; write 2/8 for the second of eight.`);
-  if (values.list) return list();
-  if (values.rota)
+  if (values.rota && !values.list)
     return positionals.length === 0 ? runTurn() : refuse('--rota selects the cases itself; give no names.');
   const unknown = positionals.find((name) => caseNamed(name) === null);
   if (unknown !== undefined) return refuse(`there is no case "${unknown}"; there are ${caseNames().join(', ')}.`);
@@ -60,7 +59,7 @@ async function main(argv: string[]): Promise<number> {
   for (const number of positionals.filter((name) => !names.includes(name))) {
     process.stderr.write(`${number} is the case ${caseNamed(number)}\n`);
   }
-  return run(names, values.short === true, values.part);
+  return values.list ? list(names) : run(names, values.short === true, values.part);
 }
 
 function refuse(reason: string): number {
@@ -69,8 +68,10 @@ function refuse(reason: string): number {
 }
 
 /** Prints one line per test, with the name of its case first. */
-async function list(): Promise<number> {
-  const listed = await execa('vitest', ['list', ...config, '--json'], { cwd: projectDirectory, preferLocal: true });
+async function list(names: readonly string[]): Promise<number> {
+  // Many cases declare their tests in a loop or through a function, so Vitest has to load the files.
+  const args = ['list', ...config, ...names.map(caseFile), '--no-staticParse', '--no-isolate', '--json'];
+  const listed = await execa('vitest', args, { cwd: projectDirectory, preferLocal: true });
   const tests = JSON.parse(listed.stdout) as readonly Readonly<{ name: string; file: string }>[];
   const width = Math.max(...caseNames().map((name) => name.length));
   for (const name of caseNames()) {
