@@ -1,4 +1,4 @@
-import { longTest as test } from './testing/acceptance-test.ts';
+import { test } from './testing/acceptance-test.ts';
 import { expectAvailability } from './testing/expect-availability.ts';
 
 test('in Docker, each path survives the predicted number of crashes and no more', ({ shell }) =>

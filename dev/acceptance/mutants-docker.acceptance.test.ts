@@ -1,4 +1,4 @@
-import { longTest as test } from './testing/acceptance-test.ts';
+import { test } from './testing/acceptance-test.ts';
 import { expectPlayedMutants } from './testing/expect-played-mutants.ts';
 
 test('in Docker, each mutant fails under its schedule and the correct node passes', ({ shell }) =>

@@ -1,4 +1,4 @@
-import { longTest as test } from './testing/acceptance-test.ts';
+import { isShort, test } from './testing/acceptance-test.ts';
 import { expectSurvival, safeSettings } from './testing/expect-survival.ts';
 
 test('in Docker, five safe settings are valid with clock skew added, and the first also with read-index and lease reads', async ({
@@ -10,5 +10,6 @@ test('in Docker, five safe settings are valid with clock skew added, and the fir
     .flatMap((setting) =>
       ['index', 'lease'].map((how) => ({ ...setting, options: `${setting.options} --reads ${how}` })),
     );
-  for (const setting of [...safeSettings, ...otherReads]) await expectSurvival(shell, setting, disturbance);
+  for (const setting of isShort ? otherReads : [...safeSettings, ...otherReads])
+    await expectSurvival(shell, setting, disturbance);
 });

@@ -30,7 +30,7 @@ export async function expectSurvival(
   { options, hasFastRounds, okMin }: SafeSetting,
   { environment, kinds }: Disturbance,
 ): Promise<void> {
-  const [timeLimit, interval] = isShort ? [20, 6] : [60, 10];
+  const [timeLimit, interval] = isShort ? [6 * kinds.length + 2, 6] : [60, 10];
   const nemesis = `--nemesis ${kinds.join(',')} --nemesis-interval ${interval}`;
   const load = `--rate 200 --time-limit ${timeLimit} --seed 7`;
   const run = await runRegister(shell, `${options} ${nemesis} ${load}`, environment);
