@@ -27,7 +27,7 @@ test('retest tells the fix of the tutorial from a comment, and from a store that
   appendFileSync(server, '# no fix\n');
   await ends('retest store/latest', 1, 'it still fails');
   writeFileSync(server, fixed);
-  await ends('retest store/latest --seeds 30', 0, '0 of 30 now');
+  await ends('retest store/latest --seeds 30 --time-limit 1h', 0, '0 of 30 now');
   writeFileSync(server, fixed.replace(/( +)def do_GET\(self\):\n/, '$&$1    return self.send_error(503)\n'));
   expect((await ballotproof('retest store/latest --seeds 10')).exitCode).not.toBe(0);
-}, 900_000);
+});
