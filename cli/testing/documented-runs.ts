@@ -145,7 +145,7 @@ function withOwnProjectName(text: string): string {
 }
 
 /**
- * Commands of npm are meant for the checkout. One worker saves CPU time, because it starts no runs in advance. With one worker and other
+ * Commands of npm are meant for the checkout. One worker saves CPU time, because it starts no runs in advance. With other
  * tests beside it, `shrink` needs more time than a page gives it.
  */
 async function adapted(command: string, terminal: Terminal): Promise<string> {
@@ -158,7 +158,7 @@ async function adapted(command: string, terminal: Terminal): Promise<string> {
     .replace(/^npm run /, `npm --prefix ${root} run `)
     .replace(/^(npm install .*) \.$/, `$1 ${root}`)
     .replace(/^(npx ballotproof shrink .*--time-limit) \S+/, '$1 8m')
-    .replace(/^npx ballotproof (?:hunt .*--system|shrink store\/)(?!.*(?:--workers|[|>])).*/, '$& --workers 1');
+    .replace(/^npx ballotproof hunt .*--system(?!.*(?:--workers|[|>])).*/, '$& --workers 1');
 }
 
 async function withInstalledCompose(command: string, terminal: Terminal): Promise<string> {
