@@ -35,8 +35,11 @@ export async function acrossRestarts(
     probe: (probing) =>
       active.probe(probing).then(
         async (seen) => (seen.effective ? seen : ((await excused(seen.evidence)) ?? seen)),
-        async (error: unknown) =>
-          (probing.aborted ? null : await excused(errorMessage(error))) ?? Promise.reject(error),
+        async (error: unknown) => {
+          const idle = probing.aborted ? null : await excused(errorMessage(error));
+          if (idle === null) throw error;
+          return idle;
+        },
       ),
     heal: (healing) => {
       isHealed = true;

@@ -162,9 +162,10 @@ export class NodeNetwork implements FilteredNetwork {
   async #ask<Answer>(question: (agent: FilterAgent) => Promise<Answer>): Promise<Answer | undefined> {
     const agent = this.#agent;
     if (agent === null) return undefined;
-    return question(agent).catch((error: unknown) =>
-      agent === this.#agent ? Promise.reject(error) : this.#ask(question),
-    );
+    return question(agent).catch((error: unknown) => {
+      if (agent === this.#agent) throw error;
+      return this.#ask(question);
+    });
   }
 }
 

@@ -49,7 +49,8 @@ function restarting({ deploy, ...service }: ComposeService): ComposeService {
   return { ...service, ...(Object.keys(rest).length > 0 && { deploy: rest }), restart: 'always' };
 }
 
-function replica({ scale: _, deploy, ...service }: ComposeService, hosts: readonly string[]): ComposeService {
+function replica(given: ComposeService, hosts: readonly string[]): ComposeService {
+  const { scale: _, deploy, ...service } = given;
   const networks = Object.entries(networksOf(service)).map(
     ([key, network]) => [key, { ...network, aliases: [...(network?.aliases ?? []), ...hosts] }] as const,
   );
