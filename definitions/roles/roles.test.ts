@@ -80,6 +80,15 @@ test.each([
   expect(predictWindow({ kind: 'kill', nodes: [killed] }, nodes, quorums)).toBe(expected);
 });
 
+test.each([
+  [[], 'may'],
+  [['needs: 1'], 'must'],
+])('with one acceptor and %j, clients are served without a proposer: %s', (needs, expected) => {
+  const lines = ['nodes: 1', 'process: vote {port}', 'proposers: { process: "ask {port}" }', ...needs];
+  const { nodes, quorums } = opened(lines).system;
+  expect(predictWindow({ kind: 'kill', nodes: ['p1'] }, nodes, quorums)).toBe(expected);
+});
+
 test('a role with quorums has their number of nodes, and gets the faults along them', () => {
   const lines = [
     'roles:',
