@@ -1,4 +1,5 @@
-import type { SystemDefinition } from '#definitions';
+import { definitionIn, type SystemDefinition } from '#definitions';
+import { bundledYaml } from '#harness/run';
 
 /** The bundled systems, by the name that `--system` takes. Each is loaded when it is used. */
 export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinition>>> = {
@@ -10,6 +11,7 @@ export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinitio
   mongodb: async () => (await import('./mongodb/mongodb.ts')).mongodb,
   nats: async () => (await import('./nats/nats.ts')).nats,
   ovsdb: async () => (await import('./ovsdb/ovsdb.ts')).ovsdb,
+  patroni: () => definitionIn(bundledYaml('patroni')),
   'postgres-replicated': async () => (await import('./postgres-replicated/postgres-replicated.ts')).postgresReplicated,
   postgres: async () => (await import('./postgres/postgres.ts')).postgres,
   rabbitmq: async () => (await import('./rabbitmq/rabbitmq.ts')).rabbitmq,

@@ -167,6 +167,21 @@ export const weaknesses: readonly PublishedBug[] = [
     controlSentence: 'Transactions are serializable if all clients read at the primary.',
   },
   {
+    name: 'patroni-failover',
+    sentence: 'In asynchronous mode, writes that an isolated primary has acknowledged vanish after the failover.',
+    published: {
+      title: 'Patroni: replication modes',
+      url: 'https://patroni.readthedocs.io/en/latest/replication_modes.html',
+    },
+    kind: 'documented',
+    version: 'Patroni 3.0.2',
+    symptoms: ['Lost write'],
+    workload: 'set',
+    options: { system: 'patroni', nemesis: 'partition:isolate@leader', 'nemesis-interval': '30', 'time-limit': '30' },
+    control: { set: ['sync=on'] },
+    controlSentence: 'In synchronous mode, the isolated primary acknowledges no write.',
+  },
+  {
     name: 'galera-lost-updates',
     sentence: 'In a healthy cluster, transactions at different nodes lose updates and read stale data.',
     published: jepsen('MariaDB Galera Cluster 12.1.2', 'mariadb-galera-cluster-12.1.2'),

@@ -6,3 +6,7 @@ test('an extension of a bundled system gets its process only if it asks for it',
   expect(localKeys(await bundledSystem('etcd'))).toEqual([]);
   expect(localKeys(await bundledSystem('etcd', { withProcess: true }))).toEqual(['process', 'ports']);
 });
+
+test('a system in YAML is changed in a copy of its file', async () => {
+  await expect(bundledSystem('patroni')).rejects.toThrow(/copy the folder of .*patroni\.yaml/);
+});

@@ -5,10 +5,14 @@ import type { CheckSystemOptions } from './check.ts';
 
 /** Adds the subcommands to `systems`. Without one, it lists the bundled systems. */
 export function addSystems(systems: Command, end: (status: number) => void): void {
+  const list = async (): Promise<void> => end(await (await import('./list.ts')).listSystems());
   withHelp(systems, {
     notes: ['Without a command, it lists the bundled systems.'],
     example: ['systems new my-kv', 'systems new my-shop --roles'],
-  }).action(async () => end(await (await import('./list.ts')).listSystems()));
+  }).action(list);
+  withHelp(systems.command('list'), { example: ['systems list'] })
+    .description('list the bundled systems')
+    .action(list);
   withHelp(systems.command('new'), { example: ['systems new my-kv'] })
     .description('create a working example system that you can adapt; with an image if you have a Dockerfile')
     .argument(

@@ -14,12 +14,13 @@ export async function listSystems(): Promise<number> {
 
 async function describe(load: () => Promise<SystemDefinition>): Promise<string> {
   try {
-    const { nodes, workloads, versions, settings = {} } = await load();
+    const { nodes, roles, workloads, versions, settings = {} } = await load();
     const chosen = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
     if (versions !== undefined && settings['version'] === undefined) chosen.push('version=');
     const count = nodes === 1 ? '1 node' : `${nodes} nodes`;
+    const ofRoles = Object.entries(roles ?? {}).map(([name, role]) => `${role.count ?? 1} ${name}`);
     return [
-      count,
+      roles === undefined ? count : `roles: ${ofRoles.join(', ')}`,
       Object.keys(workloads).join(', '),
       ...(chosen.length > 0 ? [`settings: ${chosen.join(', ')}`] : []),
     ].join('; ');

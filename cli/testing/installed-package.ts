@@ -36,6 +36,7 @@ export async function expectNpmInstall(): Promise<void> {
   const examples = join(project, 'node_modules/ballotproof/examples/histories');
   const inPackage = ['--cache', join(directory, 'npx'), 'ballotproof', 'check', 'stale-read.jsonl'];
   expect(await run('npx', inPackage, examples, 1)).toContain('INVALID as register');
+  expect(await run('npx', ['ballotproof', 'systems'], project)).toMatch(/^patroni +roles: /m);
   await expectMainJob('npx', [], project);
   const system = JSON.stringify(join(projectRoot, 'examples/systems/my-kv-process.yaml'));
   writeFileSync(

@@ -57,6 +57,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
       '/usr/bin/pg_ctlcluster',
       '/usr/lib/python3/dist-packages/psycopg2',
     ),
+    patroni: fromDebian('patroni python3-etcd postgresql', 'patroni', '/usr/lib/postgresql'),
     actionlint: unless(isInstalled('actionlint'), 'run ".ci/install actionlint" as root'),
     corpora: unless(
       corpora !== undefined && existsSync(join(corpora, 'INDEX.tsv')),

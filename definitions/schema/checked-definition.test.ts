@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { UsageError } from '#foundation';
+import { bundledYaml } from '#harness/run';
 import { knownSystems } from '../../systems/known-systems.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { loadYamlDefinition } from '../yaml/load-yaml-definition.ts';
@@ -135,9 +136,11 @@ test('a key of the other format is named as such', () => {
   expect(() => asModule({ fail: [400] })).toThrow('"fail" exists only in YAML');
 });
 
-test('the bundled systems follow the schema', async () => {
+test('the bundled modules follow the schema', async () => {
   const systems = await Promise.all(
-    Object.entries(knownSystems).map(async ([name, load]) => [name, await load()] as const),
+    Object.entries(knownSystems)
+      .filter(([name]) => !existsSync(bundledYaml(name)))
+      .map(async ([name, load]) => [name, await load()] as const),
   );
   expect(linesOf(() => systems.map(([name, system]) => checkedDefinition(system, name, '.')))).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { places } from '#simulator';
-import { definitionPlace, findDefinition } from './definition-place.ts';
+import { definitionPlace, findDefinition, simulatedPlace } from './definition-place.ts';
 import { keepScripts } from './keep-scripts.ts';
 import { runFiles } from './run-store.ts';
 
@@ -63,3 +63,11 @@ test.each([
     expect([files.project, join(files.project, name)].map((path) => existsSync(path))).toEqual([isKept, isKept]);
   },
 );
+
+test('a bundled system has a project only if it is written in YAML', () => {
+  expect(simulatedPlace({ source: 'etcd', isBundled: true })).toBeNull();
+  expect(simulatedPlace({ source: 'patroni', isBundled: true })).toEqual({
+    project: expect.stringMatching(/systems\/patroni$/),
+    definition: 'patroni.yaml',
+  });
+});

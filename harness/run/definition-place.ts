@@ -3,6 +3,7 @@ import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { orElse, packageRoot } from '#foundation';
+import type { SystemProfile } from '#interfaces';
 import type { RunFiles } from './run-store.ts';
 import { readSimulationRecord } from './simulation-record.ts';
 
@@ -23,6 +24,19 @@ export function definitionPlace(source: string, earlier?: string): DefinitionPat
       : (foldersUp(dirname(file)).find((folder) => folder === own || existsSync(join(folder, '.git'))) ??
         dirname(file));
   return { project, definition: relative(project, file) };
+}
+
+/** The project that a simulation shows. A bundled system in YAML has its folder as one, so that its runs are the same in each installation. */
+export function simulatedPlace(
+  { source, isBundled = false }: Pick<SystemProfile, 'source' | 'isBundled'>,
+  earlier?: string,
+): DefinitionPaths | null {
+  return isBundled ? definitionPlace(bundledYaml(source), `${source}.yaml`) : definitionPlace(source, earlier);
+}
+
+/** The path of a bundled system's definition. The file exists only if the system is written in YAML. */
+export function bundledYaml(name: string): string {
+  return fileURLToPath(new URL(`systems/${name}/${name}.yaml`, packageRoot));
 }
 
 /**

@@ -8,7 +8,7 @@
 
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
-export { findDefinition } from './definition-place.ts';
+export { bundledYaml, findDefinition } from './definition-place.ts';
 export { otherArchitecture, refuseOtherArchitecture } from './other-architecture.ts';
 export { readPlaces } from './reached-places.ts';
 export { localReadWorkload } from './read-locally.ts';

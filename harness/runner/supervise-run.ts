@@ -30,7 +30,7 @@ import { virtualMachineVariable } from '../injectors/controller-variable.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
-import { definitionPlace } from '../run/definition-place.ts';
+import { simulatedPlace } from '../run/definition-place.ts';
 import { keepScripts } from '../run/keep-scripts.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { type RunFiles, readJson, runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
@@ -111,7 +111,7 @@ async function simulate(
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
   const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
   const stored = repeats === undefined ? null : readSimulationRecord(runFiles(repeats));
-  const place = profile.isBundled === true ? null : definitionPlace(profile.source, stored?.definition);
+  const place = simulatedPlace(profile, stored?.definition);
   const folders = { home: homeFolder(), project: place?.project ?? null };
   const { PATH, BALLOTPROOF_UNPACKED } = variablesOf(upgrade, folders, null);
   const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify({ PATH, BALLOTPROOF_UNPACKED }) };
@@ -161,7 +161,7 @@ async function simulate(
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,
-      shown: place === null ? [] : [dirname(resolve(profile.source))],
+      shown: place === null || profile.isBundled === true ? [] : [dirname(resolve(profile.source))],
       ...(earlierFiles !== undefined && { earlierFiles }),
       ...(onPaths !== undefined && { listsSeen: true }),
       ...(listsPlaces !== false && {
@@ -212,7 +212,8 @@ async function simulate(
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
-  const text = profile.nodeCommand?.() ?? (place === null ? '' : (fileTextOrNull(profile.source) ?? ''));
+  const text =
+    profile.nodeCommand?.() ?? (place === null ? '' : (fileTextOrNull(join(place.project, place.definition)) ?? ''));
   const named = Object.entries(namedVariables(text)).filter(([name]) => !(name in (system.secrets ?? {})));
   const record = await simulationRecord(end, { variables, named, folders, definition: place?.definition });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
@@ -231,7 +232,8 @@ async function simulate(
   writeJson(files.simulation, { ...record, clockStepNs, ...(isOfModel6 && { model: 6 }) });
   if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
   if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
-  if (place !== null && profile.keepsScripts !== false) keepScripts(files, place, { system, seen: end.files, record });
+  if (place !== null && profile.isBundled !== true && profile.keepsScripts !== false)
+    keepScripts(files, place, { system, seen: end.files, record });
   if (refusal !== null) throw refusal;
   return end;
 }

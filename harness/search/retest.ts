@@ -18,7 +18,7 @@ import { type WantedViolation } from '../judge/violation.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
-import { definitionPlace } from '../run/definition-place.ts';
+import { simulatedPlace } from '../run/definition-place.ts';
 import { keptProgram, programsOf } from '../run/kept-programs.ts';
 import { changedPrograms } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
@@ -327,13 +327,13 @@ export function retestedText({
 async function earlierProgram(
   files: RunFiles,
   record: SimulationRecord,
-  { source, isBundled }: Pick<SystemProfile, 'source' | 'isBundled'>,
+  profile: Pick<SystemProfile, 'source' | 'isBundled'>,
 ): Promise<Readonly<Record<string, string>>> {
   const gone = (what: string, folder: string): UsageError =>
     new UsageError(
       `the old program is gone: ${what}, and ${cachePath(folder)} has no copy. Restore it, run "ballotproof replay ${shellQuoted(files.directory)}" once, and apply the fix again.`,
     );
-  const place = isBundled === true ? null : definitionPlace(source, record.definition);
+  const place = simulatedPlace(profile, record.definition);
   const here = { home: homeFolder(), project: place?.project ?? null };
   const copies: Record<string, string> = {};
   for (const [stored, digest] of programsOf(record)) {
