@@ -86,7 +86,9 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
     located === null
       ? await filesOfRealRun(place, { settings, hasText: prefix === '', clean })
       : await recordedFiles(located, place, clean);
-  const missing = profile.keepsScripts === false ? inputs : addScripts(stage, inputs, { clean, secrets });
+  // The scripts of a bundled system come with Ballotproof.
+  const needed = inputs.filter(({ name }) => profile.isBundled !== true || !name.startsWith(`${archived.project}/`));
+  const missing = profile.keepsScripts === false ? needed : addScripts(stage, needed, { clean, secrets });
   if (record !== null) lendFiles(stage, missing, place);
   const written = `${JSON.stringify(own)}\n${kept === undefined ? '' : stage.read(kept).toString()}`;
   return {
