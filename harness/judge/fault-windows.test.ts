@@ -124,6 +124,18 @@ test('a clean end has no healing problems; failed audits and healing errors are 
   ).toEqual(['n2 did not start', 'kill n2, n4: n2 is gone']);
 });
 
+test.each([
+  { isUnready: true, wereReadyLater: true, problems: 0 },
+  { isUnready: true, wereReadyLater: false, problems: 1 },
+  { isUnready: false, wereReadyLater: true, problems: 1 },
+])(
+  'a node that is ready later settles only an audit that found it unready: %j',
+  ({ isUnready, wereReadyLater, problems }) => {
+    const audit = line(9, { phase: 'audit', window: 0, fault: kill, healed: false, evidence: 'n2', isUnready });
+    expect(healingProblems([audit], { wereReadyLater })).toHaveLength(problems);
+  },
+);
+
 test('a clock fault window includes the clock readings from its probes', () => {
   const clock: Fault = { kind: 'clock', variant: 'bump', skews: { n2: { kind: 'jump', offsetMs: 500 } } };
   const seen = [{ node: 'n2', wallMs: 501, monotonicMs: 0, leaseReads: 7 }];

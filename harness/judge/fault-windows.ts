@@ -39,13 +39,19 @@ export function faultWindows(ops: readonly Op[]): readonly FaultWindow[] {
 /** `isUnready`: nothing of the fault is left, but a node does not get ready. */
 export type HealingProblem = Readonly<{ sentence: string; isUnready: boolean }>;
 
-/** Faults that the final heal did not undo. */
-export function healingProblems(ops: readonly Op[]): readonly HealingProblem[] {
+/**
+ * Faults that the final heal did not undo. `wereReadyLater`: all nodes were ready after the audit. A node may come back and then be unready
+ * for a while, as a former primary is while it becomes a standby.
+ */
+export function healingProblems(
+  ops: readonly Op[],
+  { wereReadyLater = false }: Readonly<{ wereReadyLater?: boolean }> = {},
+): readonly HealingProblem[] {
   const problem = (sentence: string, isUnready = wasUnready(sentence)): HealingProblem => ({ sentence, isUnready });
   return ops.flatMap((op) => {
     const event = nemesisEvent(op);
     if (event?.phase === 'heal-all' && event.error !== undefined) return problem(event.error, event.isUnready);
-    if (event?.phase === 'audit' && !event.healed)
+    if (event?.phase === 'audit' && !event.healed && !(wereReadyLater && event.isUnready === true))
       return problem(`${describeFault(event.fault).text}: ${event.evidence}`, event.isUnready);
     if (event?.phase === 'failed' && (event.step === 'audit' || event.step === 'heal'))
       return problem(`${describeFault(event.fault).text}: ${event.error}`, event.isUnready);

@@ -18,8 +18,8 @@ export function judgeRecords({ nodes, mayLead, ops, records, profile, audit }: R
   return oracleVerdicts({
     ...records,
     ...electionsIn(audit, profile.oracles.leaderLog, records),
-    // A node that is still cut off cannot catch up.
-    ...(healingProblems(ops).length > 0 && { localReads: [] }),
+    // A node that is still cut off cannot catch up. Local reads exist only if all nodes were ready.
+    ...(healingProblems(ops, { wereReadyLater: true }).length > 0 && { localReads: [] }),
     nodes,
     mayLead,
     ops,
