@@ -38,6 +38,8 @@ export const policy = {
     limitsMs: [100, 15_000],
     /** Without a leader, the interval is the time until a write succeeds after a node was removed. Timeouts inside the nodes need this much. */
     withoutLeaderMsMin: 300,
+    /** A service without state is replaced at once, but the timeouts and leases between different programs take seconds. */
+    ofStackMsMin: 1000,
     /** Slow changes of leader come from repeated elections, so the interval is taken from the faster ones. */
     quantile: 0.35,
     /** Few enough that a new build with other timeouts soon has its own pace. */

@@ -9,6 +9,8 @@ import { runScript } from './run-script.ts';
 /** `scriptOf` gets the path of the history. */
 export type RepeatedCheck = Readonly<{ scriptOf: (history: string) => string; withinMs: number; secrets: Secrets }>;
 
+/** A job that a fault has interrupted may run again some seconds later. A check that came at once would pass before that harm is done. */
+const settling = { share: 1 / 4, mostMs: 20_000 } as const;
 const firstPauseMs = 1000;
 /** One attempt may take this long, also if the deadline is shorter. */
 const attemptMsMin = 30_000;
@@ -26,6 +28,7 @@ export async function repeatCheck(
   const leftMs = (): number => startMs + withinMs - nowMs();
   const limitMs = Math.max(attemptMsMin, withinMs);
   let isLast = withinMs === 0;
+  if (!isLast) await clock.sleep(Math.min(settling.mostMs, withinMs * settling.share), signal).catch(() => undefined);
   for (let attempts = 1; !signal.aborted; attempts += 1) {
     const last = await attempt(runs, scriptOf(history), { secrets, limitMs, clock, signal });
     if (signal.aborted) break;

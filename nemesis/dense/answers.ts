@@ -6,7 +6,6 @@
 import { suggestion } from '#foundation';
 import type { Exchange, NodesInRoles } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
-import { rolesOf } from '../roles.ts';
 
 /** What can happen to the caller while its answer is on the way, and the kind of fault that does it. */
 export const answerOutcomes = { lose: 'connection', kill: 'kill', late: 'connection', pause: 'pause' } as const;
@@ -17,8 +16,7 @@ export type AnswerOutcome = keyof typeof answerOutcomes;
 export type AnswerAim = Exchange & Readonly<{ outcome: AnswerOutcome }>;
 
 /** Whether a cluster consists of different programs. A quorum with its front nodes is one protocol, which has faults of its own. */
-export function isStack(cluster: NodesInRoles): boolean {
-  const roles = rolesOf(cluster);
+export function isStack({ roles = [] }: Pick<NodesInRoles, 'roles'>): boolean {
   return roles.length > (roles.some(({ votes }) => votes === true) ? 2 : 1);
 }
 

@@ -51,7 +51,7 @@ function atNamedPlace({ plan, cue }: FaultStep, { cluster, rng }: DenseRequest):
   const { fault, target } = plan;
   if (fault.kind === 'crash')
     return ['text', 'entry', 'within'].includes(placeRuleOf(fault)?.place.kind ?? '') ? plan : null;
-  if ((fault.kind !== 'kill' && fault.kind !== 'power') || cue?.text === undefined) return null;
+  if ((fault.kind !== 'kill' && fault.kind !== 'power') || cue?.text === undefined || cue.on === 'answer') return null;
   const ending = fault.kind === 'power' ? 'power' : 'crash';
   const nodes = target === null ? cluster.nodes : fault.nodes;
   const atPlace =

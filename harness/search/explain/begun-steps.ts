@@ -66,3 +66,14 @@ export function lastIntactMs(ops: readonly Op[], { operations = [] }: Violation)
   const gapsMs = timesMs.slice(1).map((ms, at) => ms - (timesMs[at] ?? 0));
   return timesMs[gapsMs.indexOf(Math.max(...gapsMs))] ?? null;
 }
+
+/**
+ * The message of a user's check mostly begins with the value of an operation, as in "order 20 was shipped twice". This is the start of the
+ * only operation with that value; null: there is none. It only says where experiments look first. Pure.
+ */
+export function mentionedMs(ops: readonly Op[], { sentence, isCustom = false }: Violation): number | null {
+  const number = isCustom ? /\d+/.exec(sentence)?.[0] : undefined;
+  if (number === undefined) return null;
+  const [op, other] = ops.filter(({ type, value }) => type === 'invoke' && [value].flat().includes(Number(number)));
+  return op === undefined || other !== undefined ? null : op.timeNs / 1e6;
+}

@@ -40,6 +40,8 @@ export type Failed = Made &
     holds?: RunHolds | null;
     /** As in `lastIntactMs` (default: null). */
     intactMs?: number | null;
+    /** As in `mentionedMs` (default: null). */
+    mentionedMs?: number | null;
     /** The call at which a step has struck. Only a run that keeps its messages has it. */
     callOf?: (step: BegunStep) => Promise<StruckCall | null>;
   }>;

@@ -11,7 +11,7 @@ import { SideFailures } from '../laboratory/side-failures.ts';
 import { rawCapture, rawName } from '../replay-messages.ts';
 import { simulationCost } from '../run-cost.ts';
 import type { Attempt } from '../search.ts';
-import { type BegunStep, begunSteps, waitsIn } from './begun-steps.ts';
+import { type BegunStep, begunSteps, mentionedMs, waitsIn } from './begun-steps.ts';
 import { EarlyRuns } from './early-runs.ts';
 import { type Asked, type Experiment, type Failed, keyOf, OutOfTime } from './experimenter.ts';
 import { likelyRuns, type Rehearsal } from './likely-runs.ts';
@@ -146,6 +146,7 @@ export class Experiments implements Disposable {
     const course = {
       steps: begunSteps(ops, plan),
       waits: waitsIn(ops),
+      mentionedMs: mentionedMs(ops, violation),
       holds: runHolds(files, ops, violation),
       ...(keepsMessages && { callOf }),
     };

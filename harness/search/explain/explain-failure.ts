@@ -10,7 +10,7 @@ import { simulationCost } from '../run-cost.ts';
 import { explainScene } from '../scenes/explain-scene.ts';
 import { isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
 import { type Avoided } from './avoidance.ts';
-import { begunSteps, lastIntactMs, waitsIn } from './begun-steps.ts';
+import { begunSteps, lastIntactMs, mentionedMs, waitsIn } from './begun-steps.ts';
 import { avoidedIn, conclusion } from './conclusion.ts';
 import { type Failed, OutOfTime } from './experimenter.ts';
 import { Experiments, type ExperimentsParts } from './experiments.ts';
@@ -96,6 +96,7 @@ export async function openExperiments(
     waits: waitsIn(ops),
     holds: runHolds(files, ops, violation),
     violation,
+    mentionedMs: mentionedMs(ops, violation),
     intactMs: lastIntactMs(ops, violation),
   };
   const found: Failed = { outcome: 'fails', plan, files, cost: simulationCost(files), ...course };

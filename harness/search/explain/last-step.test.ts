@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import type { Op } from '#checker';
+import { violationOfKind } from '../../judge/testing/violation-of-kind.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import type { Experiment } from './experimenter.ts';
-import { lastStep } from './last-step.ts';
+import { mentionedMs } from './begun-steps.ts';
+import type { Experiment, Failed } from './experimenter.ts';
+import { courseOf, lastStep } from './last-step.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
 
 const plan = densePlan(...Array.from({ length: 10 }, () => [on('pause', 'n1'), on('kill', 'n2'), on('pause', 'n3')]));
@@ -61,4 +64,23 @@ test.each([
   const lab = modelLaboratory((varied) => (faultsOf(varied).length >= needed ? 'fails' : 'passes'));
   const last = await lastStep({ plan, steps: stepsOf(plan), signMs: null, intactMs: 7500 }, lab);
   expect([last?.kept.length, lab.plans.length]).toEqual([needed, runs]);
+});
+
+test.each([
+  [8, 2],
+  [11, 3],
+  [30, 4],
+])('begins at the operation that a check mentions, and finds step %i with %i runs', async (needed, runs) => {
+  const violation = {
+    ...violationOfKind('twice'),
+    sentence: 'order 20 was shipped 2 times',
+    atMs: null,
+    isCustom: true,
+  };
+  const ops = [2, 20].map(
+    (value, index): Op => ({ index, process: index, type: 'invoke', f: 'pay', value, timeNs: index * 7.5e9 }),
+  );
+  const failed: Partial<Failed> = { plan, steps: stepsOf(plan), violation, mentionedMs: mentionedMs(ops, violation) };
+  const lab = modelLaboratory((varied) => (faultsOf(varied).length >= needed ? 'fails' : 'passes'));
+  expect([(await lastStep(courseOf(failed as Failed), lab))?.kept.length, lab.plans.length]).toEqual([needed, runs]);
 });

@@ -16,6 +16,8 @@ export type StoredSteps = Readonly<{
   steps: readonly BegunStep[];
   signMs: number | null;
   intactMs?: number | null;
+  /** The time to try next, if the steps before `signMs` do not suffice (default: the end). */
+  secondSignMs?: number | undefined;
 }>;
 
 /** A guess costs a run if it is wrong, so it has to spare so many steps. */
@@ -47,12 +49,14 @@ export async function lastStep(course: StoredSteps, lab: Experimenter): Promise<
   return null;
 }
 
-export function courseOf({ plan, steps, violation, intactMs = null }: Failed): StoredSteps {
-  const { atMs, isCustom = false } = violation;
-  if (!isCustom || atMs === null) return { plan, steps, signMs: atMs, intactMs };
-  // A user's check gives the time of an operation. The system may finish its work after the answer, and the next fault may hit that.
-  const next = steps.find(({ window, isIdle }) => !isIdle && window.injectedNs / 1e6 > atMs);
-  return { plan, steps, signMs: next === undefined ? atMs : next.window.injectedNs / 1e6, intactMs };
+export function courseOf({ plan, steps, violation, intactMs = null, mentionedMs = null }: Failed): StoredSteps {
+  const atMs = violation.atMs ?? mentionedMs;
+  if (violation.isCustom !== true || atMs === null) return { plan, steps, signMs: atMs, intactMs };
+  // A user's check gives the time of an operation. The system may finish its work after the answer, and the next faults may hit that.
+  const later = steps
+    .flatMap(({ window, isIdle }) => (isIdle ? [] : window.injectedNs / 1e6))
+    .filter((ms) => ms > atMs);
+  return { plan, steps, signMs: later[0] ?? atMs, secondSignMs: later[sparedStepsMin], intactMs };
 }
 
 /**
@@ -60,6 +64,7 @@ export function courseOf({ plan, steps, violation, intactMs = null }: Failed): S
  * read shows that. A write that has come before all steps tells nothing.
  */
 export function guesses(course: StoredSteps): readonly [StoredSteps, ...StoredSteps[]] {
+  if (course.secondSignMs !== undefined) return [course, { ...course, signMs: course.secondSignMs }];
   const steps = likelySteps(course);
   const next = steps.find(({ effectMs }) => effectMs >= (course.intactMs ?? 0));
   if (next === undefined || next === steps[0]) return [course];

@@ -81,6 +81,8 @@ export function shortcut({ found, suspected }: Questions, lab: Experimenter): En
   const last = steps.at(-1)?.index;
   // Only twins show whether the words of a failed start matter. A list of operations fits only its own run.
   if (suspected !== undefined || violation.isAtStart === true || plan.operations !== undefined) return null;
+  // A user's check runs only at the end, so a fresh cluster would cost all its rounds, and its message would be about another operation.
+  if (violation.isCustom === true) return null;
   if (last === undefined || cost < long.starts * policy.cost.start) return null;
   const short = candidateRounds(plan, steps, null).filter(
     ({ live }) => live.length <= likelySteps(courseOf(found)).length * long.share,

@@ -1,6 +1,16 @@
 import type { Op } from '#checker';
 import type { Place, ReachedPlace } from '#interfaces';
-import { type FaultStep, familyOf, faultName, faultTraits, pairName, placeRuleOf, plannedKind, policy } from '#nemesis';
+import {
+  type FaultStep,
+  familyOf,
+  faultName,
+  faultTraits,
+  isStack,
+  pairName,
+  placeRuleOf,
+  plannedKind,
+  policy,
+} from '#nemesis';
 import { type FaultWindow, faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { HuntMemory } from './hunt-memory.ts';
@@ -28,7 +38,9 @@ const noFaults = { episodes: [], changes: [], failoversMs: [], aims: [] } as con
 const { afterEpisodes, episodesPerRarePlace } = policy.pairs.novelty;
 
 /** Pure. */
-export function performedFaults(ops: readonly Op[], { schedule }: Pick<RunPlan, 'schedule'>): PerformedFaults {
+export function performedFaults(ops: readonly Op[], plan: Pick<RunPlan, 'schedule' | 'roles'>): PerformedFaults {
+  const { schedule, roles } = plan;
+  const leastMs = policy.pace[isStack({ roles }) ? 'ofStackMsMin' : 'withoutLeaderMsMin'];
   const windows = faultWindows(ops);
   const stepOf = ({ number }: FaultWindow) => schedule[number - 1];
   const isAim = ({ fault }: FaultWindow): boolean => fault !== null && placeRuleOf(fault) !== null;
@@ -37,7 +49,7 @@ export function performedFaults(ops: readonly Op[], { schedule }: Pick<RunPlan, 
   const openings = planned.filter((window) => stepOf(window)?.episode !== undefined);
   const lastNs = Math.max(0, ...planned.map(({ healedNs, endNs }) => healedNs ?? endNs));
   return {
-    failoversMs: failoversMs(ops, schedule),
+    failoversMs: failoversMs(ops, schedule, leastMs),
     episodes: openings.map((opening, at) => {
       const next = openings[at + 1];
       const own = steps.filter(
@@ -113,7 +125,7 @@ function isExact(place: Readonly<{ kind: string }>): place is Place {
 }
 
 /** The times that the cluster took to get over the removal of its leader, or without one, of the node that served the last write. */
-function failoversMs(ops: readonly Op[], schedule: RunPlan['schedule']): RunStatistics['failoversMs'] {
+function failoversMs(ops: readonly Op[], schedule: RunPlan['schedule'], leastMs: number): RunStatistics['failoversMs'] {
   const waits = ops.map(nemesisEvent).flatMap((event) => {
     if (event?.phase !== 'inject' || event.cue === undefined) return [];
     const [before, step] = [schedule[event.window - 1], schedule[event.window]];
@@ -128,7 +140,5 @@ function failoversMs(ops: readonly Op[], schedule: RunPlan['schedule']): RunStat
   if (schedule.some(({ aim }) => aim === 'leader'))
     return elections.map(({ node, waitedMs }) => (node === null ? null : waitedMs));
   // The system may have a leader that it does not report, and only the longest wait shows that.
-  return writes.length === 0
-    ? []
-    : [Math.max(policy.pace.withoutLeaderMsMin, ...writes.map(({ waitedMs }) => waitedMs))];
+  return writes.length === 0 ? [] : [Math.max(leastMs, ...writes.map(({ waitedMs }) => waitedMs))];
 }
