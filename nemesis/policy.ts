@@ -63,6 +63,8 @@ export const policy = {
     ofRun: { timesItsStart: [4, 10], share: 0.5 },
     /** The first run is short, because its interval is only a guess. Others have room for a few episodes, however dear the system is. */
     length: { first: 2, unmeasured: 24, limits: [10, 240] },
+    /** A system of several roles is nearly idle in its first run, and is mostly checked only at the end. So each run may be only this much longer. */
+    growthOfStack: 30,
   },
 
   /** Workloads are drawn by how much they can see. A lost write shows in a set for good, but in a register only until the next write. */
