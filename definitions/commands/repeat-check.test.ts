@@ -32,7 +32,7 @@ async function repeated(command: string, { isLate = false, stopsAtPause = false 
     sleep: async (ms, signal = stop.signal) => {
       if (ms >= 30_000 && !isLate) return void (await once(signal, 'abort'));
       pausesMs.push(ms);
-      if (stopsAtPause) stop.abort();
+      if (stopsAtPause && pausesMs.length > 1) stop.abort();
     },
   };
   const secrets = { TOKEN: 'a secret of the test' };
@@ -61,7 +61,7 @@ test('it is repeated until it passes', async () => {
 
 test('the pauses grow, the last attempt begins at the deadline, and secrets are hidden', async () => {
   const { seen, pausesMs, output } = await repeated('echo {port} {TOKEN}; exit 1');
-  expect(pausesMs).toEqual([1000, 2000, 4000, 3000]);
+  expect(pausesMs).toEqual([2500, 1000, 2000, 4000, 500]);
   expect(seen).toMatchObject({ attempts: 5, last: { exit: { code: 1 }, stdout: output } });
   expect(output).toMatch(/^7000 (?!a secret)\S/);
 });

@@ -31,6 +31,8 @@ const windowBytes = 2 ** 20;
 /** Linux takes at least so much for a program that does not read. */
 const receivedBytesMin = 131_072;
 const handedBytesMax = 16_384;
+/** An answer for which a fault may wait takes this much longer, so that the controller can inject the fault before it arrives. */
+const awaitedAnswerNs = 5 * MS;
 const nothing = Buffer.alloc(0);
 const transfer = new NativeBuffer(2 ** 18);
 
@@ -199,9 +201,11 @@ export class ConnectionEnd implements TimedConnection {
     const count = arriving.length;
     const last = arriving.at(-1);
     this.#hasWritten = false;
-    this.conversation?.noteData(this.host, data, this.#arriving.length === 0);
+    const isAwaited = this.conversation?.noteData(this.host, data, this.#arriving.length === 0);
     for (const [place, segment] of route.segmentsOf(data, count === 0).entries())
       this.#send('DATA', segment, place > 0);
+    const first = arriving[count];
+    if (isAwaited === true && first !== undefined) first.atNs += awaitedAnswerNs;
     if (last?.kind === 'DATA' && route.waitsForNext()) last.atNs = Math.max(last.atNs, arriving[count]?.atNs ?? 0);
   }
 

@@ -21,10 +21,12 @@ export class Conversation {
     this.#callee = callee;
   }
 
-  /** `hasReadAll`: no data is on its way to the sender. */
-  noteData(sender: Host, data: Buffer, hasReadAll: boolean): void {
+  /** Returns whether the controller was told of an answer. `hasReadAll`: no data is on its way to the sender. */
+  noteData(sender: Host, data: Buffer, hasReadAll: boolean): boolean {
     if (sender === this.#caller) this.#noteRequest(data);
-    else if (this.#request !== null && hasReadAll) this.#noteAnswer(this.#request);
+    if (sender === this.#caller || this.#request === null || !hasReadAll) return false;
+    this.#noteAnswer(this.#request);
+    return sender.world.control.wanted.has('answer');
   }
 
   #noteRequest(data: Buffer): void {
