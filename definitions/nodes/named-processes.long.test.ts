@@ -26,7 +26,7 @@ async function run(agent: string, options: string, before = ''): Promise<Ended &
   return { ...ended, log: fileTextOrNull(join(folder.path, 'latest/nodes/n1/node.log')) ?? '' };
 }
 
-for (const environment of ['process', 'sim']) {
+for (const environment of ['sim', ...slowVariants('process')]) {
   describe(`a named process on ${environment}`, {
     tags: environment === 'sim' ? ['simulator', 'python3'] : ['python3'],
   }, () => {

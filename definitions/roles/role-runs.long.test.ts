@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
 
@@ -77,7 +78,24 @@ describe('a system of two programs', { tags: ['simulator', 'python3'] }, () => {
     expect(`${stdout}${stderr}`).toContain('the same run');
   });
 
-  test('finds the leader of each role, also for a dense fault', async () => {
+  test.each([
+    ['book', /^INVALID: eventually: \d+ was booked twice/],
+    ['look', /^VALID/],
+  ])('loses exactly the answers to the request "%s", after their effect', async (word, expected) => {
+    const forwarder = `exec ${python()} -S ${join(import.meta.dirname, '../../cli/testing/forwarder.py')}`;
+    const text = JSON.stringify({
+      roles: {
+        ledger: { process: `${forwarder} ledger {port}` },
+        front: { process: `${forwarder} front {port} {ledger}`, after: 'ledger', clients: true },
+      },
+      operations: { pay: 'POST /{unique}' },
+      eventually: { command: `${forwarder} check {ledger}`, within: 0 },
+    });
+    const faults = `--nemesis connection --when any --episodes answer:lose:front:ledger:${word}`;
+    expect(await run('lost.yaml', text, faults)).toMatch(expected);
+  });
+
+  test('finds the leader of each role', async () => {
     const desk = { process: `${program()} desk {port}` };
     const led = (index: number) => ({ ...desk, count: 2, leader: { command: `test {index} = ${index}` } });
     const text = JSON.stringify({
@@ -86,7 +104,7 @@ describe('a system of two programs', { tags: ['simulator', 'python3'] }, () => {
     });
     for (const faults of [
       'kill@db:leader+stop@lock:leader',
-      'kill,stop@lock:leader --when any --nemesis-interval 0.3 --time-limit 10',
+      ...slowVariants('kill,stop@lock:leader --when any --nemesis-interval 0.3 --time-limit 10'),
     ]) {
       expect(await run('led.yaml', text, `register --nemesis ${faults}`)).toMatch(/^VALID/);
       const summary = readFileSync(stored('summary.txt'), 'utf8');

@@ -26,7 +26,6 @@ export const rota: Readonly<Record<string, number>> = {
   'manual-paxos': 45,
   'manual-races': 30,
   'compose-endings': 100,
-  roles: 120,
   'upgraded-images': 70,
   'certified-change': 80,
   'crossed-checks': 100,
