@@ -11,7 +11,12 @@ describe('simulated Patroni', { tags: ['simulator', 'patroni', 'etcd'] }, () => 
       'hunt --workers 1',
       /^INVALID: Lost write[^]*Trigger: .*patroni\d/,
     ],
-    ['is valid in a synchronous hunt', 'hunt --workers 1 --set sync=on', /^VALID/],
+    // The time may end before the hunt has tried each kind of fault.
+    [
+      'has only valid runs in a synchronous hunt',
+      'hunt --workers 1 --set sync=on',
+      / [1-9]\d* valid, 0 unknown, 0 invalid/,
+    ],
     [
       'keeps synchronous writes in a failover',
       `run set --set sync=on ${isolation}`,

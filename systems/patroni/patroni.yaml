@@ -18,6 +18,8 @@ roles:
     count: 2
     after: etcd
     clients: true
+    # Patroni exits if etcd is not ready for its first request. Debian's systemd unit then starts it again.
+    restart: always
     # Each node tells the others both of its addresses, so both ports have names.
     ports: { sql: 5432, rest: 8008 }
     # The first node founds the cluster. Patroni copies its database to the other one.
