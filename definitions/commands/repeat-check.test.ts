@@ -59,6 +59,10 @@ test('it is repeated until it passes', async () => {
   expect(seen).toMatchObject({ attempts: 3, last: { exit: { code: 0 } } });
 });
 
+test('it is repeated after a crash that a pipeline hides', async () => {
+  expect((await repeated('./missing | cat')).seen).toMatchObject({ attempts: 5 });
+});
+
 test('the pauses grow, the last attempt begins at the deadline, and secrets are hidden', async () => {
   const { seen, pausesMs, output } = await repeated('echo {port} {TOKEN}; exit 1');
   expect(pausesMs).toEqual([2500, 1000, 2000, 4000, 500]);

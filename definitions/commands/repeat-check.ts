@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
+import { hasCheckPassed } from '#harness/judge';
 import type { CommandEnd, FinalCheckRequest, SeenFinalCheck } from '#interfaces';
 import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
 import { runScript } from './run-script.ts';
@@ -32,8 +33,7 @@ export async function repeatCheck(
   for (let attempts = 1; !signal.aborted; attempts += 1) {
     const last = await attempt(runs, scriptOf(history), { secrets, limitMs, clock, signal });
     if (signal.aborted) break;
-    const hasPassed = last !== null && 'code' in last.exit && last.exit.code === 0;
-    if (last === null || hasPassed || isLast)
+    if (last === null || hasCheckPassed(last) || isLast)
       return { attempts, waitedMs: nowMs() - startMs, last, output: runs.lastOutput };
     const pauseMs = firstPauseMs * 2 ** (attempts - 1);
     isLast = pauseMs >= leftMs();

@@ -22,6 +22,8 @@ test.each<readonly [string, unknown]>([
   ['{ command: echo standby, part: . == primary }', false],
   ['{ command: exit 2 }', 'no answer'],
   ['{ command: "echo KeyError >&2; exit 1" }', 'no answer'],
+  ['{ command: "./missing | cat" }', 'no answer'],
+  ['{ command: "echo connection refused >&2 | cat" }', 'no answer'],
   ['{ ask: crash }', 'no answer'],
   ['{ ask: state, part: role == primary }\nterm: term', { term: 4 }],
   ['{ command: exit 0 }\nterm: { ask: state, part: term }', { term: 4 }],
@@ -56,6 +58,13 @@ test('ready, digest and localRead take commands and questions', async () => {
   });
   for (const probe of ['{ command: "echo {key}" }', '{ ask: echo, part: key }'])
     expect(await load(`localRead: ${probe}`).localRead?.(at, {}, "Ann's seat")).toBe("Ann's seat");
+});
+
+test('a crash in a pipeline is not the value null', async () => {
+  await expect(load('localRead: { command: "./missing {key} | cat" }').localRead?.(at, {}, 'k')).rejects.toThrow(
+    'missing',
+  );
+  expect(await load('localRead: { command: "echo {key} not found >&2" }').localRead?.(at, {}, 'k')).toBeNull();
 });
 
 test('one program answers the questions to a node, until the cluster is removed', async () => {

@@ -1,6 +1,6 @@
 import { suggestion } from '#foundation';
 import { exitText } from '#harness/environments';
-import { crashLineOf } from '#harness/judge';
+import { connectionFailureIn, crashLineOf, sureCrashLineOf } from '#harness/judge';
 import type { YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
 import { runScript } from '../commands/run-script.ts';
@@ -100,7 +100,9 @@ function commandAsker({ command = '' }: Given, { name, place, source }: Context)
     const running = runScript(inFolder(source.folder, commandOf(at, s, key)), secretsOf(s), signal);
     const end = await answeredInTime(running).finally(() => over.abort());
     const code = 'code' in end.exit ? end.exit.code : null;
-    if (code === 0) return answerWith(end.stdout);
+    // A pipeline whose first command fails prints nothing and has status 0, which would mean "yes" or null.
+    const isBroken = end.stdout.trim() === '' && (sureCrashLineOf(end) ?? connectionFailureIn(end.stderr)) !== null;
+    if (code === 0 && !isBroken) return answerWith(end.stdout);
     const crash = crashLineOf(end);
     if (code === 1 && name === 'leader' && crash === null) return { ...answerWith(''), verdict: false };
     const said = excerpt(crash ?? `${end.stdout}\n${end.stderr}`.trim().split('\n').at(-1) ?? '', secretsOf(s));

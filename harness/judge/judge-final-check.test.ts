@@ -7,7 +7,7 @@ const ops = [0, 1, 2, 3].map(
   (index): Op => ({
     index,
     process: 0,
-    type: index % 2 === 0 ? 'invoke' : 'ok',
+    type: index % 2 === 0 ? 'invoke' : index === 1 ? 'ok' : 'fail',
     f: 'pay',
     value: 1,
     timeNs: index * 1e9,
@@ -29,6 +29,22 @@ test.each<readonly [string, Partial<CommandEnd> | null]>([
   ['invalid', { stderr: 'a.py:3: DeprecationWarning: this will be an error\n  import cgi\nchecked 9 orders\n' }],
   ['invalid', { stdout: 'error: order 7 did not reach the warehouse' }],
   ['invalid', { stdout: 'op 2: order 7 failed with ECONNREFUSED, but was shipped' }],
+  ['valid', { exit: { code: 0 }, stderr: 'connection refused, trying again\nno error\n' }],
+  ['invalid', { stdout: 'order 7 was shipped twice\n  at db (primary)\n  at 12:30' }],
+  ['invalid', { stdout: 'order 7 timed out, and was shipped twice' }],
+  ['invalid', { stdout: 'op 0: order 7 was given up after "connection refused"' }],
+  ['invalid', { stderr: 'checked 9 orders, 1 error\n' }],
+  ['unknown', { exit: { code: 0 }, stderr: traceback }],
+  ['unknown', { exit: { code: 0 }, stdout: traceback }],
+  ['unknown', { exit: { code: 0 }, stderr: '/bin/sh: 2: audit: not found\n' }],
+  ['unknown', { stdout: 'op 0: order 7: <urlopen error [Errno 111] Connection refused>' }],
+  ['unknown', { stdout: 'Remote end closed connection without response' }],
+  ['unknown', { stdout: 'timed out' }],
+  ['unknown', { stdout: 'HTTP Error 503: Service Unavailable' }],
+  ['unknown', { stdout: 'psql: error: connection to server at "db", port 5432 failed: FATAL: starting up' }],
+  ['unknown', { stdout: 'checking 9 orders', stderr: 'Get "http://db/orders": context deadline exceeded' }],
+  ['unknown', { stderr: 'cat: warnings.txt: No such file or directory\n' }],
+  ['unknown', { stdout: 'boom\n\tat shop.Audit.main(Audit.java:7)' }],
   ['unknown', { stdout: ' \n' }],
   ['unknown', { stderr: traceback }],
   ['unknown', { stdout: traceback }],
@@ -40,7 +56,7 @@ test.each<readonly [string, Partial<CommandEnd> | null]>([
   ['unknown', { exit: { signal: 'SIGSEGV' } }],
   ['unknown', null],
 ])('the verdict is %s after %j', (kind, last) => {
-  expect(verdicts(ended(last))).toMatchObject([{ kind }]);
+  expect(new Set(verdicts(ended(last)).map((one) => one.kind))).toEqual(new Set([kind]));
 });
 
 test.each([undefined, { skipped: 'the run was cut short' }])('a check without a result is no pass: %j', (seen) => {

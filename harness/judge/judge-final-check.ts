@@ -1,8 +1,8 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { counted } from '#foundation';
-import type { NamedVerdict, SeenFinalCheck } from '#interfaces';
+import type { CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
 import { exitText } from '../environments/exit.ts';
-import { crashLineOf } from './command-crash.ts';
+import { crashLineOf, sureCrashLineOf } from './command-crash.ts';
 import { healingProblems } from './fault-windows.ts';
 import { messageWords } from './stable-words.ts';
 
@@ -31,13 +31,14 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
   if (last === null) return unknown(`the check did not end, and was killed (${effort}; see ${output})`);
   const code = 'code' in last.exit ? last.exit.code : null;
   const lines = linesOf(last.stdout);
-  if (code === 0) {
+  if (hasCheckPassed(last)) {
     const said = lines.length === 0 ? '' : ` It exited with status 0 after the line: ${lines.at(-1)}`;
     return [{ checker: finalChecker, verdict: { kind: 'valid', evidence: [`The check passed (${effort}).${said}`] } }];
   }
-  // A violation may quote the error of its operation.
-  const unnamed = last.stdout.split('\n').filter((line) => !naming.test(line));
-  const crash = crashLineOf({ stdout: unnamed.join('\n'), stderr: last.stderr })?.slice(0, lineLengthMax);
+  const messages = messagesOf(lines, run.ops);
+  const unnamed = last.stdout.split('\n').filter((line) => !naming.test(line.trim()));
+  const stdout = [...unnamed, ...messages.flatMap(ownWordsOf)].join('\n');
+  const crash = crashLineOf({ stdout, stderr: last.stderr })?.slice(0, lineLengthMax);
   if (code !== 1 || crash !== undefined || lines.length === 0) {
     const said = crash ?? linesOf(last.stderr).at(-1) ?? lines.at(-1);
     const how = code === 1 && crash === undefined ? ', but named no violation on its standard output' : '';
@@ -47,8 +48,19 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
   }
   if (healingProblems(run.ops).some(({ isUnready }) => !isUnready))
     return unknown(`the check did not pass, but a fault was not healed: ${lines[0]}`);
-  const kinds = Map.groupBy(messagesOf(lines, run.ops), ({ text }) => messageWords(withZeros(text), run.nodes));
-  return [...kinds].slice(0, kindsMax).map(([words, messages]) => violationOf(words, messages, output));
+  const kinds = Map.groupBy(messages, ({ text }) => messageWords(withZeros(text), run.nodes));
+  return [...kinds].slice(0, kindsMax).map(([words, ofKind]) => violationOf(words, ofKind, output));
+}
+
+/** Whether an attempt has ended with status 0, and no part of it has crashed. */
+export function hasCheckPassed(end: CommandEnd): boolean {
+  return 'code' in end.exit && end.exit.code === 0 && sureCrashLineOf(end) === null;
+}
+
+/** A violation may repeat the error of its operation, or quote one of the system. Any other error in it is that of the check. */
+function ownWordsOf({ text, operations }: Message): readonly string[] {
+  const hadNoError = operations.length > 0 && operations.every(({ type }) => type === 'ok');
+  return hadNoError ? [text.replaceAll(/(?<!\w)(["']).*?\1/g, '$1…$1')] : [];
 }
 
 function violationOf(words: string, messages: readonly Message[], output: string): NamedVerdict {
