@@ -19,6 +19,8 @@ export type Role = Readonly<{
   restarts?: boolean;
   /** The names of the only faults that may hit it, such as `kill`. Absent: all may. */
   faults?: readonly string[];
+  /** Whether actions go to its nodes without a target that names them. Absent: they do if it serves clients. */
+  getsActions?: boolean;
   /** Whether its nodes accept no connections (default: false). */
   isPortless?: boolean;
   /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */

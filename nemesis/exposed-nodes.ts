@@ -17,9 +17,9 @@ export function exposedNodes(cluster: NodesInRoles, hazard: Hazard): readonly st
   return rolesOf(cluster).flatMap((role) => (protectionOf(role, hazard) === null ? role.nodes : []));
 }
 
-/** The nodes among which the fault is drawn, unless its target names a role or a node. Actions go to nodes that serve clients. */
+/** The nodes among which the fault is drawn, unless its target names a role or a node. */
 export function usualVictims(cluster: NodesInRoles, hazard: Hazard): readonly string[] {
-  const roles = rolesOf(cluster).filter(({ servesClients }) => servesClients || hazard.kind !== 'action');
+  const roles = rolesOf(cluster).filter((role) => (role.getsActions ?? role.servesClients) || hazard.kind !== 'action');
   return exposedNodes({ nodes: cluster.nodes, roles }, hazard);
 }
 

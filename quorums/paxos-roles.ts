@@ -10,7 +10,7 @@ export function withPaxosRoles<Plan extends Readonly<{ nodes: readonly string[] 
   if (proposers === undefined) return stored;
   const roles = [
     { name: 'proposers', nodes: proposers, servesClients: true },
-    { name: 'acceptors', nodes: nodes.slice(proposers.length), servesClients: false, votes: true },
+    { name: 'acceptors', nodes: nodes.slice(proposers.length), servesClients: false, votes: true, getsActions: true },
   ];
   return { ...stored, roles };
 }

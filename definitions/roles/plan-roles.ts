@@ -109,12 +109,15 @@ function plannedRole(
   const { name, own, definition, servesClients, votes } = role;
   const { needs, after, faults } = own;
   const isContacted = found.some((one) => nodes.includes(one.node) && one.isContacted);
-  const isDataKnown = external === null || (definition.roles !== undefined && definition.compose !== undefined);
+  // Without the key `roles`, each node gets the faults of disks and the actions.
+  const isImplied = definition.roles === undefined;
+  const isDataKnown = !isImplied && (external === null || definition.compose !== undefined);
   return {
     name,
     nodes,
     servesClients,
     ...(votes && { votes }),
+    ...(isImplied && !servesClients && { getsActions: true }),
     ...(needs !== undefined && { needs }),
     ...(definition.leader !== undefined && { hasLeader: true }),
     ...(after !== undefined && { after }),

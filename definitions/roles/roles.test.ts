@@ -89,6 +89,16 @@ test.each([
   expect(predictWindow({ kind: 'kill', nodes: ['p1'] }, nodes, quorums)).toBe(expected);
 });
 
+test.each([
+  ['power@p1', ['p1']],
+  ['power@all', ['p1', 'p2', 'n1']],
+  ['compact@all', ['p1', 'p2', 'n1']],
+])('with "proposers", %s hits %j', (nemesis, nodes) => {
+  const lines = ['nodes: 1', 'process: vote {port} {data}', 'proposers: { process: "ask {port}" }'];
+  const { plan } = opened([...lines, 'actions: { compact: POST /compact }'], { nemesis });
+  expect(plan.schedule[0]?.plan).toMatchObject({ fault: { nodes } });
+});
+
 test('a role with quorums has their number of nodes, and gets the faults along them', () => {
   const lines = [
     'roles:',
