@@ -145,6 +145,13 @@ const cases: readonly Case[] = [
     'the function compact never ran while a fault waited for it. Add its cause: an action or a kill to --nemesis, a setting, or a higher --time-limit',
   ],
   [
+    'an answer that never came',
+    { missedAnswers: ['answer=api>db'] },
+    'unknown',
+    2,
+    'the event "answer=api>db" never came while a fault waited for it. Check who asks whom, name fewer words, or raise --time-limit',
+  ],
+  [
     'no thread was held',
     { lacksHolds: true },
     'unknown',

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import type { Op } from '#checker';
+import { missedAnswers } from './missed-answers.ts';
+
+const nodes = ['api1', 'db'];
+const roles = [
+  { name: 'api', nodes: ['api1'], servesClients: true },
+  { name: 'db', nodes: ['db'], servesClients: false },
+];
+const exchange = { caller: 'api1', callee: 'db', words: 'INSERT into orders' };
+const value = {
+  phase: 'inject',
+  window: 0,
+  fault: { kind: 'kill', nodes: ['api1'] },
+  cue: { on: 'answer', node: 'api1', waitedMs: 1, exchange },
+};
+const ops: readonly Op[] = [{ index: 0, process: 'nemesis', type: 'info', f: 'kill', value, timeNs: 0 }];
+
+test.each([
+  ['any,answer,answer=api>db:insert', []],
+  ['answer=api>db, answer=api>db:update', ['answer=api>db:update']],
+  ['answer=db>api', ['answer=db>api']],
+])('--when %s misses %j', (when, missed) => {
+  expect(missedAnswers({ when, nodes, roles }, ops)).toEqual(missed);
+});
+
+test('the plain event is missed if no request was answered', () => {
+  expect(missedAnswers({ when: 'answer', nodes, roles }, [])).toEqual(['answer']);
+});

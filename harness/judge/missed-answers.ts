@@ -1,0 +1,22 @@
+import type { Op } from '#checker';
+import { isWantedExchange, parseExchange } from '#nemesis';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { nemesisEvent } from './fault-windows.ts';
+
+/** The entries of `--when` that name an answer which no fault has met. Their faults came at other moments. */
+export function missedAnswers(plan: Pick<RunPlan, 'when' | 'nodes' | 'roles'>, ops: readonly Op[]): readonly string[] {
+  const entries = new Set(plan.when?.split(',').map((entry) => entry.trim()));
+  return [...entries].filter((entry) => {
+    if (!/^answer(=|$)/.test(entry)) return false;
+    const wanted = parseExchange(entry.slice('answer='.length));
+    return !ops.some((op) => {
+      const event = nemesisEvent(op);
+      const seen = event?.phase === 'inject' ? event.cue?.exchange : undefined;
+      return seen !== undefined && (wanted === null || isWantedExchange(seen, wanted, plan));
+    });
+  });
+}
+
+export function missedAnswerSentence(entry: string): string {
+  return `the event "${entry}" never came while a fault waited for it. Check who asks whom, name fewer words, or raise --time-limit`;
+}
