@@ -16,6 +16,12 @@ export const policy = {
       { run: 'slow-kinds', first: 18, every: 12 },
       { run: 'untried-slow-kinds', first: 6, every: 3 },
     ],
+    /** The runs of a system with several roles are dear, so a short hunt has few. It is valid only when it has tried the slow kinds too. */
+    ofStack: [
+      { run: 'any-kinds', first: 30, every: 48 },
+      { run: 'slow-kinds', first: 18, every: 12 },
+      { run: 'untried-slow-kinds', first: 3, every: 3 },
+    ],
     /** Wrong picks of a value need faults along the quorums, which have windows. So these systems get them in every second run. */
     withQuorums: [
       { run: 'scenes', first: 2, every: 6 },

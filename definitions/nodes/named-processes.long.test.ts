@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fileTextOrNull } from '#foundation';
+import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
 
