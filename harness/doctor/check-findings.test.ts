@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import type { Completion } from '#interfaces';
-import { cutFinding, operationFindings } from './check-findings.ts';
+import { judgeFinalCheck } from '../judge/judge-final-check.ts';
+import { cutFinding, finalCheckProblems, operationFindings } from './check-findings.ts';
 
 const op = (f: string, type: Op['type'], error?: string): Op => ({
   index: 0,
@@ -30,6 +31,15 @@ test('unknown outcomes without a fault are a problem', () => {
   expect(operationFindings([op('cas', 'ok'), op('cas', 'info', 'status 400')])).toMatchObject([
     { kind: 'problem', text: expect.stringMatching(/1 of 2 ended with an unknown outcome.*status 400/) },
   ]);
+});
+
+test.each([
+  [0, []],
+  [2, [{ kind: 'problem', text: expect.stringMatching(/^eventually: the check itself failed.*no driver$/) }]],
+])('the problems of an "eventually" that exits with status %i', (code, expected) => {
+  const last = { exit: { code }, stdout: '', stderr: 'no driver' };
+  const verdicts = judgeFinalCheck({ attempts: 1, waitedMs: 0, output: 'log', last }, { ops: [], nodes: [] });
+  expect(finalCheckProblems({ verdicts })).toEqual(expected);
 });
 
 const unknown: Completion = { kind: 'indefinite', error: 'socket hang up', sent: true };

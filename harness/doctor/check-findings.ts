@@ -1,4 +1,6 @@
 import type { Op } from '#checker';
+import { checkByCommand } from '#workloads';
+import { finalChecker } from '../judge/judge-final-check.ts';
 import { restartSentence } from '../judge/node-exits.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import type { CutOutcome } from './cut-request.ts';
@@ -40,6 +42,8 @@ export function answersFinding({
   ops,
 }: Pick<RunFacts, 'verdicts' | 'ops'>): readonly CheckFinding[] {
   const { verdict } = history ?? {};
+  if (verdict?.kind === 'valid' && 'model' in verdict && verdict.model === checkByCommand)
+    return [good(`answers: ${ops.ok} operations succeeded, and only "${finalChecker}" judges them`)];
   if (verdict?.kind === 'valid')
     return [good(`answers: ${ops.ok} successful operations are consistent, in a run of their own`)];
   if (verdict?.kind !== 'unknown') return [];
@@ -49,6 +53,13 @@ export function answersFinding({
       text: `answers: ${verdict.reasons.slice(0, 3).join(' ')}`,
     },
   ];
+}
+
+/** The problem of an `eventually` that gave no result. `TrialRuns` reports its other outcomes. */
+export function finalCheckProblems({ verdicts }: Pick<RunFacts, 'verdicts'>): readonly CheckFinding[] {
+  return verdicts.flatMap(({ checker, verdict }) =>
+    checker === finalChecker && verdict.kind === 'unknown' ? [problem(`${checker}: ${verdict.reasons.join(' ')}`)] : [],
+  );
 }
 
 export function restartFindings(restarts: RunFacts['restarts'] = []): readonly CheckFinding[] {

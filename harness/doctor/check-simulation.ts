@@ -9,7 +9,13 @@ import type { PlannedTest } from '../plan/tested-system.ts';
 import { type RunDifference, runDifference } from '../run/run-difference.ts';
 import { NotSimulated } from '../runner/supervise-run.ts';
 import type { PlanTrial } from './check-declarations.ts';
-import { answersFinding, type CheckFinding, operationFindings, restartFindings } from './check-findings.ts';
+import {
+  answersFinding,
+  type CheckFinding,
+  finalCheckProblems,
+  operationFindings,
+  restartFindings,
+} from './check-findings.ts';
 import type { TrialRuns } from './trial-runs.ts';
 
 /** A short run with a kill and, if there are links to cut, a partition. `without`: faults that the system need not survive. */
@@ -43,6 +49,7 @@ export async function checkSimulation(test: PlannedTest, plan: PlanTrial, runs: 
     operationFindings(calm.filter(({ process }) => process !== 'nemesis')).forEach(tell);
     answersFinding(facts).forEach(tell);
     faultFindings(facts).forEach(tell);
+    finalCheckProblems(facts).forEach(tell);
     const second = await runs.execute(test);
     tell(repeatFinding(runDifference(first.files, second.files, test.plan.nodes)));
     const hasIdleCut = facts.windows.some(({ kind, outcome }) => kind === 'partition' && outcome === 'idle');
