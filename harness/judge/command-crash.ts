@@ -13,13 +13,17 @@ const noConnection =
 const complaint =
   /(?<!(^|\s)1 )(error|exception)\b|\b(fatal|panic|cannot|can't|could not|couldn't|unable to|failed to|not found|no such|denied|killed|timed out|timeout|deadline exceeded|unreachable|unavailable)\b|\bline \d+[:.]|^curl: |: EOF$/i;
 const warning = /warn(ing)?\b/i;
+/** Perl prints these lines after the one with the cause. */
+const afterCause = /^(BEGIN failed--|Compilation failed in require)/;
 
 /**
  * The line which shows that a command has failed by itself; null: there is none. Many languages end with status 1 after an uncaught error,
  * so the status does not tell. Warnings and notes on standard error are no such sign.
  */
 export function crashLineOf(end: Printed): string | null {
-  return sureCrashLineOf(end) ?? loggedLines(end).findLast(isComplaint)?.trim() ?? connectionFailureIn(end.stdout);
+  const complaints = loggedLines(end).filter(isComplaint);
+  const cause = complaints.findLast((line) => !afterCause.test(line)) ?? complaints[0];
+  return sureCrashLineOf(end) ?? cause?.trim() ?? connectionFailureIn(end.stdout);
 }
 
 /** The same for the signs that count even after status 0, which a pipeline or a script has if only its last command succeeds. */

@@ -59,6 +59,13 @@ test.each<readonly [string, Partial<CommandEnd> | null]>([
   expect(new Set(verdicts(ended(last)).map((one) => one.kind))).toEqual(new Set([kind]));
 });
 
+test('a check in Perl that lacks a module is quoted with the cause', () => {
+  const stderr = "Can't locate Redis.pm in @INC at a.pl line 1.\nBEGIN failed--compilation aborted at a.pl line 1.\n";
+  expect(verdicts(ended({ exit: { code: 2 }, stderr }))).toMatchObject([
+    { reasons: [expect.stringContaining('Redis.pm')] },
+  ]);
+});
+
 test.each([undefined, { skipped: 'the run was cut short' }])('a check without a result is no pass: %j', (seen) => {
   expect(verdicts(seen)).toMatchObject([{ kind: 'unknown' }]);
 });
