@@ -9,6 +9,7 @@ test.each([
   ],
   ['HTTP', 'POST /pay/17/3f2a-beef HTTP/1.1\r\nHost: shop\r\n\r\n', 'POST pay'],
   ['Redis', '*3\r\n$5\r\nLPUSH\r\n$4\r\njobs\r\n$7\r\norder17\r\n', 'LPUSH jobs'],
+  ['a path with hyphens', 'POST /cancel-order/order-17/beef-face-4f2a HTTP/1.1\r\n\r\n', 'POST cancel-order'],
   ['TLS', '\x17\x03\x03\0\x20 any letters', ''],
 ])('the words of %s', (_what, request, expected) => {
   expect(requestWords(Buffer.from(request, 'latin1'), {}).join(' ')).toBe(expected);

@@ -6,7 +6,7 @@ const tlsRecord = /^1[4-7]030[1-4]/;
 /** The last byte of a length may look like the first letter of a word. */
 // oxlint-disable-next-line no-control-regex -- the protocols are binary
 const binaryLength = /\0\0[\0-\x08]./gs;
-const word = /(?<![\w-])[A-Za-z][A-Za-z_]{2,23}(?![\w-])/g;
+const word = /(?<![\w-])[A-Za-z][A-Za-z_-]{1,22}[A-Za-z_](?![\w-])/g;
 
 /**
  * The first words of a request in any protocol, such as `insert into orders values` or `POST pay`. They leave out what has digits, so most
