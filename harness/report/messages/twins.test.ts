@@ -21,6 +21,11 @@ test('twins part where a node first differs, and only lines of a kind that the o
   ]);
 });
 
+test('twins that part after the operation of the violation show what follows', () => {
+  const twins = compared([log(1, 'queued'), log(400, 'skipped')], [log(1, 'queued'), log(500, 'paid')], 1);
+  expect(twins).toMatchObject({ partedMs: 400, failing: [{ text: 'skipped' }], passing: [{ text: 'paid' }] });
+});
+
 test('a long way to the violation keeps its log lines, and counts what is left out', () => {
   const busy = Array.from({ length: 1000 }, (_, at) => (at === 500 ? log(at, 'log is cut') : message(at)));
   const { failing } = compared(busy, [], 1000);

@@ -19,6 +19,7 @@ export type Twins = Readonly<{
 
 /** A node may go wrong a little before the twins part, so the comparison begins earlier. */
 const rowCounts = { shared: 40, afterParting: 80, beforeSign: 50, between: 150 } as const;
+const afterLatePartingMs = 3000;
 
 /** `signMs`: the time at which the failing twin shows its violation. Pure. */
 export function twinsOf(
@@ -26,15 +27,17 @@ export function twinsOf(
   { difference, signMs, nodes }: Readonly<{ difference: string; signMs: number; nodes: readonly string[] }>,
 ): Twins {
   const { failing, passing } = timelines;
-  const partedMs = Math.min(signMs, partingMs(failing, passing, nodes));
+  const differsMs = partingMs(failing, passing, nodes);
+  const partedMs = Number.isFinite(differsMs) ? differsMs : signMs;
+  // A check may name an operation that has ended before its work goes wrong. The report of a crash may follow its first sign.
+  const untilMs = partedMs > signMs ? partedMs + afterLatePartingMs : signMs + 1;
   const isShown = ({ kind }: Row): boolean => kind !== 'heartbeat' && kind !== 'routine';
   const kindOf = ({ kind, text }: Row): string | null =>
     kind === 'log' || kind === 'disk' ? maskedText(kind === 'disk' ? text.replace(/: .*/s, '') : text, nodes) : null;
   const side = (own: readonly Row[], other: readonly Row[]): readonly TwinRow[] => {
     const known = new Set(other.filter(({ atMs }) => atMs >= partedMs).map(kindOf));
     const isOwn = (row: Row): boolean => kindOf(row) !== null && !known.has(kindOf(row));
-    // The report of a crash may follow its first sign.
-    const rows = own.filter((row) => isShown(row) && row.atMs >= partedMs && row.atMs <= signMs + 1);
+    const rows = own.filter((row) => isShown(row) && row.atMs >= partedMs && row.atMs <= untilMs);
     const isTelling = (row: Row): boolean =>
       row.kind === 'log' || row.kind === 'fault' || row.isBlamed === true || isOwn(row);
     const middle = rows.slice(rowCounts.afterParting, -rowCounts.beforeSign).filter(isTelling);
