@@ -1,10 +1,14 @@
+import { finalChecker } from '../../judge/judge-final-check.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
 
 /** Summarizes an invalid run: whether clients were harmed, and the instance at fault. */
 export function violationContext({ verdicts, system }: RunFacts): readonly string[] {
   const [history] = verdicts;
+  const first = verdicts.find(({ verdict }) => verdict.kind === 'invalid');
   return [
-    clientSentences[history?.verdict.kind ?? 'unknown'],
+    first?.checker === finalChecker
+      ? `The command of "${finalChecker}" found the violation, after all faults had ended.`
+      : clientSentences[history?.verdict.kind ?? 'unknown'],
     ...(system.violation === null
       ? []
       : [
