@@ -17,6 +17,15 @@ test('a fix of a mild twin also gets its harshest fault, and the run that was fo
   expect(new Set(others.map(({ seed }) => seed)).size).toBe(4);
 });
 
+test('a fault at an answer also strikes at the other requests of its caller', () => {
+  const cue = { on: 'answer', text: 'n1>n2:insert into orders', nth: 1, withinMs: 5000, afterMs: 0 } as const;
+  const schedule = found.schedule.map((step, at) => ({ ...step, cue, isMuted: at > 0 }));
+  const steps = harsherRuns({ ...found, schedule }, null).at(-1)?.plan.schedule ?? [];
+  expect(new Set(steps.map((step) => step.cue?.text))).toEqual(new Set(['n1>n2']));
+  expect(new Set(steps.map((step) => step.plan))).toEqual(new Set([schedule[0]?.plan]));
+  expect(new Set(steps.map((step) => step.cue?.nth)).size).toBe(8);
+});
+
 test('the run that was found has no harsher one', () => {
   expect(harsherRuns(found, null)).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { withHarshestFaults } from './laboratory/edit-plan.ts';
 import { isRepeatable, repeatedWindows } from './laboratory/repeated-steps.ts';
+import { atOtherAnswers } from './other-answers.ts';
 import type { ShrunkPlan } from './shrink-plan.ts';
 
 export type NamedPlan = Readonly<{ name: string; plan: RunPlan }>;
@@ -63,7 +64,11 @@ export function reducedPlan(files: RunFiles, stored: RunPlan): NamedPlan | null 
 /** The runs that a fix has to survive, beside the `stored` one. `found`: the plan from which that was made; null: there is none. */
 export function harsherRuns(stored: RunPlan, found: RunPlan | null): readonly NamedPlan[] {
   const harshest = withHarshestFaults(stored);
-  const own = harshest === stored ? [] : [{ name: 'the stored steps, as harsh as they were found', plan: harshest }];
+  const wider = atOtherAnswers(withPortableHolds(harshest));
+  const own = [
+    ...(harshest === stored ? [] : [{ name: 'the stored steps, as harsh as they were found', plan: harshest }]),
+    ...(wider === null ? [] : [{ name: 'the stored faults at the answers to other requests', plan: wider }]),
+  ];
   if (found === null) return own;
   const name = 'the run that was found';
   const seeds = Array.from({ length: foundSeeds }, (_, count) => laterSeed(found, count));
