@@ -8,7 +8,7 @@ set -euo pipefail
 folder=$(realpath "$1")
 command=$2
 packages='linux-image-arm64 busybox-static base-files bash dash coreutils findutils grep sed libc-bin mount procps util-linux iproute2
-  libstdc++6 python3 etcd-server gcc g++ libc6-dev binutils gdb-minimal default-jdk-headless'
+  libstdc++6 python3 etcd-server gcc g++ libc6-dev binutils gdb-minimal default-jdk-headless gcc-x86-64-linux-gnu libc6-dev-amd64-cross'
 guest=${XDG_CACHE_HOME:-$HOME/.cache}/ballotproof/arm64-guest-$(cksum <<<"$packages" | cut -d ' ' -f 1)
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$guest.$$" "$folder/.status.$$"' EXIT
