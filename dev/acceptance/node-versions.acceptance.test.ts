@@ -26,6 +26,8 @@ for (const version of ['20.20.2', '26.15.1']) {
     await succeed('npm', 'install', 'vitest@3.2.7');
     await succeed('npm', 'install', packed.stdout.trimEnd().split('\n').at(-1) ?? '');
     await writeFile(join(shell.directory, 'use.test.mjs'), vitestFile);
+    // Without a configuration here, Vitest 3 finds that of the checkout above, and runs all of its tests.
+    await writeFile(join(shell.directory, 'vitest.config.mjs'), 'export default {};');
     const report = await succeed('npx', '--no', '--', 'vitest', 'run', '--reporter', 'json');
     expect(JSON.parse(report)).toMatchObject({ numPassedTests: 2 });
   });
