@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { readHistory } from '#checker';
@@ -64,16 +64,20 @@ test('the unsafe quorums of the Flexible Paxos example are found, and repeat 3 t
   await foundAndRepeated(shell, ['--system', system, '--quorums', '5/2/2', '--unsafe-quorums'], 3);
 });
 
-test('a hunt says that a system does not repeat if it keeps a file from run to run', async ({ shell }) => {
-  const folder = join(shell.storeDirectory, 'own');
-  mkdirSync(folder, { recursive: true });
-  const server = join(projectDirectory, 'examples/systems/cached-kv/server.py');
-  const lines = [
-    `process: echo start >> starts; wc -l starts; exec python3 ${server} {node} {port} {nodes} {data} none`,
-    'register: { read: "GET /kv/{key}", write: "PUT /kv/{key} {value}" }',
-  ];
-  writeFileSync(join(folder, 'counting.yaml'), lines.join('\n'));
-  const options = '--environment sim --nodes 1 --nemesis none --nemesis-interval 1 --seeds 1'.split(' ');
-  const hunt = await call(shell, 'hunt', '--system', join(folder, 'counting.yaml'), ...options);
+/** A node cannot keep a file, because each run gives it a new root. */
+test('a hunt says that a system does not repeat if its client keeps a file from run to run', async ({ shell }) => {
+  const folder = join(shell.directory, 'own');
+  cpSync(join(projectDirectory, 'examples/systems'), folder, { recursive: true });
+  const system = join(folder, 'my-kv.mjs');
+  const counting = `import { appendFileSync, statSync } from 'node:fs';
+function fetch(url, options) {
+  const file = ${JSON.stringify(join(shell.directory, 'requests'))};
+  appendFileSync(file, '.');
+  return globalThis.fetch(url, { ...options, headers: { count: statSync(file).size } });
+}
+`;
+  writeFileSync(system, counting + readFileSync(system, 'utf8'));
+  const options = '--environment sim --workload register --nodes 1 --nemesis none --nemesis-interval 1 --seeds 1';
+  const hunt = await call(shell, 'hunt', '--system', system, ...options.split(' '));
   expect([hunt.status, expectJson(hunt)]).toMatchObject([2, { repeats: { twice: 1, different: 1 } }]);
 });
