@@ -160,3 +160,7 @@ test('a system needs a role with clients, and --nodes needs a role that it can m
   expect(() => opened(shop.map((line) => line.replace(', clients: true', '')))).toThrow('no role serves clients');
   expect(() => opened(shop, { nodes: '5' })).toThrow('--nodes does not say which role it means');
 });
+
+test('some role has to get faults', () => {
+  expect(() => opened(['roles: { kv: { process: kv, faults: [] } }'])).toThrow('no role may get a fault');
+});

@@ -57,6 +57,11 @@ export function* roleRules(keys: KeysWithRoles): Iterable<BrokenRule> {
       path: ['roles'],
       message: 'no role serves clients; add "clients: true" to the one that gets the operations.',
     };
+  if (roles.every(([, { faults }]) => faults?.length === 0))
+    yield {
+      path: ['roles'],
+      message: 'no role may get a fault, so a hunt would test nothing; remove one "faults: []".',
+    };
   const [withoutProcess] = roles.find(([, role]) => (role.process ?? keys.process) === undefined) ?? [];
   const [withoutImage] = roles.find(([, role]) => !hasImage(role, keys)) ?? [];
   if (withoutProcess !== undefined && withoutImage !== undefined) {
