@@ -18,7 +18,7 @@ const timeWidth = 66;
 const clientWidth = 34;
 /** More clients share a lane. */
 const clientLanesMax = 5;
-const letterWidth = 7;
+const letterWidth = 8;
 /** With this limit, the text has more than half of a laptop's screen. */
 const nodesWidthMax = 380;
 const nodeWidth = Math.min(
