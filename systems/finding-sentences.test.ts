@@ -44,6 +44,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   },
   'etcd-locks': { anomaly: 'Two lock holders', history: '1 ok acquire null; 2 ok acquire null; 1 ok release null' },
   'mariadb-lost-updates': { ...lostUpdate, consistency: 'repeatable-read' },
+  'patroni-failover': lostElement,
   'redis-failover': lostElement,
   'redis-wait': lostElement,
   'redis-restart': { ...lostElement, history: '1 ok add 1; 1 ok add 2; 3 info add 3; 1 ok add 4; 1 final read [4]' },

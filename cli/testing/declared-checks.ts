@@ -163,6 +163,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'start',
     'startSeconds',
     'ready',
+    'once',
     'prepare',
     'progress',
     'settings',

@@ -42,10 +42,11 @@ function namedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
 
 /** Equal nodes are one role. With `proposers` they are two. */
 function impliedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
-  const { nodes: count = 1, needs, proposers, acceptors = { ready: definition.ready.bind(definition) } } = definition;
+  const { nodes: count = 1, needs, proposers } = definition;
   const own = { count, ...(needs !== undefined && { needs }) };
   if (proposers === undefined)
     return [{ name: 'nodes', own, definition, servesClients: true, votes: true, prefix: 'n' }];
+  const { acceptors = { ready: definition.ready.bind(definition) } } = definition;
   const { nodes = proposersDefault, ...ofProposers } = proposers;
   return [
     { ...role('proposers', { ...ofProposers, count: nodes, clients: true }, definition, false), prefix: 'p' },

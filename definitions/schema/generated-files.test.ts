@@ -22,7 +22,7 @@ const needing = (needed: string, keys: readonly string[]): object =>
 /** The rules between keys that help most while a definition is written. Loading it checks all of them. */
 const rules = {
   allOf: [
-    anyKeyOf(...origins, 'versions', 'process'),
+    anyKeyOf(...origins, 'versions', 'process', 'roles'),
     anyKeyOf('register', 'operations', 'client'),
     { not: { required: ['register', 'client'] } },
   ],

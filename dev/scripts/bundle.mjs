@@ -236,7 +236,7 @@ function removeOldChunks(current) {
 
 /** The bundles of earlier builds, which a package leaves out. */
 function staleBundles(current) {
-  return readdirSync(dist, { recursive: true })
+  return readdirSync(dist, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.js') && name !== 'refuse-old-library.js' && !current.has(join(dist, name)))
     .map((name) => `/${name}`);
 }

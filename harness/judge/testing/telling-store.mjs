@@ -14,7 +14,7 @@ const record = { message: 'has data', assert_type: 'always', must_hit: true, hit
 writeFileSync(process.env.ANTITHESIS_SDK_LOCAL_OUTPUT, `${JSON.stringify({ antithesis_assert: record })}\n`);
 writeFileSync(`${data}/started`, '');
 
-createServer(async (request, response) => {
+async function answer(request, response) {
   const [, route, key] = request.url.split('/');
   const nowMs = Number(process.hrtime.bigint() / 1_000_000n);
   response.setHeader('revision', isBroken ? 1e15 - nowMs : nowMs);
@@ -31,4 +31,6 @@ createServer(async (request, response) => {
   renameSync(`${shared}/${node}`, file);
   writeFileSync(`${shared}/write-${node}-${process.hrtime.bigint()}`, '');
   return response.end();
-}).listen(Number(port), '127.0.0.1');
+}
+
+createServer((request, response) => void answer(request, response)).listen(Number(port), '127.0.0.1');
