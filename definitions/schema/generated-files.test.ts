@@ -30,7 +30,7 @@ const rules = {
     ...needing('eventually', ['operations']),
     ...needing('client', keysOfProgram),
     processes: anyKeyOf('command', 'process'),
-    ...needing('quorums', ['changeQuorums']),
+    changeQuorums: anyKeyOf('quorums', 'roles'),
     ...needing('compose', ['profiles']),
   },
 };

@@ -41,7 +41,7 @@ function answers(kind: Kind, text: string): readonly boolean[] {
 }
 
 function kindOf(text: string): Kind | null {
-  if (/^(register|client):/m.test(text)) return 'definition';
+  if (/^(register|client|eventually):/m.test(text)) return 'definition';
   if (/^tests:/m.test(text)) return 'suite';
   return /^\{\s*"system": "/.test(text) ? 'quorums' : null;
 }
