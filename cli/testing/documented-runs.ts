@@ -158,6 +158,7 @@ async function adapted(command: string, terminal: Terminal): Promise<string> {
     .replace(/^npm run /, `npm --prefix ${root} run `)
     .replace(/^(npm install .*) \.$/, `$1 ${root}`)
     .replace(/^(npx ballotproof shrink .*--time-limit) \S+/, '$1 8m')
+    .replace(/^npx ballotproof shrink store\/(?!.*(?:--time-limit|[|>])).*/, '$& --time-limit 20m')
     .replace(/^npx ballotproof hunt .*--system(?!.*(?:--workers|[|>])).*/, '$& --workers 1');
 }
 
