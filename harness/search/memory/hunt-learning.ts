@@ -1,4 +1,5 @@
 import { counted } from '#foundation';
+import type { ReachedPlace } from '#interfaces';
 import { type Coverage, type CoverageReport, reachedIn } from '../../coverage/index.ts';
 import { readPlaces } from '../../run/reached-places.ts';
 import { type RunFiles, runFiles } from '../../run/run-store.ts';
@@ -51,7 +52,8 @@ export class HuntLearning implements Disposable {
   }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: RunChoices }>): RunStatistics {
     const files = directory === null ? null : runFiles(directory);
     const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
-    const places = files === null || performed === undefined ? [] : readPlaces(files);
+    const reached = files === null || performed === undefined ? [] : readPlaces(files);
+    const places = this.memory.isOfStack ? reached.filter((place) => !isOfStart(place)) : reached;
     const changed = files === null ? [] : (this.coverage?.change?.add(reachedIn(files)) ?? []);
     if (one !== undefined)
       this.memory.changeRuns.learn(
@@ -105,4 +107,9 @@ export class HuntLearning implements Disposable {
 function exchangesIn(files: RunFiles): Pick<RunStatistics, 'exchanges'> {
   const { exchanges } = readSimulationRecord(files) ?? {};
   return exchanges === undefined ? {} : { exchanges: betweenRoles(exchanges, readPlan(files)) };
+}
+
+/** Whether nodes mostly reach the place before they serve. A system of several roles gets no faults there, as in its first start. */
+function isOfStart({ occurrences }: ReachedPlace): boolean {
+  return 2 * occurrences.filter(({ isStarting }) => isStarting).length >= occurrences.length;
 }
