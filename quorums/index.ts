@@ -31,6 +31,7 @@ export {
   type QuorumFamily,
   type QuorumTest,
   withFrontNodes,
+  withProposers,
 } from './family.ts';
 export {
   fromLamport,
