@@ -1,11 +1,12 @@
 import { errorLine, NoRoute, UsageError } from '#foundation';
+import { knownFindings } from '#harness/failure';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
 import { findingsOfRun } from '#harness/search';
-import { knownFindings, sendResult } from '#harness/subcommand';
+import { sendResult } from '#harness/subcommand';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';

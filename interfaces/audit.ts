@@ -36,6 +36,8 @@ export type AuditFinding = Readonly<{
   demand?: Demand;
   /** The check or fault that was not seen at work, such as `check:terms`. Another run of the same hunt can make up for that. */
   subject?: string;
+  /** Whether the system or its check has complained. Such an `unknown` may hide a bug, so no other run makes up for it (default: false). */
+  isComplaint?: boolean;
   /** The node that it is about. */
   node?: string;
   /** The lines of that node's log that report a crash, counted from 1. */

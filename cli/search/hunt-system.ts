@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import { definitionOptions, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
+import { expectedFinding, knownFindings } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
@@ -14,7 +15,7 @@ import {
   huntSystem,
   likelyCombinations,
 } from '#harness/search';
-import { expectedFinding, isWorker, knownFindings, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
+import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
 import { writeSceneTest } from '#harness/test-files';
 import { baselineSystem, knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';

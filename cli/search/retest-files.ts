@@ -1,8 +1,9 @@
 import { moveEarlyToSimulate } from '#harness/environments';
+import { knownFindings } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
 import type { ReportedRun } from '#harness/runner';
 import { findingsOfRun } from '#harness/search';
-import { knownFindings, sendResult, sendVersion } from '#harness/subcommand';
+import { sendResult, sendVersion } from '#harness/subcommand';
 import { runTestFile, type TestedFile, testedFilesSummary, testedFileText } from '#harness/test-files';
 import { openTestFiles, type SystemChange } from '#systems';
 import { printResult } from '../print.ts';

@@ -4,6 +4,7 @@ import type { CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
 import { exitText } from '../environments/exit.ts';
 import { crashLineOf, sureCrashLineOf } from './command-crash.ts';
 import { healingProblems } from './fault-windows.ts';
+import { checkComplains } from './proofs.ts';
 import { messageWords } from './stable-words.ts';
 
 /** The name of the check in reports and fingerprints. */
@@ -21,11 +22,13 @@ const lineLengthMax = 300;
 
 /** The verdict on the command of `eventually`, or one for each kind of violation, the earliest first. `seen` undefined: it never ran. Pure. */
 export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRun): readonly NamedVerdict[] {
+  if (seen === undefined || 'skipped' in seen) {
+    const reason = `the check has no result, because ${seen?.skipped ?? 'the run ended before it'}`;
+    return [{ checker: finalChecker, verdict: { kind: 'unknown', reasons: [reason] } }];
+  }
   const unknown = (reason: string): readonly NamedVerdict[] => [
-    { checker: finalChecker, verdict: { kind: 'unknown', reasons: [reason] } },
+    { checker: finalChecker, verdict: { kind: 'unknown', code: checkComplains, reasons: [reason] } },
   ];
-  if (seen === undefined || 'skipped' in seen)
-    return unknown(`the check has no result, because ${seen?.skipped ?? 'the run ended before it'}`);
   const { attempts, waitedMs, last, output } = seen;
   const effort = `${counted(attempts, 'attempt')} in ${(waitedMs / 1000).toFixed(1)} s`;
   if (last === null) return unknown(`the check did not end, and was killed (${effort}; see ${output})`);

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { planRuns } from '../../cli/run.ts';
+import { failedCheck } from '../failure/failed-check.ts';
 import { executeRun } from '../runner/execute-run.ts';
-import { failedCheck } from './failed-check.ts';
 import type { Judgement } from './judge-run.ts';
 
 const never = new AbortController().signal;

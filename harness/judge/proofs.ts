@@ -10,6 +10,9 @@ import type { RunFacts } from './run-facts.ts';
 /** What a row of the verdict table has found. Its fields replace those of the row. */
 export type Shortfall = Omit<AuditFinding, 'row' | 'verdict'>;
 
+/** The code of a check that has objected or failed, but in a way that proves no violation. */
+export const checkComplains = 'complains';
+
 /** A shrunk plan is too short to meet these, but it can still show that a failure is gone. */
 const ofLongRuns: readonly Demand[] = [
   'effects',
@@ -34,7 +37,12 @@ export function verdictAmongMany(found: readonly AuditFinding[]): VerdictKind {
 
 /** The verdict on a run that only has to show whether a known failure is still there. */
 export function verdictOfShortRun(found: readonly AuditFinding[]): VerdictKind {
-  return combinedVerdict(found.filter(({ demand }) => demand === undefined || !ofLongRuns.includes(demand)));
+  return combinedVerdict(found.filter((one) => !isOfLongRuns(one)));
+}
+
+/** Whether the finding is about a demand that a short plan cannot meet. */
+export function isOfLongRuns({ demand }: Pick<AuditFinding, 'demand'>): boolean {
+  return demand !== undefined && ofLongRuns.includes(demand);
 }
 
 export function checkSubject(checker: string): string {

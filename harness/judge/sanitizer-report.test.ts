@@ -6,13 +6,13 @@ import { expect, test } from 'vitest';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { auditLogs } from '../../definitions/audit/audit-logs.ts';
 import { logTail } from '../environments/log-file.ts';
+import { fingerprintOf } from '../failure/fingerprint.ts';
+import { entriesFor } from '../failure/known-findings.ts';
+import type { Violation } from '../failure/violation.ts';
 import { causeOf } from '../report/cause/cause.ts';
-import { entriesFor } from '../subcommand/known-findings.ts';
-import { fingerprintOf } from './fingerprint.ts';
 import { withCrashes } from './read-crashes.ts';
 import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
 import { findings } from './verdict-table.ts';
-import type { Violation } from './violation.ts';
 
 const plan = preparePaxosRun('register', { seed: '7', nodes: '3' });
 

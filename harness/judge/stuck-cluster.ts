@@ -13,7 +13,7 @@ export const hostLoadUsual = 3;
 /** The sentence about a cluster that takes no write after all faults have ended, if it does not. */
 export function noWriteIn(facts: RunFacts): readonly string[] {
   const outage = facts.outages?.withoutWrites ?? null;
-  if (outage === null || isExplained(facts) || mayBeOfWrongData(outage, facts)) return [];
+  if (outage === null || hasStoppedNode(facts) || mayBeOfWrongData(outage, facts)) return [];
   return [
     `the cluster took no write ${during(outage)}: ${failures(outage, 'write')} through ${outage.nodes.join(', ')}${lastError(outage)}`,
   ];
@@ -28,7 +28,7 @@ const kindDoubts: Readonly<Record<NonNullable<LostKind['doubt']>, string>> = {
 /** The kinds of operation that do not work again while others do, and that give the run this verdict. */
 export function lostKindsIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): readonly LostKind[] {
   const { lostKinds = [], withoutWrites = null } = facts.outages ?? {};
-  if (withoutWrites !== null || isExplained(facts)) return [];
+  if (withoutWrites !== null || hasStoppedNode(facts)) return [];
   return lostKinds
     .filter((kind) => !mayBeOfWrongData(kind, facts))
     .filter(({ doubt }) => (doubt === null && recoveryDoubt(facts) === null) === (verdict === 'invalid'));
@@ -48,7 +48,7 @@ export function lostKindSentence(kind: LostKind, facts: RunFacts): string {
 /** The sentence about a connected quorum that took no write while the faults stayed as they were, if there is one. */
 export function stopIn(facts: RunFacts): readonly string[] {
   const stop = facts.outages?.stop;
-  if (stop === undefined || isExplained(facts) || mayBeOfWrongData(stop, facts)) return [];
+  if (stop === undefined || hasStoppedNode(facts) || mayBeOfWrongData(stop, facts)) return [];
   const under = stop.faults.length === 0 ? 'between two faults' : `during ${stop.faults.join(' and ')}`;
   return [
     `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s ${under}, although they were up, connected and enough for a write: ${failures(stop, 'write')}${lastError(stop)}`,
@@ -64,7 +64,7 @@ export function stopDoubt(facts: RunFacts): string | null {
 
 /** A sentence for each node that answers nothing after all faults have ended. */
 export function silentNodesIn(facts: RunFacts): readonly string[] {
-  return (isExplained(facts) ? [] : (facts.outages?.silentNodes ?? [])).map(
+  return (hasStoppedNode(facts) ? [] : (facts.outages?.silentNodes ?? [])).map(
     (outage) =>
       `${outage.nodes.join()} answered nothing ${during(outage)}: ${failures(outage, 'request')}${lastError(outage)}`,
   );
@@ -114,7 +114,7 @@ export function withRecoveryDoubt(sentences: readonly string[], facts: RunFacts)
 }
 
 /** A node that has stopped is a finding of its own. The built-in node stops at an alarm, but a defined one may only log it and go on. */
-function isExplained({ alarms, unexpectedExits, isExitViolation = false }: RunFacts): boolean {
+export function hasStoppedNode({ alarms, unexpectedExits, isExitViolation = false }: RunFacts): boolean {
   return alarms.some(({ isGeneric = false }) => isGeneric || !isExitViolation) || unexpectedExits.length > 0;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fingerprintOfSentence } from '../judge/fingerprint.ts';
+import { fingerprintOfSentence } from '../failure/fingerprint.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
 import { junitXml, summaryMarkdown } from './night-reports.ts';

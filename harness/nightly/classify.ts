@@ -1,4 +1,4 @@
-import { hasTrigger } from '../subcommand/known-findings.ts';
+import { hasTrigger } from '../failure/known-findings.ts';
 import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary, type WideEntry } from './night.ts';
 import type { KnownFinding, Suite, SuiteTest } from './suite.ts';
 

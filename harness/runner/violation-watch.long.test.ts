@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { knownVariable } from '../failure/known-findings.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
-import { knownVariable } from '../subcommand/known-findings.ts';
 
 /** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
 function system({ script = 'true', keptWrites = 1e6 }) {

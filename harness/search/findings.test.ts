@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
-import { type Violation } from '../judge/violation.ts';
+import { type Standing } from '../failure/sent-finding.ts';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { type Violation } from '../failure/violation.ts';
 import type { Explained } from '../report/explained.ts';
-import { type Standing } from '../subcommand/sent-finding.ts';
 import { type Finding, Findings } from './findings.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import { type Triaged } from './triage/suspect.ts';

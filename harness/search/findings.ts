@@ -4,7 +4,7 @@
  * merged with another kind, because it would excuse that one.
  */
 
-import { isSameViolation, mayFollow, saysLittle, type Violation } from '../judge/violation.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../failure/violation.ts';
 import type { Explained } from '../report/explained.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';

@@ -1,10 +1,10 @@
 /** What a hunt does with its failing runs: it finds out what is new in them, explains them, and decides whether to go on. */
 
 import type { Change } from '../coverage/index.ts';
+import { hasTrigger } from '../failure/known-findings.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
-import { hasTrigger } from '../subcommand/known-findings.ts';
 import type { Combination } from './combination.ts';
 import { isRace } from './explain/avoidance.ts';
 import type { Confirmation, ConfirmRequest } from './explain/confirm-failure.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import { huntedSystemText } from './hunt-text.ts';

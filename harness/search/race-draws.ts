@@ -1,6 +1,6 @@
 import { seededRng } from '#foundation';
 import { policy } from '#nemesis';
-import { fingerprintOfSentence } from '../judge/fingerprint.ts';
+import { fingerprintOfSentence } from '../failure/fingerprint.ts';
 import { NotSimulated, SpinBesideHold } from '../runner/supervise-run.ts';
 import type { Combination } from './combination.ts';
 import type { Combinations } from './combinations.ts';

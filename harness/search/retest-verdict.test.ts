@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { type Pair, retestVerdict, type ServedAttempt } from './retest-verdict.ts';
 
 const stale = violationOfKind('stale');

@@ -1,7 +1,7 @@
 import type { VerdictKind } from '#checker';
 import { counted } from '#foundation';
+import { type WantedViolation } from '../failure/violation.ts';
 import { faultSubject, subjectText } from '../judge/proofs.ts';
-import { type WantedViolation } from '../judge/violation.ts';
 import { outcomeOf, type Tally, tallyOf } from './laboratory/tally.ts';
 import type { Attempt } from './search.ts';
 

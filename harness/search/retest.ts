@@ -14,7 +14,7 @@ import {
 import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 import { cachePath } from '../environments/user-cache.ts';
-import { type WantedViolation } from '../judge/violation.ts';
+import { type WantedViolation } from '../failure/violation.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';

@@ -1,5 +1,5 @@
 import type { VerdictKind } from '#checker';
-import { type Violation } from '../judge/violation.ts';
+import { type Violation } from '../failure/violation.ts';
 
 /** Cases that can be run and made smaller. Proposing and running are apart, so `shrinkCase` knows nothing about a case. */
 export type Search<Case> = Readonly<{

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { violationOfKind } from '../judge/testing/violation-of-kind.ts';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { tallyText } from './laboratory/tally.ts';
 import { Trials } from './laboratory/trials.ts';
 import type { Attempt } from './search.ts';

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
-import { isSameViolation } from '../judge/violation.ts';
+import { isSameViolation } from '../failure/violation.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';

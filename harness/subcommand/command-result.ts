@@ -1,7 +1,7 @@
 import type { SystemProfile, SystemVersion } from '#interfaces';
+import type { SentFinding } from '../failure/sent-finding.ts';
 import { type RunOutcome } from '../judge/exit-status.ts';
 import { type RunResults } from '../report/write-report.ts';
-import { type Standing } from './sent-finding.ts';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
 export type CommandResult =
@@ -10,21 +10,6 @@ export type CommandResult =
   /** A hunt on a defined system that found nothing. If it finds a violation, it sends that run. */
   | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
-
-/** One finding of a command. `directory`: that of its run. `reproduce`: the command that repeats it. */
-export type SentFinding = Readonly<{
-  /** That of the entry of the suite that covers it, or else its own. */
-  fingerprint: string;
-  /** Its own fingerprint, and the one that earlier releases gave it. The records of those releases have neither. */
-  names?: Readonly<{ own: string; earlier: string }>;
-  /** Why it counts as it does, as a sentence (default: its fingerprint says it all). */
-  evidence?: string;
-  /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */
-  standing?: Standing['is'];
-  sentence: string;
-  directory: string | null;
-  reproduce: string;
-}>;
 
 /** A result, the version of the system before each run, the page of a hunt, or findings. */
 export type CommandMessage =

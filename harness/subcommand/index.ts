@@ -15,7 +15,6 @@ export {
   verdictOfResult,
 } from './command-result.ts';
 export { commandWords } from './command-words.ts';
-export { expectedFinding, knownFindings } from './known-findings.ts';
 export { memoryFolder, memoryStart } from './memory-start.ts';
 export { retestCommands } from './retest-commands.ts';
 export { resultOfCommand, runCommand } from './run-command.ts';

@@ -4,20 +4,14 @@ import { execa } from 'execa';
 import { type VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
 import type { SystemVersion } from '#interfaces';
+import { fingerprintOfSentence, systemOfPlan } from '../failure/fingerprint.ts';
+import { expectsVariable, knownVariable } from '../failure/known-findings.ts';
+import { type SentFinding, sentFinding } from '../failure/sent-finding.ts';
 import { strongestOutcome } from '../judge/exit-status.ts';
-import { fingerprintOfSentence, systemOfPlan } from '../judge/fingerprint.ts';
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
-import {
-  type CommandMessage,
-  type CommandResult,
-  type SentFinding,
-  sendsResultsVariable,
-  verdictOfResult,
-} from './command-result.ts';
+import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 import { commandWords } from './command-words.ts';
-import { expectsVariable, knownVariable } from './known-findings.ts';
 import { memoryVariable } from './memory-start.ts';
-import { sentFinding } from './sent-finding.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */

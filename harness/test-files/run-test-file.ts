@@ -1,6 +1,6 @@
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
-import type { Violation } from '../judge/violation.ts';
+import type { Violation } from '../failure/violation.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
 import { attemptText } from '../search/laboratory/tally.ts';

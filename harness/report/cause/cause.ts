@@ -1,12 +1,12 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
-import { failedCheck } from '../../judge/failed-check.ts';
+import { failedCheck } from '../../failure/failed-check.ts';
+import { type Violation } from '../../failure/violation.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
-import { type Violation } from '../../judge/violation.ts';
 import { holdsText } from '../../plan/held-functions.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { type FailedScene, failedScene, timedScenes } from '../scene/failed-scene.ts';

@@ -6,6 +6,7 @@
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { roleOfNode, rolesOf } from '#nemesis';
+import { type Violation } from '../../failure/violation.ts';
 import { type Crash, crashKey, crashOf, sanitizerKey, sanitizerText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import { finalChecker } from '../../judge/judge-final-check.ts';
@@ -14,7 +15,6 @@ import { isCrash } from '../../judge/node-exits.ts';
 import type { LoggedCrash } from '../../judge/read-crashes.ts';
 import { messageWords, stableWords } from '../../judge/stable-words.ts';
 import { findingsOfRow, type RuleResult } from '../../judge/verdict-table.ts';
-import { type Violation } from '../../judge/violation.ts';
 import { deadlockPlace } from './stuck-nodes.ts';
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;

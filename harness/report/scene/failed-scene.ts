@@ -1,7 +1,7 @@
 import { type Op, pairOps } from '#checker';
 import type { PlayedScene } from '#nemesis';
+import type { Violation } from '../../failure/violation.ts';
 import { nemesisEvent } from '../../judge/fault-windows.ts';
-import type { Violation } from '../../judge/violation.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 
 /** The scene in which a run has failed, with all that is needed to show it. `number`: in its run, from 1. Plain data. */

@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
 import type { WindowFault } from '#interfaces';
 import type { CueOutcome } from '#nemesis';
+import type { Violation } from '../../failure/violation.ts';
 import { type FaultWindow, faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
-import type { Violation } from '../../judge/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 
 /** A step of the schedule that a run has begun. An action counts even if its request failed, because a node may have acted on it. */

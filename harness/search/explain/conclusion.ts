@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import { type Violation } from '../../judge/violation.ts';
+import { type Violation } from '../../failure/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { dataLossSentence, type Explained } from '../../report/explained.ts';
 import { type Answers, isCoincidence, isDataLossNeeded, neededSorts, type TriggerAnswers } from './answers.ts';

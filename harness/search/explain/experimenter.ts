@@ -1,4 +1,4 @@
-import type { Violation } from '../../judge/violation.ts';
+import type { Violation } from '../../failure/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunFiles } from '../../run/run-store.ts';
 import type { BegunStep, Waits } from './begun-steps.ts';

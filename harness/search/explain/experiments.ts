@@ -1,7 +1,7 @@
 import { readHistory } from '#checker';
 import { SourceLines } from '../../coverage/index.ts';
+import { isSameViolation, type Violation } from '../../failure/violation.ts';
 import { verdictOfShortRun } from '../../judge/proofs.ts';
-import { isSameViolation, type Violation } from '../../judge/violation.ts';
 import { simulatedWith } from '../../plan/tested-system.ts';
 import { readCapture } from '../../report/messages/read-capture.ts';
 import type { TestRunner } from '../../runner/test-runner.ts';

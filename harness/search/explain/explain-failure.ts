@@ -1,7 +1,7 @@
 /** Explains a failing simulated run by experiments. A run repeats exactly, so one thing can be changed while all before it stays the same. */
 
 import { readHistory } from '#checker';
-import { type Violation } from '../../judge/violation.ts';
+import { type Violation } from '../../failure/violation.ts';
 import { type Explained } from '../../report/explained.ts';
 import { removeRun } from '../laboratory/remove-run.ts';
 import { type RepeatableRun } from '../laboratory/repeatable-run.ts';

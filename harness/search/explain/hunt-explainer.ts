@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { saysLittle, type Violation } from '../../judge/violation.ts';
+import { exactNeeds, fingerprintToList } from '../../failure/known-findings.ts';
+import { saysLittle, type Violation } from '../../failure/violation.ts';
 import type { TestedSystem } from '../../plan/tested-system.ts';
 import { explainedLines } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { readPlan } from '../../run/stored-run.ts';
 import type { TestRunner } from '../../runner/test-runner.ts';
-import { exactNeeds, fingerprintToList } from '../../subcommand/known-findings.ts';
 import type { Combination } from '../combination.ts';
 import { type Finding, type Sighting } from '../findings.ts';
 import type { HuntRecord } from '../hunt-record.ts';

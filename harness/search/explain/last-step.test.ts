@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import { violationOfKind } from '../../judge/testing/violation-of-kind.ts';
+import { violationOfKind } from '../../failure/testing/violation-of-kind.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { mentionedMs } from './begun-steps.ts';
 import type { Experiment, Failed } from './experimenter.ts';

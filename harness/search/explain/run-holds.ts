@@ -1,6 +1,6 @@
 import { type Op, pairOps } from '#checker';
 import type { Hold, WatchedHold } from '#simulator';
-import type { Violation } from '../../judge/violation.ts';
+import type { Violation } from '../../failure/violation.ts';
 import { type RunFiles, readJson } from '../../run/run-store.ts';
 import { readSimulationRecord } from '../../run/simulation-record.ts';
 

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { errorLine, OperatingError, StoreFull, UsageError } from '#foundation';
 import { triesFolder } from '../../environments/left-overs/index.ts';
-import { fingerprintOf, systemOfPlan } from '../../judge/fingerprint.ts';
+import { fingerprintOf, systemOfPlan } from '../../failure/fingerprint.ts';
 import { verdictOfShortRun } from '../../judge/proofs.ts';
 import { traitsOf } from '../../plan/environment-traits.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';

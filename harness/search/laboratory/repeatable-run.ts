@@ -1,5 +1,5 @@
 import { isObject, shellQuoted, UsageError } from '#foundation';
-import { type Violation, type WantedViolation } from '../../judge/violation.ts';
+import { type Violation, type WantedViolation } from '../../failure/violation.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';
 import { type PlannedTest } from '../../plan/tested-system.ts';
 import { causeOf } from '../../report/cause/cause.ts';

@@ -1,4 +1,4 @@
-import { isSameViolation, type Violation, type WantedViolation } from '../../judge/violation.ts';
+import { isSameViolation, type Violation, type WantedViolation } from '../../failure/violation.ts';
 import type { Attempt } from '../search.ts';
 
 /** A run that failed while a command was doing something else. `why` says why it is not the result of that command. */

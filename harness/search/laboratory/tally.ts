@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import { isSameViolation, type WantedViolation } from '../../judge/violation.ts';
+import { isSameViolation, type WantedViolation } from '../../failure/violation.ts';
 import type { Attempt } from '../search.ts';
 
 /** How the runs of a case ended. `same`: they had the wanted violation; `other`: they had only others. */

@@ -1,4 +1,4 @@
-import { type WantedViolation } from '../../judge/violation.ts';
+import { type WantedViolation } from '../../failure/violation.ts';
 import type { Attempt, Search } from '../search.ts';
 import { attemptText, outcomeOf, type Tally, tallyOf } from './tally.ts';
 

@@ -1,6 +1,6 @@
 import { counted } from '#foundation';
 import { playsScenes, type Scene, sceneSorts, tellingSorts } from '#nemesis';
-import type { Violation } from '../../judge/violation.ts';
+import type { Violation } from '../../failure/violation.ts';
 import { traitsOf } from '../../plan/environment-traits.ts';
 import type { Explained } from '../../report/explained.ts';
 import { runRecords } from '../../report/run-records.ts';

@@ -1,6 +1,6 @@
 import { counted, seededRng } from '#foundation';
 import type { Scene } from '#nemesis';
-import { isSameViolation, mayFollow, type Violation } from '../../judge/violation.ts';
+import { isSameViolation, mayFollow, type Violation } from '../../failure/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { runRecords } from '../../report/run-records.ts';
 import { type FailedScene, failedScene, timedScenes } from '../../report/scene/failed-scene.ts';

@@ -1,12 +1,12 @@
 /** What a test of a night tells the night: one finding for each violation, so that a known one hides no other. */
 
-import { systemOfPlan } from '../../judge/fingerprint.ts';
+import { systemOfPlan } from '../../failure/fingerprint.ts';
+import { exactNeeds } from '../../failure/known-findings.ts';
+import type { SentFinding } from '../../failure/sent-finding.ts';
+import { sentFinding } from '../../failure/sent-finding.ts';
 import { type PlannedTest } from '../../plan/tested-system.ts';
 import { type ReportedRun } from '../../runner/run-and-report.ts';
 import { isSupervised } from '../../runner/supervise-run.ts';
-import type { SentFinding } from '../../subcommand/command-result.ts';
-import { exactNeeds } from '../../subcommand/known-findings.ts';
-import { sentFinding } from '../../subcommand/sent-finding.ts';
 import { Laboratory } from '../laboratory/laboratory.ts';
 import { isNew } from './suspect.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { fingerprintOfCheck } from '../../judge/fingerprint.ts';
-import { violationOfKind } from '../../judge/testing/violation-of-kind.ts';
-import type { Violation } from '../../judge/violation.ts';
+import { fingerprintOfCheck } from '../../failure/fingerprint.ts';
+import { entriesFor, fingerprintToList } from '../../failure/known-findings.ts';
+import { violationOfKind } from '../../failure/testing/violation-of-kind.ts';
+import type { Violation } from '../../failure/violation.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import { entriesFor, fingerprintToList } from '../../subcommand/known-findings.ts';
 import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts';
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
 import { knownStanding } from './known-standing.ts';

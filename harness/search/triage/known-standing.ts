@@ -1,9 +1,9 @@
 /** An entry of `known` covers one bug. A crash is told from others by its place. A lost write has none, so experiments look for its trigger. */
 
 import { raceSort, tellingSorts, triggerSorts } from '#nemesis';
-import { isSameViolation } from '../../judge/violation.ts';
-import { exactNeeds, type KnownEntry, noFault, plainSort, triggerOf } from '../../subcommand/known-findings.ts';
-import { type Standing } from '../../subcommand/sent-finding.ts';
+import { exactNeeds, type KnownEntry, noFault, plainSort, triggerOf } from '../../failure/known-findings.ts';
+import { type Standing } from '../../failure/sent-finding.ts';
+import { isSameViolation } from '../../failure/violation.ts';
 import { withoutHoldsIn } from '../explain/avoidance.ts';
 import { hasOtherFaults } from '../explain/needed-holds.ts';
 import { withMuted, withoutRaces, withoutSceneSorts } from '../laboratory/edit-plan.ts';

@@ -1,6 +1,6 @@
-import { type Violation } from '../../judge/violation.ts';
+import { type Standing } from '../../failure/sent-finding.ts';
+import { type Violation } from '../../failure/violation.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';
-import { type Standing } from '../../subcommand/sent-finding.ts';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
 import { type Attempt } from '../search.ts';
 

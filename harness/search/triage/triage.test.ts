@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { violationOfKind } from '../../judge/testing/violation-of-kind.ts';
+import { violationOfKind } from '../../failure/testing/violation-of-kind.ts';
 import { runFiles, writeJson } from '../../run/run-store.ts';
 import { Triage, type TriageParts } from './triage.ts';
 

@@ -1,13 +1,13 @@
 /** Gives each violation of a run its standing. A run needs no attention only if none of its violations does. */
 
 import { visibleText } from '#foundation';
-import { systemOfPlan } from '../../judge/fingerprint.ts';
-import { isSameViolation, mayFollow, saysLittle, type Violation } from '../../judge/violation.ts';
+import { systemOfPlan } from '../../failure/fingerprint.ts';
+import { entriesFor } from '../../failure/known-findings.ts';
+import { type Standing } from '../../failure/sent-finding.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../../failure/violation.ts';
 import { type RunPlan } from '../../plan/run-plan.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { readPlan } from '../../run/stored-run.ts';
-import { entriesFor } from '../../subcommand/known-findings.ts';
-import { type Standing } from '../../subcommand/sent-finding.ts';
 import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
 import { Laboratory, type LaboratoryContext } from '../laboratory/laboratory.ts';
 import { storedViolations } from '../laboratory/repeatable-run.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import type { RunFacts } from '../judge/run-facts.ts';
+import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
+import { findings } from '../judge/verdict-table.ts';
 import { failedCheck } from './failed-check.ts';
 import { fingerprintOfCheck } from './fingerprint.ts';
-import type { RunFacts } from './run-facts.ts';
-import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
-import { findings } from './verdict-table.ts';
 
 function rejectedBy(...checkers: readonly string[]): Partial<RunFacts> {
   const verdict = {

@@ -1,6 +1,6 @@
-import { isCrash } from './node-exits.ts';
-import type { RunFacts } from './run-facts.ts';
-import type { RuleResult } from './verdict-table.ts';
+import { isCrash } from '../judge/node-exits.ts';
+import type { RunFacts } from '../judge/run-facts.ts';
+import type { RuleResult } from '../judge/verdict-table.ts';
 
 const stuckRows: readonly string[] = [
   'no write after all faults',

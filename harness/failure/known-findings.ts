@@ -1,9 +1,9 @@
 /** How a night tells its commands which findings are known, and which violations an entry of `known` covers. */
 
 import { raceSort, shortName, tellingSorts } from '#nemesis';
-import { fingerprintOf, fingerprintOfCheck } from '../judge/fingerprint.ts';
-import { saysLittle, type Violation } from '../judge/violation.ts';
 import { heldFunctions } from '../plan/held-functions.ts';
+import { fingerprintOf, fingerprintOfCheck } from './fingerprint.ts';
+import { saysLittle, type Violation } from './violation.ts';
 
 /** Set for the tests of a night: the fingerprints that the suite lists as known, between commas. */
 export const knownVariable = 'BALLOTPROOF_KNOWN';

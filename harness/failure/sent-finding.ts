@@ -1,8 +1,7 @@
 import { shellQuoted } from '#foundation';
-import { fingerprintOfCheck } from '../judge/fingerprint.ts';
-import { type Violation } from '../judge/violation.ts';
-import { type SentFinding } from './command-result.ts';
+import { fingerprintOfCheck } from './fingerprint.ts';
 import { fingerprintToList } from './known-findings.ts';
+import { type Violation } from './violation.ts';
 
 /** Whether a violation needs attention. `known`: a suite lists it. `baseline`: the baseline has it too. Plain data. */
 export type Standing = Readonly<{
@@ -11,6 +10,21 @@ export type Standing = Readonly<{
   knownAs?: string;
   /** What runs have shown about that, as a part of a sentence. Absent: none were needed. */
   evidence?: string;
+}>;
+
+/** One finding of a command. `directory`: that of its run. `reproduce`: the command that repeats it. */
+export type SentFinding = Readonly<{
+  /** That of the entry of the suite that covers it, or else its own. */
+  fingerprint: string;
+  /** Its own fingerprint, and the one that earlier releases gave it. The records of those releases have neither. */
+  names?: Readonly<{ own: string; earlier: string }>;
+  /** Why it counts as it does, as a sentence (default: its fingerprint says it all). */
+  evidence?: string;
+  /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */
+  standing?: Standing['is'];
+  sentence: string;
+  directory: string | null;
+  reproduce: string;
 }>;
 
 /** `needs`: as in its explanation. `reproduce` null: only its files repeat the run. */

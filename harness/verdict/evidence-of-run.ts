@@ -1,0 +1,128 @@
+import type { Op, VerdictKind } from '#checker';
+import type { AuditFinding } from '#interfaces';
+import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
+import type { Violation } from '../failure/violation.ts';
+import { faultWindows, partsOfWindow } from '../judge/fault-windows.ts';
+import type { Judgement } from '../judge/judge-run.ts';
+import { faultSubject, isOfLongRuns } from '../judge/proofs.ts';
+import { hasStoppedNode } from '../judge/stuck-cluster.ts';
+import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
+import { anyFault, chosenSubjects, effectSubject, heldThreads, subjectsOfFault, turnSubject } from './subjects.ts';
+
+export type EvidenceSources = Readonly<{
+  judgement: Pick<Judgement, 'findings' | 'proved' | 'plan' | 'facts'>;
+  violations: readonly Violation[];
+  ops: readonly Op[];
+  /** Whether the plan is too short for the demands of a whole run, as the steps of a test file are (default: false). */
+  isShort?: boolean;
+  /** Further subjects that the run shows if it has passed (default: none). */
+  alsoShown?: readonly string[];
+}>;
+
+/**
+ * What one run has shown. Only a run that has passed shows that the system survives its faults, and that its checks work. A run with a
+ * violation has passed too if a node has only reported something and gone on, because then all other checks were made. Pure.
+ */
+export function evidenceOfRun(sources: EvidenceSources): Evidence {
+  const { judgement, violations, isShort = false, alsoShown = [] } = sources;
+  const { findings, proved, facts } = judgement;
+  const unknown = findings.filter(({ verdict }) => verdict === 'unknown');
+  const doubts = unknown.filter((one) => one.subject === undefined && !(isShort && isOfLongRuns(one)));
+  const hasViolation = findings.some(({ verdict }) => verdict === 'invalid');
+  const isOnlyReported = violations.length > 0 && violations.every(({ family }) => family === 'report');
+  const isSpoiled = hasViolation && (!isOnlyReported || hasStoppedNode(facts) || facts.endedEarlyMs !== undefined);
+  const outcome = isSpoiled ? 'failed' : doubts.length > 0 ? 'inconclusive' : 'passed';
+  const faults = faultsOf(sources);
+  const shown = [
+    ...faults.tried.map(turnSubject),
+    ...(outcome === 'inconclusive' ? [] : faults.effective.map(effectSubject)),
+    ...(outcome === 'passed' ? [...proved, ...faults.subjects, ...alsoShown] : []),
+  ];
+  const complaint = outcome === 'inconclusive' ? doubts.find(({ isComplaint }) => isComplaint === true) : undefined;
+  return {
+    runs: { ...noEvidence.runs, [outcome]: 1 },
+    shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
+    wanted: mergedProofs([
+      ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`)),
+      ...faults.left.map((subject) => chosen(subject, 'the runs have left it out, to avoid a finding', true)),
+      ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),
+      ...(outcome === 'inconclusive' ? faults.effective.map(undecidedFault) : []),
+      // A failing run may end before its checks have seen anything.
+      ...(outcome === 'failed' ? [] : unknown.flatMap(owedBy)),
+    ]),
+    complaint: complaint?.sentence ?? null,
+    doubt: outcome === 'inconclusive' ? (doubts[0]?.sentence ?? null) : null,
+  };
+}
+
+/** The evidence of a run of which only the verdict is known. `isComplaint`: the system is the reason for `unknown`, as when it does not start. */
+export function evidenceOfVerdict(
+  { verdict, sentence }: Readonly<{ verdict: VerdictKind; sentence: string }>,
+  { isComplaint = false, shown = [] }: Readonly<{ isComplaint?: boolean; shown?: readonly string[] }> = {},
+): Evidence {
+  const { runs } = noEvidence;
+  if (verdict === 'invalid') return { ...noEvidence, runs: { ...runs, failed: 1 } };
+  if (verdict === 'unknown')
+    return {
+      ...noEvidence,
+      runs: { ...runs, inconclusive: 1 },
+      complaint: isComplaint ? sentence : null,
+      doubt: sentence,
+    };
+  return { ...noEvidence, runs: { ...runs, passed: 1 }, shown: Object.fromEntries(shown.map((one) => [one, 1])) };
+}
+
+/** `tried`, `effective` and `idle` are names of faults. The subjects `hit` took effect, and those `left` were muted. */
+type RunFaults = Readonly<Record<'tried' | 'effective' | 'idle' | 'hit' | 'left' | 'subjects', readonly string[]>>;
+
+function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaults {
+  const { windows, simulation } = facts;
+  const numbers = new Set(windows.filter(({ outcome }) => outcome === 'effective').map(({ number }) => number));
+  const struck = faultWindows(ops)
+    .filter(({ number }) => numbers.has(number))
+    .flatMap(partsOfWindow);
+  const injected = new Set(windows.flatMap(({ names }) => names));
+  const effective = new Set(struck.map(faultName));
+  const muted = plan.schedule.filter(({ isMuted }) => isMuted === true);
+  const hasHolds = (simulation?.holds?.count ?? 0) > 0;
+  return {
+    tried: [...injected, ...muted.flatMap((step) => namesIn(step.plan))],
+    effective: [...effective],
+    idle: [...injected].filter((name) => !effective.has(name)),
+    hit: [
+      ...struck.flatMap((fault) =>
+        chosenSubjects(
+          faultName(fault),
+          fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : hitNodes(fault),
+          plan,
+        ),
+      ),
+      ...(hasHolds ? [heldThreads] : []),
+    ],
+    left: muted.flatMap((step) => namesIn(step.plan).flatMap((name) => chosenSubjects(name, victimsOf(step), plan))),
+    subjects: [
+      ...struck.flatMap((fault) => subjectsOfFault(fault, plan)),
+      ...(hasHolds ? [heldThreads] : []),
+      ...(hasHolds || struck.length > 0 ? [anyFault] : []),
+    ],
+  };
+}
+
+/** Empty: they are only known when the step is performed. */
+function victimsOf({ plan, aim }: FaultStep): readonly string[] {
+  return plan.on === 'nodes' && aim === undefined ? hitNodes(plan.fault) : [];
+}
+
+function chosen(subject: string, why: string, isHindered = false): WantedProof {
+  return { subject, isRequired: false, why, ...(isHindered && { isHindered }) };
+}
+
+/** The fault may be the very reason why its runs reach no verdict. */
+function undecidedFault(name: string): WantedProof {
+  return { subject: effectSubject(name), isRequired: true, why: 'every run in which it took effect ended unknown' };
+}
+
+/** The user has declared each check. A fault is only required if the command says so. */
+function owedBy({ subject, sentence }: AuditFinding): readonly WantedProof[] {
+  return subject === undefined ? [] : [{ subject, isRequired: !subject.startsWith(faultSubject('')), why: sentence }];
+}

@@ -1,0 +1,67 @@
+/**
+ * The evidence of one run, or the sum of many. It is plain data, so workers send it and nights store it. It knows nothing about `known`
+ * or a baseline, so an excuse cannot change it.
+ */
+
+/** A subject that runs have to show. subjects.ts makes their names, such as `fault:kill@db` and `check:eventually`. */
+export type WantedProof = Readonly<{
+  subject: string;
+  /** Whether the verdict is `unknown` without it. Otherwise we have chosen it ourselves, and the answer only says that it was not tested. */
+  isRequired: boolean;
+  /** Why no run has shown it, as a part of a sentence. It is only printed if none has. */
+  why: string;
+  /** The number of runs that have to show it (default: 1). */
+  runs?: number;
+  /** Whether a run with it has failed, or has left it out to avoid a failure. Then a known bug may be the reason (default: false). */
+  isHindered?: boolean;
+}>;
+
+export type Evidence = Readonly<{
+  /** `passed`: the run was checked to its end, and its clients' data was right. `failed`: a violation has spoiled it. */
+  runs: Readonly<Record<'passed' | 'failed' | 'inconclusive', number>>;
+  /** The number of runs that have shown each subject. */
+  shown: Readonly<Record<string, number>>;
+  /** The proofs that the runs have found missing themselves, such as a check that saw nothing. */
+  wanted: readonly WantedProof[];
+  /** The first sentence with which the system or its check has complained in an inconclusive run; null: none has. */
+  complaint: string | null;
+  /** Why the first inconclusive run was so; null: there is none. */
+  doubt: string | null;
+}>;
+
+export const noEvidence: Evidence = {
+  runs: { passed: 0, failed: 0, inconclusive: 0 },
+  shown: {},
+  wanted: [],
+  complaint: null,
+  doubt: null,
+};
+
+/** The sum of the evidence of several runs. Pure. */
+export function together(all: readonly Evidence[]): Evidence {
+  const total = (outcome: keyof Evidence['runs']): number => all.reduce((sum, { runs }) => sum + runs[outcome], 0);
+  const shown = new Map<string, number>();
+  for (const [subject, runs] of all.flatMap((one) => Object.entries(one.shown)))
+    shown.set(subject, (shown.get(subject) ?? 0) + runs);
+  return {
+    runs: { passed: total('passed'), failed: total('failed'), inconclusive: total('inconclusive') },
+    shown: Object.fromEntries(shown),
+    wanted: mergedProofs(all.flatMap(({ wanted }) => wanted)),
+    complaint: all.find(({ complaint }) => complaint !== null)?.complaint ?? null,
+    doubt: all.find(({ doubt }) => doubt !== null)?.doubt ?? null,
+  };
+}
+
+/** One proof for each subject, which asks for as much as any of them. It keeps its first place, and gets the last reason. Pure. */
+export function mergedProofs(all: readonly WantedProof[]): readonly WantedProof[] {
+  return [...Map.groupBy(all, ({ subject }) => subject)].map(([subject, same]) => {
+    const runs = Math.max(...same.map((one) => one.runs ?? 1));
+    return {
+      subject,
+      isRequired: same.some(({ isRequired }) => isRequired),
+      why: same.at(-1)?.why ?? '',
+      ...(runs !== 1 && { runs }),
+      ...(same.some(({ isHindered }) => isHindered === true) && { isHindered: true }),
+    };
+  });
+}

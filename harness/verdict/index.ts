@@ -1,0 +1,14 @@
+/**
+ * Decides whether a command that makes many runs ends green: a hunt, a night, a test file, a retest or a certificate. The command lists
+ * the proofs that it wants, each run yields its evidence, and one function compares them.
+ *
+ * Entry point: `verdictOf`. docs/contributing/evidence.md explains the rules.
+ *
+ * Invariant: only evidence meets a demand. An excuse takes a violation off the red list, and does nothing else.
+ */
+
+export { type Evidence, noEvidence, together, type WantedProof } from './evidence.ts';
+export { evidenceOfRun, evidenceOfVerdict } from './evidence-of-run.ts';
+export { partSubject } from './subjects.ts';
+export { type CommandVerdict, verdictOf } from './verdict-of.ts';
+export { doubtText, untestedText } from './verdict-text.ts';

@@ -1,0 +1,70 @@
+import type { VerdictKind } from '#checker';
+import type { Standing } from '../failure/sent-finding.ts';
+import { type Evidence, mergedProofs, type WantedProof } from './evidence.ts';
+
+/** A violation that the runs have had. `excuse` names its ticket or the baseline. `hinders`: the subjects of the runs that had it. */
+export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }>;
+
+export type VerdictSources = Readonly<{
+  /** What the command has to show, besides the proofs that its runs have found missing. */
+  wanted: readonly WantedProof[];
+  evidence: Evidence;
+  findings: readonly CountedFinding[];
+  /** Sentences about the command itself that keep it from being `valid`, such as a lost worker (default: none). */
+  doubts?: readonly string[];
+}>;
+
+/** A subject that too few runs have shown. `excuses`: the known bugs that stood in its way. */
+export type MissingProof = WantedProof & Readonly<{ shown: number; excuses: readonly string[] }>;
+
+/** The first rule that decided. */
+export type VerdictReason =
+  | Readonly<{ kind: 'new' | 'undecided'; findings: number }>
+  | Readonly<{ kind: 'complaint' | 'doubt'; sentence: string }>
+  | Readonly<{ kind: 'missing'; proof: MissingProof }>
+  | Readonly<{ kind: 'inconclusive' | 'no-pass' | 'shown' }>;
+
+/** `missing`: each wanted proof that the runs lack. With `valid`, none of them is required. */
+export type CommandVerdict = Readonly<{
+  verdict: VerdictKind;
+  reason: VerdictReason;
+  missing: readonly MissingProof[];
+}>;
+
+/**
+ * The verdict of every command that makes many runs. The findings only decide between red and the rest, and give words to a missing
+ * proof. So no excuse can meet a demand or remove one. Pure.
+ */
+export function verdictOf({ wanted, evidence, findings, doubts = [] }: VerdictSources): CommandVerdict {
+  const { runs, complaint } = evidence;
+  const missing = mergedProofs([...wanted, ...evidence.wanted])
+    .map((proof): MissingProof => ({ ...proof, shown: shownBy(evidence, proof), excuses: excusesOf(proof, findings) }))
+    .filter((proof) => proof.shown < (proof.runs ?? 1));
+  const ended = (verdict: VerdictKind, reason: VerdictReason): CommandVerdict => ({ verdict, reason, missing });
+  const count = (wantedStanding: Standing['is']): number =>
+    findings.filter(({ standing }) => standing === wantedStanding).length;
+
+  // A failure that nobody has looked at has no excuse.
+  const fresh = findings.length === 0 ? Math.min(1, runs.failed) : count('new');
+  if (fresh > 0) return ended('invalid', { kind: 'new', findings: fresh });
+  if (count('undecided') > 0) return ended('unknown', { kind: 'undecided', findings: count('undecided') });
+  if (complaint !== null) return ended('unknown', { kind: 'complaint', sentence: complaint });
+  if (doubts[0] !== undefined) return ended('unknown', { kind: 'doubt', sentence: doubts[0] });
+  // Something that we do not understand is going on then, and it may hide a bug.
+  if (runs.inconclusive > runs.passed) return ended('unknown', { kind: 'inconclusive' });
+  if (runs.passed === 0) return ended('unknown', { kind: 'no-pass' });
+  const proof = missing.find(({ isRequired }) => isRequired);
+  return proof === undefined ? ended('valid', { kind: 'shown' }) : ended('unknown', { kind: 'missing', proof });
+}
+
+function shownBy({ shown }: Evidence, { subject }: WantedProof): number {
+  return Object.hasOwn(shown, subject) ? (shown[subject] ?? 0) : 0;
+}
+
+/** The findings whose own runs had the subject. If there is none, runs have left it out for any of them. */
+function excusesOf({ subject, isHindered }: WantedProof, findings: readonly CountedFinding[]): readonly string[] {
+  if (isHindered !== true) return [];
+  const excused = findings.filter(({ excuse }) => excuse !== undefined);
+  const own = excused.filter(({ hinders = [] }) => hinders.includes(subject));
+  return [...new Set((own.length > 0 ? own : excused).flatMap(({ excuse }) => excuse ?? []))];
+}
