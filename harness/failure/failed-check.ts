@@ -1,12 +1,10 @@
 import { isCrash } from '../judge/node-exits.ts';
+import { type RuleId, ruleOf } from '../judge/rules.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import type { RuleResult } from '../judge/verdict-table.ts';
 
-const stuckRows: readonly string[] = [
-  'no write after all faults',
-  'an operation fails after all faults',
-  'silent node after all faults',
-];
+/** Earlier releases had only the rule `stall` for a cluster that serves nobody, whether or not its writes were tried. */
+const splitFromStall: readonly RuleId[] = ['noWrite', 'lostOperation', 'silentNode'];
 
 /**
  * The check that made a run invalid, in the words from which fingerprints are computed. Nights and suites store fingerprints, so
@@ -24,10 +22,10 @@ export function failedCheck({
   if (alarm !== undefined) return `${alarm.node} raised an alarm and stopped ${alarm.message.split(': ')[0]}`;
   const crash = facts.unexpectedExits.find((exit) => isCrash(exit, facts));
   if (crash !== undefined) return `${crash.node} ended by itself (status); last log line`;
-  const row = findings.find(({ verdict }) => verdict === 'invalid')?.row ?? '';
-  // Earlier releases had only one finding for a cluster that serves nobody, whether or not its writes were tried.
+  const first = findings.find(({ verdict }) => verdict === 'invalid');
+  const { id } = ruleOf(first);
   const isAllSilent = facts.final !== null && facts.final.wanted > 0 && facts.final.ok === 0;
-  return row === 'stall after the final heal' || (stuckRows.includes(row) && isAllSilent)
+  return id === 'stall' || (isAllSilent && splitFromStall.some((one) => one === id))
     ? 'no final read succeeded within 20 s although everything was healed and every node answered'
-    : row;
+    : (first?.row ?? '');
 }

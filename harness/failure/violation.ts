@@ -1,11 +1,6 @@
 /** The one identity of a failure. Hunts, nights, `replay`, `shrink` and `retest` all compare violations, and never their sentences. */
+import type { ViolationFamily } from '../judge/rules.ts';
 import { fingerprintOfSentence } from './fingerprint.ts';
-
-/**
- * `data`: wrong answers, or replicas that differ. `leaders`: two leaders of one term. `report`: a node shows by itself that something is
- * wrong, with a crash, an alarm or an assertion. `stuck`: the cluster or a node serves nobody.
- */
-export type ViolationFamily = 'data' | 'leaders' | 'report' | 'stuck';
 
 /** One thing that went wrong in a run. A run has a list of them, which `results.json` stores as `symptoms`. Plain data. */
 export type Violation = Readonly<{

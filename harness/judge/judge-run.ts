@@ -19,6 +19,7 @@ import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
 import { provedSubjects } from './proofs.ts';
 import { withCrashes } from './read-crashes.ts';
+import { rowOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
@@ -109,7 +110,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const found: readonly RuleResult[] =
     loss === null
       ? findings(facts)
-      : [{ row: 'a lost node', verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
+      : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const verdict = finalVerdict(facts, found);
   return {
     verdict,

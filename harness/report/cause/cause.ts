@@ -5,6 +5,7 @@ import { failedCheck } from '../../failure/failed-check.ts';
 import { type Violation } from '../../failure/violation.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
+import { type RuleId, rowOf, ruleOf } from '../../judge/rules.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import { holdsText } from '../../plan/held-functions.ts';
@@ -23,7 +24,7 @@ import {
   writeTrouble,
 } from './node-causes.ts';
 import { serverErrors, serverWords } from './server-errors.ts';
-import { type JudgedViolations, splitJudgement, stuckRows } from './split-judgement.ts';
+import { type JudgedViolations, splitJudgement } from './split-judgement.ts';
 import { stuckNodes } from './stuck-nodes.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
@@ -57,15 +58,6 @@ export type CauseSources = Readonly<{
   needed: readonly number[] | null;
 }>;
 
-/** Doubts about the run itself. They are no consequence of anything that a node has done. */
-const ownRows = [
-  'a lost node',
-  'the record of the run is wrong',
-  'the files of the nodes differ from the record',
-  "the host's clock moved",
-  'recorder lag past its bound',
-];
-
 /** It says what happened and what was going on, and blames no fault. It only chooses words, and never changes a verdict. Pure. */
 export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cause {
   const { verdict, findings, facts } = judgement;
@@ -73,12 +65,12 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const possible = new Set(facts.windows.filter(mayHaveHit).map(({ number }) => number));
   const course = { ops, windows: faultWindows(ops).filter(({ number }) => possible.has(number)) };
   const first = findings.find((finding) => finding.verdict === verdict);
-  const isOfNodes = verdict !== 'valid' && !ownRows.includes(first?.row ?? '');
+  const isOfNodes = verdict !== 'valid' && ruleOf(first).isOfHarness !== true;
   const signs = verdict === 'invalid' ? signsOf(judgement, course, sources) : [];
   const trouble = signs[0]?.trouble ?? (isOfNodes ? troubleOf(judgement, course, sources) : null);
   const violations = signs.map(({ violation }) => violation);
   const stop = signs.find(({ violation }) => violation.family === 'stuck')?.trouble ?? trouble;
-  const isStuck = findings.some(({ row }) => stuckRows.some((one) => row.startsWith(one)));
+  const isStuck = findings.map(ruleOf).some(({ family, suspects }) => family === 'stuck' || suspects !== undefined);
   const stuck =
     isStuck || (verdict !== 'valid' && facts.threads !== undefined)
       ? stuckNodes(facts.threads ?? [], logs, stop?.moment ?? {})
@@ -97,7 +89,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const { moment, isLasting = false } = trouble;
   const main = findings.find((one) => one.verdict === verdict && one.row === trouble.row) ?? first;
   // Wrong answers stop nothing, so other evidence is missing for reasons of its own.
-  const isStop = first?.row !== 'a checker objects';
+  const isStop = ruleOf(first).id !== 'checker';
   const { races } = judgement.plan;
   const scene = violations[0] && failedScene(violations[0], sources, judgement.plan.nodes);
   return {
@@ -120,7 +112,8 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
         isStop &&
         one.verdict === 'unknown' &&
         one !== main &&
-        ![...ownRows, 'an action that never succeeded'].includes(one.row),
+        ruleOf(one).isOfHarness !== true &&
+        ruleOf(one).id !== 'unprovedAction',
     ),
   };
 }
@@ -194,19 +187,20 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   const { verdict, findings, facts } = judgement;
   const { outages, unexpectedExits, isFaultLeft = false } = facts;
   const first = findings.find((finding) => finding.verdict === verdict);
-  const row = first?.row ?? '';
-  const hasRow = (start: string): boolean =>
-    findings.some((one) => one.verdict === verdict && one.row.startsWith(start));
+  // A violation and the suspicion of it are described alike.
+  const seen = findings.filter((one) => one.verdict === verdict).map((one) => ruleOf(one).suspects ?? ruleOf(one).id);
+  const [rule] = seen;
+  const has = (...ids: readonly RuleId[]): boolean => ids.some((id) => seen.includes(id));
   const asItIs = {
     what: verdictSentence(judgement).replace(/\.$/, ''),
     moment: violationMoment(facts, course.ops, logs),
   };
-  if (row === 'a checker objects' || row === 'alarm in a node') return asItIs;
+  if (rule === 'checker' || rule === 'alarm') return asItIs;
   const [report] = first?.lines === undefined ? [] : (facts.loggedCrashes ?? []);
   if (report !== undefined) return loggedTrouble(report);
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
-  if (exit !== undefined) return { ...exitTrouble(exit, course), row: 'unexpected exit of a node' };
-  const isStuck = hasRow('no write') || hasRow('silent node') || hasRow('an operation fails');
+  if (exit !== undefined) return { ...exitTrouble(exit, course), row: rowOf('unexpectedExit') };
+  const isStuck = has('noWrite', 'noWriteDuringFaults', 'silentNode', 'lostOperation');
   const unready = isFaultLeft ? undefined : facts.unreadyNode;
   const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
   if (unstarted !== null) return unstarted;
@@ -214,16 +208,16 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   const isWrite = ({ f, final, process }: Op): boolean =>
     process !== 'nemesis' && final !== true && !/read|get|poll|watch|committed/.test(f);
   const { withoutWrites = null, stop, silentNodes: [silent] = [] } = outages ?? {};
-  if (withoutWrites !== null && hasRow('no write after')) {
+  if (withoutWrites !== null && has('noWrite')) {
     const what = `the cluster took no write for ${Math.floor(withoutWrites.forMs / 1000)} s after all faults had ended`;
     return writeTrouble(what, course, isWrite);
   }
   const [lost] = verdict === 'valid' ? [] : lostKindsIn(facts, verdict);
-  const isSilent = silent !== undefined && hasRow('silent node');
+  const isSilent = silent !== undefined && has('silentNode');
   if (lost !== undefined && (verdict === 'invalid' || !isSilent))
     return writeTrouble(lostKindText(lost), course, ({ f, final }) => f === lost.f && final !== true);
   if (isSilent) return silenceTrouble(silent, course);
-  if (stop !== undefined && hasRow('no write during')) {
+  if (stop !== undefined && has('noWriteDuringFaults')) {
     const stopped = course.ops.findIndex(({ f }) => f === 'progress');
     const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up and connected, and should suffice`;
     // A node that is cut off is right to refuse writes, so its errors explain nothing.
@@ -238,7 +232,6 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
       moment: { fromMs: Math.min(trouble.moment?.fromMs ?? toMs, toMs - stop.forMs), toMs, operations: [] },
     };
   }
-  if (row.startsWith('endless messages'))
-    return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
+  if (rule === 'messageLoop') return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
   return verdict === 'invalid' ? asItIs : null;
 }

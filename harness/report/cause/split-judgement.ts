@@ -13,8 +13,9 @@ import { finalChecker } from '../../judge/judge-final-check.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import type { LoggedCrash } from '../../judge/read-crashes.ts';
+import { type RuleId, ruleOf } from '../../judge/rules.ts';
 import { messageWords, stableWords } from '../../judge/stable-words.ts';
-import { findingsOfRow, type RuleResult } from '../../judge/verdict-table.ts';
+import { findingsOfRule, type RuleResult } from '../../judge/verdict-table.ts';
 import { deadlockPlace } from './stuck-nodes.ts';
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
@@ -31,14 +32,8 @@ const ofLostWrites: readonly string[] = [
   'Not linearizable',
   'Revision went back',
 ];
-export const stuckRows: readonly string[] = [
-  'stall after the final heal',
-  'no write after all faults',
-  'an operation fails after all faults',
-  'silent node after all faults',
-  'no write during faults',
-  'endless messages',
-];
+/** These rules have a violation for each verdict, alarm or exit. */
+const ofSingleFacts: readonly RuleId[] = ['checker', 'alarm', 'crash'];
 /** A runtime prints its report at most this long before the exit. */
 const reportMs = 2000;
 const customKindsMax = 20;
@@ -52,31 +47,29 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
     findings,
     facts: { ...facts, verdicts: [], alarms: [], unexpectedExits: [], loggedCrashes: [], ...own },
   });
-  const inRow = (row: string, own: Partial<typeof facts>): JudgedViolations =>
-    only(invalid.some((one) => one.row === row) ? findingsOfRow(row, { ...facts, ...own }) : [], own);
+  const inRule = (rule: RuleId, own: Partial<typeof facts>): JudgedViolations =>
+    only(invalid.some((one) => ruleOf(one).id === rule) ? findingsOfRule(rule, { ...facts, ...own }) : [], own);
   const exits = facts.unexpectedExits
     .filter((exit) => isCrash(exit, facts))
     .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
   const oldWords = ({ message }: Crash): string => maskedText(gistOfLine(message), plan.nodes);
-  const stuck = invalid.filter(({ row }) => stuckRows.includes(row));
+  const stuck = invalid.filter((one) => ruleOf(one).family === 'stuck');
   const place = deadlockPlace(facts.threads);
-  const others = invalid.filter(
-    ({ row }) => !['a checker objects', 'alarm in a node', 'crash of a node', ...stuckRows].includes(row),
-  );
+  const others = invalid.filter((one) => !stuck.includes(one) && !ofSingleFacts.some((id) => id === ruleOf(one).id));
   const all: readonly JudgementPart[] = [
     ...facts.verdicts
       .flatMap((named) => (isCustom(named) ? messagesOf(named, plan.nodes) : anomaliesOf(named)))
       .map((named) => ({
         ...kindOfVerdict(named),
         isCustom: isCustom(named) || named.checker === finalChecker,
-        judgement: inRow('a checker objects', { verdicts: [named] }),
+        judgement: inRule('checker', { verdicts: [named] }),
       })),
     ...facts.alarms.flatMap((alarm) => {
       const words = stableWords(gistOfLine(alarm.message), plan.nodes);
       const keys = exits
         .filter((exit) => isReasonOf(exit, alarm))
         .map(({ crash }) => crashKey(crash, plan.nodes).functions);
-      const judgement = inRow('alarm in a node', { alarms: [alarm] });
+      const judgement = inRule('alarm', { alarms: [alarm] });
       return (keys.length === 0 ? [null] : keys).map((functions) => ({
         ...kindOfReport('alarm', { words, functions }),
         ...(alarm.isGeneric === true && { place: functions }),
@@ -91,7 +84,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         const sort = key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash';
         return {
           ...bySanitizer(one.crash, kindOfReport(sort, key), `crash ${oldWords(one.crash) || one.status}`),
-          judgement: inRow('crash of a node', { unexpectedExits: [one] }),
+          judgement: inRule('crash', { unexpectedExits: [one] }),
         };
       }),
     ...(stuck.length === 0
@@ -108,7 +101,8 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         ]),
     ...others.flatMap((one): readonly JudgementPart[] => {
       const logged = facts.loggedCrashes?.filter(({ row, node }) => row === one.row && node === one.node) ?? [];
-      if (logged.length === 0) return [{ kind: one.row, family: 'report', judgement: only([one]) }];
+      if (logged.length === 0)
+        return [{ kind: one.row, family: ruleOf(one).family ?? 'report', judgement: only([one]) }];
       return logged
         .filter((report) => !exits.some((exit) => isReportOf(exit, report)))
         .map((report) => {

@@ -1,6 +1,6 @@
 import type { Judgement } from '../../judge/judge-run.ts';
+import { ruleOf } from '../../judge/rules.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
-import { idleCutsRow } from '../../judge/verdict-table.ts';
 
 /** The verdict in one sentence, without its faults: the anomaly of the history, or else the first finding that determines the verdict. */
 export function verdictSentence({
@@ -12,7 +12,7 @@ export function verdictSentence({
   const first = findings.find((finding) => finding.verdict === verdict)?.sentence ?? '';
   switch (verdict) {
     case 'valid':
-      if (findings.some(({ row }) => row === idleCutsRow))
+      if (findings.some((one) => ruleOf(one).id === 'onlyIdleCuts'))
         return 'all guarantees held; the partitions met no message of the nodes.';
       return facts.faultKinds.length === 0 && !facts.simulation?.holds?.count
         ? 'all guarantees held, without faults.'

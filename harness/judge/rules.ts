@@ -1,0 +1,103 @@
+/**
+ * The rules of the judge. Code names a rule by its id, which the compiler checks. Files name it by its `row`, which is frozen: stored
+ * results have it, and fingerprints are made from it. verdict-table.ts says when each rule applies.
+ *
+ * A system may add rules of its own, with rows that are not listed here. The harness knows those only by the fields of their findings.
+ */
+
+import type { AuditFinding } from '#interfaces';
+
+/**
+ * `data`: wrong answers, or replicas that differ. `leaders`: two leaders of one term. `report`: a node shows by itself that something is
+ * wrong, with a crash, an alarm or an assertion. `stuck`: the cluster or a node serves nobody.
+ */
+export type ViolationFamily = 'data' | 'leaders' | 'report' | 'stuck';
+
+export type RuleId = keyof typeof rules;
+
+export type Rule = Readonly<{
+  row: string;
+  /** The family of its violations, unless a checker names another one. Absent: it makes no run invalid. */
+  family?: ViolationFamily;
+  /** The violation of which it has seen the signs, without a proof. */
+  suspects?: RuleId;
+  /** Whether it doubts the run itself. Then it is no consequence of anything that a node has done (default: false). */
+  isOfHarness?: true;
+}>;
+
+const rules = {
+  checker: { row: 'a checker objects', family: 'data' },
+  alarm: { row: 'alarm in a node', family: 'report' },
+  crash: { row: 'crash of a node', family: 'report' },
+  stall: { row: 'stall after the final heal', family: 'stuck' },
+  noWrite: { row: 'no write after all faults', family: 'stuck' },
+  lostOperation: { row: 'an operation fails after all faults', family: 'stuck' },
+  silentNode: { row: 'silent node after all faults', family: 'stuck' },
+  noWriteDuringFaults: { row: 'no write during faults', family: 'stuck' },
+  messageLoop: { row: 'endless messages', family: 'stuck' },
+  lostNode: { row: 'a lost node', isOfHarness: true },
+  wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
+  filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },
+  maybeMessageLoop: { row: 'endless messages, which may be no violation', suspects: 'messageLoop' },
+  endedEarly: { row: 'ended at a sign of a violation' },
+  recoverySkipped: { row: 'cut short before the check of recovery' },
+  noSuccessAtEnd: { row: 'no success after the final heal' },
+  maybeNoWrite: { row: 'no write after all faults, which may be no violation', suspects: 'noWrite' },
+  maybeSilentNode: { row: 'silent node after all faults, which may be no violation', suspects: 'silentNode' },
+  maybeLostOperation: {
+    row: 'an operation fails after all faults, which may be no violation',
+    suspects: 'lostOperation',
+  },
+  maybeNoWriteDuringFaults: {
+    row: 'no write during faults, which may be no violation',
+    suspects: 'noWriteDuringFaults',
+  },
+  noSuccess: { row: 'no operation succeeded' },
+  noEffectiveFault: { row: 'no fault took effect' },
+  onlyIdleCuts: { row: 'only partitions that the nodes did not notice' },
+  undecidedChecker: { row: 'a checker could not decide' },
+  failedSelfTest: { row: 'a planted violation was not convicted' },
+  unexpectedExit: { row: 'unexpected exit of a node' },
+  restartLoop: { row: 'a node that does not stay up' },
+  restarts: { row: 'restarts of a node' },
+  ineffectiveKind: { row: 'fault kind never effective' },
+  ineffectiveFault: { row: 'fault without effect' },
+  bypassedCut: { row: 'partitions that stopped no traffic' },
+  idleCut: { row: 'a partition of links that the nodes do not use' },
+  idleFault: { row: 'a fault that met nothing of a set-up' },
+  idleCallFault: { row: 'a fault that hit no system call' },
+  unreachedFunction: { row: 'a function that never ran' },
+  missedAnswer: { row: 'an answer that never came' },
+  noHold: { row: 'no thread was held' },
+  unprovedAction: { row: 'an action that never succeeded' },
+  refusedAction: { row: 'an action that was refused' },
+  weakDenseRun: { row: 'a dense run that proves too little' },
+  damagedData: { row: 'damaged data' },
+  notHealed: { row: 'not healed' },
+  unpredictedOutage: { row: 'window without success that the quorum sizes do not predict' },
+  predictedOutage: { row: 'window without success that the quorum sizes predict' },
+  noProgressUnderFault: { row: 'no reads and writes under a fault that leaves a quorum' },
+  noProgressAfterHeal: { row: 'no reads and writes after a heal' },
+  unreadState: { row: 'state from before a fault was not read after it' },
+  unreadAppends: { row: 'acknowledged appends that nobody read' },
+  noJoinedLists: { row: 'no transaction over several lists' },
+  missingFinalReads: { row: 'final reads missing' },
+  digestsDiffer: { row: 'digests differ or cannot be compared' },
+  noLeaseRead: { row: 'no lease read while clocks lied' },
+  hostClockMoved: { row: "the host's clock moved", isOfHarness: true },
+  recorderLag: { row: 'recorder lag past its bound', isOfHarness: true },
+  busyMachine: { row: 'a busy machine' },
+} as const;
+
+const byRow = new Map<string, Rule & Readonly<{ id: RuleId }>>(
+  (Object.keys(rules) as RuleId[]).map((id) => [rules[id].row, { id, ...rules[id] }]),
+);
+
+/** The rule of a finding, whichever release has stored it. It is empty for a system's own rule, and without a finding. */
+export function ruleOf(finding: Pick<AuditFinding, 'row'> | undefined): Partial<Rule & Readonly<{ id: RuleId }>> {
+  return byRow.get(finding?.row ?? '') ?? {};
+}
+
+export function rowOf(id: RuleId): string {
+  return rules[id].row;
+}
