@@ -1,5 +1,6 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
 import { type FoundNode, missingTunnels } from '#harness/environments';
+import { knownBugOf } from '#harness/failure';
 import { missingDisks } from '#harness/injectors';
 import {
   type AskedRun,
@@ -96,6 +97,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     })),
     ...(typeof definition.finalCheck?.workload === 'string' && { usualPreset: definition.finalCheck.workload }),
     hunt: huntOffer(definition),
+    known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
     open: (plan) => {

@@ -25,6 +25,7 @@ export type { CommandEnd, FinalCheckRequest, SeenFinalCheck } from './final-chec
 export type * from './generator.ts';
 export type { HuntOffer } from './hunt-offer.ts';
 export type * from './interference.ts';
+export type { KnownBug } from './known-bug.ts';
 export type * from './line-router.ts';
 export type * from './message-gate.ts';
 export type * from './place.ts';

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { decimalNumber } from '#foundation';
+import { knownBugSchema } from '#harness/failure';
 import { is, keyName } from '#harness/yaml';
 
 const { byName, either, fields, flag, items, list, optional, required, seconds, text, textLike, wholeNumber, word } =
@@ -112,6 +113,10 @@ export const dataKeys: is.Shape = {
       ),
     }),
     'Changes the settings, faults and workloads from which a hunt chooses its runs.',
+  ),
+  known: optional(
+    items(knownBugSchema),
+    'Bugs that are being worked on. Hunts, nights and `retest` show them, but do not fail because of them.',
   ),
   secrets: optional(
     list(textLike(/^[A-Za-z_]\w*$/, 'names of environment variables, such as "PASSWORD"')),

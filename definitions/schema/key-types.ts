@@ -71,6 +71,15 @@ export type DefinitionData = Readonly<{
      */
     nodes?: readonly number[];
   }>;
+  /** Bugs that are being worked on. Hunts, nights and `retest` show them, but do not fail because of them. */
+  known?: readonly Readonly<{
+    /** Copy it from the report of a hunt, a night or a retest. */
+    fingerprint: string;
+    /** Where the finding is tracked. */
+    ticket?: string;
+    /** The last day on which it is excused, such as `2027-01-31`. */
+    until?: string;
+  }>[];
   /** Environment variables that nodes and clients get, and that are never stored. Their values are also among the settings. */
   secrets?: readonly string[];
   /**

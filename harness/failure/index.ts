@@ -6,4 +6,6 @@
  * Invariant: no identity depends on a sentence of a report, so that reports can be reworded.
  */
 
-export { expectedFinding, knownFindings } from './known-findings.ts';
+export { expectedFinding, knownBugs, knownFindings } from './adapters/known-today.ts';
+export { knownBugOf, knownBugSchema, knownEntryLine } from './known-bug.ts';
+export { withEntry } from './sent-finding.ts';

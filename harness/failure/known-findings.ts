@@ -1,29 +1,15 @@
-/** How a night tells its commands which findings are known, and which violations an entry of `known` covers. */
+/** Which violations an entry of `known` covers. */
 
 import { raceSort, shortName, tellingSorts } from '#nemesis';
 import { heldFunctions } from '../plan/held-functions.ts';
 import { fingerprintOf, fingerprintOfCheck } from './fingerprint.ts';
 import { saysLittle, type Violation } from './violation.ts';
 
-/** Set for the tests of a night: the fingerprints that the suite lists as known, between commas. */
-export const knownVariable = 'BALLOTPROOF_KNOWN';
-/** Set for a hunt that only has to show that this finding is still there. */
-export const expectsVariable = 'BALLOTPROOF_EXPECTS';
-
 /** An entry of `known`. It covers a violation only with one of these `sorts` of trigger; null: with any. */
 export type KnownEntry = Readonly<{ fingerprint: string; sorts: readonly string[] | null }>;
 
 /** The sort of trigger of a violation that comes without any fault. */
 export const noFault = 'no-fault';
-
-/** The fingerprints that the suite lists; null: this command is no test of a night. */
-export function knownFindings(): readonly string[] | null {
-  return process.env[knownVariable]?.split(',').filter((fingerprint) => fingerprint !== '') ?? null;
-}
-
-export function expectedFinding(): string | undefined {
-  return process.env[expectsVariable];
-}
 
 /**
  * The fingerprint that a suite should list, such as `3fa2c1d09b7e` for a crash, or `81d0c2e4aa57-power` for a lost write. `needs`: the sorts

@@ -1,4 +1,5 @@
 import { shellQuoted } from '#foundation';
+import type { KnownBug } from '#interfaces';
 import { fingerprintOfCheck } from './fingerprint.ts';
 import { fingerprintToList } from './known-findings.ts';
 import { type Violation } from './violation.ts';
@@ -22,6 +23,10 @@ export type SentFinding = Readonly<{
   evidence?: string;
   /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */
   standing?: Standing['is'];
+  /** The entry of the definition that covers it. Absent: none does, but one of the suite may. */
+  entry?: KnownBug;
+  /** The subjects that its runs could not show, because they failed (default: not known). */
+  hinders?: readonly string[];
   sentence: string;
   directory: string | null;
   reproduce: string;
@@ -51,4 +56,14 @@ export function sentFinding(
     directory,
     reproduce: reproduce ?? `npx ballotproof replay ${shellQuoted(directory ?? '')}`,
   };
+}
+
+/** The finding with the entry of the definition that covers it. A night reads no definition, so its commands tell it. */
+export function withEntry(
+  finding: SentFinding,
+  { known = [] }: Readonly<{ known?: readonly KnownBug[] }>,
+): SentFinding {
+  const entries = finding.standing === 'known' ? known.filter((one) => one.fingerprint === finding.fingerprint) : [];
+  const [entry] = entries.toSorted((one, other) => (other.until ?? '9').localeCompare(one.until ?? '9'));
+  return entry === undefined ? finding : { ...finding, entry };
 }

@@ -1,6 +1,7 @@
+import type { KnownBug } from '#interfaces';
 import { hasTrigger } from '../failure/known-findings.ts';
 import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary, type WideEntry } from './night.ts';
-import type { KnownFinding, Suite, SuiteTest } from './suite.ts';
+import type { Suite, SuiteTest } from './suite.ts';
 
 /** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
 export type NightResults = Readonly<{
@@ -82,7 +83,7 @@ export function summarizeNight(results: NightResults): NightSummary {
 }
 
 /** The entries that still hold in a night that begins at this time. */
-export function unexpired(known: readonly KnownFinding[], startedAt: string): readonly KnownFinding[] {
+export function unexpired(known: readonly KnownBug[], startedAt: string): readonly KnownBug[] {
   return known.filter((entry) => stateOfKnown(entry, startedAt) === 'known');
 }
 
@@ -102,7 +103,7 @@ function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state']
   return wasInAny ? 'back' : 'new';
 }
 
-function stateOfKnown({ until }: KnownFinding, startedAt: string): NightlyFailure['state'] {
+function stateOfKnown({ until }: KnownBug, startedAt: string): NightlyFailure['state'] {
   return until !== null && until < startedAt.slice(0, until.length) ? 'expired' : 'known';
 }
 
@@ -135,7 +136,7 @@ function urgency({ standing = 'known' }: NightRecord): number {
 }
 
 /** The entries without a trigger that have covered a finding with another fingerprint, as those of earlier releases do. */
-function wideEntries(known: readonly KnownFinding[], violations: readonly NightRecord[]): readonly WideEntry[] {
+function wideEntries(known: readonly KnownBug[], violations: readonly NightRecord[]): readonly WideEntry[] {
   return known.flatMap(({ fingerprint }) => {
     const covered = violations.flatMap(({ fingerprint: listed, names, sentence }) => {
       if (names === undefined || hasTrigger(fingerprint) || names.own === fingerprint) return [];

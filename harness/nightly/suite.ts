@@ -1,5 +1,7 @@
 import * as z from 'zod/mini';
 import { oneOf, suggestion, UsageError } from '#foundation';
+import type { KnownBug } from '#interfaces';
+import { knownBugOf, knownBugSchema } from '../failure/known-bug.ts';
 import { retestCommands } from '../subcommand/retest-commands.ts';
 import * as is from '../yaml/schema-values.ts';
 import { YamlValue } from '../yaml/yaml-value.ts';
@@ -12,16 +14,13 @@ export type Suite = Readonly<{
   tests: readonly SuiteTest[];
   /** Tests that have to fail, because something in them is broken on purpose. */
   controls: readonly SuiteTest[];
-  known: readonly KnownFinding[];
+  known: readonly KnownBug[];
   /** The file and the line of each command. */
   places: ReadonlyMap<string, string>;
 }>;
 
 /** A Ballotproof command. Commands with a greater weight get more time. */
 export type SuiteTest = Readonly<{ command: string; weight: number }>;
-
-/** A finding that is being worked on. It does not fail a night before `until`. */
-export type KnownFinding = Readonly<{ fingerprint: string; ticket: string; until: string | null }>;
 
 const combinationsMax = 1000;
 
@@ -40,27 +39,16 @@ const testKeys = {
 };
 const testEntry = is.either(commandLine, z.catchall(z.object(testKeys), is.list(is.text)));
 
-const date = is.scalar(
-  (given) => {
-    if (z.regexes.date.test(given)) return given;
-    throw new UsageError(`"${given}" is not a date; write year, month and day, such as 2027-01-31.`);
-  },
-  { type: 'string', pattern: String.raw`^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$`, label: 'date' },
-);
-
-const knownFinding = is.fields({
-  fingerprint: is.required(is.text, 'Copy it from the nightly report page.'),
-  ticket: is.optional(is.text, 'Where the finding is tracked.'),
-  until: is.optional(date, 'When it fails nights again, such as `2027-01-31`.'),
-});
-
 const suiteFile = is.fields({
   tests: is.required(
     is.items(testEntry, 1),
     'Commands of `run`, `hunt` and `retest`, such as `run register --environment sim` or `retest faults/*.yaml`.',
   ),
   controls: is.optional(is.items(testEntry), 'Tests that must fail, because something in them is broken on purpose.'),
-  known: is.optional(is.items(knownFinding), 'Findings that do not fail a night.'),
+  known: is.optional(
+    is.items(knownBugSchema),
+    'Findings that do not fail a night, besides those that the definitions list.',
+  ),
   'time-limit': is.optional(is.time, 'The total time (default: `15m`).', '`--time-limit` overrides it.'),
   keep: is.optional(is.size, 'The limit for the files of passed runs (default: `1GB`, which is 10⁹ bytes).'),
   $schema: is.schemaKey,
@@ -86,7 +74,7 @@ export function readSuite(path: string): Suite {
     keepBytes: given.keep ?? 10 ** 9,
     tests: tests.map(({ test }) => test),
     controls: controls.map(({ test }) => test),
-    known: (given.known ?? []).map(({ fingerprint, ticket = '', until = null }) => ({ fingerprint, ticket, until })),
+    known: (given.known ?? []).map(knownBugOf),
     places: new Map([...controls, ...tests].map(({ test, place }) => [test.command, place])),
   };
 }

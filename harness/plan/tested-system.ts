@@ -4,6 +4,7 @@ import type {
   AskedPaths,
   Capability,
   HuntOffer,
+  KnownBug,
   QuorumFamily,
   QuorumSystem,
   Role,
@@ -33,6 +34,8 @@ export type TestedSystem<Asked = object, Own extends object = object> = Readonly
   usualPreset?: string;
   /** What it offers to `hunt` (default: nothing). */
   hunt?: HuntOffer;
+  /** The bugs that its definition lists (default: none). */
+  known?: readonly KnownBug[];
   /** Whether it has a way to run in `environment`. */
   runsIn(environment: string): boolean;
   /** Its part of a plan. Starts nothing. @throws UsageError for an invalid option */

@@ -2,6 +2,7 @@ import type { SystemProfile, SystemVersion } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { type RunOutcome } from '../judge/exit-status.ts';
 import { type RunResults } from '../report/write-report.ts';
+import type { CommandEvidence } from '../verdict/verdict-of.ts';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
 export type CommandResult =
@@ -11,11 +12,12 @@ export type CommandResult =
   | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
 
-/** A result, the version of the system before each run, the page of a hunt, or findings. */
+/** A result, the version of the system before each run, the page of a hunt, findings, or what the command has shown. */
 export type CommandMessage =
   | CommandResult
   | Readonly<{ kind: 'system'; system: SystemVersion }>
   | Readonly<{ kind: 'page'; page: string }>
+  | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
   | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;
 
 /** The part of a hunt's report that does not depend on the system. */
@@ -29,15 +31,20 @@ type HuntResult = Readonly<{
 /** Set for a command whose parent waits for results. Other parents, such as test runners, use the channel for their own messages. */
 export const sendsResultsVariable = 'BALLOTPROOF_SENDS_RESULTS';
 
+/** Whether the parent process has asked for results. */
+export function sendsResults(): boolean {
+  return process.env[sendsResultsVariable] !== undefined;
+}
+
 /** Sends a result to the parent process, if it has asked for results. */
 export async function sendResult(result: CommandMessage): Promise<void> {
-  if (process.env[sendsResultsVariable] === undefined) return;
+  if (!sendsResults()) return;
   await new Promise((resolve) => process.send?.(result, resolve) ?? resolve(null));
 }
 
 /** Sends the version of a system to the parent process, if it has asked for results. */
 export async function sendVersion(profile: SystemProfile): Promise<void> {
-  if (process.env[sendsResultsVariable] === undefined || profile.version === undefined) return;
+  if (!sendsResults() || profile.version === undefined) return;
   await sendResult({ kind: 'system', system: await profile.version() });
 }
 

@@ -11,6 +11,7 @@ export {
   type CommandMessage,
   type CommandResult,
   sendResult,
+  sendsResults,
   sendVersion,
   verdictOfResult,
 } from './command-result.ts';

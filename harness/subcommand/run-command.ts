@@ -4,10 +4,11 @@ import { execa } from 'execa';
 import { type VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
 import type { SystemVersion } from '#interfaces';
+import { expectsVariable, knownVariable } from '../failure/adapters/known-today.ts';
 import { fingerprintOfSentence, systemOfPlan } from '../failure/fingerprint.ts';
-import { expectsVariable, knownVariable } from '../failure/known-findings.ts';
 import { type SentFinding, sentFinding } from '../failure/sent-finding.ts';
 import { strongestOutcome } from '../judge/exit-status.ts';
+import { type CommandEvidence, commandsTogether } from '../verdict/verdict-of.ts';
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 import { commandWords } from './command-words.ts';
@@ -32,7 +33,7 @@ export type CommandRequest = Readonly<{
 }>;
 
 /** How a command ended. */
-export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'> &
+export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing' | 'entry' | 'hinders'> &
   Readonly<{
     /** `failed`: an error in Ballotproof itself. */
     verdict: VerdictKind | 'failed';
@@ -51,6 +52,8 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     page?: string;
     /** Its other findings, with directories as above; absent: none. */
     moreFindings?: readonly SentFinding[];
+    /** What it had to show, and what it has shown. Absent: only its verdict is known, as in the records of earlier releases. */
+    shown?: CommandEvidence;
     tookMs: number;
   }>;
 
@@ -88,6 +91,7 @@ export async function runCommand({
     ...details,
     ...(verdict === 'unknown' && main !== undefined && { doubt: sentence }),
     systems: result.systems,
+    ...(result.shown !== null && { shown: result.shown }),
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
     directory: inStore(directory),
     ...(more.length > 0 && { moreFindings: more.map((one) => ({ ...one, directory: inStore(one.directory) })) }),
@@ -100,7 +104,13 @@ export async function resultOfCommand(
   args: readonly string[],
   { memory, known, expects, timeLimitMs, signal }: Omit<CommandRequest, 'command' | 'seed' | 'store'>,
 ): Promise<
-  CommandResult & Readonly<{ systems: readonly SystemVersion[]; findings: readonly SentFinding[]; page?: string }>
+  CommandResult &
+    Readonly<{
+      systems: readonly SystemVersion[];
+      findings: readonly SentFinding[];
+      shown: CommandEvidence | null;
+      page?: string;
+    }>
 > {
   const child = execa(process.execPath, [program, ...args], {
     env: {
@@ -131,6 +141,7 @@ export async function resultOfCommand(
       message.kind !== 'system' &&
       message.kind !== 'question' &&
       message.kind !== 'page' &&
+      message.kind !== 'evidence' &&
       message.kind !== 'findings',
   );
   const page = messages.find((message) => message.kind === 'page')?.page;
@@ -142,7 +153,9 @@ export async function resultOfCommand(
   // A process that crashed has sent nothing.
   const lastLine = ended.stderr.trim().split('\n').at(-1);
   const sentence = lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`;
-  return { ...(result ?? { kind: 'error', sentence }), systems, findings, ...(page !== undefined && { page }) };
+  const evidence = messages.filter((message) => message.kind === 'evidence');
+  const shown = evidence.length === 0 ? null : commandsTogether(evidence);
+  return { ...(result ?? { kind: 'error', sentence }), systems, findings, shown, ...(page !== undefined && { page }) };
 }
 
 /** The violations of a run that has made no experiments about them. */

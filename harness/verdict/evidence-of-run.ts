@@ -4,7 +4,8 @@ import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
 import { faultWindows, partsOfWindow } from '../judge/fault-windows.ts';
 import type { Judgement } from '../judge/judge-run.ts';
-import { faultSubject, isOfLongRuns } from '../judge/proofs.ts';
+import { checkComplains, faultSubject, isOfLongRuns } from '../judge/proofs.ts';
+import type { RunFacts } from '../judge/run-facts.ts';
 import { hasStoppedNode } from '../judge/stuck-cluster.ts';
 import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
 import { anyFault, chosenSubjects, effectSubject, heldThreads, subjectsOfFault, turnSubject } from './subjects.ts';
@@ -29,16 +30,17 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   const unknown = findings.filter(({ verdict }) => verdict === 'unknown');
   const doubts = unknown.filter((one) => one.subject === undefined && !(isShort && isOfLongRuns(one)));
   const hasViolation = findings.some(({ verdict }) => verdict === 'invalid');
-  const isOnlyReported = violations.length > 0 && violations.every(({ family }) => family === 'report');
-  const isSpoiled = hasViolation && (!isOnlyReported || hasStoppedNode(facts) || facts.endedEarlyMs !== undefined);
-  const outcome = isSpoiled ? 'failed' : doubts.length > 0 ? 'inconclusive' : 'passed';
+  const outcome =
+    hasViolation && !hasGoneOn(violations, facts) ? 'failed' : doubts.length > 0 ? 'inconclusive' : 'passed';
+  const complaint = outcome === 'inconclusive' ? complaintIn(doubts, facts) : null;
+  // A run that was cut short says nothing for or against the system.
+  if (outcome === 'inconclusive' && facts.isInterrupted && complaint === null) return noEvidence;
   const faults = faultsOf(sources);
   const shown = [
     ...faults.tried.map(turnSubject),
     ...(outcome === 'inconclusive' ? [] : faults.effective.map(effectSubject)),
     ...(outcome === 'passed' ? [...proved, ...faults.subjects, ...alsoShown] : []),
   ];
-  const complaint = outcome === 'inconclusive' ? doubts.find(({ isComplaint }) => isComplaint === true) : undefined;
   return {
     runs: { ...noEvidence.runs, [outcome]: 1 },
     shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
@@ -46,11 +48,11 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
       ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`)),
       ...faults.left.map((subject) => chosen(subject, 'the runs have left it out, to avoid a finding', true)),
       ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),
-      ...(outcome === 'inconclusive' ? faults.effective.map(undecidedFault) : []),
+      ...(outcome === 'inconclusive' ? faults.effective.flatMap(undecidedFault) : []),
       // A failing run may end before its checks have seen anything.
       ...(outcome === 'failed' ? [] : unknown.flatMap(owedBy)),
     ]),
-    complaint: complaint?.sentence ?? null,
+    complaint,
     doubt: outcome === 'inconclusive' ? (doubts[0]?.sentence ?? null) : null,
   };
 }
@@ -70,6 +72,21 @@ export function evidenceOfVerdict(
       doubt: sentence,
     };
   return { ...noEvidence, runs: { ...runs, passed: 1 }, shown: Object.fromEntries(shown.map((one) => [one, 1])) };
+}
+
+/** Whether nodes have only reported something, such as an alarm, and have served their clients to the end. */
+function hasGoneOn(violations: readonly Violation[], facts: RunFacts): boolean {
+  const { withoutWrites = null, stop, lostKinds = [] } = facts.outages ?? {};
+  const hasStopped = hasStoppedNode(facts) || withoutWrites !== null || stop !== undefined || lostKinds.length > 0;
+  const areReports = violations.length > 0 && violations.every(({ family }) => family === 'report');
+  return areReports && !hasStopped && facts.endedEarlyMs === undefined;
+}
+
+/** If the run was cut short before the system could recover, only an exit or a check can be blamed on the system. */
+function complaintIn(doubts: readonly AuditFinding[], facts: RunFacts): string | null {
+  const isOwn = hasStoppedNode(facts) || facts.verdicts.some(({ verdict }) => verdict.code === checkComplains);
+  if (facts.skipsRecovery === true && !isOwn) return null;
+  return doubts.find(({ isComplaint }) => isComplaint === true)?.sentence ?? null;
 }
 
 /** `tried`, `effective` and `idle` are names of faults. The subjects `hit` took effect, and those `left` were muted. */
@@ -118,8 +135,9 @@ function chosen(subject: string, why: string, isHindered = false): WantedProof {
 }
 
 /** The fault may be the very reason why its runs reach no verdict. */
-function undecidedFault(name: string): WantedProof {
-  return { subject: effectSubject(name), isRequired: true, why: 'every run in which it took effect ended unknown' };
+function undecidedFault(name: string): readonly WantedProof[] {
+  const why = 'every run in which it took effect ended unknown';
+  return [chosen(faultSubject(name), why), { subject: effectSubject(name), isRequired: true, why }];
 }
 
 /** The user has declared each check. A fault is only required if the command says so. */

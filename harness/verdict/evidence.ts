@@ -52,6 +52,11 @@ export function together(all: readonly Evidence[]): Evidence {
   };
 }
 
+/** The subjects that a run has not shown, because it failed or left them out. */
+export function hinderedIn({ wanted }: Evidence): readonly string[] {
+  return wanted.flatMap(({ subject, isHindered }) => (isHindered === true ? subject : []));
+}
+
 /** One proof for each subject, which asks for as much as any of them. It keeps its first place, and gets the last reason. Pure. */
 export function mergedProofs(all: readonly WantedProof[]): readonly WantedProof[] {
   return [...Map.groupBy(all, ({ subject }) => subject)].map(([subject, same]) => {

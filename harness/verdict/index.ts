@@ -10,5 +10,5 @@
 export { type Evidence, noEvidence, together, type WantedProof } from './evidence.ts';
 export { evidenceOfRun, evidenceOfVerdict } from './evidence-of-run.ts';
 export { partSubject } from './subjects.ts';
-export { type CommandVerdict, verdictOf } from './verdict-of.ts';
+export { type CommandEvidence, type CommandVerdict, countedFinding, verdictOf } from './verdict-of.ts';
 export { doubtText, untestedText } from './verdict-text.ts';

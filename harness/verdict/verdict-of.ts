@@ -1,18 +1,21 @@
 import type { VerdictKind } from '#checker';
+import type { KnownBug } from '#interfaces';
 import type { Standing } from '../failure/sent-finding.ts';
-import { type Evidence, mergedProofs, type WantedProof } from './evidence.ts';
+import { type Evidence, mergedProofs, together, type WantedProof } from './evidence.ts';
 
 /** A violation that the runs have had. `excuse` names its ticket or the baseline. `hinders`: the subjects of the runs that had it. */
 export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }>;
 
-export type VerdictSources = Readonly<{
-  /** What the command has to show, besides the proofs that its runs have found missing. */
+/** What a command has to show, and what it has shown. Plain data, which a test of a night sends to the night. */
+export type CommandEvidence = Readonly<{
+  /** Besides the proofs that its runs have found missing. */
   wanted: readonly WantedProof[];
   evidence: Evidence;
-  findings: readonly CountedFinding[];
   /** Sentences about the command itself that keep it from being `valid`, such as a lost worker (default: none). */
   doubts?: readonly string[];
 }>;
+
+export type VerdictSources = CommandEvidence & Readonly<{ findings: readonly CountedFinding[] }>;
 
 /** A subject that too few runs have shown. `excuses`: the known bugs that stood in its way. */
 export type MissingProof = WantedProof & Readonly<{ shown: number; excuses: readonly string[] }>;
@@ -55,6 +58,27 @@ export function verdictOf({ wanted, evidence, findings, doubts = [] }: VerdictSo
   if (runs.passed === 0) return ended('unknown', { kind: 'no-pass' });
   const proof = missing.find(({ isRequired }) => isRequired);
   return proof === undefined ? ended('valid', { kind: 'shown' }) : ended('unknown', { kind: 'missing', proof });
+}
+
+/** The sum of several executions of one command. It has to show all that any of them had to. */
+export function commandsTogether(all: readonly CommandEvidence[]): CommandEvidence {
+  const doubts = [...new Set(all.flatMap((one) => one.doubts ?? []))];
+  return {
+    wanted: mergedProofs(all.flatMap(({ wanted }) => wanted)),
+    evidence: together(all.map(({ evidence }) => evidence)),
+    ...(doubts.length > 0 && { doubts }),
+  };
+}
+
+/** A violation as `verdictOf` takes it. Without a standing it is new. `known` has the tickets. */
+export function countedFinding(
+  { is, knownAs }: Standing | undefined = { is: 'new' },
+  known: readonly KnownBug[] = [],
+  hinders: readonly string[] = [],
+): CountedFinding {
+  const ticket = known.find((one) => one.fingerprint === knownAs && one.ticket !== '')?.ticket;
+  const excuse = is === 'baseline' ? 'a bug of the baseline' : (ticket ?? `the known bug ${knownAs}`);
+  return { standing: is, hinders, ...((is === 'known' || is === 'baseline') && { excuse }) };
 }
 
 function shownBy({ shown }: Evidence, { subject }: WantedProof): number {
