@@ -15,12 +15,17 @@ export const echo: Workload = {
   plantings: { 'wrong echo': plantWrongEcho },
 };
 
+/** The error of an operation whose node has exited. Stored histories have it as a code, so it must never change. */
+export function nodeDownError(node: string): string {
+  return `${node} is down`;
+}
+
 /** A node has to answer, unless a fault may have stopped it. The exit of a node has a rule of its own. */
 async function check(ops: readonly Op[]): Promise<HistoryVerdict> {
   const hasFaults = ops.some(({ process, f }) => process === 'nemesis' && f !== 'heal-all');
   const verdict = checkEcho(
     pairOps(ops),
-    ({ error }) => hasFaults || /^interrupted$| is down$/.test(error ?? 'interrupted'),
+    ({ error, node }) => hasFaults || [null, 'interrupted', nodeDownError(node ?? '')].includes(error),
   );
   return { ...verdict, model: 'echo' };
 }

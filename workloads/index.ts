@@ -14,6 +14,7 @@ export {
   usualAliases,
 } from './bundled-workloads.ts';
 export { checkByCommand, customWorkload } from './custom-workload.ts';
+export { nodeDownError } from './echo.ts';
 export { finalReadsOf } from './final-reads.ts';
 export { Bursts } from './generator/bursts.ts';
 export { byTurns, type ClientTurn } from './generator/by-turns.ts';
@@ -28,7 +29,7 @@ export { until } from './generator/until.ts';
 export { untilOk } from './generator/until-ok.ts';
 export { CheckMistake, guardedWorkload } from './guarded-workload.ts';
 export type { HeldKeys, LeaseAnswer, LeaseGrant, LeaseRequest } from './leases/lease-call.ts';
-export { accessOf } from './operation-rules.ts';
+export { accessOf, readNames } from './operation-rules.ts';
 export type { KeyRange, RangeAnswer, RangeEntry, RangeRequest } from './ranges/range-call.ts';
 export type { RegisterOptions } from './register.ts';
 export { type PlannedAttempt, planAttempts } from './resend.ts';

@@ -1,5 +1,6 @@
 import { readsAndWrites } from '#checker';
 import type { OperationRules } from '#interfaces';
+import type { Workload } from './workload.ts';
 
 /** Returns the state of an object. */
 export const read: OperationRules = { access: 'read', records: 'response', refusedBy: 'node' };
@@ -27,4 +28,10 @@ export function accessOf({
   const { access = 'write' } = rules ?? {};
   if (access === 'transaction') return readsAndWrites({ f: 'txn', input: value });
   return { reads: access === 'read', writes: access === 'write' };
+}
+
+/** The names of the operations that these workloads declare as reads. */
+export function readNames(workloads: readonly Pick<Workload, 'operations'>[]): readonly string[] {
+  const all = workloads.flatMap(({ operations }) => Object.entries(operations));
+  return [...new Set(all.flatMap(([name, rules]) => (rules?.access === 'read' ? name : [])))];
 }

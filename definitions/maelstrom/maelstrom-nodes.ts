@@ -1,5 +1,6 @@
 import { errorMessage, invariant, type Rng, UsageError } from '#foundation';
 import type { FailedStart, LineRouter, RouterContext } from '#interfaces';
+import { nodeDownError } from '#workloads';
 import { within } from '../clients/session-endpoint.ts';
 import { NotConnected, type Session } from '../definition.ts';
 import type { MaelstromSettings } from './maelstrom-settings.ts';
@@ -61,7 +62,7 @@ export class MaelstromNodes {
     invariant(protocol !== undefined, 'the plan has a workload of Maelstrom', { workload });
     return {
       perform: async (f, value, key = '') => {
-        if (!this.isReady(node)) throw new NotConnected(`${node} is down`);
+        if (!this.isReady(node)) throw new NotConnected(nodeDownError(node));
         const exchange = protocol(f, value, key);
         return resultOf(exchange, await request(node, exchange.body));
       },

@@ -1,6 +1,7 @@
 import { NodeLost, type Rng, SystemClock, UsageError } from '#foundation';
 import type { LineRouter, LinkObservation, LinkTraffic, NodeLines, RoutedMessage, RouterContext } from '#interfaces';
 import { clientsSender, HeldMessages, type Link } from '#nemesis';
+import { nodeDownError } from '#workloads';
 import { printExactly } from './exact-json.ts';
 import type { MaelstromSettings } from './maelstrom-settings.ts';
 import { type Body, type Message, newMessage, quoted, readMessage } from './message.ts';
@@ -79,7 +80,7 @@ export class Router implements LineRouter {
         this.#noteHint(node);
         this.#lives.delete(node);
         for (const request of this.#clients.values())
-          if (request?.node === node) request.reply.reject(new Error(`${node} is down`));
+          if (request?.node === node) request.reply.reject(new Error(nodeDownError(node)));
       },
     };
   }

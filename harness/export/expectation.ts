@@ -1,3 +1,4 @@
+import { isInLog } from '../judge/earlier-releases.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { isCrash } from '../judge/node-exits.ts';
 
@@ -45,7 +46,7 @@ export function expectation({ verdict, findings, facts, plan }: Judged): string 
   if (facts.alarms.length > 0) return noReport;
   if (facts.unexpectedExits.some((exit) => isCrash(exit, facts)))
     return 'No node ends by itself, and a node starts again after a fault.';
-  return findings.some(({ row }) => row.endsWith(' in a log'))
+  return findings.some(isInLog)
     ? noReport
     : 'The cluster serves clients when enough of its nodes are up and connected.';
 }

@@ -41,6 +41,14 @@ export function isSameViolation(wanted: WantedViolation, other: Violation): bool
   return wanted.place === undefined && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
 }
 
+/** Equal for runs whose first violation has the same kind. The built-in node's simulator has no kinds, and only gives a fingerprint. */
+export function failureKey({
+  fingerprint,
+  kind = '',
+}: Readonly<{ fingerprint: string | null; kind?: string }>): string {
+  return kind === '' ? String(fingerprint) : kind;
+}
+
 /** Whether many bugs look like this one, as with a lost write. Then only its trigger tells it from them. */
 export function saysLittle({ place = null }: Pick<Violation, 'place'>): boolean {
   return place === null;

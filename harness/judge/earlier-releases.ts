@@ -1,6 +1,6 @@
 /** Earlier releases stored some facts only as sentences. No other code may decide anything by reading a sentence of ours. */
 
-import type { UnexpectedExit } from '#interfaces';
+import type { AuditFinding, UnexpectedExit } from '#interfaces';
 import type { LeaderSpan } from '../run/leader-spans.ts';
 import type { RunObservations } from '../run/run-observations.ts';
 
@@ -27,4 +27,9 @@ export function unreadyNodeOf(
   nodes: readonly string[],
 ): string | undefined {
   return unreadyNode ?? nodes.find((node) => notReady?.startsWith(`${node} `));
+}
+
+/** Whether a finding is about a crash in a log. Without `lines`, only its row says so. */
+export function isInLog({ lines, row }: AuditFinding): boolean {
+  return lines !== undefined || row.endsWith(' in a log');
 }

@@ -14,3 +14,4 @@ export { hasCheckPassed } from './judge-final-check.ts';
 export type { JudgedRun, Judgement } from './judge-run.ts';
 export { judgeRun } from './judge-run.ts';
 export { nemesisLines } from './nemesis-lines.ts';
+export { rowOf, ruleOf } from './rules.ts';

@@ -8,7 +8,7 @@ import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { answerOf } from '../../rollout/certify/certificate.ts';
 import { safetyViolations } from '../../rollout/certify/trial-outcome.ts';
 import { failedCheck } from '../failure/failed-check.ts';
-import { splitJudgement } from '../report/cause/split-judgement.ts';
+import { splitJudgement } from '../failure/split-judgement.ts';
 import type { Judgement } from './judge-run.ts';
 import { combinedVerdict, provedSubjects, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';

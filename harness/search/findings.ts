@@ -4,11 +4,10 @@
  * merged with another kind, because it would excuse that one.
  */
 
-import { isSameViolation, mayFollow, saysLittle, type Violation } from '../failure/violation.ts';
+import { failureKey, isSameViolation, mayFollow, saysLittle, type Violation } from '../failure/violation.ts';
 import type { Explained } from '../report/explained.ts';
 import type { HuntedPlan } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
-import { failureKey } from './laboratory/side-failures.ts';
 import { isNew, type Triaged } from './triage/suspect.ts';
 
 type Ended = Omit<PlanAttempt, 'reached'>;

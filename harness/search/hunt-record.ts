@@ -1,7 +1,8 @@
+import { failureKey } from '../failure/violation.ts';
 import { type Finding, Findings } from './findings.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem, type Untried } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
-import { failureKey, type SideFailure, SideFailures } from './laboratory/side-failures.ts';
+import { type SideFailure, SideFailures } from './laboratory/side-failures.ts';
 import type { HuntedCases } from './merged-runs.ts';
 import { RuleYields } from './rule-yields.ts';
 import { RunsByKind } from './runs-by-kind.ts';

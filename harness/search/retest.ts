@@ -14,7 +14,7 @@ import {
 import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 import { cachePath } from '../environments/user-cache.ts';
-import { type WantedViolation } from '../failure/violation.ts';
+import { failureKey, type WantedViolation } from '../failure/violation.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
@@ -29,7 +29,7 @@ import { readFoundPlan } from './found-plan.ts';
 import { withHarshestFaults } from './laboratory/edit-plan.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
-import { failureKey, type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
+import { type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
 import { attemptText, outcomeOf } from './laboratory/tally.ts';
 import { retestDemands } from './retest-demands.ts';
 import {

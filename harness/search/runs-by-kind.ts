@@ -1,5 +1,5 @@
+import { failureKey } from '../failure/violation.ts';
 import type { HuntedPlan } from './hunt-report.ts';
-import { failureKey } from './laboratory/side-failures.ts';
 import type { Attempt } from './search.ts';
 
 /** The first run of a kind, the number of all its runs, and the next few of them. */

@@ -1,6 +1,7 @@
 import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
+import { anomalyName } from '../failure/anomaly-name.ts';
 import { isSameViolation } from '../failure/violation.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -12,7 +13,6 @@ import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { explainStored } from './explain/explain-stored.ts';
-import { anomalyName } from './failure-kind.ts';
 import { writeFoundPlan } from './found-plan.ts';
 import { faultText, withoutRaces, withoutWindow } from './laboratory/edit-plan.ts';
 import { Laboratory } from './laboratory/laboratory.ts';

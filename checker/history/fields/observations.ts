@@ -14,7 +14,7 @@ export type Example = Readonly<{ entry: Entry; place: Position }>;
 
 /**
  * What the records of a history showed beyond the operations: ignored fields, and uncertain outcomes. Operations are numbered as the
- * reader meets them. `doubtsOf` draws the conclusions.
+ * reader meets them. Files such as outcome-doubts.ts draw the conclusions.
  */
 export class Observations {
   readonly words: OutcomeWords;

@@ -53,7 +53,7 @@ export type SimEvent =
   | Readonly<{ kind: 'trace'; node: number; trace: TraceEvent }>
   | Readonly<{ kind: 'alarm'; node: number; message: string }>
   /** A process stops itself; a crash follows. */
-  | Readonly<{ kind: 'halted'; node: number; reason: string }>
+  | Readonly<{ kind: 'halted'; node: number; reason: string; isAfterFailedSync?: boolean }>
   /** A node does not start, because its journal is damaged. */
   | Readonly<{ kind: 'damaged'; node: number; reason: string }>
   /** A process ends, and with it its connections. */

@@ -4,6 +4,7 @@ import {
   type DecodedJournal,
   decodeJournal,
   encodeJournalFrame,
+  exitAfterFailedSync,
   JournalDamage,
   type JournalRecord,
   type JournalStorage,
@@ -174,7 +175,7 @@ export class SimNode {
     } as const;
     this.#append(encodeJournalFrame(journal.frames + 1, [started]), [started], (error) => {
       if (process.isOver) return;
-      if (error !== null) return this.#halt(`the journal could not be synced: ${error.message}`);
+      if (error !== null) return this.#halt(`the journal could not be synced: ${error.message}`, exitAfterFailedSync);
       process.isReady = true;
       process.runtime.deliver({ kind: 'start' });
     });
@@ -255,7 +256,7 @@ export class SimNode {
         trace: (trace) => observeInternal?.({ kind: 'trace', node, trace }),
         answer: (value, outcome) => observe({ kind: 'answered', node, value, outcome }),
         alarm: (message) => observe({ kind: 'alarm', node, message }),
-        halt: (reason) => this.#halt(reason),
+        halt: (reason, exitStatus) => this.#halt(reason, exitStatus),
       },
     });
   }
@@ -342,8 +343,8 @@ export class SimNode {
     for (const message of messages) this.#send(to, message);
   }
 
-  #halt(reason: string): void {
-    this.#observe({ kind: 'halted', node: this.index, reason });
+  #halt(reason: string, exitStatus: number): void {
+    this.#observe({ kind: 'halted', node: this.index, reason, isAfterFailedSync: exitStatus === exitAfterFailedSync });
     this.crash();
   }
 

@@ -275,9 +275,10 @@ class ScenarioRun {
   }
 
   /** A failed sync must stop a node, and injected damage must keep it from starting. Any other stop is a violation. */
-  #onStopped({ kind, node, reason }: Extract<SimEvent, { kind: 'damaged' | 'halted' }>): void {
+  #onStopped(event: Extract<SimEvent, { kind: 'damaged' | 'halted' }>): void {
+    const { kind, node, reason } = event;
     if (kind === 'damaged' && this.#faults.isDamaged(node)) return this.#coverage.count('corrupted journal noticed');
-    if (reason.startsWith('the journal could not be synced')) return;
+    if (event.kind === 'halted' && event.isAfterFailedSync === true) return;
     const verb = kind === 'damaged' ? 'finds its journal damaged' : 'stopped';
     this.#halted ??= `${this.#names[node]} ${verb}: ${reason}`;
   }

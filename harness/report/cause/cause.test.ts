@@ -13,7 +13,7 @@ import { type Cause, causeOf } from './cause.ts';
 type Story = Readonly<{
   /** Each lasts one second, from this one. */
   faults?: readonly (readonly [second: number, Fault])[];
-  answers?: readonly (readonly [second: number, node: string, error?: string])[];
+  answers?: readonly (readonly [second: number, node: string, error?: string | undefined, f?: string])[];
   log?: readonly (readonly [second: number, text: string])[];
 }> &
   Partial<RunFacts>;
@@ -28,9 +28,9 @@ function causeIn({ faults = [], answers = [], log = [], ...changes }: Story): Ca
       timeNs: (second + Number(phase === 'healing')) * 1e9,
     })),
   );
-  const writes = answers.map(([second, node, error]) => ({
+  const writes = answers.map(([second, node, error, f = 'write']) => ({
     process: 0,
-    f: 'write',
+    f,
     value: 1,
     node,
     timeNs: second * 1e9,
@@ -125,6 +125,19 @@ test('a cluster that takes no write is placed at its last one, with the error th
   });
   expect(sentence).toBe('the cluster took no write for 20 s after all faults had ended: 500: read-only');
   expect(violations.map(({ kind }) => kind)).toEqual(['stuck: read-only']);
+});
+
+test('the workload says which operations are reads, whatever their names are', () => {
+  const withoutWrites = { forMs: 20_000, attempts: 30, nodes: ['n1'], lastError: '' };
+  const { sentence } = causeIn({
+    answers: [
+      [1, 'n1', undefined, 'set-budget'],
+      [5, 'n1', 'the ledger is locked', 'set-budget'],
+      [6, 'n1', undefined, 'lookup'],
+    ],
+    outages: { withoutWrites, silentNodes: [], reads: ['lookup'], isSimulated: true },
+  });
+  expect(sentence).toMatch(/took no write.*: the ledger is locked$/);
 });
 
 test('a stuck cluster shows the lines that repeat, and a wait for a lock is no place', () => {

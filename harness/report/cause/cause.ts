@@ -1,7 +1,9 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
+import { bundledWorkloads, readNames } from '#workloads';
 import { failedCheck } from '../../failure/failed-check.ts';
+import { type JudgedViolations, splitJudgement } from '../../failure/split-judgement.ts';
 import { type Violation } from '../../failure/violation.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
@@ -24,7 +26,6 @@ import {
   writeTrouble,
 } from './node-causes.ts';
 import { serverErrors, serverWords } from './server-errors.ts';
-import { type JudgedViolations, splitJudgement } from './split-judgement.ts';
 import { stuckNodes } from './stuck-nodes.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
@@ -204,10 +205,8 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   const unready = isFaultLeft ? undefined : facts.unreadyNode;
   const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
   if (unstarted !== null) return unstarted;
-  // The names are enough to find the time, because the judge has already decided that writes failed.
-  const isWrite = ({ f, final, process }: Op): boolean =>
-    process !== 'nemesis' && final !== true && !/read|get|poll|watch|committed/.test(f);
-  const { withoutWrites = null, stop, silentNodes: [silent] = [] } = outages ?? {};
+  const { withoutWrites = null, stop, silentNodes: [silent] = [], reads = readNames(bundledWorkloads) } = outages ?? {};
+  const isWrite = ({ f, final, process }: Op): boolean => process !== 'nemesis' && final !== true && !reads.includes(f);
   if (withoutWrites !== null && has('noWrite')) {
     const what = `the cluster took no write for ${Math.floor(withoutWrites.forMs / 1000)} s after all faults had ended`;
     return writeTrouble(what, course, isWrite);

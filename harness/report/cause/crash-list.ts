@@ -1,8 +1,8 @@
 import { roleOfNode } from '#nemesis';
+import { isReportOf, type JudgedViolations } from '../../failure/split-judgement.ts';
 import { crashKey, crashOf, sanitizerText, stackText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import { serverWords } from './server-errors.ts';
-import { isReportOf, type JudgedViolations } from './split-judgement.ts';
 
 /** A sentence for each different crash of a run, with its stack. No report shortens this list. Pure. */
 export function crashList({ facts, plan }: JudgedViolations): readonly string[] {

@@ -1,7 +1,7 @@
 /** What the nodes of a stuck cluster are doing. */
 import { counted, logMessage } from '#foundation';
 import type { ThreadStack } from '#simulator';
-import { framesKey, stackText } from '../../judge/crash.ts';
+import { stackText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { quoted } from './server-errors.ts';
@@ -22,12 +22,6 @@ export function stuckNodes(
     ...(logs?.nodes.filter(isMeant).flatMap((one) => repeatedLines(one, logs, fromMs)) ?? []),
     ...threadSentences(others.toSorted((one, other) => other.frames.length - one.frames.length)),
   ];
-}
-
-/** The functions in which threads wait for each other. No other wait is a place, because idle threads and the victims of a lock wait anywhere. */
-export function deadlockPlace(threads: readonly ThreadStack[] = []): string | null {
-  const places = threads.flatMap(({ lock, frames }) => (lock === 'deadlock' ? (framesKey(frames) ?? []) : []));
-  return [...new Set(places)].toSorted().join(' and ') || null;
 }
 
 function threadSentences(threads: readonly ThreadStack[]): readonly string[] {

@@ -1,4 +1,10 @@
-import { isSameViolation, type Violation, type WantedViolation } from '../../failure/violation.ts';
+import {
+  failureKey,
+  isSameViolation,
+  mayFollow,
+  type Violation,
+  type WantedViolation,
+} from '../../failure/violation.ts';
 import type { Attempt } from '../search.ts';
 
 /** A run that failed while a command was doing something else. `why` says why it is not the result of that command. */
@@ -29,10 +35,9 @@ export class SideFailures {
   addOthers(attempt: Attempt, expected: readonly WantedViolation[], why: string): boolean {
     const { violations = [], directory } = attempt;
     const isExpected = (violation: Violation): boolean => expected.some((one) => isSameViolation(one, violation));
-    // Wrong data has many faces, and several checks see it.
-    const hasWrongData = violations.some((one) => isExpected(one) && ['data', 'leaders'].includes(one.family));
+    const causes = violations.filter(isExpected);
     return violations
-      .filter((one) => !isExpected(one) && !(hasWrongData && one.family === 'data' && one.isCustom !== true))
+      .filter((one) => !isExpected(one) && !causes.some((cause) => mayFollow(one, cause)))
       .map(({ sentence, kind }) => {
         const fingerprint = kind === attempt.kind ? attempt.fingerprint : null;
         return this.add({ sentence, fingerprint, kind, directory, why });
@@ -43,11 +48,6 @@ export class SideFailures {
 
 export function sideFailure({ sentence, fingerprint, kind, directory }: Attempt, why: string): SideFailure {
   return { sentence, fingerprint, ...(kind !== undefined && { kind }), directory, why };
-}
-
-/** Equal for runs that fail in the same way. */
-export function failureKey({ fingerprint, kind = '' }: Pick<Attempt, 'fingerprint' | 'kind'>): string {
-  return kind === '' ? String(fingerprint) : kind;
 }
 
 export function sideFailureLines(failures: readonly SideFailure[] = []): readonly string[] {

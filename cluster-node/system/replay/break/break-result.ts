@@ -1,5 +1,5 @@
 import type { FingerprintMatch } from '#cluster-node/simulator';
-import type { Judgement } from '#harness/judge';
+import { type Judgement, ruleOf } from '#harness/judge';
 import type { BreakTarget } from './break-target.ts';
 
 /** The judged result of one run of a scenario. `control`: the run used safe quorums. */
@@ -25,7 +25,7 @@ export type BreakResult = Readonly<{
 /** The checkers that found a violation in a run, by their names in the verdict table. */
 export function convictors({ findings, facts }: Judgement): readonly string[] {
   const checkers = facts.verdicts.filter(({ verdict }) => verdict.kind === 'invalid').map(({ checker }) => checker);
-  return findings.some(({ row }) => row === 'alarm in a node') ? [...checkers, 'alarm'] : checkers;
+  return findings.some((one) => ruleOf(one).id === 'alarm') ? [...checkers, 'alarm'] : checkers;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { readHistory } from '#checker';
 import { isObject, OperatingError, UsageError } from '#foundation';
+import { rowOf } from '#harness/judge';
 import { readJson, readPlan, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#interfaces';
 import { withCurrentFields } from '../../plan/with-current-fields.ts';
@@ -21,7 +22,7 @@ export type NearRunRequest = Readonly<{
 export const scenarioWorkloads: ReadonlySet<string> = new Set(['register', 'append']);
 
 /** Findings about the protocol. Others, such as a stall, cannot be reproduced near the run. */
-const convictingRows: ReadonlySet<unknown> = new Set(['a checker objects', 'alarm in a node']);
+const convictingRows: ReadonlySet<unknown> = new Set([rowOf('checker'), rowOf('alarm')]);
 
 /**
  * Finds a scenario that fails in the simulator like the stored run in `directory`, with the operations and faults of

@@ -6,17 +6,17 @@
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { roleOfNode, rolesOf } from '#nemesis';
-import { type Violation } from '../../failure/violation.ts';
-import { type Crash, crashKey, crashOf, sanitizerKey, sanitizerText } from '../../judge/crash.ts';
-import { gistOfLine } from '../../judge/first-error-line.ts';
-import { finalChecker } from '../../judge/judge-final-check.ts';
-import type { Judgement } from '../../judge/judge-run.ts';
-import { isCrash } from '../../judge/node-exits.ts';
-import type { LoggedCrash } from '../../judge/read-crashes.ts';
-import { type RuleId, ruleOf } from '../../judge/rules.ts';
-import { messageWords, stableWords } from '../../judge/stable-words.ts';
-import { findingsOfRule, type RuleResult } from '../../judge/verdict-table.ts';
-import { deadlockPlace } from './stuck-nodes.ts';
+import type { ThreadStack } from '#simulator';
+import { type Crash, crashKey, crashOf, framesKey, sanitizerKey, sanitizerText } from '../judge/crash.ts';
+import { gistOfLine } from '../judge/first-error-line.ts';
+import { finalChecker } from '../judge/judge-final-check.ts';
+import type { Judgement } from '../judge/judge-run.ts';
+import { isCrash } from '../judge/node-exits.ts';
+import type { LoggedCrash } from '../judge/read-crashes.ts';
+import { type RuleId, ruleOf } from '../judge/rules.ts';
+import { messageWords, stableWords } from '../judge/stable-words.ts';
+import { findingsOfRule, type RuleResult } from '../judge/verdict-table.ts';
+import { type Violation } from './violation.ts';
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
@@ -120,6 +120,12 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
     }),
   ];
   return all.filter(({ judgement }) => judgement.findings.length > 0).map(withRole);
+}
+
+/** The functions in which threads wait for each other. No other wait is a place, because idle threads and the victims of a lock wait anywhere. */
+function deadlockPlace(threads: readonly ThreadStack[] = []): string | null {
+  const places = threads.flatMap(({ lock, frames }) => (lock === 'deadlock' ? (framesKey(frames) ?? []) : []));
+  return [...new Set(places)].toSorted().join(' and ') || null;
 }
 
 /** Different programs may end in the same words, so the kind of a report names the role of its node. */

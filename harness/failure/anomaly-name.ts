@@ -1,10 +1,5 @@
 import type { Judgement } from '../judge/judge-run.ts';
 
-/** The rule that made a run of a hunt `unknown`. */
-export function unknownKind({ findings }: Pick<Judgement, 'findings'>): string {
-  return findings.find(({ verdict, subject }) => verdict === 'unknown' && subject === undefined)?.row ?? '';
-}
-
 /** The code of the first violation that a checker has found; null: there is none, or it has no code. */
 export function anomalyName({ facts }: Pick<Judgement, 'facts'>): string | null {
   return facts.verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict.code ?? null;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unknownKind } from './failure-kind.ts';
+import { unknownKind } from './unknown-kind.ts';
 
 test('an unknown run is named by the first rule that no other run can make up for', () => {
   const finding = { verdict: 'unknown', sentence: '', exitStatus: 2 } as const;
