@@ -26,6 +26,11 @@ export type Op = Readonly<{
   answeredBy?: string;
   /** On a completion: the revision that the answer named. It is a text if it came as one, and from 2^53 on. */
   revision?: number | string;
+  /**
+   * On a completion: the reason for its error. `node`: the system did not work. `value`: its data may be the reason, as when a seat is sold
+   * out. Absent: `value` for `fail`, and `node` for `info`.
+   */
+  refusedBy?: 'node' | 'value';
   /** True on the ops of the final generator, which run after everything was healed. */
   final?: boolean;
 }>;

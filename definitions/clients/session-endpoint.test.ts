@@ -23,7 +23,7 @@ test('the result of the session is returned, even if it is not a promise', async
 test.each([Number.NaN, [['r', 1, [2, Number.NaN]]]])('a client that returns %o has read nothing', async (value) => {
   const odd = endpointWith(async () => value);
   const error = 'the client returned NaN, which is not a valid value';
-  expect(await odd.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'rejected', error });
+  expect(await odd.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'rejected', error, refusedBy: 'node' });
 });
 
 test('only a definite failure means that a write had no effect', async () => {
@@ -82,9 +82,15 @@ test('an operation is not sent if there is no connection', async () => {
     kind: 'indefinite',
     error: 'not connected: refused',
     sent: false,
+    refusedBy: 'node',
   });
   const late = endpointWith(() => Promise.reject(new NotConnected('refused')));
-  expect(await late.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'indefinite', error: 'refused', sent: false });
+  expect(await late.attempt(attempt('read'), timeoutMs)).toEqual({
+    kind: 'indefinite',
+    error: 'refused',
+    sent: false,
+    refusedBy: 'node',
+  });
 });
 
 test('clients that answer without any IO let the event loop turn', async () => {
@@ -99,4 +105,12 @@ test('clients that answer without any IO let the event loop turn', async () => {
 
 test('a function of a definition may return a value instead of a promise', async () => {
   expect(await within(true, timeoutMs)).toBe(true);
+});
+
+test.each([
+  [409, 'value'],
+  [503, 'node'],
+])('an error with the HTTP status %i is refused by the %s', async (status, refusedBy) => {
+  const endpoint = endpointWith(() => Promise.reject(Object.assign(new Error('no'), { status })));
+  expect(await endpoint.attempt(attempt('write', 1), timeoutMs)).toMatchObject({ kind: 'indefinite', refusedBy });
 });

@@ -76,7 +76,12 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
     try {
       session = idle ?? (await within(Promise.resolve(workload).then(this.#open), timeoutMs, { late: closeSession }));
     } catch (error) {
-      const failed = { kind: 'indefinite', error: `not connected: ${this.#explain(error)}`, sent: false } as const;
+      const failed = {
+        kind: 'indefinite',
+        error: `not connected: ${this.#explain(error)}`,
+        sent: false,
+        refusedBy: 'node',
+      } as const;
       return this.#receiptOf === undefined ? failed : { ...failed, receipt: unsent };
     }
     this.#sessions.set(session, { workload, isBusy: true });
@@ -110,12 +115,13 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
       const answer = this.#handles?.answer(attempt, returned) ?? returned;
       return { kind: 'ok', value: hiddenInValue(answer, this.#secrets), ...(revision !== null && { revision }) };
     } catch (error) {
-      if (isNotConnected(error)) return { kind: 'indefinite', error: this.#explain(error), sent: false };
-      if (isDefinite(error)) return { kind: 'rejected', error: this.#explain(error) };
+      const failure = { error: this.#explain(error), ...reasonByStatus(error) };
+      if (isNotConnected(error)) return { kind: 'indefinite', ...failure, sent: false, refusedBy: 'node' };
+      if (isDefinite(error)) return { kind: 'rejected', ...failure };
       this.#close(session);
       return isReadOnly
-        ? { kind: 'rejected', error: this.#explain(error) }
-        : { kind: 'indefinite', error: this.#explain(error), sent: true };
+        ? { kind: 'rejected', refusedBy: 'node', ...failure }
+        : { kind: 'indefinite', ...failure, sent: true };
     }
   }
 
@@ -143,6 +149,12 @@ function closeSession(session: Session): void {
   Promise.resolve()
     .then(() => session.close?.())
     .catch(() => undefined);
+}
+
+/** An error may have the `status` of an HTTP answer. A healthy service gives none from 500 on. */
+function reasonByStatus(error: unknown): Pick<Completion, 'refusedBy'> {
+  const status = error instanceof Error && 'status' in error ? error.status : undefined;
+  return typeof status === 'number' && status >= 200 ? { refusedBy: status < 500 ? 'value' : 'node' } : {};
 }
 
 /** Compares the name, because definitions may import another copy of the class. */

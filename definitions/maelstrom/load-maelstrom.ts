@@ -90,7 +90,13 @@ function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefi
  * its window, so that there is work before and after it. As in Maelstrom, the last one may also last to the end, where no later
  * operation repairs what it has dropped.
  */
-function revised({ readsBack: _reads, triesEachKind: _tries, warmUpMs: _warmUp, ...plan }: RunPlan): RunPlan {
+function revised({
+  readsBack: _reads,
+  triesEachKind: _tries,
+  judgesRefusals: _judges,
+  warmUpMs: _warmUp,
+  ...plan
+}: RunPlan): RunPlan {
   const { schedule, when, nemesisIntervalMs, register, concurrency, nodes } = plan;
   const quarterMs = when === undefined ? Math.floor(nemesisIntervalMs / 4) : 0;
   const isLate = eventual.includes(plan.workload) && seededRng(plan.seed).fork('last fault').fraction() < 0.5;

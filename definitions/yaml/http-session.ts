@@ -286,7 +286,9 @@ export class HttpSession implements WitnessedSession {
     const { status } = answer;
     if (status >= 200 && status < 300 && status !== acceptedOnly) return answer;
     const text = `${method} ${target} was answered with ${status}${this.lastAnswer === '' ? '' : `: ${this.lastAnswer}`}`;
-    throw this.#parts.register.fail.includes(status) ? new DefiniteFailure(text) : new Error(text);
+    throw Object.assign(this.#parts.register.fail.includes(status) ? new DefiniteFailure(text) : new Error(text), {
+      status,
+    });
   }
 
   /** @throws Error unless the status means success, and so does the part that `line` names. Without a part, the body must not be `false`. */
@@ -294,9 +296,8 @@ export class HttpSession implements WitnessedSession {
     const said = valueOf(this.#accepted(answer, line), line);
     if (line.part === null ? said !== false : this.#isYes(answer, line, given)) return;
     const found = excerpt(JSON.stringify(said), this.#parts.secrets);
-    throw new Error(
-      `${line.method} ${line.target} was answered with ${found} instead of ${line.expected ?? true}: ${this.lastAnswer}`,
-    );
+    const text = `${line.method} ${line.target} was answered with ${found} instead of ${line.expected ?? true}: ${this.lastAnswer}`;
+    throw Object.assign(new Error(text), { status: answer.status });
   }
 
   /** The field or header that confirms a write, in any answer; null: there is none. */

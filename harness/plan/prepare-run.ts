@@ -82,6 +82,7 @@ export function prepareRun<Asked, Own extends object>(
     ...(system.roles !== undefined && { roles: system.roles }),
     readsBack: true,
     triesEachKind: true,
+    judgesRefusals: true,
     readsEveryKey: true,
     ...(system.usesZero === true && { usesZero: true }),
     ...(system.delivery !== undefined && { delivery: system.delivery }),

@@ -32,6 +32,8 @@ export type RunPlan = Readonly<
     readsBack?: boolean;
     /** Whether each kind of operation has to work again after the faults. Absent: any write is enough. */
     triesEachKind?: boolean;
+    /** Whether data decides if a healthy system may refuse an operation, also a custom one. Absent: the words of its error decide. */
+    judgesRefusals?: boolean;
     /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
     readsEveryKey?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */

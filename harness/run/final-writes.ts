@@ -1,6 +1,6 @@
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
-import { stagger, until } from '#workloads';
+import { stagger, until, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { recoveryMs } from './failure-streak.ts';
 import { interpret } from './interpret.ts';
@@ -55,6 +55,10 @@ export async function tryFinalWrites(
     const isSettled = (hasWritten && !isWaiting) || isStuck;
     return (isSettled && !(hasWrites && outages.hasDoubtfulNode)) || cluster.unexpectedExits().length > 0;
   };
+  const hasBareNode = (part: Workload): boolean => {
+    const own = processes.filter((process) => workload.partOf(process) === part);
+    return new Set(own.map((process) => clients.home({ process }))).size < nodes.length;
+  };
   let isCutShort = false;
   const ops: Generator = {
     next(context) {
@@ -65,14 +69,15 @@ export async function tryFinalWrites(
       const next = readBack.ops.next(context);
       if (next.kind !== 'op') return next.kind === 'done' ? next : { ...next, generator: ops };
       const part = workload.partOf(next.op.process);
-      if (!isJudged(part)) return { ...next, generator: ops };
       const name = outages.kinds.nameOf(part, next.op);
-      if (hasWritten && open.some((kind) => kind.name === name)) {
+      // A custom check may rely on the node of each client, so its operations only leave that if some node has no client.
+      const mayMove = isJudged(part) || (part.isCustom === true && plan.judgesRefusals === true && hasBareNode(part));
+      if (mayMove && hasWritten && open.some((kind) => kind.of === name)) {
         const turn = turns.get(name) ?? 0;
         turns.set(name, turn + 1);
         return { kind: 'op', op: { node: nodes[turn % nodes.length] ?? '', ...next.op }, generator: ops };
       }
-      if (keysWritten(part, next.op).length === 0) return { ...next, generator: ops };
+      if (!isJudged(part) || keysWritten(part, next.op).length === 0) return { ...next, generator: ops };
       writes += 1;
       // Only these writes count in an outage, and a long gap between them would end it.
       const isTelling = part.operations[next.op.f]?.refusedBy !== 'value';
@@ -99,6 +104,7 @@ export async function tryFinalWrites(
     receipts,
     clock,
     rng: rng.fork('ops'),
+    recordsReasons: plan.judgesRefusals === true,
     processes,
     signal,
   });

@@ -9,8 +9,8 @@ const next: WorkloadDefinition['next'] = () => ({ f: 'order' });
 const custom = { shop: { next, check: () => [] }, cells: { next, check: 'register' } } as const;
 
 /** The faults last from second 5 to second 10. */
-function kindsOf(workload: string, calls: readonly TimedCall[]): OperationKinds {
-  const outages = new Outages(['n1', 'n2'], workloadOf({ workload }, custom), {});
+function kindsOf(workload: string, calls: readonly TimedCall[], judgesRefusals = true): OperationKinds {
+  const outages = new Outages({ nodes: ['n1', 'n2'], judgesRefusals }, workloadOf({ workload }, custom), {});
   for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
   return outages.kinds;
 }
@@ -29,20 +29,66 @@ test.each<[string, string, Partial<TimedCall>, string]>([
   ['log', 'send', {}, 'proved'],
   ['log', 'committed', {}, 'proved'],
   ['register', 'read', { error: 'not the leader' }, 'proved'],
-  ['register', 'cas', {}, 'proved'],
+  ['register', 'cas', { refusedBy: 'node', error: 'empty reply' }, 'proved'],
   ['register', 'cas', { type: 'info', error: 'timeout' }, 'proved'],
   ['register', 'cas', { error: 'another value (412)' }, 'may-fail'],
-  ['register', 'cas', { node: 'n1' }, 'few-attempts'],
-  ['single-queue', 'dequeue', {}, 'proved'],
-  ['single-queue', 'dequeue', { error: 'the queue is empty' }, 'may-fail'],
+  ['register', 'cas', { refusedBy: 'node', node: 'n1' }, 'few-attempts'],
+  ['single-queue', 'dequeue', { refusedBy: 'node' }, 'proved'],
+  ['single-queue', 'dequeue', { error: 'nothing there' }, 'may-fail'],
   ['single-lock', 'release', {}, 'may-fail'],
   ['keyed-lock', 'acquire', { type: 'info' }, 'proved'],
-  ['shop', 'order', { type: 'info' }, 'may-fail'],
+  ['shop', 'order', { type: 'info' }, 'proved'],
+  ['shop', 'order', { refusedBy: 'node', error: 'empty reply' }, 'proved'],
+  ['shop', 'order', { error: 'sold out' }, 'may-fail'],
+  ['shop', 'order', { type: 'info', refusedBy: 'value' }, 'may-fail'],
   ['cells', 'write', {}, 'proved'],
 ])('%s: a %s that has worked and then only ends as %j is lost: %s', (workload, f, failure, doubt) => {
   const calls = [{ at: 1, f }, ...failing(f, failure)];
   expect(lostIn(workload, calls)).toEqual([`${f}: ${doubt}`]);
   expect(lostIn(workload, [...calls, { at: 25.5, f }])).toEqual([]);
+});
+
+test('a stored plan keeps the rules of its release', () => {
+  const doubtOf = (workload: string, f: string, failure: Partial<TimedCall>): unknown =>
+    kindsOf(workload, [{ at: 1, f }, ...failing(f, failure)], false).lost[0]?.doubt;
+  expect(doubtOf('shop', 'order', { type: 'info' })).toBe('may-fail');
+  expect([doubtOf('register', 'cas', {}), doubtOf('register', 'cas', { error: 'mismatch' })]).toEqual([
+    null,
+    'may-fail',
+  ]);
+});
+
+test('a failure that the data excludes is a refusal, whatever its words', () => {
+  const written = (at: number): TimedCall => ({ at, f: 'write', value: 7 });
+  const casAfter = (writes: readonly TimedCall[], from: number): unknown =>
+    lostIn('register', [{ at: 1, f: 'cas' }, ...writes, ...failing('cas', { value: [from, 8], error: 'mismatch' })]);
+  expect(casAfter([written(10.5)], 7)).toEqual(['cas: proved']);
+  expect(casAfter([written(10.5)], 6)).toEqual(['cas: may-fail']);
+  expect(casAfter([written(10.5), { ...written(10.5), value: 6 }], 6)).toEqual(['cas: may-fail']);
+  const empty = [{ at: 1, f: 'dequeue' }, { at: 10.5, f: 'enqueue' }, ...failing('dequeue', { error: 'empty' })];
+  expect(lostIn('single-queue', empty)).toEqual(['dequeue: proved']);
+  expect(lostIn('single-queue', [...empty, { at: 10.7, f: 'dequeue', type: 'info' }])).toEqual([
+    'dequeue: few-attempts',
+  ]);
+});
+
+test.each<[Partial<TimedCall>, readonly string[]]>([
+  [{ error: 'sold out' }, []],
+  [{ type: 'info', refusedBy: 'value' }, []],
+  [{ refusedBy: 'node' }, ['order: may-fail']],
+])('a custom operation that also ended as %j before the faults is lost: %j', (failure, lost) => {
+  const [first] = failing('order', failure);
+  expect(
+    lostIn('shop', [{ at: 1, f: 'order' }, { f: 'order', ...first, at: 2 }, ...failing('order', failure)]),
+  ).toEqual(lost);
+});
+
+test('a custom operation has to come back through each node, unless only a leader may serve it', () => {
+  const [atFirst, atSecond] = ['n1', 'n2'].map((node) => ({ at: 1, f: 'order', node })) as [TimedCall, TimedCall];
+  const after = [{ ...atFirst, at: 31.5 }, ...failing('order', { type: 'info', node: 'n2' })];
+  expect(lostIn('shop', [atFirst, atSecond, ...after])).toEqual(['order through n2: proved']);
+  expect(lostIn('shop', [{ ...atFirst, type: 'info' }, atSecond, ...after])).toEqual([]);
+  expect(lostIn('shop', [{ ...atFirst, answeredBy: 'n2' }, atSecond, ...after])).toEqual([]);
 });
 
 test('the success of one kind says nothing about another', () => {
@@ -78,10 +124,10 @@ test.each<Partial<TimedCall>>([{ error: 'held by another client' }, { type: 'inf
 
 test('a kind is open until it has succeeded after the faults, or has failed for 20 s', () => {
   const openAfter = (calls: readonly TimedCall[]): unknown => kindsOf('log', [{ at: 1, f: 'send' }, ...calls]).open;
-  expect(openAfter([])).toEqual([{ name: 'send', hasFailed: false }]);
+  expect(openAfter([])).toEqual([{ name: 'send', of: 'send', hasFailed: false }]);
   expect(openAfter([{ at: 11, f: 'send' }])).toEqual([]);
   expect(openAfter([{ at: 10.5, f: 'send' }, ...failing('send').slice(0, 2)])).toEqual([
-    { name: 'send', hasFailed: true },
+    { name: 'send', of: 'send', hasFailed: true },
   ]);
   expect(openAfter(failing('send'))).toEqual([]);
 });

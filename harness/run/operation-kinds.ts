@@ -1,7 +1,9 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import { accessOf, type Workload } from '#workloads';
+import { hasWordsOfAnswer } from '../judge/earlier-releases.ts';
 import { attemptsMin, extended, type FailureStreak, longOutage, type Outage, outageOf } from './failure-streak.ts';
+import { KnownObjects } from './known-objects.ts';
 import { isTaking } from './object-access.ts';
 
 /**
@@ -14,7 +16,7 @@ export type LostKind = Outage &
 type Kind = {
   readonly name: string;
   readonly f: string;
-  /** Whether a client tried it before the first fault, and the errors of those attempts that certainly failed. */
+  /** Whether a client tried it before the first fault, and the errors that it gave then although the system was healthy. */
   wasTried: boolean;
   readonly usualErrors: Set<string>;
   hasWorked: boolean;
@@ -23,46 +25,57 @@ type Kind = {
   /** The failures after the final heal and after its last success, and those of them that no state of the data explains. */
   failures?: FailureStreak | undefined;
   refusals?: FailureStreak | undefined;
+  /** Of a custom operation, the same through each node that served it before the first fault. */
+  readonly ofNodes: Map<string, Kind>;
 };
 
-/** The words for a lost comparison, an empty queue and a lock that is held. The time before the faults may be too short to show them. */
-const isUsualAnswer = /another value|no value|mismatch|empty|held/i;
+type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean }>;
+
+/** `answer`: a healthy cluster ends the operation in this way too. `refusal`: it does not. `unclear`: it may. */
+type Failure = 'answer' | 'unclear' | 'refusal';
+
 export const isTimeout: RegExp = /time.?out|timed out/i;
 
 /**
  * Follows each kind of operation of a run, such as `send` and `commit`, and finds those that do not work again after the final heal. Only a
- * success shows that a kind works. The error of a failure only decides whether the lack of one is a proof.
+ * success shows that a kind works. The reason for a failure only decides whether the lack of one is a proof.
  */
 export class OperationKinds {
   readonly #nodes: readonly string[];
   readonly #isMixed: boolean;
+  /** Null: the plan is of an earlier release. */
+  readonly #objects: KnownObjects | null;
   readonly #kinds = new Map<string, Kind>();
   /** The locks that may be held for ever, because an operation on them has an unknown outcome. */
   readonly #unsureLocks = new Set<string>();
 
-  /** `isMixed`: the run has several workloads. */
-  constructor(nodes: readonly string[], isMixed: boolean) {
+  /** `isMixed`: the run has several workloads. `judgesRefusals`: as in the plan. */
+  constructor(
+    nodes: readonly string[],
+    { isMixed, judgesRefusals }: Readonly<{ isMixed: boolean; judgesRefusals: boolean }>,
+  ) {
     this.#nodes = nodes;
     this.#isMixed = isMixed;
+    this.#objects = judgesRefusals ? new KnownObjects() : null;
   }
 
-  /** The kinds that have neither succeeded since their last refusal nor failed for 20 s. `hasFailed`: at least once after the final heal. */
-  get open(): readonly Readonly<{ name: string; hasFailed: boolean }>[] {
-    return this.#expected
-      .filter(({ isBack, refusals }) => !isBack || refusals !== undefined)
-      .filter(({ failures, refusals }) => longOutage(refusals ?? failures) === null)
-      .map(({ name, failures }) => ({ name, hasFailed: failures !== undefined }));
+  /**
+   * The kinds that have neither succeeded since their last refusal nor failed for 20 s. `hasFailed`: at least once after the final heal.
+   * `of`: the name without a node.
+   */
+  get open(): readonly Readonly<{ name: string; of: string; hasFailed: boolean }>[] {
+    return this.#expected.flatMap((whole) =>
+      [whole, ...equalNodes(whole)]
+        .filter(({ isBack, refusals }) => !isBack || refusals !== undefined)
+        .filter(({ failures, refusals }) => longOutage(refusals ?? failures) === null)
+        .map(({ name, failures }) => ({ name, of: whole.name, hasFailed: failures !== undefined })),
+    );
   }
 
   get lost(): readonly LostKind[] {
-    return this.#expected.flatMap(({ name, f, hasWorked, isBack, failures, refusals }): readonly LostKind[] => {
-      const refused = longOutage(refusals);
-      if (failures === undefined || (isBack && refused === null)) return [];
-      if (refusals === undefined && failures.attempts < attemptsMin) return [];
-      const isProved = refused?.nodes.length === this.#nodes.length;
-      const doubt = isProved ? null : refusals === undefined ? 'may-fail' : 'few-attempts';
-      return [{ ...(refused ?? outageOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' }];
-    });
+    return this.#expected.flatMap(
+      (whole) => lossOf(whole, this.#nodes.length) ?? equalNodes(whole).flatMap((kind) => lossOf(kind, 1) ?? []),
+    );
   }
 
   /** A kind that only failed before the faults is one that the system does not offer. */
@@ -78,13 +91,15 @@ export class OperationKinds {
     return `${f}${sort}${this.#isMixed ? ` of ${part.name}` : ''}`;
   }
 
+  /** Takes the first line of an operation after the final heal. */
+  begin(part: Workload, invoke: Op): void {
+    this.#objects?.begin(part, invoke);
+  }
+
   /** Takes the two lines of an operation. `began`: before the first fault, during the faults, or after the final heal. */
-  take(
-    part: Workload,
-    [invoke, end]: readonly [Op, Op],
-    { began, isServed }: Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean }>,
-  ): void {
+  take(part: Workload, [invoke, end]: readonly [Op, Op], { began, isServed }: Moment): void {
     const { f, key = '', final = false } = invoke;
+    const isDue = this.#objects?.end(invoke, end) === true;
     // Such a workload only reads to check its state, which the final reads do through each node.
     if (final || (part.kept !== undefined && !part.hasReads && part.operations[f]?.access === 'read')) return;
     const kind = this.#kindOf(part, invoke);
@@ -93,32 +108,53 @@ export class OperationKinds {
     if (part.holdsLocks === true && end.type === 'info') this.#unsureLocks.add(lock);
     kind.hasWorked ||= isServed;
     kind.wasTried ||= began === 'before';
-    if (began === 'before' && end.type === 'fail') kind.usualErrors.add(this.#wording(end));
-    if (began !== 'after') return;
-    const isAnswer = !isServed && this.#isAnswer(part, kind, end);
-    if (isServed || (isAnswer && (mayBeHeld || part.isCustom === true))) {
-      Object.assign(kind, { isBack: true, failures: undefined, refusals: undefined });
-      return;
-    }
-    kind.failures = extended(kind.failures, invoke, end);
-    if (!isAnswer && !mayFailForAnyReason(part, end)) kind.refusals = extended(kind.refusals, invoke, end);
+    if (began === 'before' && !isServed && this.#isUsual(kind, end)) kind.usualErrors.add(this.#wording(end));
+    const failure = isServed ? null : isDue ? 'refusal' : this.#failureOf(part, kind, end);
+    const works = failure === null || (failure === 'answer' && (mayBeHeld || part.isCustom === true));
+    if (began === 'after') follow(kind, [invoke, end], works ? null : failure);
+    if (part.isCustom === true && this.#objects !== null) this.#takeAtNode(kind, [invoke, end], { began, isServed });
+  }
+
+  /** Only a refusal counts against one node, because a node with another answer works. */
+  #takeAtNode({ name, f, ofNodes }: Kind, [invoke, end]: readonly [Op, Op], { began, isServed }: Moment): void {
+    const { node = '' } = invoke;
+    // The client may have gone on to another node.
+    const isOwn = (end.answeredBy ?? node) === node;
+    if (began === 'before' && isServed && isOwn && !ofNodes.has(node))
+      ofNodes.set(node, { ...blankKind(`${name} through ${node}`, f), hasWorked: true });
+    const kind = ofNodes.get(node);
+    const isRefused = !isServed && isOwn && !mayBeOfData(end);
+    if (began === 'before' && isRefused) kind?.usualErrors.add(this.#wording(end));
+    if (began === 'after' && kind !== undefined) follow(kind, [invoke, end], isRefused ? 'refusal' : null);
   }
 
   #kindOf(part: Workload, invoke: Op): Kind {
     const name = this.nameOf(part, invoke);
-    const blank = { name, f: invoke.f, wasTried: false, hasWorked: false, isBack: false };
-    const kind = this.#kinds.get(name) ?? { ...blank, usualErrors: new Set<string>() };
+    const kind = this.#kinds.get(name) ?? blankKind(name, invoke.f);
     this.#kinds.set(name, kind);
     return kind;
   }
 
-  /** Whether a healthy cluster ends the operation in this way too. A client may wait for a lock until its time is up. */
-  #isAnswer(part: Workload, { usualErrors }: Kind, end: Op): boolean {
+  /** Whether a failure before the first fault is one of a healthy system. Until its first success, the system may still be starting. */
+  #isUsual({ hasWorked }: Kind, end: Op): boolean {
+    return this.#objects === null ? end.type === 'fail' : hasWorked || mayBeOfData(end);
+  }
+
+  /** Of a custom workload, only the reads and writes of a data model have a known meaning. */
+  #failureOf(part: Workload, { usualErrors }: Kind, end: Op): Failure {
     const { f, type, error = '' } = end;
-    if (part.holdsLocks === true && f === 'acquire' && isTimeout.test(error)) return true;
-    const dependsOnData =
-      part.operations[f]?.refusedBy === 'value' || isTaking(part, f) || mayFailForAnyReason(part, end);
-    return dependsOnData && type === 'fail' && (usualErrors.has(this.#wording(end)) || isUsualAnswer.test(error));
+    const { holdsLocks = false, isCustom = false, operations } = part;
+    // A client may wait for a lock until its time is up.
+    if (holdsLocks && f === 'acquire' && isTimeout.test(error)) return 'answer';
+    const isOpaque = isCustom ? operations[f]?.refusedBy !== 'node' : holdsLocks && type === 'fail';
+    if (!isOpaque && (type !== 'fail' || !(operations[f]?.refusedBy === 'value' || isTaking(part, f))))
+      return 'refusal';
+    const isUsual = usualErrors.has(this.#wording(end));
+    if (this.#objects === null)
+      return type === 'fail' && (isUsual || hasWordsOfAnswer(error)) ? 'answer' : isOpaque ? 'unclear' : 'refusal';
+    if (!mayBeOfData(end)) return isCustom && isUsual ? 'unclear' : 'refusal';
+    // The time before the faults may be too short to show how a held lock is refused.
+    return isUsual || (!isCustom && usualErrors.size === 0) ? 'answer' : 'unclear';
   }
 
   #wording({ error = '' }: Op): string {
@@ -126,7 +162,32 @@ export class OperationKinds {
   }
 }
 
-/** The error of a lock may name its holder. Of a custom workload, only the reads and writes of a data model have a known meaning. */
-function mayFailForAnyReason({ holdsLocks = false, isCustom = false, operations }: Workload, { f, type }: Op): boolean {
-  return isCustom ? operations[f]?.refusedBy !== 'node' : holdsLocks && type === 'fail';
+function blankKind(name: string, f: string): Kind {
+  return { name, f, wasTried: false, hasWorked: false, isBack: false, usualErrors: new Set(), ofNodes: new Map() };
+}
+
+/** Notes an operation after the final heal. `failure` null: it shows that the kind works. */
+function follow(kind: Kind, [invoke, end]: readonly [Op, Op], failure: Failure | null): void {
+  if (failure === null) Object.assign(kind, { isBack: true, failures: undefined, refusals: undefined });
+  else kind.failures = extended(kind.failures, invoke, end);
+  if (failure === 'refusal') kind.refusals = extended(kind.refusals, invoke, end);
+}
+
+/** The nodes that each have to serve a kind again. If only one served it without errors, that may have been the leader, which can change. */
+function equalNodes({ ofNodes }: Kind): readonly Kind[] {
+  const flawless = [...ofNodes.values()].filter(({ usualErrors }) => usualErrors.size === 0);
+  return flawless.length > 1 ? flawless : [];
+}
+
+/** Null: the kind works. `nodeCount`: the number of nodes that have to refuse it for a proof. */
+function lossOf({ name, f, hasWorked, isBack, failures, refusals }: Kind, nodeCount: number): LostKind | null {
+  const refused = longOutage(refusals);
+  if (failures === undefined || (isBack && refused === null)) return null;
+  if (refusals === undefined && failures.attempts < attemptsMin) return null;
+  const doubt = refused?.nodes.length === nodeCount ? null : refusals === undefined ? 'may-fail' : 'few-attempts';
+  return { ...(refused ?? outageOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' };
+}
+
+function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {
+  return refusedBy === 'value';
 }

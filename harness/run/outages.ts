@@ -1,6 +1,8 @@
 import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
+import { clientNodes } from '#nemesis';
 import type { Workload } from '#workloads';
+import type { RunPlan } from '../plan/run-plan.ts';
 import { extended, type FailureStreak, longOutage, type Outage } from './failure-streak.ts';
 import { keysWritten } from './object-access.ts';
 import { OperationKinds } from './operation-kinds.ts';
@@ -37,11 +39,12 @@ export class Outages {
   #earlier: Outage | null = null;
 
   constructor(
-    nodes: readonly string[],
+    plan: Pick<RunPlan, 'nodes' | 'roles' | 'judgesRefusals'>,
     { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
     { limitErrors = [] }: Pick<SystemProfile, 'limitErrors'>,
   ) {
-    this.kinds = new OperationKinds(nodes, parts.length > 1);
+    const nodes = clientNodes(plan);
+    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, judgesRefusals: plan.judgesRefusals === true });
     this.#limitErrors = limitErrors;
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;
@@ -83,6 +86,7 @@ export class Outages {
     }
     if (type === 'invoke') {
       this.#invoked.set(process, op);
+      if (timeNs >= this.#healedNs) this.kinds.begin(this.#partOf(process), op);
       return;
     }
     const invoke = this.#invoked.get(process) ?? op;
@@ -118,7 +122,7 @@ export class Outages {
   }
 }
 
-/** Whether failed writes of a workload show an outage. A lock may be held for ever, and a custom operation may have any reason to fail. */
+/** Whether failed writes of a workload show an outage. A lock may be held for ever, and custom operations are only judged kind by kind. */
 export function isJudged({ holdsLocks = false, isCustom = false }: Workload): boolean {
   return !holdsLocks && !isCustom;
 }

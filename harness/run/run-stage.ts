@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
-import { clientNodes, playsScenes } from '#nemesis';
+import { playsScenes } from '#nemesis';
 import { needsFinalRead } from '#workloads';
 import { NodeListeners } from '../environments/node-listeners.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
@@ -61,7 +61,7 @@ export class RunStage implements AsyncDisposable {
     this.receipts = profile.receipts === undefined ? null : new Receipts();
     const homeOf = (process: number): string => this.clients.home({ process });
     this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
-    this.outages = this.readBack === null ? null : new Outages(clientNodes(plan), workload, profile);
+    this.outages = this.readBack === null ? null : new Outages(plan, workload, profile);
     this.#ending = workload.ending;
     const hasScenes = playsScenes(plan.schedule);
     const take: OpObserver = (op) => {

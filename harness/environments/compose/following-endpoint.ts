@@ -29,7 +29,7 @@ export class FollowingEndpoint implements Endpoint {
     if (this.#current?.host !== host) await this[Symbol.asyncDispose]();
     if (host === '') {
       const receipt = { node: null, isPassedOn: false, answers: [] };
-      return { kind: 'indefinite', error: `${this.node} is not running`, sent: false, receipt };
+      return { kind: 'indefinite', error: `${this.node} is not running`, sent: false, refusedBy: 'node', receipt };
     }
     this.#current ??= { host, endpoint: this.#parts.connect(address) };
     const { key } = attempt;
