@@ -305,6 +305,7 @@ function planned(
     rollsBack: upgradeImage(definition, settings) !== null,
     seeksStaleReads: true,
     triesClients: true,
+    hasFinalCheck: system.hasFinalCheck === true,
     // The published findings in bundled systems keep their values.
     usesZero: !isBundled && !without.includes('zero'),
     ...(quorums?.kind === 'zones' && external === null && { zones: quorums.zones }),

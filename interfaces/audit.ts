@@ -14,6 +14,8 @@ import type { Demand } from './demand.ts';
 /** The verdict of one checker, under its name in the summary. Some checkers add an explanation, a sentence that names the anomaly, and its time. */
 export type NamedVerdict = Readonly<{
   checker: string;
+  /** Whether a user's check that has passed did fail with a sabotaged history. Absent: it was not tried. */
+  noticesSabotage?: boolean;
   verdict: Verdict &
     Readonly<{
       explanations?: readonly Explanation[];

@@ -21,7 +21,7 @@ export type * from './demand.ts';
 export type * from './environment.ts';
 export type * from './exchange.ts';
 export type * from './fault-injector.ts';
-export type { CommandEnd, FinalCheckRequest, SeenFinalCheck } from './final-check.ts';
+export type { CheckAttempts, CheckTest, CommandEnd, FinalCheckRequest, SeenFinalCheck } from './final-check.ts';
 export type * from './generator.ts';
 export type { HuntOffer } from './hunt-offer.ts';
 export type * from './interference.ts';

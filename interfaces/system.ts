@@ -4,7 +4,7 @@ import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
-import type { FinalCheckRequest, SeenFinalCheck } from './final-check.ts';
+import type { CheckAttempts, FinalCheckRequest } from './final-check.ts';
 import type { LineRouter, RouterContext } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
 import type { NodesInRoles } from './role.ts';
@@ -168,7 +168,9 @@ export interface System extends NodesInRoles {
   /** The command that checks the cluster after all faults. It gets the operations of `workload`; null: all. Absent: the run has none. */
   readonly finalCheck?: Readonly<{
     workload: string | null;
-    run(at: NodeAddress, request: FinalCheckRequest): Promise<SeenFinalCheck>;
+    withinMs: number;
+    /** Null: the run was cut short. */
+    run(at: NodeAddress, request: FinalCheckRequest): Promise<CheckAttempts | null>;
   }>;
   /** Absent: a schedule of messages cannot be played to the system. */
   readonly steering?: SteeringSupport;

@@ -62,7 +62,8 @@ async function verdictOf(judge: HistoryJudge, ops: readonly Op[], limits: Histor
   const ofClients = ops.filter(({ process }) => process !== 'nemesis');
   const wrong = await inTime(() => judge(ofClients), limits);
   // A slow check cannot be told from one that never ends, so this does not count as a mistake.
-  if (wrong === 'late') return { kind: 'unknown', model: 'function', reasons: [lateText('check', limits.timeLimitMs)] };
+  if (wrong === 'late')
+    return { kind: 'unknown', model: 'function', code: 'complains', reasons: [lateText('check', limits.timeLimitMs)] };
   return wrong.length === 0
     ? {
         kind: 'valid',

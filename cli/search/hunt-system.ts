@@ -44,7 +44,13 @@ export type SystemHuntOptions = SystemChoice &
 export const systemHuntLimit = '10m';
 
 const runsMax = 1_000_000_000;
-const { seed: _seed, timeLimit: _timeLimit, endAt: _endAt, ...ofRun } = { ...runOptions, ...definitionOptions };
+const {
+  seed: _seed,
+  timeLimit: _timeLimit,
+  endAt: _endAt,
+  sabotage: _sabotage,
+  ...ofRun
+} = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */
 const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'on', 'continue', 'explain', 'store', 'json'];
 const shared = ['nodes', 'quorums', 'unsafeQuorums'];

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Op } from '#checker';
+import { hasCheckPassed } from '#harness/judge';
 import type { Clock } from '#interfaces';
 import { loadText, register } from '../yaml/testing/load-text.ts';
 import { repeatCheck } from './repeat-check.ts';
@@ -42,9 +43,9 @@ async function repeated(command: string, { isLate = false, stopsAtPause = false 
       withinMs: finalCheck?.withinMs ?? 0,
       secrets,
     },
-    { ops, directory, clock, signal: stop.signal },
+    { ops, directory, clock, signal: stop.signal, hasPassed: hasCheckPassed },
   );
-  return { seen, pausesMs, output: 'output' in seen ? readFileSync(join(directory, seen.output), 'utf8') : '' };
+  return { seen, pausesMs, output: seen === null ? '' : readFileSync(join(directory, seen.output), 'utf8') };
 }
 
 test('the check gets the history as a file and as its input', async () => {
@@ -75,5 +76,5 @@ test('a check that hangs is killed', async () => {
 });
 
 test('a failure before the deadline is no result', async () => {
-  expect((await repeated('echo lost; exit 1', { stopsAtPause: true })).seen).toHaveProperty('skipped');
+  expect((await repeated('echo lost; exit 1', { stopsAtPause: true })).seen).toBeNull();
 });

@@ -2,8 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
-import { hasCheckPassed } from '#harness/judge';
-import type { CommandEnd, FinalCheckRequest, SeenFinalCheck } from '#interfaces';
+import type { CheckAttempts, CommandEnd, FinalCheckRequest } from '#interfaces';
 import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
 import { runScript } from './run-script.ts';
 
@@ -16,39 +15,51 @@ const firstPauseMs = 1000;
 /** One attempt may take this long, also if the deadline is shorter. */
 const attemptMsMin = 30_000;
 
-/** Runs the command of `eventually` until it passes, or until an attempt that began at the deadline has failed. The pauses double. */
+/**
+ * Runs the command of `eventually` until it passes, or until an attempt that began at the deadline has failed. The pauses double. Null: the
+ * run was cut short.
+ */
 export async function repeatCheck(
   { scriptOf, withinMs, secrets }: RepeatedCheck,
-  { ops, directory, clock, signal }: FinalCheckRequest,
-): Promise<SeenFinalCheck> {
+  { ops, directory, clock, signal, hasPassed, trial }: FinalCheckRequest,
+): Promise<CheckAttempts | null> {
+  const suffix = trial === undefined ? '' : `-${trial}`;
   const runs = new CommandRuns({ directory });
-  const history = join(directory, outputFolder, 'history.json');
+  const history = join(directory, outputFolder, `history${suffix}.json`);
   writeFileSync(history, historyText(ops));
   const nowMs = (): number => clock.nowNs() / 1e6;
   const startMs = nowMs();
   const leftMs = (): number => startMs + withinMs - nowMs();
-  const limitMs = Math.max(attemptMsMin, withinMs);
-  let isLast = withinMs === 0;
+  // A check may wait for work, and before the first operation none will come.
+  const limitMs = Math.max(attemptMsMin, ops.length === 0 ? 0 : withinMs);
+  let isLast = withinMs === 0 || trial !== undefined;
   if (!isLast) await clock.sleep(Math.min(settling.mostMs, withinMs * settling.share), signal).catch(() => undefined);
   for (let attempts = 1; !signal.aborted; attempts += 1) {
-    const last = await attempt(runs, scriptOf(history), { secrets, limitMs, clock, signal });
+    const last = await attempt(runs, scriptOf(history), {
+      name: `eventually${suffix}`,
+      secrets,
+      limitMs,
+      clock,
+      signal,
+    });
     if (signal.aborted) break;
-    if (last === null || hasCheckPassed(last) || isLast)
+    if (last === null || hasPassed(last) || isLast)
       return { attempts, waitedMs: nowMs() - startMs, last, output: runs.lastOutput };
     const pauseMs = firstPauseMs * 2 ** (attempts - 1);
     isLast = pauseMs >= leftMs();
     await clock.sleep(Math.max(0, Math.min(pauseMs, leftMs())), signal).catch(() => undefined);
   }
-  return { skipped: 'the run was cut short' };
+  return null;
 }
 
-type AttemptParts = Pick<FinalCheckRequest, 'clock' | 'signal'> & Readonly<{ secrets: Secrets; limitMs: number }>;
+type AttemptParts = Pick<FinalCheckRequest, 'clock' | 'signal'> &
+  Readonly<{ name: string; secrets: Secrets; limitMs: number }>;
 
 /** Null: the command did not end in time. */
 async function attempt(
   runs: CommandRuns<RunnableCommand>,
   script: string,
-  { secrets, limitMs, clock, signal }: AttemptParts,
+  { name, secrets, limitMs, clock, signal }: AttemptParts,
 ): Promise<CommandEnd | null> {
   const over = new AbortController();
   let end: CommandEnd | null = null;
@@ -60,7 +71,7 @@ async function attempt(
   };
   try {
     await Promise.race([
-      runs.start({ template: '', name: 'eventually', path: '/bin/sh', service: { name: 'this machine', execute } }),
+      runs.start({ template: '', name, path: '/bin/sh', service: { name: 'this machine', execute } }),
       clock.sleep(limitMs, AbortSignal.any([signal, over.signal])).catch(() => undefined),
     ]);
     await runs.kill('it did not end');

@@ -234,6 +234,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(finalCheck !== null && {
       finalCheck: {
         workload: finalCheck.workload,
+        withinMs: finalCheck.withinMs,
         run: (address, request) =>
           repeatCheck(
             { ...finalCheck, secrets, scriptOf: (history) => finalCheck.script(at(address), settings, history) },

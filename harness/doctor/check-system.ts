@@ -8,10 +8,10 @@ import type { PlannedTest } from '../plan/tested-system.ts';
 import { Clients } from '../run/clients.ts';
 import { interpret } from '../run/interpret.ts';
 import { judgeHistory, refusalIn } from '../run/judge-history.ts';
-import { runFinalCheck } from '../run/run-final-check.ts';
 import { together } from '../run/together.ts';
 import { WarmUp } from '../run/warm-up.ts';
 import type { RunWorkload } from '../run/workloads.ts';
+import { runFinalCheck, runFirstCheck } from '../runner/run-final-check.ts';
 import { type CheckFinding, cutFinding, operationFindings, restartFindings } from './check-findings.ts';
 import { cutRequest } from './cut-request.ts';
 import { nodeFailures } from './node-failures.ts';
@@ -53,6 +53,9 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   const { test, workload, tell } = check;
   const { plan, system, profile } = test;
   tell({ kind: 'ok', text: `start: ready after ${seconds(cluster.clock.nowNs())} (${plan.nodes.join(', ')})` });
+  // The ordinary run has already sabotaged the check.
+  const checked = { plan: { ...plan, sabotagesCheck: false }, cluster, directory: check.directory, signal };
+  const first = system.finalCheck === undefined ? null : await runFirstCheck(system.finalCheck, checked);
   const ops: Op[] = [];
   const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile);
   const perform = performer(check, cluster, (op) => {
@@ -103,8 +106,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
     tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
   }
   if (system.finalCheck !== undefined) {
-    const { directory } = check;
-    const seen = await runFinalCheck(system.finalCheck, { cluster, workload, ops, directory, isReady: true, signal });
+    const seen = await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: true });
     for (const { checker, verdict: own } of judgeFinalCheck(seen, { ops, nodes: plan.nodes })) {
       const kind = ({ valid: 'ok', invalid: 'violation', unknown: 'problem' } as const)[own.kind];
       tell({ kind, text: `${checker}, after the kills: ${(own.kind === 'unknown' ? own.reasons : own.evidence)[0]}` });

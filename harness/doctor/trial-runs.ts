@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { finalChecker, vainSabotage } from '../judge/judge-final-check.ts';
 import { checkSubject, faultSubject, subjectText } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
@@ -15,6 +16,8 @@ export class TrialRuns {
   /** The first evidence of each oracle that has held, by its subject. */
   readonly #held = new Map<string, string>();
   readonly #violations = new Set<string>();
+  /** For each run that has sabotaged the check of `eventually`, or in which it found a violation: whether it has failed. */
+  readonly #checkFailures: boolean[] = [];
   #count = 0;
 
   /** `directory` gets all runs. */
@@ -49,7 +52,9 @@ export class TrialRuns {
     );
     this.#unproved.add({ proved, missingProofs });
     // The first verdict is the one on the history.
-    for (const { checker, verdict: own } of facts.verdicts.slice(1)) {
+    for (const { checker, verdict: own, noticesSabotage } of facts.verdicts.slice(1)) {
+      if (noticesSabotage !== undefined) this.#checkFailures.push(noticesSabotage);
+      if (checker === finalChecker && own.kind === 'invalid') this.#checkFailures.push(true);
       const subject = checkSubject(checker);
       if (own.kind === 'invalid') this.#held.set(subject, '');
       else if (own.kind === 'valid' && !this.#held.has(subject))
@@ -61,6 +66,10 @@ export class TrialRuns {
   /** Reports the oracles that held in all runs, and everything that no run has seen at work. */
   tellSum(): void {
     for (const text of this.#held.values()) if (text !== '') this.tell({ kind: 'ok', text });
+    if (this.#checkFailures.length > 0 && !this.#checkFailures.includes(true)) {
+      const text = `${finalChecker}: the check has never been seen to fail: ${vainSabotage}. Let it compare the history with the system.`;
+      this.tell({ kind: 'problem', text });
+    }
     for (const { subject, why } of this.#unproved.missingProofs)
       this.tell({ kind: 'unseen', text: `${subjectText(subject)} was not seen at work: ${why}` });
   }

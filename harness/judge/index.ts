@@ -6,11 +6,11 @@
  * Invariant: the same files give the same verdict, and a check that saw nothing has not passed.
  */
 
+export { hasCheckPassed } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
 export type { RunOutcome } from './exit-status.ts';
 export { exitStatus, strongestOutcome } from './exit-status.ts';
 export { faultWindows, nemesisEvent } from './fault-windows.ts';
-export { hasCheckPassed } from './judge-final-check.ts';
 export type { JudgedRun, Judgement } from './judge-run.ts';
 export { judgeRun } from './judge-run.ts';
 export { nemesisLines } from './nemesis-lines.ts';

@@ -1,8 +1,9 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { counted } from '#foundation';
-import type { CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
+import type { CheckTest, CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
 import { exitText } from '../environments/exit.ts';
-import { crashLineOf, sureCrashLineOf } from './command-crash.ts';
+import { hasEndedWell, lineLengthMax, linesOf, naming, newLineOf } from './check-output.ts';
+import { crashLineOf } from './command-crash.ts';
 import { healingProblems } from './fault-windows.ts';
 import { checkComplains } from './proofs.ts';
 import { messageWords } from './stable-words.ts';
@@ -10,15 +11,16 @@ import { messageWords } from './stable-words.ts';
 /** The name of the check in reports and fingerprints. */
 export const finalChecker = 'eventually';
 
+/** Why a check has never been seen to fail, as a part of a sentence. */
+export const vainSabotage = 'it also passed with an invented operation, disowned ones and lost data';
+
 type CheckedRun = Readonly<{ ops: readonly Op[]; nodes: readonly string[] }>;
 
 /** A line of the check, and the operations that it names. */
 type Message = Readonly<{ text: string; operations: readonly Operation[] }>;
 
-const naming = /^ops? (\d+(?:, ?\d+)*): *(?=\S)/;
 const shownMax = 3;
 const kindsMax = 50;
-const lineLengthMax = 300;
 
 /** The verdict on the command of `eventually`, or one for each kind of violation, the earliest first. `seen` undefined: it never ran. Pure. */
 export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRun): readonly NamedVerdict[] {
@@ -29,14 +31,17 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
   const unknown = (reason: string): readonly NamedVerdict[] => [
     { checker: finalChecker, verdict: { kind: 'unknown', code: checkComplains, reasons: [reason] } },
   ];
-  const { attempts, waitedMs, last, output } = seen;
+  const { attempts, waitedMs, last, output, test } = seen;
   const effort = `${counted(attempts, 'attempt')} in ${(waitedMs / 1000).toFixed(1)} s`;
   if (last === null) return unknown(`the check did not end, and was killed (${effort}; see ${output})`);
-  const code = 'code' in last.exit ? last.exit.code : null;
+  const code = statusOf(last);
   const lines = linesOf(last.stdout);
-  if (hasCheckPassed(last)) {
-    const said = lines.length === 0 ? '' : ` It exited with status 0 after the line: ${lines.at(-1)}`;
-    return [{ checker: finalChecker, verdict: { kind: 'valid', evidence: [`The check passed (${effort}).${said}`] } }];
+  if (hasEndedWell(last)) {
+    const unsure = test === undefined ? null : unsureLineOf(last, test, run.nodes);
+    if (unsure === null) return [passOf(effort, lines, test)];
+    return unknown(
+      `the check exited with status 0, but printed "${unsure}" (see ${output}). After a violation it has to exit with status 1, which a pipe such as "| tee" loses. Print notes on standard error`,
+    );
   }
   const messages = messagesOf(lines, run.ops);
   const unnamed = last.stdout.split('\n').filter((line) => !naming.test(line.trim()));
@@ -49,15 +54,59 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
       `the check itself failed: it ${exitText(last.exit)}${how} (${effort}; see ${output})${said === undefined ? '' : `: ${said}`}`,
     );
   }
+  const mistake = ownMistakeOf(lines, test?.first ?? null, run.nodes);
+  if (mistake !== null)
+    return unknown(`the check failed before the first operation too, so it accuses nobody (see ${output}): ${mistake}`);
   if (healingProblems(run.ops).some(({ isUnready }) => !isUnready))
     return unknown(`the check did not pass, but a fault was not healed: ${lines[0]}`);
-  const kinds = Map.groupBy(messages, ({ text }) => messageWords(withZeros(text), run.nodes));
+  const kinds = Map.groupBy(messages, ({ text }) => kindOf(text, run.nodes));
   return [...kinds].slice(0, kindsMax).map(([words, ofKind]) => violationOf(words, ofKind, output));
 }
 
-/** Whether an attempt has ended with status 0, and no part of it has crashed. */
-export function hasCheckPassed(end: CommandEnd): boolean {
-  return 'code' in end.exit && end.exit.code === 0 && sureCrashLineOf(end) === null;
+function passOf(effort: string, lines: readonly string[], test: CheckTest | undefined): NamedVerdict {
+  const noticed = test?.sabotage?.noticed;
+  const said = lines.length === 0 ? '' : ` It exited with status 0 after the line: ${lines.at(-1)}`;
+  const evidence = [
+    `The check passed (${effort}).${said}`,
+    ...(typeof noticed === 'string' ? [`It can fail: it noticed ${noticed}.`] : []),
+    ...(noticed === null ? [`It has never been seen to fail: ${vainSabotage}.`] : []),
+    ...(test?.isSingleUse === true
+      ? ['It failed when it was called again at once, so it was neither sabotaged nor run at its deadline.']
+      : []),
+  ];
+  return {
+    checker: finalChecker,
+    verdict: { kind: 'valid', evidence },
+    ...(noticed !== undefined && { noticesSabotage: noticed !== null }),
+  };
+}
+
+/** A line after status 0 that names a violation, or that may be one because the check has never had another status; null: there is none. */
+function unsureLineOf(last: CommandEnd, test: CheckTest, nodes: readonly string[]): string | null {
+  const { first, sabotage, isSingleUse = false } = test;
+  const hasStatus = sabotage?.hasStatus === true || isSingleUse || (first !== null && statusOf(first) !== 0);
+  return linesOf(last.stdout).find((line) => naming.test(line)) ?? (hasStatus ? null : newLineOf(last, first, nodes));
+}
+
+/**
+ * A line with which the check failed before the first operation too; null: there is none. If a part of that complaint is gone and another
+ * is new, the check has only disliked the empty store.
+ */
+function ownMistakeOf(lines: readonly string[], first: CommandEnd | null, nodes: readonly string[]): string | null {
+  const earlier = first === null || statusOf(first) !== 1 ? [] : linesOf(first.stdout);
+  const before = new Set(earlier.map((line) => kindOf(line, nodes)));
+  const after = new Set(lines.map((line) => kindOf(line, nodes)));
+  const shared = [...before].filter((kind) => after.has(kind)).length;
+  if (shared < Math.min(before.size, after.size)) return null;
+  return lines.find((line) => before.has(kindOf(line, nodes))) ?? null;
+}
+
+function statusOf({ exit }: CommandEnd): number | null {
+  return 'code' in exit ? exit.code : null;
+}
+
+function kindOf(text: string, nodes: readonly string[]): string {
+  return messageWords(withZeros(text), nodes);
 }
 
 /** A violation may repeat the error of its operation, or quote one of the system. Any other error in it is that of the check. */
@@ -98,8 +147,4 @@ function withZeros(text: string): string {
   return text.replaceAll(/(?<![\w.-])0(?![\w-]|\.\d)/g, (zero, at: number) =>
     at === 0 || /[\d"']/.test(text.slice(0, at)) || text.startsWith('0 time', at) ? 'zero' : zero,
   );
-}
-
-function linesOf(text: string): readonly string[] {
-  return text.split('\n').flatMap((line) => line.trim().slice(0, lineLengthMax) || []);
 }

@@ -84,6 +84,7 @@ export function prepareRun<Asked, Own extends object>(
     triesEachKind: true,
     judgesRefusals: true,
     readsEveryKey: true,
+    ...(system.hasFinalCheck === true && { testsCheck: true }),
     ...(system.usesZero === true && { usesZero: true }),
     ...(system.delivery !== undefined && { delivery: system.delivery }),
     ...(system.without?.includes('commit') === true && { hasCommits: false }),

@@ -60,6 +60,8 @@ export type OptionFields = Readonly<{
   timeLimit: { timeLimitMs: number };
   /** Whether the run ends soon after its first violation. Absent: only a dense run ends early, at a crash or when an oracle objects. */
   endAt: { endsAtViolation?: boolean };
+  /** Whether the check of `eventually` gets sabotaged histories after it has passed. Absent: it does, unless the plan is edited. */
+  sabotage: { sabotagesCheck?: boolean };
   /** The wall time at which a simulation of a definition begins, in UTC. Absent: `usualStartDate`. */
   startDate: { startDate?: string };
   seed: { seed: number };
@@ -378,6 +380,17 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       return { endsAtViolation: true };
     },
     print: ({ endsAtViolation }) => (endsAtViolation === true ? 'violation' : null),
+  },
+  sabotage: {
+    group: 'Clients',
+    flag: '--sabotage <what>',
+    help: 'check: try to make the check of "eventually" fail after it has passed; or none, as in the later runs of a hunt',
+    default: 'check',
+    parse: (text, { system }) =>
+      oneOf('--sabotage', text, ['check', 'none']) === 'none' && system.hasFinalCheck === true
+        ? { sabotagesCheck: false }
+        : {},
+    print: ({ sabotagesCheck }) => (sabotagesCheck === false ? 'none' : null),
   },
   startDate: {
     group: 'Repetition and output',

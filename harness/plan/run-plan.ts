@@ -34,6 +34,8 @@ export type RunPlan = Readonly<
     triesEachKind?: boolean;
     /** Whether data decides if a healthy system may refuse an operation, also a custom one. Absent: the words of its error decide. */
     judgesRefusals?: boolean;
+    /** Whether the check of `eventually` is tested too, and runs at its deadline in virtual time. Absent: its first pass decides. */
+    testsCheck?: boolean;
     /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
     readsEveryKey?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */

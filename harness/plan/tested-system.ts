@@ -122,6 +122,8 @@ export type SystemPlan<Own> = Readonly<{
   seeksStaleReads?: boolean;
   /** Whether its clients can tell the value 0 from a missing one, so that the workloads use it (default: false). */
   usesZero?: boolean;
+  /** Whether the run ends with the command of `eventually` (default: false). */
+  hasFinalCheck?: boolean;
   /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */
   triesClients?: boolean;
   /** The variants that `partition` stands for (default: all). */

@@ -18,7 +18,6 @@ import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
 import { fewKeysMax, localReadOf, readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
-import { runFinalCheck } from '../run/run-final-check.ts';
 import { type RunLoss, type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
@@ -33,6 +32,7 @@ import { whileWatching } from '../run/while-watching.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
 import { isConvicted } from './is-convicted.ts';
+import { runFinalCheck, runFirstCheck } from './run-final-check.ts';
 import { ViolationWatch } from './violation-watch.ts';
 
 /** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
@@ -154,6 +154,9 @@ async function observeCluster(
 
   let hasLostNode = false;
 
+  const checked = { plan, cluster, directory: run.files.directory, signal: stopOrAbandon };
+  const first = system.finalCheck === undefined ? null : await runFirstCheck(system.finalCheck, checked);
+
   observe({ kind: 'phase', phase: 'workload' });
   const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
   const perform = (): Promise<readonly number[]> =>
@@ -211,9 +214,9 @@ async function observeCluster(
     signal: abandon,
   });
   load.look();
-  const checked = { cluster, workload, ops, directory: run.files.directory, isReady: notReady === null };
   const finalCheck =
-    system.finalCheck && (await runFinalCheck(system.finalCheck, { ...checked, signal: stopOrAbandon }));
+    system.finalCheck &&
+    (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: notReady === null }));
   const hasExit = cluster.unexpectedExits().some(({ isStuck }) => isStuck !== true);
   if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);

@@ -23,6 +23,8 @@ export type Combination = Readonly<{
   timeLimitMs?: number;
   /** Whether the run ends soon after its first violation (default: false). */
   endsAtViolation?: boolean;
+  /** As `--sabotage none` (default: false). */
+  sparesCheck?: boolean;
   /** As `--races all` (default: false). */
   holdsThreads?: boolean;
   processors?: number;
@@ -59,6 +61,7 @@ export function optionsOf(one: Combination): RunRequest & Readonly<{ nodes?: str
     races: one.holdsThreads === true ? 'all' : undefined,
     processors: one.processors,
     endAt: one.endsAtViolation === true ? 'violation' : undefined,
+    sabotage: one.sparesCheck === true ? 'none' : undefined,
     seed: one.seed,
   };
   return Object.fromEntries(

@@ -125,6 +125,8 @@ export async function huntSystem(
     return findings.avoiding(chosen);
   };
   const values = new UsableValues(say);
+  /** A hunt sabotages the check of `eventually` only until one run has done so. */
+  let sparing: Pick<Combination, 'sparesCheck'> = {};
   const sum = new MergedRuns(firstSeed, runsMax);
   const reportNow = (): HuntedSystem => {
     const durationMs = Math.round(performance.now() - startMs);
@@ -150,7 +152,8 @@ export async function huntSystem(
   const uncounted = new Map<number, PlanAttempt>();
   await huntCases<Combination, PlanAttempt>(
     {
-      draw: (seed) => values.withoutRefused(avoiding({ ...draws.races.withoutRefused(draws.draw(seed)), ...earlyEnd })),
+      draw: (seed) =>
+        values.withoutRefused(avoiding({ ...draws.races.withoutRefused(draws.draw(seed)), ...earlyEnd, ...sparing })),
       run: async (drawn, { number, unwanted }) => {
         if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
@@ -202,6 +205,7 @@ export async function huntSystem(
         const statistics = learning.learnFrom(ended);
         failing.learn(ended.one, verdict);
         draws.races.learn(ended);
+        if (ended.hasSabotaged === true) sparing = { sparesCheck: true };
         if (ended.performed && ended.cost && ended.one.holdsThreads !== true)
           draws.dense.learn({ ...ended.performed, ...ended.cost });
         const kept = record.keptDirectories(ended);

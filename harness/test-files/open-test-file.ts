@@ -113,6 +113,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
       register: { ...(base.races === undefined ? base : prepared(seed)).register, ...keys },
       seed,
       isEdited: true,
+      // A test file passes for years, and its check may go blind in that time.
+      ...(base.testsCheck === true && { sabotagesCheck: true }),
     };
     return { plan: at(yaml, () => planned.revised?.(whole) ?? whole), owners };
   };

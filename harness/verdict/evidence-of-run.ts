@@ -3,12 +3,21 @@ import type { AuditFinding } from '#interfaces';
 import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
 import { faultWindows, partsOfWindow } from '../judge/fault-windows.ts';
+import { finalChecker } from '../judge/judge-final-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { checkComplains, faultSubject, isOfLongRuns } from '../judge/proofs.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { hasStoppedNode } from '../judge/stuck-cluster.ts';
 import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
-import { anyFault, chosenSubjects, effectSubject, heldThreads, subjectsOfFault, turnSubject } from './subjects.ts';
+import {
+  anyFault,
+  chosenSubjects,
+  effectSubject,
+  failingCheck,
+  heldThreads,
+  subjectsOfFault,
+  turnSubject,
+} from './subjects.ts';
 
 export type EvidenceSources = Readonly<{
   judgement: Pick<Judgement, 'findings' | 'proved' | 'plan' | 'facts'>;
@@ -36,7 +45,9 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   // A run that was cut short says nothing for or against the system.
   if (outcome === 'inconclusive' && facts.isInterrupted && complaint === null) return noEvidence;
   const faults = faultsOf(sources);
+  const ofCheck = facts.verdicts.find(({ checker }) => checker === finalChecker);
   const shown = [
+    ...(ofCheck?.noticesSabotage === true || ofCheck?.verdict.kind === 'invalid' ? [failingCheck] : []),
     ...faults.tried.map(turnSubject),
     ...(outcome === 'inconclusive' ? [] : faults.effective.map(effectSubject)),
     ...(outcome === 'passed' ? [...proved, ...faults.subjects, ...alsoShown] : []),
@@ -45,6 +56,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
     runs: { ...noEvidence.runs, [outcome]: 1 },
     shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
     wanted: mergedProofs([
+      ...(ofCheck?.noticesSabotage === false ? [chosen(failingCheck, 'it has never been seen to fail')] : []),
       ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`)),
       ...faults.left.map((subject) => chosen(subject, 'the runs have left it out, to avoid a finding', true)),
       ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),

@@ -10,6 +10,9 @@ export const anyFault: string = faultSubject('any');
 /** The system has survived a run that held threads. */
 export const heldThreads = 'races:held';
 
+/** The check of `eventually` has failed, with a sabotaged history or a real violation. */
+export const failingCheck: string = partSubject('the check "eventually" itself');
+
 /** The fault took effect in a run that reached a verdict, whether or not the system survived it. */
 export function effectSubject(name: string): string {
   return `effect:${name}`;

@@ -11,12 +11,15 @@ export function verdictSentence({
   Readonly<{ facts: Pick<RunFacts, 'faultKinds' | 'verdicts' | 'simulation'> }>): string {
   const first = findings.find((finding) => finding.verdict === verdict)?.sentence ?? '';
   switch (verdict) {
-    case 'valid':
+    case 'valid': {
+      const blind = facts.verdicts.find(({ noticesSabotage }) => noticesSabotage === false);
+      const end = blind === undefined ? '.' : `; but the check "${blind.checker}" has never been seen to fail.`;
       if (findings.some((one) => ruleOf(one).id === 'onlyIdleCuts'))
-        return 'all guarantees held; the partitions met no message of the nodes.';
+        return `all guarantees held; the partitions met no message of the nodes${end}`;
       return facts.faultKinds.length === 0 && !facts.simulation?.holds?.count
-        ? 'all guarantees held, without faults.'
-        : 'all guarantees held, and the faults took effect.';
+        ? `all guarantees held, without faults${end}`
+        : `all guarantees held, and the faults took effect${end}`;
+    }
     case 'invalid':
       return facts.verdicts.find((each) => each.verdict.kind === 'invalid')?.verdict.anomaly ?? first;
     case 'unknown':

@@ -25,7 +25,10 @@ async function run(check: string, rate: string) {
 }
 
 test('each kind of violation is stored with its time, and is judged again without the command', async () => {
-  const { folder, stdout } = await run('echo order 2 is unpaid; echo op 0: order 1 is lost; exit 1', '20');
+  const { folder, stdout } = await run(
+    'grep -q pay || exit 0; echo order 2 is unpaid; echo op 0: order 1 is lost; exit 1',
+    '20',
+  );
   expect(stdout).toContain('INVALID: eventually: order 1 is lost');
   expect(JSON.parse(readFileSync(join(folder, 'latest/results.json'), 'utf8')).symptoms).toMatchObject([
     { kind: 'eventually: order is lost', isCustom: true, operations: [0], atMs: expect.any(Number) },
@@ -33,6 +36,10 @@ test('each kind of violation is stored with its time, and is judged again withou
   ]);
   for (const name of ['check.sh', 'shop.yaml']) rmSync(join(folder, name));
   expect(await callBallotproof('check', join(folder, 'latest'))).toMatchObject({ status: 1, stderr: '' });
+});
+
+test('the first line says that a check has never been seen to fail', async () => {
+  expect((await run('exit 0', '20')).stdout).toMatch(/^VALID: .*has never been seen to fail/m);
 });
 
 test('a check that follows no successful operation finds nothing', async () => {
