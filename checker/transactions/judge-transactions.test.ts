@@ -70,7 +70,7 @@ describe('registers with real time are also checked for session order', () => {
       return judgeTransactions(table, question, { now: () => now++, timeLimitMs });
     });
     const isReported = (verdict: Verdict): boolean =>
-      /order of sessions was not fully checked/.test(JSON.stringify(verdict));
+      /order of commits was not fully checked/.test(JSON.stringify(verdict));
     const outcomes = verdicts.map((verdict) => `${verdict.kind} ${isReported(verdict) ? 'in part' : ''}`.trim());
     expect([...new Set(outcomes)]).toEqual(['unknown', 'valid in part', 'valid']);
   });
@@ -90,6 +90,39 @@ describe('the weaker models of the lattice with real time', () => {
     expect(judge(forgotten, { consistency: 'read-atomic' }).kind).toBe('valid');
     expect(judge(forgotten, { consistency: 'read-atomic', hasRealTime: false }).kind).toBe('invalid');
     expect(judge([done(0, r('x', 1), w('x', 1))], { consistency: 'read-atomic' }).kind).toBe('invalid');
+  });
+
+  const a = (key: string, value: number): MicroOperation => ['append', key, value];
+  const both = done(0, a('x', 1), a('y', 1));
+  test.each([
+    ['registers', 'rw-register', [done(0, w('x', 1), w('y', 1)), done(1, r('y', null), r('x', 1))]],
+    ['lists', 'list-append', [both, done(1, r('y', []), r('x', [1]))]],
+    ['lists that go on', 'list-append', [both, done(1, a('x', 2)), done(2, r('y', []), r('x', [1, 2]))]],
+    ['lists with earlier elements', 'list-append', [done(1, a('y', 0)), both, done(2, r('y', [0]), r('x', [1]))]],
+    ['a list that the reader appends to', 'list-append', [both, done(1, r('y', []), a('x', 2), r('x', [1, 2]))]],
+  ] as const)('a transaction must not see half of another one in %s', (_what, workload, rows) => {
+    for (const consistency of ['read-atomic', 'update-atomic', 'parallel-snapshot-isolation', 'prefix'])
+      expect(judge(rows, { workload, consistency })).toMatchObject({
+        kind: 'invalid',
+        details: { not: expect.arrayContaining(['read-atomic']) },
+      });
+    for (const consistency of ['read-committed', 'monotonic-atomic-view'])
+      expect(judge(rows, { workload, consistency }).kind).toBe('valid');
+  });
+
+  test('read atomic is unknown if its axiom was not checked to the end', () => {
+    const table = tableOfTransactions([done(0, w('x', 1), w('y', 1)), done(1, r('y', null), r('x', 1))]);
+    const question = {
+      workload: 'rw-register',
+      consistency: 'read-atomic',
+      unwrittenReads: undefined,
+      hasRealTime: true,
+    } as const;
+    const kinds = Array.from({ length: 20 }, (_, timeLimitMs) => {
+      let now = 0;
+      return judgeTransactions(table, question, { now: () => now++, timeLimitMs }).kind;
+    });
+    expect([...new Set(kinds)]).toEqual(['unknown', 'invalid']);
   });
 
   test('causal includes session order', () => {

@@ -40,8 +40,8 @@ export type KeyAssumptions = Readonly<{
  *
  * Without real time, a history consists of sessions, and their order counts. `checkSessions` decides read committed, read
  * atomic and causal consistency, also where stronger models imply them. With real time, the models are those of Elle's
- * lattice, and `checkSessions` decides only `causal`. Registers are also checked for the session level that the model implies, and
- * their versions are ordered in real time if the model implies that.
+ * lattice, where the order of a process counts only for `causal` and for models with sessions or real time. `judgeBySessions` adds the axiom
+ * that the model implies, and the versions of registers are ordered in real time if the model implies that.
  * @throws ModelError if the model needs real time and the history has none
  * @throws TransactionError if the history does not consist of such transactions
  */
@@ -71,20 +71,27 @@ export function judgeTransactions(
   const reads = unwrittenReads ?? (hasRealTime ? 'initial-state' : 'garbage-read');
   const sessions = level === null ? null : checkSessions(table, { ...effort, level, unwrittenReads: reads });
   const bySessions = sessions && sessionVerdict(sessions);
+  const isExact = model === level && level !== 'serializable';
   if (bySessions && !hasRealTime) {
-    const isDecided = bySessions.kind === 'invalid' || (model === level && level !== 'serializable');
+    // The axioms know neither the assumptions nor the anomalies that only lists have.
+    const isWhole = isExact && workload === 'rw-register' && !Object.values(assumptions).includes(true);
+    if (isWhole || bySessions.kind === 'invalid' || sessions.stopped !== null) return bySessions;
     // The search for cycles needs to know the writer of each value.
-    if (isDecided || sessions.duplicateWrites > 0 || sessions.stopped !== null) return bySessions;
+    if (sessions.duplicateWrites > 0)
+      return isExact || bySessions.kind === 'unknown'
+        ? bySessions
+        : { kind: 'unknown', reasons: [ambiguous], details: sessions };
   }
   const deadlineMs = now() + timeLimitMs;
   const left = (): typeof effort => ({ ...effort, timeLimitMs: deadlineMs - now() });
   const asking = { ...assumptions, consistency: model, ...(unwrittenReads && { unwrittenReads }) };
   const check = (order: RegisterAssumptions = {}): TransactionsResult =>
     withoutEmptyGraph(table, checkTransactions(table, { ...left(), ...asking, ...order }));
-  if (bySessions !== null) {
+  if (bySessions) {
     const byCycles = transactionVerdict(check());
     const details = { cycles: byCycles.details, sessions: bySessions.details };
-    return { ...(byCycles.kind !== 'invalid' && bySessions.kind === 'invalid' ? bySessions : byCycles), details };
+    const isBySessions = bySessions.kind === 'invalid' || sessions.stopped !== null || (isExact && !hasRealTime);
+    return { ...(byCycles.kind !== 'invalid' && isBySessions ? bySessions : byCycles), details };
   }
   if (!hasRealTime) return transactionVerdict(check());
   const withSessions = (found: TransactionsResult): JudgedTransactions =>
@@ -101,16 +108,17 @@ export function judgeTransactions(
 /** The names of the command-line flags. */
 export const assumptionNames = 'linearizable-keys, sequential-keys and wfr-keys';
 
+const ambiguous =
+  'Several transactions wrote the same value to one key, so cycles cannot be searched. Write each value once.';
+
 /** Names of models that order all transactions in real time. Session models order only the transactions of each process. */
 const needsRealTime = /^(?:strict-|strong-(?!session-))/;
 
 /** The session level that decides `model`, or that must also be satisfied; null if there is none. */
 function levelOf(model: string, hasRealTime: boolean): SessionLevel | null {
-  const named = sessionLevels.find((level) => level === model);
-  if (hasRealTime) return named === 'causal-cerone' ? named : null;
-  if (named !== undefined) return named;
+  if (hasRealTime) return model === 'causal-cerone' ? model : null;
   const implied = modelsImpliedBy(model);
-  return (['serializable', 'causal-cerone', 'read-atomic'] as const).find((level) => implied.has(level)) ?? null;
+  return sessionLevels.findLast((level) => implied.has(level)) ?? null;
 }
 
 const emptyGraph = 'empty-transaction-graph';

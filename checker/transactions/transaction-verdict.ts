@@ -50,14 +50,14 @@ function unorderedKeys({ unorderedKeyCount: count, consistency }: TransactionsRe
   return [`${unknown} Real time was not used to order them. If the system promises it, add ${options}.`];
 }
 
-/** Why the order of sessions was not fully checked. Empty if it was. */
+/** Why the order of commits was not fully checked. Empty if it was. */
 function sessionsLookedAt({ sessions }: JudgedTransactions): readonly string[] {
   if (sessions === undefined || (sessions !== null && sessions.stopped === null)) return [];
   const why =
     sessions === null
       ? 'the product of transactions and sessions is too large. Check fewer transactions at a time'
       : `the ${sessions.stopped} limit was reached. Raise it`;
-  return [`The order of sessions was not fully checked, because ${why}.`];
+  return [`The order of commits was not fully checked, because ${why}.`];
 }
 
 const nothingDepends = 'no transaction could be shown to depend on another, so nothing is known.';

@@ -72,6 +72,7 @@ function inferFromSessions(
     for (let read = readStart[t] ?? 0; read < end; read++) {
       const writer = readWriter[read] ?? 0;
       const key = readKey[read] ?? 0;
+      if (key === none) continue;
       for (let group = writers.groupStart[key] ?? 0; group < (writers.groupStart[key + 1] ?? 0); group++) {
         const place = (writers.sessionOf[group] ?? 0) - from;
         if (place < 0 || place >= width) continue;

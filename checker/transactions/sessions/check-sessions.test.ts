@@ -96,7 +96,7 @@ test('a crashed transaction took effect if it was read from, and may not have ot
   expect(check(done(0, w('x', 1)), crashed, done(2, r('y', 2), r('x', null))).kept).toEqual([]);
 });
 
-test('lists are checked by the last element read', () => {
+test('lists are checked too', () => {
   const rows = [
     done(0, ['append', 'x', 1], ['append', 'y', 1]),
     done(1, ['r', 'x', [1]], ['r', 'y', []]),

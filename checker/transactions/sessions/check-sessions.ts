@@ -27,6 +27,8 @@ export type SessionCheckOptions = EffortOptions &
   Readonly<{
     workload: TransactionWorkload;
     level: SessionLevel;
+    /** Whether the order of the transactions of each process counts. Default: true. */
+    hasSessions?: boolean;
     /** Registers only: whether reads of never-written values are reported or ignored. Default: garbage-read. */
     unwrittenReads?: UnwrittenReads | undefined;
     /** The maximum number of cases shown per anomaly; all are counted. Default: 1000. */
@@ -77,7 +79,7 @@ const inferences: Readonly<
  * checkSessions(table, { workload: 'rw-register', level: 'read-atomic' }).broken; // ['read-committed', 'read-atomic']
  */
 export function checkSessions(operations: OperationTable, options: SessionCheckOptions): SessionsResult {
-  const { workload, level, unwrittenReads = 'garbage-read', casesMax = 1000 } = options;
+  const { workload, level, hasSessions = true, unwrittenReads = 'garbage-read', casesMax = 1000 } = options;
   const findings = new Findings(casesMax);
   const effort = new Effort(options, operations.size);
   const asked = sessionLevels.slice(0, sessionLevels.indexOf(level) + 1);
@@ -89,7 +91,9 @@ export function checkSessions(operations: OperationTable, options: SessionCheckO
     const table = transactionTable(operations, workload, effort, duplicateWrites);
     effort.begin('anomalies');
     const excused = excusedVersions(table, unwrittenReads);
-    history = sessionHistory(table, { seen: seenVersions(table, effort), excused }, findings, effort);
+    const lists = workload === 'list-append' ? listOrders(table, effort) : null;
+    const { seen } = lists ?? externalOperations(table);
+    history = sessionHistory(table, { seen, excused, lists, hasSessions }, findings, effort);
     effort.begin('cycles');
     if (findings.types.length === 0) unbroken = levelsUnbroken(history, asked, findings, effort);
   } catch (error) {
@@ -139,8 +143,4 @@ function cycleAgainst(history: SessionHistory, level: SessionLevel, effort: Effo
 function excusedVersions(table: TransactionTable, unwrittenReads: UnwrittenReads): ReadonlySet<number> | 'all' {
   if (table.workload === 'list-append' || unwrittenReads === 'garbage-read') return new Set();
   return unwrittenReads === 'ignored' ? 'all' : possibleInitialVersions(table);
-}
-
-function seenVersions(table: TransactionTable, effort: Effort): Int32Array {
-  return table.workload === 'list-append' ? listOrders(table, effort).seen : externalOperations(table).seen;
 }

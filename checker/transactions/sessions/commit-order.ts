@@ -9,10 +9,10 @@ import { none } from '../transaction-table.ts';
 import { initialState, type SessionHistory } from './session-history.ts';
 
 /**
- * Why one transaction commits before another: its session ran it first; the other read from it; a read requires it,
+ * Why one transaction commits before another: its session ran it first; the other read from it, or appended to a list after it; a read requires it,
  * which either saw the other (`inferred`) or was overwritten by the other (`overwritten`); or it is the initial state.
  */
-export type CommitReason = 'session' | 'read' | 'initial' | 'inferred' | 'overwritten';
+export type CommitReason = 'session' | 'read' | 'appended' | 'initial' | 'inferred' | 'overwritten';
 
 export type CommitStep = Readonly<{
   from: number;
@@ -23,11 +23,18 @@ export type CommitStep = Readonly<{
 }>;
 
 /** The bit of each reason, the most certain first. If an edge has several reasons, the first is reported. */
-const bits: Readonly<Record<CommitReason, number>> = { session: 1, read: 2, initial: 4, inferred: 8, overwritten: 16 };
-const reasons = ['session', 'read', 'initial', 'inferred', 'overwritten'] as const;
+const bits: Readonly<Record<CommitReason, number>> = {
+  session: 1,
+  read: 2,
+  appended: 4,
+  initial: 8,
+  inferred: 16,
+  overwritten: 32,
+};
+const reasons = ['session', 'read', 'appended', 'initial', 'inferred', 'overwritten'] as const;
 
 /**
- * The known commit order of transactions: session order, reads-from, and the edges that a level infers from these. The
+ * The known commit order of transactions: session order, reads-from, the order of lists, and the edges that a level infers from these. The
  * level is satisfied exactly when there is no cycle (Biswas & Enea, OOPSLA 2019, section 4).
  */
 export class CommitOrder {
@@ -41,7 +48,7 @@ export class CommitOrder {
   constructor(history: SessionHistory, effort?: Effort) {
     this.#history = history;
     this.#effort = effort;
-    const { table, before, readStart, readWriter } = history;
+    const { table, before, readStart, readWriter, appendedAfter } = history;
     for (let t = 0; t < table.size; t++) {
       const earlier = before[t] ?? none;
       if (earlier !== none) this.#edges.add(earlier, t, bits.session);
@@ -50,6 +57,8 @@ export class CommitOrder {
         if (writer !== initialState(table)) this.#edges.add(writer, t, bits.read);
       }
     }
+    for (const [place, earlier] of appendedAfter.entries())
+      if (earlier !== none) this.#edges.add(earlier, table.transaction[place] ?? 0, bits.appended);
     this.#sureCount = this.#edges.size;
   }
 

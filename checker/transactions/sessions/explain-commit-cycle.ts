@@ -49,6 +49,10 @@ function reason(
       return 'nothing precedes the initial state';
     case 'read':
       return `${name(to)} read what ${name(from)} wrote: ${JSON.stringify(readFrom(history, from, to))}`;
+    case 'appended': {
+      const place = history.appendedAfter.findIndex((earlier, at) => earlier === from && table.transaction[at] === to);
+      return `${JSON.stringify(microOperationAt(table, place))} of ${name(to)} came after an element of ${name(from)}`;
+    }
     case 'overwritten': {
       const mop = readOf(history, read);
       const seen = name(history.readWriter[read] ?? 0);

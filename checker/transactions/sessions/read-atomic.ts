@@ -25,6 +25,7 @@ function inferFromReads(history: SessionHistory, order: CommitOrder, effort: Eff
     effort?.spend(1 + end - start);
     for (let read = start; read < end; read++) {
       const key = readKey[read] ?? 0;
+      if (key === none) continue;
       const first = firstRead[key] ?? none;
       if (first === none) firstRead[key] = read;
       else {

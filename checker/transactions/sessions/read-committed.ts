@@ -40,7 +40,7 @@ export function inferReadCommitted(history: SessionHistory, order: CommitOrder, 
           }
         }
       }
-      nextRead[key] = read;
+      if (key !== none) nextRead[key] = read;
     }
     for (let read = start; read < end; read++) nextRead[readKey[read] ?? 0] = none;
   }

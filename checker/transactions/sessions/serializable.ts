@@ -1,6 +1,7 @@
 import type { EdgeList } from '../edge-list.ts';
 import type { Effort } from '../effort.ts';
 import { rowsOf } from '../rows.ts';
+import { none } from '../transaction-table.ts';
 import { inferCausal, writersOf } from './causal.ts';
 import type { CommitOrder } from './commit-order.ts';
 import { initialState, type SessionHistory } from './session-history.ts';
@@ -29,6 +30,7 @@ export function inferSerializable(history: SessionHistory, order: CommitOrder, e
       for (let read = readStart[t] ?? 0; read < (readStart[t + 1] ?? 0); read++) {
         const writer = readWriter[read] ?? 0;
         const key = readKey[read] ?? 0;
+        if (key === none) continue;
         const end = start[groupStart[key + 1] ?? 0] ?? 0;
         const first = start[groupStart[key] ?? 0] ?? 0;
         effort?.spend(end - first);

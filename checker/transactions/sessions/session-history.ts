@@ -1,7 +1,18 @@
+import { Int32Column } from '../../history/growing-columns.ts';
 import type { Effort } from '../effort.ts';
 import type { Findings } from '../findings.ts';
+import type { ListOrders } from '../list-orders.ts';
 import { type Rows, rowsOf } from '../rows.ts';
-import { initialOf, microOperationKinds, none, ok, several, type TransactionTable } from '../transaction-table.ts';
+import {
+  initialOf,
+  listReadAt,
+  microOperationKinds,
+  none,
+  ok,
+  several,
+  type TransactionTable,
+} from '../transaction-table.ts';
+import { appendsBefore, writersInList } from './list-writers.ts';
 import { findReadAnomalies, type SeenVersions } from './read-anomalies.ts';
 
 /**
@@ -21,7 +32,8 @@ export type SessionHistory = Readonly<{
   writtenKeys: Int32Array;
   /**
    * The external reads of t, in order, are `readStart[t]` to `readStart[t + 1] - 1`. `readPlace` is the
-   * micro-operation, and `readWriter` is the transaction whose value it saw, or `initialState`.
+   * micro-operation, and `readWriter` is the transaction whose value it saw, or `initialState`. A list also shows the
+   * writers of its earlier elements. Each of them gets a read before that of the last one, whose `readKey` is `none`.
    */
   readStart: Int32Array;
   readPlace: Int32Array;
@@ -29,7 +41,12 @@ export type SessionHistory = Readonly<{
   readWriter: Int32Array;
   /** The number of reads that saw a value written by several transactions. They are not included. */
   untracedReads: number;
+  /** Per append to a list: the transaction that wrote an element before it; else `none`. Empty for registers. */
+  appendedAfter: Int32Array;
 }>;
+
+/** `lists` is null for registers. Without `hasSessions`, each transaction is a session of its own. */
+type Seen = SeenVersions & Readonly<{ lists: ListOrders | null; hasSessions: boolean }>;
 
 /** The vertex of the initial state in the commit order. */
 export function initialState({ size }: TransactionTable): number {
@@ -42,31 +59,44 @@ export function initialState({ size }: TransactionTable): number {
  */
 export function sessionHistory(
   table: TransactionTable,
-  versions: SeenVersions,
+  versions: Seen,
   findings: Findings,
   effort?: Effort,
 ): SessionHistory {
   effort?.reserve(bytesPerTransaction * table.size + bytesPerMicroOperation * table.kind.length);
   effort?.spend(table.kind.length);
   const writerOf = findReadAnomalies(table, versions, findings);
-  const isIn = transactionsIn(table, writerOf);
-  return { table, ...sessionsOf(table, isIn), ...writesOf(table, isIn), ...readsOf(table, versions.seen, writerOf) };
+  const { lists, hasSessions } = versions;
+  const isIn = transactionsIn(table, writerOf, lists);
+  return {
+    table,
+    ...sessionsOf(table, isIn, hasSessions),
+    ...writesOf(table, isIn),
+    ...readsOf(table, versions, writerOf, effort),
+    appendedAfter: lists === null ? new Int32Array() : appendsBefore(table, lists, isIn),
+  };
 }
 
 /** Memory for the columns below and for the temporary ones used to build them. */
 const bytesPerTransaction = 24;
 const bytesPerMicroOperation = 36;
+/** The read of one writer in a list, and its edges. */
+const bytesPerListWriter = 64;
 
-function transactionsIn({ size, operations, transaction }: TransactionTable, writerOf: Int32Array): Uint8Array {
+function transactionsIn(table: TransactionTable, writerOf: Int32Array, lists: ListOrders | null): Uint8Array {
+  const { size, operations, transaction } = table;
   const isIn = new Uint8Array(size);
   for (let t = 0; t < size; t++) if (operations.type[t] === ok) isIn[t] = 1;
   for (const place of writerOf) if (place !== none) isIn[transaction[place] ?? 0] = 1;
+  for (const [key, list] of lists?.longest.entries() ?? [])
+    for (const t of writersInList(table, key, list)) isIn[t] = 1;
   return isIn;
 }
 
 function sessionsOf(
   { size, operations }: TransactionTable,
   isIn: Uint8Array,
+  hasSessions: boolean,
 ): Pick<SessionHistory, 'sessions' | 'session' | 'before'> {
   const session = new Int32Array(size).fill(none);
   const before = new Int32Array(size).fill(none);
@@ -74,7 +104,7 @@ function sessionsOf(
   const last: number[] = []; // the last transaction of each session
   for (let t = 0; t < size; t++) {
     if (isIn[t] !== 1) continue;
-    const process = operations.process[t] ?? 0;
+    const process = hasSessions ? (operations.process[t] ?? 0) : t;
     const own = numberOf.get(process) ?? numberOf.size;
     numberOf.set(process, own);
     session[t] = own;
@@ -105,40 +135,51 @@ function writesOf(
   return { writeStart, writtenKeys: writtenKeys.slice(0, count) };
 }
 
-/** Skips reads that follow a write of the same transaction: they saw that write, or were reported as anomalies. */
+/** Skips reads of a register that follow a write of the same transaction: they saw that write, or were reported as anomalies. */
 function readsOf(
   table: TransactionTable,
-  seen: Int32Array,
+  { seen, lists }: Seen,
   writerOf: Int32Array,
+  effort: Effort | undefined,
 ): Pick<SessionHistory, 'readStart' | 'readPlace' | 'readKey' | 'readWriter' | 'untracedReads'> {
   const { size, start, kind, key, keys, transaction } = table;
   const readStart = new Int32Array(size + 1);
-  const readPlace = new Int32Array(kind.length);
-  const readKey = new Int32Array(kind.length);
-  const readWriter = new Int32Array(kind.length);
+  const [readPlace, readKey, readWriter] = [new Int32Column(), new Int32Column(), new Int32Column()];
+  const add = (place: number, k: number, writer: number): void => {
+    readPlace.push(place);
+    readKey.push(k);
+    readWriter.push(writer);
+  };
   const writtenBy = new Int32Array(keys.length).fill(none);
-  let count = 0;
   let untracedReads = 0;
   for (let t = 0; t < size; t++) {
     for (let place = start[t] ?? 0; place < (start[t + 1] ?? 0); place++) {
       const k = key[place] ?? 0;
       if (kind[place] === microOperationKinds.write) writtenBy[k] = t;
-      if (kind[place] !== microOperationKinds.read || writtenBy[k] === t) continue;
+      if (kind[place] !== microOperationKinds.read) continue;
+      if (lists !== null) {
+        const others = writersInList(table, k, listReadAt(table, place)).filter((writer) => writer !== t);
+        effort?.spend(others.length);
+        effort?.reserve(bytesPerListWriter * others.length);
+        const last = others.pop() ?? initialState(table);
+        for (const writer of others) add(place, none, writer);
+        add(place, k, last);
+        continue;
+      }
+      if (writtenBy[k] === t) continue;
       const writer = writerOf[place] ?? none;
       const isInitial = seen[place] === initialOf(table, k);
       if (table.writer[seen[place] ?? none] === several) untracedReads++;
       if (writer === none && !isInitial) continue;
-      readPlace[count] = place;
-      readKey[count] = k;
-      readWriter[count++] = isInitial ? initialState(table) : (transaction[writer] ?? 0);
+      add(place, k, isInitial ? initialState(table) : (transaction[writer] ?? 0));
     }
-    readStart[t + 1] = count;
+    readStart[t + 1] = readPlace.length;
   }
   return {
     readStart,
-    readPlace: readPlace.slice(0, count),
-    readKey: readKey.slice(0, count),
-    readWriter: readWriter.slice(0, count),
+    readPlace: readPlace.toArray(),
+    readKey: readKey.toArray(),
+    readWriter: readWriter.toArray(),
     untracedReads,
   };
 }
