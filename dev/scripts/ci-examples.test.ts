@@ -121,6 +121,14 @@ test('no action needs Node 20', () => {
   expect(outdated).toEqual([]);
 });
 
+test('the baseline of a pull request is the target branch that it was merged into', async () => {
+  await pullRequest({ 'readme.md': 'new' });
+  const script = stepsOf('examples/ci/pull-request.yml').flatMap(({ run }) => run ?? []);
+  await execa('bash', ['-e', '-c', script.join('\n')], { cwd: repository });
+  const texts = ['readme.md', 'other.md'].map((name) => readFileSync(join(repository, 'baseline', name), 'utf8'));
+  expect(texts).toEqual(['old', 'somebody else']);
+});
+
 describe('the job for changes of the quorums', () => {
   const [, compare, certify] = stepsOf('examples/ci/quorum-change.yml');
 

@@ -7,10 +7,10 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/checkout@v7
         with:
-          ref: ${{ github.event.pull_request.base.sha }}
-          path: baseline
+          fetch-depth: 2
+      # GitHub tests a merge commit. Its first parent is the target branch without this change.
+      - run: git worktree add --detach baseline HEAD^1
       # Build your system here and in "baseline", if it needs a build.
       - uses: OWNER/ballotproof@main
         with:
