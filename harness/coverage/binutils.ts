@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
+import { helperProgram } from '#foundation';
 import { NotCoverable } from './blocks.ts';
 
 const timeoutMs = 120_000;
@@ -14,7 +15,7 @@ export type ToolCall = Readonly<{
 /** Runs a tool of binutils, whose output may be very long. @throws NotCoverable; the reason of `signal` */
 export async function binutils(tool: 'readelf' | 'objdump' | 'addr2line', call: ToolCall): Promise<void> {
   const { args, input = '', signal, onLine } = call;
-  const running = execa(tool, args, {
+  const running = execa(helperProgram(tool), args, {
     input,
     // Otherwise a tool may look for debug information on the network.
     env: { LC_ALL: 'C', DEBUGINFOD_URLS: '' },

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
+import { helperProgram } from '#foundation';
 import { ownClasses } from '#simulator';
 import { NotCoverable } from './blocks.ts';
 
@@ -27,7 +28,7 @@ export async function jvmClasses(
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-classes-'));
   try {
     const args = ['-J-XX:TieredStopAtLevel=1', '-proc:none', '-sourcepath', dirname(source), '-d', folder, source];
-    const { code, failed } = await execa('javac', args, {
+    const { code, failed } = await execa(helperProgram('javac'), args, {
       reject: false,
       timeout: compileTimeoutMs,
       cancelSignal: signal,

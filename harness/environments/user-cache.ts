@@ -5,7 +5,7 @@ import { chmod, mkdir, readdir, realpath, rename, rm, stat, utimes, writeFile } 
 import { homedir, hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { orElse, wholeNumber } from '#foundation';
+import { helperProgram, orElse, wholeNumber } from '#foundation';
 
 const limitVariable = 'BALLOTPROOF_CACHE_MB';
 const usualLimitMb = 10_240;
@@ -95,7 +95,7 @@ async function isHeld(path: string): Promise<boolean> {
 }
 
 async function bytesOf(path: string): Promise<number> {
-  const { stdout } = await execa('du', ['-sk', path], { reject: false, timeout: sizeTimeoutMs });
+  const { stdout } = await execa(helperProgram('du'), ['-sk', path], { reject: false, timeout: sizeTimeoutMs });
   return (Number.parseInt(stdout, 10) || 0) * 1024;
 }
 

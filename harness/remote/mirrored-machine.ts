@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { execa } from 'execa';
-import { OperatingError, UsageError, visibleText } from '#foundation';
+import { UsageError, visibleText } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 import { ffiFolder } from '#simulator/tracer/availability';
 import { imageIds, imageIdsVariable } from '../environments/images/exported-image.ts';
@@ -10,7 +9,6 @@ import { archiveOf } from '../environments/images/image-cache.ts';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
-import { isReadable } from '../run/definition-place.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
@@ -19,6 +17,7 @@ import { removeRun } from '../search/laboratory/remove-run.ts';
 import type { Question } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
 import { HuntPlans, ownRun, type Planner } from './own-plans.ts';
+import { ownPrograms } from './own-programs.ts';
 import { withLinks } from './sent-files.ts';
 import { WorkerFiles } from './worker-files.ts';
 
@@ -46,7 +45,9 @@ export class MirroredMachine implements AsyncDisposable {
 
   /** Runs the trials, and packs what they have read, with the files and folders `sent`. @throws UsageError, OperatingError */
   async prepare(trials: readonly Trial[], sent: readonly string[]): Promise<void> {
-    const read = [...sent.flatMap(withContents), ...(await ownPrograms())];
+    const own = await ownPrograms(withContents(ffiFolder() ?? '/dev/null').filter((path) => path.endsWith('.node')));
+    for (const line of own.warnings) this.#context.runner.say(line);
+    const read = [...sent.flatMap(withContents), ...own.files];
     const seen = [...sent, homedir(), process.cwd()];
     const inherit = (name: string): void => {
       const value = process.env[name];
@@ -154,18 +155,6 @@ export function huntTrials(system: TestedSystem, fixed: FixedOptions, planner?: 
     if (!trials.has(sources)) trials.set(sources, { system, test, planners });
   }
   return [...trials.values()];
-}
-
-/** What Ballotproof starts, and the libraries of those and of Node. A worker has Node in its image. */
-async function ownPrograms(): Promise<readonly string[]> {
-  const folders = (process.env['PATH'] ?? '').split(':');
-  const found = (name: string): string | undefined => folders.map((folder) => resolve(folder, name)).find(isReadable);
-  const programs = ['/bin/sh', ...['unshare', 'cp'].flatMap((name) => found(name) ?? [])];
-  const addons = withContents(ffiFolder() ?? '/dev/null').filter((path) => path.endsWith('.node'));
-  const { stdout, code } = await execa('ldd', [process.execPath, ...programs, ...addons], { reject: false });
-  if (code === 'ENOENT') throw new OperatingError('KUBERNETES_FAILED', 'the "ldd" command is not on the PATH.');
-  const libraries = Array.from(stdout.matchAll(/(\/\S+) \(0x/g), ([, path = '']) => path);
-  return [...programs, ...libraries, '/etc/ld.so.cache'];
 }
 
 /** An image that is given as an archive is not in the cache. */

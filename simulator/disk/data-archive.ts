@@ -1,5 +1,6 @@
 /** A disk passes from one simulation to another as an archive. So its holes, modes and inode numbers do not depend on a real file system. */
 import { execFileSync } from 'node:child_process';
+import { helperProgram } from '#foundation';
 
 /** Writes the archive of `data` into `folder`. */
 export function packData(data: string, folder: string): void {
@@ -12,5 +13,7 @@ export function unpackData(data: string, folder: string): void {
 }
 
 function tar(options: readonly string[], data: string, folder: string): void {
-  execFileSync('tar', ['--file', `${folder}/data.tar`, '--directory', data, ...options], { stdio: 'pipe' });
+  execFileSync(helperProgram('tar'), ['--file', `${folder}/data.tar`, '--directory', data, ...options], {
+    stdio: 'pipe',
+  });
 }

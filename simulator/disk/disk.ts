@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { constants, lstatSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { orElse, type Rng } from '#foundation';
+import { helperProgram, orElse, type Rng } from '#foundation';
 import { ERRNO } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
 import { MS, SECOND, US } from '../linux.ts';
@@ -154,7 +154,7 @@ export class Disk {
     const { data, directory } = nodePlaces(this.#host.name);
     if (this.#host.world.request.packsData === true) return packData(data, directory);
     unmount(data);
-    execFileSync('cp', ['-R', '--sparse=always', `${this.#own}/data/.`, data], { stdio: 'pipe' });
+    execFileSync(helperProgram('cp'), ['-R', '--sparse=always', `${this.#own}/data/.`, data], { stdio: 'pipe' });
   }
 
   /**

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
+import { helperProgram } from '#foundation';
 import { interpreters, isOfLibrary, isWrapper } from '../aim/own-functions.ts';
 import { withSections } from '../code/elf-sections.ts';
 import { functionName } from '../code/function-name.ts';
@@ -86,7 +87,7 @@ type SourceLine = Readonly<{ symbol: string; path?: string; line?: number }>;
 function sourceLines(descriptor: number, addresses: readonly number[]): readonly (readonly SourceLine[])[] {
   // Each is asked twice. At first, addr2line gives an inlined static function of C++ the name of the function around it.
   const asked = [...addresses, ...addresses].map((at) => at.toString(16));
-  const { status, stdout } = spawnSync('addr2line', ['-afi', '-e', '/proc/self/fd/3', ...asked], {
+  const { status, stdout } = spawnSync(helperProgram('addr2line'), ['-afi', '-e', '/proc/self/fd/3', ...asked], {
     stdio: ['ignore', 'pipe', 'ignore', descriptor],
     env: { LC_ALL: 'C' },
     encoding: 'utf8',

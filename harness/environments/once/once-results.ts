@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { orElse } from '#foundation';
+import { helperProgram, orElse } from '#foundation';
 
 /** `inputs`: the real paths that the step has used, each with its `stampOf`. */
 export type OnceResult = Readonly<{ inputs: ReadonlyMap<string, string> }>;
@@ -46,7 +46,8 @@ let temporary: string | undefined;
 /** If this process is killed, the input of a shell ends, which then removes the folder. */
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-once-'));
-  const args = ['-c', 'read -r _; chmod -R u+rwx "$1"; rm -rf "$1"', 'ballotproof-once', folder];
+  const script = `read -r _; ${helperProgram('chmod')} -R u+rwx "$1"; ${helperProgram('rm')} -rf "$1"`;
+  const args = ['-c', script, 'ballotproof-once', folder];
   spawn('/bin/sh', args, { cwd: '/', detached: true, stdio: ['pipe', 'ignore', 'ignore'] })
     .on('error', () => undefined)
     .unref();

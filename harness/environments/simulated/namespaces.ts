@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { helperProgram } from '#foundation';
 import { controllerVariable } from '../../injectors/controller-variable.ts';
 
 const own = ['--mount', '--pid', '--net', '--uts', '--ipc', '--fork', '--kill-child', '--mount-proc'];
@@ -12,7 +13,8 @@ const isMoved = process.env[controllerVariable] !== undefined;
 const choices = process.getuid?.() === 0 ? [own, ofUser] : [ofUser, ...(isMoved ? [own] : [])];
 
 /** A command may have moved because the user's PATH has no `unshare` that works. */
-export const unshare: string = isMoved && existsSync('/usr/bin/unshare') ? '/usr/bin/unshare' : 'unshare';
+export const unshare: string =
+  isMoved && existsSync('/usr/bin/unshare') ? '/usr/bin/unshare' : helperProgram('unshare');
 
 type Found = Readonly<{ options: readonly string[] }> | Readonly<{ missing: string }>;
 

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { invariant, OperatingError } from '#foundation';
+import { helperProgram, invariant, OperatingError } from '#foundation';
 import {
   type SimulationEnd,
   type SimulationRequest,
@@ -97,7 +97,7 @@ export async function runSupervisor(request: SimulationRequest, watch: Superviso
  * folder of /proc, which stays empty if another process gets the id.
  */
 function reaperOf(pid: number | undefined): AsyncDisposable {
-  const script = `cd /proc/$1 || exit; read -r _; n=0; while [ -e stat ]; do [ $((n += 1)) -gt $2 ] && { kill -KILL $1; exit; }; sleep 1; done`;
+  const script = `cd /proc/$1 || exit; read -r _; n=0; while [ -e stat ]; do [ $((n += 1)) -gt $2 ] && { kill -KILL $1; exit; }; ${helperProgram('sleep')} 1; done`;
   const args = ['-c', script, 'ballotproof-reaper', String(pid), String(savingMs / 1000)];
   const shell = spawn('/bin/sh', args, { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
   const ended = new Promise((settle) => shell.once('close', settle).once('error', settle));
