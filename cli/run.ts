@@ -1,12 +1,14 @@
+import { readHistory } from '#checker';
 import { errorLine, NoRoute, UsageError } from '#foundation';
-import { knownFindings } from '#harness/failure';
+import { knownBugs, knownFindings, withEntry } from '#harness/failure';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
 import { findingsOfRun } from '#harness/search';
-import { sendResult } from '#harness/subcommand';
+import { sendResult, sendsResults } from '#harness/subcommand';
+import { askedFaults, evidenceOfCommand, hinderedIn } from '#harness/verdict';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
@@ -20,14 +22,25 @@ export type RunCommandOptions = Omit<TestRequest, 'preset'> &
 export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
   const { store, json, ...request } = withoutChoice(options);
   const system = await chosenSystem(options);
-  const known = knownFindings();
+  // By itself, `run` reports any violation. Only a night excuses the known ones.
+  const known = sendsResults() ? knownBugs(system).map(({ fingerprint }) => fingerprint) : [];
+  const sortsFindings = knownFindings() !== null || known.length > 0;
   // A suite may have the `Reproduce:` command of a hunt. If that ended at a known violation, it would hide a new one.
-  const toTheEnd = (known ?? []).length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };
+  const toTheEnd = known.length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };
   const tests = await prepareTests(system, { ...request, ...toTheEnd, preset }, { store, say });
   return runTests(tests, { store, json }, async (test, run, runner) => {
-    if (known === null || run.judgement.verdict !== 'invalid') return;
-    const findings = await findingsOfRun(test, run, { runner, store, known, open: async (plan) => system.open(plan) });
-    await sendResult({ kind: 'findings', findings });
+    if (!sendsResults()) return;
+    const { judgement, cause, files } = run;
+    const { environment, scenario, nemesis } = test.plan;
+    const offer = system.plan({ ...request, environment }, scenario);
+    const asked = request.nemesis === undefined ? [] : askedFaults(nemesis, test.plan, offer);
+    const { ops } = await readHistory(files.history);
+    const shown = evidenceOfCommand({ judgement, violations: cause.violations, ops }, asked);
+    await sendResult({ kind: 'evidence', ...shown });
+    if (!sortsFindings || judgement.verdict !== 'invalid') return;
+    const found = await findingsOfRun(test, run, { runner, store, known, open: async (plan) => system.open(plan) });
+    const hinders = hinderedIn(shown.evidence);
+    await sendResult({ kind: 'findings', findings: found.map((one) => withEntry({ ...one, hinders }, system)) });
   });
 }
 

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { definitionOptions, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
-import { expectedFinding, knownFindings } from '#harness/failure';
+import { expectedFinding, knownBugs, withEntry } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
@@ -121,7 +121,7 @@ export function isSystemHunt(command: Command, file: string | undefined): boolea
   return drawsPlans;
 }
 
-/** Exit status 0: no violation, 1: a violation, 2: the time was too short, or most runs ended `unknown`. */
+/** Exit status 0: no new finding, 1: a new finding, 2: the runs have shown too little. */
 export async function huntSystemCommand(options: SystemHuntOptions, command: Command): Promise<number> {
   const { store } = options;
   const cluster = workersCluster(command);
@@ -147,7 +147,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     memory,
     explains,
     baseline,
-    known: knownFindings() ?? [],
+    known: knownBugs(system),
     expects: expectedFinding(),
     hasPage: !isWorker(),
   };
@@ -162,8 +162,9 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });
   await sendResult({
     kind: 'findings',
-    findings: failures.flatMap(({ violations = [] }) => violations),
+    findings: failures.flatMap(({ violations = [] }) => violations).map((finding) => withEntry(finding, system)),
   });
+  if (report.shown !== undefined) await sendResult({ kind: 'evidence', ...report.shown });
   await sendResult(
     directory === null
       ? { kind: 'empty-hunt', verdict, sentence }

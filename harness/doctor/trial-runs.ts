@@ -4,15 +4,16 @@ import { checkSubject, faultSubject, subjectText } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { Unproved } from '../search/unproved.ts';
 import type { CheckFinding } from './check-findings.ts';
 
-/** The ordinary runs of `systems check`. It shows their violations, and sums their proofs by the rule of a hunt. */
+/** The ordinary runs of `systems check`. It shows their violations, and what none of them has seen at work. */
 export class TrialRuns {
   readonly tell: (finding: CheckFinding) => void;
   readonly #directory: string;
   readonly #runner: TestRunner;
-  readonly #unproved = new Unproved({ kinds: [], named: [] });
+  readonly #proved = new Set<string>();
+  /** Why a run has not seen a subject at work. */
+  readonly #owed = new Map<string, string>();
   /** The first evidence of each oracle that has held, by its subject. */
   readonly #held = new Map<string, string>();
   readonly #violations = new Set<string>();
@@ -45,12 +46,10 @@ export class TrialRuns {
   async run(test: PlannedTest, fault?: string): Promise<ReportedRun> {
     const run = await this.execute(test);
     const { findings, proved, facts } = run.judgement;
-    const missingProofs = findings.flatMap(({ subject, demand, sentence: why }) =>
-      subject !== undefined && (demand === 'declarations' || subject === faultSubject(fault ?? ''))
-        ? { subject, why }
-        : [],
-    );
-    this.#unproved.add({ proved, missingProofs });
+    for (const subject of proved) this.#proved.add(subject);
+    for (const { subject, demand, sentence } of findings)
+      if (subject !== undefined && (demand === 'declarations' || subject === faultSubject(fault ?? '')))
+        this.#owed.set(subject, sentence);
     // The first verdict is the one on the history.
     for (const { checker, verdict: own, noticesSabotage } of facts.verdicts.slice(1)) {
       if (noticesSabotage !== undefined) this.#checkFailures.push(noticesSabotage);
@@ -70,7 +69,8 @@ export class TrialRuns {
       const text = `${finalChecker}: the check has never been seen to fail: ${vainSabotage}. Let it compare the history with the system.`;
       this.tell({ kind: 'problem', text });
     }
-    for (const { subject, why } of this.#unproved.missingProofs)
-      this.tell({ kind: 'unseen', text: `${subjectText(subject)} was not seen at work: ${why}` });
+    for (const [subject, why] of this.#owed)
+      if (!this.#proved.has(subject))
+        this.tell({ kind: 'unseen', text: `${subjectText(subject)} was not seen at work: ${why}` });
   }
 }

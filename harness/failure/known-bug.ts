@@ -39,3 +39,8 @@ export function knownEntryLine(fingerprint: string, sentence?: string): string {
   const comment = sentence === undefined ? '' : `   # ${sentence.replaceAll('\n', ' ')}`;
   return `- { fingerprint: "${fingerprint}" }${comment}`;
 }
+
+/** The line of a report that tells how to list a finding. */
+export function knownEntryText(fingerprint: string, sentence?: string): string {
+  return `Entry for "known": ${knownEntryLine(fingerprint, sentence)}`;
+}

@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { fingerprintOfSentence } from '../failure/fingerprint.ts';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import type { WantedProof } from '../verdict/evidence.ts';
+import { evidenceOfRun } from '../verdict/evidence-of-run.ts';
+import { type MadeRun, madeRun } from '../verdict/testing/made-run.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
-import { junitXml, summaryMarkdown } from './night-reports.ts';
+import { junitXml, summaryForLog, summaryMarkdown } from './night-reports.ts';
 
 const passed: NightRecord = {
   kind: 'test',
@@ -32,7 +36,7 @@ describe('a nightly run', () => {
   test('is green if everything passed and the controls failed', () => {
     const suite = { tests: [], known: [], controls: [{ command: 'run register', weight: 1 }] };
     expect(summarize([control, passed], { suite })).toMatchObject({ verdict: 'green', reasons: [] });
-    expect(summarize([{ ...control, verdict: 'valid' }], { suite }).reasons[0]).toMatch('should have been invalid');
+    expect(summarize([{ ...passed, kind: 'control' }], { suite }).reasons[0]).toMatch('should have been invalid');
     expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 controls had no time to run']);
   });
 
@@ -42,20 +46,20 @@ describe('a nightly run', () => {
 
   test('is green only if each violation of a run is known', () => {
     const crash = { fingerprint: 'g', sentence: 'a crash', directory: null, reproduce: '' };
-    expect(summarize([failed], knowing('f')).verdict).toBe('green');
+    expect(summarize([failed, passed], knowing('f')).verdict).toBe('green');
     expect(summarize([{ ...failed, moreFindings: [crash] }], knowing('f')).reasons).toEqual(['new (g): a crash']);
   });
 
   test('is not green if experiments leave open, or refute, that a finding is the known one', () => {
     const open: NightRecord = { ...failed, standing: 'undecided', evidence: 'the time ended' };
-    expect(summarize([failed, open], knowing('f')).verdict).toBe('unknown');
+    expect(summarize([failed, open, passed], knowing('f')).verdict).toBe('unknown');
     expect(summaryMarkdown(summarize([open], knowing('f')))).toContain('a finding may be new');
     expect(summarize([failed, { ...open, standing: 'new' }], knowing('f')).verdict).toBe('red');
   });
 
   test('accepts the fingerprint of an earlier release, and lists the entries to write instead', () => {
     const crash = (own: string): NightRecord => ({ ...failed, sentence: own, names: { own, earlier: 'f' } });
-    const night = summarize([crash('abort'), crash('segfault'), crash('abort')], knowing('f'));
+    const night = summarize([crash('abort'), crash('segfault'), crash('abort'), passed], knowing('f'));
     expect(night.verdict).toBe('green');
     expect(summaryMarkdown(night).match(/fingerprint: "\w+"/g)).toEqual([
       'fingerprint: "abort"',
@@ -86,16 +90,51 @@ describe('a nightly run', () => {
     const records = [unknown, passed, { ...unknown, command: 'run set' }];
     expect(summarize(records, { suite: { tests, known: [], controls: [] } }).notes).toEqual([
       'flaky, unknown 1 of 2 times: run register: late',
-      'not proved, unknown 1 of 1 times: run set: late',
+      'not proved: run set: 1 of 1 run ended unknown: late',
       'not run, for lack of time: run bank',
     ]);
   });
 
-  test('is not green if it had no time for the test that failed the night before', () => {
+  test('is not green if it had no time for one of its tests', () => {
     const suite = { tests: [{ command: 'run bank', weight: 1 }], known: [], controls: [] };
-    const before = { suite, earlier: [summarize([{ ...failed, command: 'run bank' }])] };
-    expect(summarize([passed], before).verdict).toBe('unknown');
-    expect(summarize([{ ...passed, command: 'run bank' }], before).verdict).toBe('green');
+    expect(summarize([passed], { suite })).toMatchObject({ verdict: 'unknown', limit: 'a test had no time to run' });
+    expect(summarize([{ ...passed, command: 'run bank' }], { suite }).verdict).toBe('green');
+  });
+
+  test('is not green if a known bug ends every run of a test', () => {
+    expect(summarize([failed, failed, { ...passed, command: 'run set' }], knowing('f')).verdict).toBe('unknown');
+  });
+
+  test('does not count a control that fails only with a known bug', () => {
+    expect(summarize([control, passed], knowing('f')).reasons).toEqual([expect.stringMatching('only with an old bug')]);
+    expect(summarize([{ ...control, standing: 'known' }, passed]).verdict).toBe('red');
+    const lost = { fingerprint: 'g', sentence: 'lost', directory: null, reproduce: '' };
+    expect(summarize([{ ...control, moreFindings: [lost] }, passed], knowing('f')).verdict).toBe('green');
+  });
+
+  const showing = (made: MadeRun, wanted: readonly WantedProof[] = []): Pick<NightRecord, 'shown'> => ({
+    shown: { wanted, evidence: evidenceOfRun(madeRun(made)) },
+  });
+
+  test('is not green if the system has complained in one run, but drops one that proves nothing', () => {
+    const night = (isComplaint: boolean): NightSummary => {
+      const findings = [{ verdict: 'unknown' as const, sentence: 'no write', isComplaint }];
+      const open: NightRecord = { ...passed, verdict: 'unknown', ...showing({ findings }) };
+      return summarize([passed, open, { ...open, isRepetition: true }]);
+    };
+    expect([night(true).verdict, night(false).verdict]).toEqual(['unknown', 'green']);
+  });
+
+  test('says what a bug of a definition has kept it from testing, and is unknown if the user has named that', () => {
+    const entry = { fingerprint: 'f', ticket: 'ABC-12', until: null };
+    const shown = showing({ struck: ['kill'], violations: [violationOfKind('lost')] });
+    const old: NightRecord = { ...failed, standing: 'known', entry, ...shown };
+    const night = (isRequired: boolean): string => {
+      const wanted = [{ subject: 'fault:kill', isRequired, why: '' }];
+      return summaryForLog(summarize([old, { ...passed, ...showing({ struck: ['pause'] }, wanted) }]), 'store');
+    };
+    expect(night(false)).toMatch(/^GREEN: .*not tested: kill, because of ABC-12\.\n/);
+    expect(night(true)).toMatch(/^UNKNOWN: .*not tested: kill, because of ABC-12\.\n/);
   });
 
   test('reports each finding once, and whether it is new', () => {
@@ -107,7 +146,9 @@ describe('a nightly run', () => {
 
   test('is green despite a known finding, until its entry expires', () => {
     const known = (until: string | null): NightSummary =>
-      summarize([failed], { suite: { tests: [], controls: [], known: [{ fingerprint: 'f', ticket: 'A-1', until }] } });
+      summarize([failed, passed], {
+        suite: { tests: [], controls: [], known: [{ fingerprint: 'f', ticket: 'A-1', until }] },
+      });
     expect(known(null)).toMatchObject({ verdict: 'green', findings: [{ state: 'known', ticket: 'A-1' }] });
     expect(known('2027-01-01').verdict).toBe('green');
     expect(known('2026-12-01')).toMatchObject({ verdict: 'red', findings: [{ state: 'expired' }] });
@@ -115,7 +156,7 @@ describe('a nightly run', () => {
 
   test('lets a valid entry cover a finding that an expired one covers too', () => {
     const known = ['2026-01-01', '2027-01-01'].map((until) => ({ fingerprint: 'f', ticket: '', until }));
-    expect(summarize([failed], { suite: { tests: [], controls: [], known } }).verdict).toBe('green');
+    expect(summarize([failed, passed], { suite: { tests: [], controls: [], known } }).verdict).toBe('green');
   });
 
   test('does not take the return of a known finding as the proof of a test that stays unknown', () => {

@@ -1,7 +1,17 @@
 import type { KnownBug } from '#interfaces';
+import { isExpired } from '../failure/known-bug.ts';
 import { hasTrigger } from '../failure/known-findings.ts';
-import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary, type WideEntry } from './night.ts';
-import type { Suite, SuiteTest } from './suite.ts';
+import { doubtText, untestedText } from '../verdict/verdict-text.ts';
+import {
+  findingRecords,
+  isDetected,
+  type NightlyFailure,
+  type NightRecord,
+  type NightSummary,
+  type WideEntry,
+} from './night.ts';
+import type { Suite } from './suite.ts';
+import { type TestOfNight, testsOfNight } from './tests-of-night.ts';
 
 /** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
 export type NightResults = Readonly<{
@@ -28,12 +38,15 @@ export function summarizeNight(results: NightResults): NightSummary {
     if (first === undefined) return null;
     // Experiments may have shown that it is another bug than the listed one.
     const isRefuted = first.standing === 'new' && first.evidence !== undefined;
-    const listed = [...unexpired(suite.known, startedAt), ...suite.known].find(
+    // A definition speaks only for the tests of its own file.
+    const entry = group.every((one) => one.entry !== undefined) ? first.entry : undefined;
+    const listed = [...unexpired(suite.known, startedAt), ...(entry ? [entry] : []), ...suite.known].find(
       (known) => !isRefuted && [fingerprint, first.names?.earlier].includes(known.fingerprint),
     );
     const isIn = (night: Pick<NightSummary, 'findings'> | undefined): boolean =>
       night?.findings.some((finding) => [fingerprint, first.names?.earlier].includes(finding.fingerprint)) === true;
-    const bySuite = listed === undefined ? stateOf(isIn(last), earlier.some(isIn)) : stateOfKnown(listed, startedAt);
+    const ofEntry = listed !== undefined && listed !== entry && isExpired(listed, startedAt) ? 'expired' : 'known';
+    const bySuite = listed === undefined ? stateOf(isIn(last), earlier.some(isIn)) : ofEntry;
     const state = first.standing === 'undecided' ? 'undecided' : first.standing === 'baseline' ? 'known' : bySuite;
     const explanation = [first, ...more].map(explanationOf).find(({ length }) => length > 0);
     return {
@@ -48,28 +61,25 @@ export function summarizeNight(results: NightResults): NightSummary {
     };
   }).filter((finding) => finding !== null);
   const reasons = [
-    ...controlReasons(suite.controls.length, records),
+    ...controlReasons(suite.controls.length, records, unexpired(suite.known, startedAt)),
     ...failureReasons(records),
     ...findingReasons(findings),
   ];
   const passed = records.filter(({ verdict }) => verdict === 'valid').map(({ expects }) => expects);
   const undecided = findings.filter(({ state }) => state === 'undecided').map(findingLine);
-  // A night must not turn green only because it had no time for the test that made the last one red.
-  const isUntried = (last?.findings ?? []).some(
-    ({ state, fingerprint, first }) =>
-      ['new', 'again', 'back', 'expired'].includes(state) &&
-      unexpired(suite.known, startedAt).every((known) => known.fingerprint !== fingerprint) &&
-      suite.tests.some(({ command }) => command === first.command) &&
-      records.every(({ command }) => command !== first.command),
-  );
+  const tests = testsOfNight(suite.tests, records, findings);
+  const open = tests.find(({ verdict }) => verdict !== 'valid');
+  const isProved = tests.length > 0 && open === undefined && undecided.length === 0;
   const warnings = wideEntries(suite.known, violations);
+  const limit = open === undefined ? untestedText(tests.flatMap(tellingProofs)) : testDoubt(open);
   return {
     version: 1,
     startedAt,
     tookMs,
-    verdict: reasons.length > 0 ? 'red' : undecided.length > 0 || isUntried ? 'unknown' : quietVerdict(records),
+    verdict: reasons.length > 0 || open?.verdict === 'invalid' ? 'red' : isProved ? 'green' : 'unknown',
+    ...(limit !== null && { limit }),
     reasons,
-    notes: [...undecided, ...nightNotes(suite.tests, records)],
+    notes: [...undecided, ...tests.flatMap(notesOf)],
     ...(warnings.length > 0 && { warnings }),
     findings,
     gone: (last?.findings ?? [])
@@ -84,18 +94,7 @@ export function summarizeNight(results: NightResults): NightSummary {
 
 /** The entries that still hold in a night that begins at this time. */
 export function unexpired(known: readonly KnownBug[], startedAt: string): readonly KnownBug[] {
-  return known.filter((entry) => stateOfKnown(entry, startedAt) === 'known');
-}
-
-/** Each test that has run needs one conclusive run. A regression that fails again is none, because a hunt ends at that failure. */
-function quietVerdict(records: readonly NightRecord[]): NightSummary['verdict'] {
-  const decided = records.filter(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown');
-  const proved = new Set(
-    decided.filter(({ kind, verdict }) => kind === 'test' || verdict === 'valid').map(({ command }) => command),
-  );
-  return decided.length > 0 && records.every(({ kind, command }) => kind !== 'test' || proved.has(command))
-    ? 'green'
-    : 'unknown';
+  return known.filter((entry) => !isExpired(entry, startedAt));
 }
 
 function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state'] {
@@ -103,16 +102,20 @@ function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state']
   return wasInAny ? 'back' : 'new';
 }
 
-function stateOfKnown({ until }: KnownBug, startedAt: string): NightlyFailure['state'] {
-  return until !== null && until < startedAt.slice(0, until.length) ? 'expired' : 'known';
-}
-
 /** A night whose checks do not notice broken nodes proves nothing. */
-function controlReasons(wanted: number, records: readonly NightRecord[]): readonly string[] {
+function controlReasons(
+  wanted: number,
+  records: readonly NightRecord[],
+  known: readonly KnownBug[],
+): readonly string[] {
   const controls = records.filter(({ kind }) => kind === 'control');
-  const missed = controls.filter(({ verdict }) => verdict !== 'invalid');
+  const missed = controls.filter((control) => !isDetected(control, known));
   return [
-    ...missed.map(({ command, verdict }) => `a control was ${verdict} and should have been invalid: ${command}`),
+    ...missed.map(({ command, verdict, fingerprint }) =>
+      fingerprint === null
+        ? `a control was ${verdict} and should have been invalid: ${command}`
+        : `a control failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
+    ),
     ...(controls.length < wanted ? [`${wanted - controls.length} of ${wanted} controls had no time to run`] : []),
   ];
 }
@@ -149,15 +152,31 @@ function wideEntries(known: readonly KnownBug[], violations: readonly NightRecor
   });
 }
 
-/** Notes on inconclusive tests: those that were flaky, stayed `unknown`, or did not run for lack of time. Pure. */
-function nightNotes(tests: readonly SuiteTest[], records: readonly NightRecord[]): readonly string[] {
-  return tests.flatMap(({ command }) => {
-    const own = records.filter((record) => record.kind !== 'control' && record.command === command);
-    if (own.length === 0) return [`not run, for lack of time: ${command}`];
-    const unknown = own.filter(({ verdict }) => verdict === 'unknown');
-    const [first] = unknown;
-    if (first === undefined) return [];
-    const word = unknown.length < own.length ? 'flaky' : 'not proved';
-    return [`${word}, unknown ${unknown.length} of ${own.length} times: ${command}: ${first.doubt ?? first.sentence}`];
-  });
+/** The first line of a night leaves out the faults that its hunts have merely not come to. The notes have them. */
+function tellingProofs({ missing }: TestOfNight): TestOfNight['missing'] {
+  return missing.filter(({ subject, isHindered }) => isHindered === true || !/^(?:fault|races):/.test(subject));
+}
+
+/** Why a test is `unknown`; null: it is not. */
+function testDoubt(test: TestOfNight): string | null {
+  return test.records.length === 0 ? 'a test had no time to run' : doubtText(test, test.evidence);
+}
+
+/** Notes on a test that did not run, has shown too little, has left something untested, or was flaky. */
+function notesOf(test: TestOfNight): readonly string[] {
+  const { command, records, verdict, reason, missing } = test;
+  if (records.length === 0) return [`not run, for lack of time: ${command}`];
+  if (verdict === 'invalid' || reason.kind === 'undecided') return [];
+  if (verdict === 'unknown') return [`not proved: ${command}: ${testDoubt(test)}`];
+  const unknown = records.filter((record) => record.verdict === 'unknown' && record.kind === 'test');
+  const untested = untestedText(missing);
+  return [
+    ...(untested === null ? [] : [`${command}: ${untested}`]),
+    ...unknown
+      .slice(0, 1)
+      .map(
+        ({ doubt, sentence }) =>
+          `flaky, unknown ${unknown.length} of ${records.length} times: ${command}: ${doubt ?? sentence}`,
+      ),
+  ];
 }

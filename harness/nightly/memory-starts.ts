@@ -32,7 +32,7 @@ export class MemoryStarts {
     makeFolder(folder);
     for (const name of names) copyFileSync(join(this.#memory, name), join(folder, name));
     const outcome = await run(folder);
-    if (outcome.verdict !== 'invalid') rmSync(folder, { recursive: true, force: true });
+    if (outcome.verdict !== 'invalid' && outcome.fingerprint === null) rmSync(folder, { recursive: true, force: true });
     return outcome;
   }
 

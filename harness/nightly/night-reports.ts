@@ -12,8 +12,16 @@ import {
   visibleText,
 } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
+import { knownEntryLine, knownEntryText } from '../failure/known-bug.ts';
 import { type IndexedJob, pageLink } from '../report/store-index.ts';
-import { findingRecords, type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
+import {
+  findingRecords,
+  isDetected,
+  type NightlyFailure,
+  type NightRecord,
+  type NightSummary,
+  nightVerdicts,
+} from './night.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /**
@@ -21,12 +29,14 @@ import { testedSystems } from './tested-systems.ts';
  * empty elements.
  */
 export function junitXml({ records, startedAt, tookMs, findings }: NightSummary): string {
-  const cases = records.flatMap(findingRecords).map((record) =>
-    testCase(
-      record,
-      findings.find(({ fingerprint }) => fingerprint === record.fingerprint),
-    ),
-  );
+  const cases = records
+    .flatMap((record) => (record.kind === 'control' ? [record] : findingRecords(record)))
+    .map((record) =>
+      testCase(
+        record,
+        findings.find(({ fingerprint }) => fingerprint === record.fingerprint),
+      ),
+    );
   const count = (element: string): number => cases.filter(({ text }) => text.includes(`<${element}`)).length;
   const counts = markup`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds(tookMs)}"`;
   const properties = Array.from(
@@ -48,31 +58,29 @@ ${cases}
 function testCase(record: NightRecord, finding: NightlyFailure | undefined): Markup {
   const { kind, command, seed, verdict, sentence, fingerprint, reproduce, tookMs } = record;
   const open = markup`<testcase classname="${kind}" name="${command} --seed ${seed}" time="${seconds(tookMs)}"`;
-  const isExpected = verdict === 'valid' || (kind === 'control' && verdict === 'invalid');
-  if (isExpected && !(kind === 'control' && verdict === 'valid')) return markup`${open}/>`;
+  if (kind === 'control' ? isDetected(record) : verdict === 'valid' && finding === undefined) return markup`${open}/>`;
   if (verdict === 'failed')
     return markup`${open}><error message="${sentence}" type="failed">${reproduce}</error></testcase>`;
-  if (verdict === 'unknown' || finding?.state === 'known' || finding?.state === 'undecided')
-    return markup`${open}><skipped message="${sentence}"/></testcase>`;
+  const isExcused = kind !== 'control' && (finding?.state === 'known' || finding?.state === 'undecided');
+  if (verdict === 'unknown' || isExcused) return markup`${open}><skipped message="${sentence}"/></testcase>`;
   const why = kind === 'control' ? 'the control was not detected' : sentence;
   return markup`${open}><failure message="${why}" type="${fingerprint ?? verdict}">${[...(finding?.explanation ?? []), reproduce].join('\n')}</failure></testcase>`;
 }
 
 /** The summary for a CI job's log, which may be the only output that is kept. */
-export function summaryForLog(
-  { verdict, reasons, notes = [], warnings, findings, gone, records }: NightSummary,
-  store: string,
-): string {
+export function summaryForLog(summary: NightSummary, store: string): string {
+  const { verdict, reasons, notes = [], warnings, findings, gone, records } = summary;
   const lines = [
-    headline({ verdict, findings }),
+    headline(summary),
     ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
     ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
     ...warningLines(warnings),
-    ...findings.flatMap(({ fingerprint, shrunk, first, explanation = [] }) => {
+    ...findings.flatMap(({ fingerprint, state, ticket, sentence, shrunk, first, explanation = [] }) => {
       const page = pageOf(first);
       return [
         `Repeat ${fingerprint}: ${first.reproduce}`,
+        `  ${state === 'known' ? `known${ticket ? ` as ${ticket}` : ''}: ${sentence}` : knownEntryText(fingerprint)}`,
         ...explanation.map((line) => `  ${line}`),
         ...(shrunk === null ? [] : [`  shrunk: ${shrunk}`]),
         ...(page === null ? [] : [`  replay: ${replayCommand(store, page)}`, `  page: ${join(store, page)}`]),
@@ -86,7 +94,7 @@ export function summaryForLog(
 function warningLines(warnings: NightSummary['warnings'] = []): readonly string[] {
   return warnings.flatMap(({ fingerprint, covered }) => [
     `Warning: the known entry ${fingerprint} is too wide, and can hide a new bug. It has covered these findings. Replace it by those that you know:`,
-    ...covered.map((one) => `  - { fingerprint: "${one.fingerprint}" }   # ${one.sentence.replaceAll('\n', ' ')}`),
+    ...covered.map((one) => `  ${knownEntryLine(one.fingerprint, one.sentence)}`),
   ]);
 }
 
@@ -94,10 +102,12 @@ function replayCommand(store: string, page: string): string {
   return `npx ballotproof replay ${shellQuoted(join(store, dirname(page)))}`;
 }
 
-function headline({ verdict, findings }: Pick<NightSummary, 'verdict' | 'findings'>): string {
+function headline({ verdict, findings, limit }: Pick<NightSummary, 'verdict' | 'findings' | 'limit'>): string {
   if (verdict === 'unknown' && findings.some(({ state }) => state === 'undecided'))
     return 'UNKNOWN: a finding may be new, and the experiments could not tell.';
-  return `${verdict.toUpperCase()}: ${nightVerdicts[verdict].sentence}.`;
+  if (verdict === 'unknown' && limit !== undefined) return `UNKNOWN: a test has shown too little: ${limit}.`;
+  const untested = verdict === 'green' && limit !== undefined ? `; ${limit}` : '';
+  return `${verdict.toUpperCase()}: ${nightVerdicts[verdict].sentence}${untested}.`;
 }
 
 /** Relative to the store. A failure of a hunt on the built-in node has no page. */
@@ -111,7 +121,7 @@ export function summaryMarkdown(summary: NightSummary): string {
   const { verdict, findings, gone, records, startedAt, tookMs, notes = [] } = summary;
   const reasons = [...summary.reasons, ...notes];
   const lines = [
-    `# ${headline(summary)}`,
+    `# ${plain(headline(summary))}`,
     '',
     `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
     ...testedLines(records).flatMap((line) => ['', plain(line)]),
@@ -241,7 +251,7 @@ function countsText(records: readonly NightRecord[]): string {
   const count = (verdict: string): number =>
     records.filter((record) => record.verdict === verdict && record.kind !== 'control').length;
   const controls = records.filter(({ kind }) => kind === 'control');
-  return `${count('valid')} valid, ${count('invalid')} invalid, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter(({ verdict }) => verdict === 'invalid').length} of ${controls.length} controls detected`;
+  return `${count('valid')} valid, ${count('invalid')} invalid, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter((control) => isDetected(control)).length} of ${controls.length} controls detected`;
 }
 
 function minuteOf(isoTime: string): string {

@@ -1,3 +1,4 @@
+import type { KnownBug } from '#interfaces';
 import type { CommandOutcome } from '../subcommand/run-command.ts';
 
 /** One command of a night and how it ended: a line of `night.jsonl`. */
@@ -16,6 +17,14 @@ export type NightRecord = CommandOutcome &
 export function findingRecords({ moreFindings = [], ...record }: NightRecord): readonly NightRecord[] {
   const { evidence: _evidence, ...shared } = record;
   return [record, ...moreFindings.map((finding) => ({ ...shared, ...finding, tookMs: 0 }))];
+}
+
+/** Whether a control has failed in a way that would make a night red. Its own command has sorted most findings, and `known` sorts the rest. */
+export function isDetected(control: NightRecord, known: readonly Pick<KnownBug, 'fingerprint'>[] = []): boolean {
+  const isNew = ({ standing, evidence, fingerprint, names }: NightRecord): boolean =>
+    (standing ?? 'new') === 'new' &&
+    (evidence !== undefined || !known.some((entry) => [fingerprint, names?.earlier].includes(entry.fingerprint)));
+  return control.verdict === 'invalid' && findingRecords(control).some(isNew);
 }
 
 /** All records with the same fingerprint. */
@@ -41,8 +50,10 @@ export type NightSummary = Readonly<{
   version: 1;
   startedAt: string;
   tookMs: number;
-  /** `unknown`: a test reached no verdict, none ran, or a finding is undecided. */
+  /** `unknown`: a test has shown too little, or a finding is undecided. */
   verdict: keyof typeof nightVerdicts;
+  /** Why it is `unknown`, or what a green night has not tested, as a part of a sentence (default: nothing). */
+  limit?: string;
   /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
   notes?: readonly string[];
   /** One for each entry of `known` that covers more than one bug could, with the entries to write instead (default: none). */

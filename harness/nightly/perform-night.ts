@@ -30,15 +30,17 @@ export async function performNight(performance: NightPerformance): Promise<reado
   const { suite, done, regressions, nowMs, newSeed, run, shrink, record, signal } = performance;
   const records = [...done];
   const leftMs = (): number => suite.timeLimitMs - nowMs();
-  const isKnown = ({ fingerprint }: NightRecord): boolean =>
-    suite.known.some((entry) => entry.fingerprint === fingerprint);
+  const isKnown = ({ fingerprint, entry }: NightRecord): boolean =>
+    entry !== undefined || suite.known.some((listed) => listed.fingerprint === fingerprint);
   // Shrinking a known finding could leave no time for the test that has a new one.
   const needsShrinking = (ended: NightRecord): boolean => isFirstOfItsKind(ended, records) && !isKnown(ended);
   const perform = async (
     test: Pick<NightRecord, 'kind' | 'command' | 'seed'> & Partial<Pick<NightRecord, 'expects' | 'isRepetition'>>,
   ): Promise<NightRecord> => {
     const { kind, command, seed, expects } = test;
-    const known = kind === 'control' ? undefined : suite.known.map(({ fingerprint }) => fingerprint);
+    // Without a list, a control needs no experiments about its findings.
+    const isSorted = kind !== 'control' || suite.known.length > 0;
+    const known = isSorted ? suite.known.map(({ fingerprint }) => fingerprint) : undefined;
     const ended = { ...test, ...(await run({ kind, command, seed, known, expects, timeLimitMs: leftMs() })) };
     records.push(ended);
     record(ended);

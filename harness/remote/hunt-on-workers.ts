@@ -10,6 +10,7 @@ import { Laboratory } from '../search/laboratory/laboratory.ts';
 import { HuntLearning, type WorkerUpdate } from '../search/memory/hunt-learning.ts';
 import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from '../search/page/hunt-watch.ts';
+import { isNew } from '../search/triage/suspect.ts';
 import { askOwner } from '../subcommand/ask-owner.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterAccess } from './kubectl.ts';
@@ -38,22 +39,23 @@ export async function huntOnWorkers(
   fixed: FixedOptions,
   context: WorkersContext,
 ): Promise<WatchedHunt> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, args } = context;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, known = [], args } = context;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   const trials = huntTrials(system, fixed);
   const opened = await openHunt(system, fixed, context);
-  const record = new HuntRecord(system.name, opened, { continues });
+  const record = new HuntRecord(system.name, opened, { continues: continues || known.length > 0 });
   using learning = new HuntLearning(system.name, context.memory, say);
   const merged = new MergedRuns(firstSeed, runsMax);
   const found = new AbortController();
   const over = AbortSignal.any([found.signal, context.abandon]);
   const hasEnded = (): boolean => over.aborted || runner.stop.aborted || leftMs() <= 0 || merged.hasAllRuns;
+  const hasNewFinding = (): boolean => record.findings.all.some(({ violation }) => isNew(violation));
   const alone = inTurns(1);
-  const reportNow = (): HuntedSystem => {
+  const reportNow = (doubts: readonly string[] = []): HuntedSystem => {
     const durationMs = Math.round(performance.now() - startMs);
-    const ending = { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted };
+    const ending = { store, firstSeed, runsMax, known, doubts, durationMs, isInterrupted: runner.stop.aborted };
     return { ...record.report(merged.hunted, ending), ...learning.report() };
   };
   using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
@@ -98,7 +100,7 @@ export async function huntOnWorkers(
     learning.take(message.update);
     watch.add({ ...learning.reach, run: merged.count, signs: merged.hunted.reached.size, isFinding });
     if (isFinding && run.directory !== null) pointLatest(store, run.directory);
-    if (run.verdict === 'invalid' && !continues) found.abort();
+    if (!continues && hasNewFinding()) found.abort();
   };
   const perform = async (worker: WorkerPod): Promise<void> => {
     if (hasEnded()) return;
@@ -141,11 +143,10 @@ export async function huntOnWorkers(
     { perform, hasMore: () => !hasEnded(), hasEnded, over, progress },
   );
   await alone(async () => {});
-  if (refusal !== null && merged.hunted.failure === null) throw refusal;
+  if (refusal !== null && !hasNewFinding()) throw refusal;
   if (refusal !== null) say(errorLine(refusal));
-  const report = { ...reportNow(), workers };
   const hasNoRun = merged.count === 0 && (workers.started === 0 || workers.lost.length > 0);
-  if (report.verdict === 'invalid' || report.isInterrupted || (!hasNoRun && hasEnded())) return watch.finish(report);
-  const sentence = hasNoRun ? 'no worker finished a run.' : 'the hunt lost all its workers before its end.';
-  return watch.finish({ ...report, verdict: 'unknown', sentence });
+  const isWhole = runner.stop.aborted || (!hasNoRun && hasEnded());
+  const doubt = hasNoRun ? 'no worker finished a run' : 'the hunt lost all its workers before its end';
+  return watch.finish({ ...reportNow(isWhole ? [] : [doubt]), workers });
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { knownVariable } from '../failure/known-findings.ts';
+import { knownVariable } from '../failure/adapters/known-today.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';

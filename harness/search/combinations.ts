@@ -7,15 +7,13 @@ import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#fou
 import type { Rng } from '#interfaces';
 import {
   type FaultChoice,
-  faultName,
   faultTraits,
   firstStartName,
   kindOfWord,
   namedFaults,
-  parseFaultSpecs,
-  partsOf,
   policy,
   printFault,
+  type SingleSpec,
   type SurvivedFault,
   survivedFaults,
 } from '#nemesis';
@@ -25,6 +23,7 @@ import { prepareRun } from '../plan/prepare-run.ts';
 import { askedRate, type RunRequest, runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
+import { askedFaults } from '../verdict/asked-faults.ts';
 import { type Combination, optionsOf } from './combination.ts';
 import { avoiding } from './explain/avoidance.ts';
 import { withoutSceneSorts } from './laboratory/edit-plan.ts';
@@ -64,8 +63,8 @@ export class Combinations {
   readonly strikesFirstStart: boolean;
   /** The names of the system's operator actions. */
   readonly actions: readonly string[];
-  /** The names of the faults in the `--nemesis` of the user; null: the hunt draws them. */
-  readonly givenFaults: readonly string[] | null;
+  /** The faults in the `--nemesis` of the user; null: the hunt draws them. */
+  readonly givenFaults: readonly SingleSpec[] | null;
   /** The number of nodes, unless a run has its own. */
   readonly usualNodes: number;
   readonly fixed: FixedOptions & Readonly<{ environment: string }>;
@@ -118,16 +117,9 @@ export class Combinations {
       throw new UsageError(`"hunt.without" of ${system.name} leaves no workload; give --workload.`);
     this.workloads = wanted.filter((workload) => this.refusal(withoutFaults({ workload, set: [] })) === null);
     // If no workload is possible, this throws the reason.
-    const { nodes, roles, zones = {} } = this.plan(withoutFaults({ workload: this.workloads[0] ?? first, set: [] }));
-    const names = {
-      customFaults: Object.keys(customFaults),
-      actions,
-      roles,
-      zones: Object.entries(zones).map(([name, own]) => ({ name, nodes: own })),
-    };
-    this.usualNodes = nodes.length;
-    this.givenFaults =
-      fixed.nemesis === undefined ? null : parseFaultSpecs(fixed.nemesis, nodes, names).flatMap(partsOf).map(faultName);
+    const plan = this.plan(withoutFaults({ workload: this.workloads[0] ?? first, set: [] }));
+    this.usualNodes = plan.nodes.length;
+    this.givenFaults = fixed.nemesis === undefined ? null : askedFaults(fixed.nemesis, plan, { customFaults, actions });
   }
 
   /** Draws a run with windows. Consecutive turns take the kinds of faults in order, so a short hunt meets all of them. */

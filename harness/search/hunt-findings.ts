@@ -22,7 +22,8 @@ import { isNew } from './triage/suspect.ts';
 import { Triage } from './triage/triage.ts';
 
 /** `leftMs`: the time until `deadline`. */
-export type HuntFindingsParts = HuntContext &
+export type HuntFindingsParts = Omit<HuntContext, 'known'> &
+  Readonly<{ known: readonly string[] }> &
   Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
   Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
   Readonly<Record<'say' | 'log', (line: string) => void>>;
@@ -54,7 +55,7 @@ export class HuntFindings implements Disposable {
   }
 
   private constructor(parts: HuntFindingsParts, baseline: Baseline | null, baselineName: string | null) {
-    const { system, memory, known = [] } = parts;
+    const { system, memory, known } = parts;
     const explains = parts.isSimulated && parts.explains === true;
     const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
     this.#parts = parts;
@@ -70,7 +71,7 @@ export class HuntFindings implements Disposable {
   }
 
   get hasTimeForRun(): boolean {
-    const { leftMs, timeLimitMs, known = [] } = this.#parts;
+    const { leftMs, timeLimitMs, known } = this.#parts;
     const needsExperiments = this.#baseline !== null || known.some(hasTrigger);
     return !needsExperiments || leftMs() > (timeLimitMs ?? 0) * decidingShare;
   }

@@ -1,5 +1,8 @@
+import type { KnownBug } from '#interfaces';
 import { failureKey } from '../failure/violation.ts';
+
 import { type Finding, Findings } from './findings.ts';
+import { type HuntOffer, HuntProofs } from './hunt-proofs.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem, type Untried } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import { type SideFailure, SideFailures } from './laboratory/side-failures.ts';
@@ -7,16 +10,13 @@ import type { HuntedCases } from './merged-runs.ts';
 import { RuleYields } from './rule-yields.ts';
 import { RunsByKind } from './runs-by-kind.ts';
 import { nothingTried, triedTogether } from './tried.ts';
-import { type OfferedFaults, Unproved } from './unproved.ts';
 
-type Offer = OfferedFaults &
-  Readonly<{
-    combinations: Readonly<{ workloads: readonly string[] }>;
-    isSimulated: boolean;
-  }>;
+type Offer = HuntOffer & Readonly<{ isSimulated: boolean }>;
 
+/** `known`: the entries that hold. `remembered`: those whose triggers most runs avoid from the start. `doubts`: as for `verdictOf`. */
 type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 'baseline'> &
-  Readonly<{ store: string; runsMax: number | null }>;
+  Readonly<{ store: string; runsMax: number | null; known?: readonly KnownBug[] }> &
+  Partial<Readonly<Record<'remembered' | 'doubts', readonly string[]>>>;
 
 /** A hunt keeps the first run of so many reasons for `unknown`. */
 const unknownKindsMax = 10;
@@ -30,9 +30,10 @@ export class HuntRecord {
   readonly #unknown = new RunsByKind('unknown', unknownKindsMax);
   readonly #aside = new SideFailures();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
-  readonly #unproved: Unproved;
+  readonly #proofs: HuntProofs;
   readonly #yields = new RuleYields();
-  readonly #muted = new Set<string>();
+  /** Whether the only run so far is the first dense one. */
+  #isOneShortRun = false;
   #tried = nothingTried;
   #lastNewsRun = 0;
   /** Null: no run has had busy threads. */
@@ -43,20 +44,20 @@ export class HuntRecord {
     this.findings = new Findings(continues);
     this.#name = name;
     this.#offer = offer;
-    this.#unproved = new Unproved(offer);
+    this.#proofs = new HuntProofs(offer);
   }
 
   get untried(): Untried {
     return {
       faults: this.#offer.kinds.filter((name) => !this.#done.faults.has(name)),
-      workloads: this.#offer.combinations.workloads.filter((name) => !this.#done.workloads.has(name)),
+      workloads: this.#offer.workloads.filter((name) => !this.#done.workloads.has(name)),
     };
   }
 
   /** The faults that no run has injected, and those of the definition that have not taken effect, because the hunt is not `valid` without them. */
   get wantedFaults(): readonly string[] {
     const { faults } = this.untried;
-    return [...(faults.length > 0 ? faults : this.#unproved.retried), ...this.#unproved.declared];
+    return [...(faults.length > 0 ? faults : this.#proofs.retried), ...this.#proofs.declared];
   }
 
   /** Whether two runs of one plan have differed. */
@@ -94,9 +95,9 @@ export class HuntRecord {
     // A dense run injects only some of the faults that it is allowed.
     for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
     this.#done.workloads.add(one.workload);
-    for (const name of ended.muted ?? []) this.#muted.add(name);
+    this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true;
     this.#done.runs += 1;
-    this.#unproved.add(ended);
+    this.#proofs.add(ended);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
     if (ended.hasHolds === true || ended.hasBusyThreads === true)
@@ -110,12 +111,20 @@ export class HuntRecord {
     return this.findings.add(ended);
   }
 
-  report(hunted: HuntedCases, { runsMax, ...ending }: Ending): HuntedSystem {
+  report(hunted: HuntedCases, { runsMax, doubts = [], ...ending }: Ending): HuntedSystem {
     const otherFailures = this.#aside.all.filter((failure) => !this.findings.has(failureKey(failure)));
+    const shown = this.#proofs.shown({
+      hasAllRuns: this.#done.runs === runsMax,
+      hasBusyThreads: this.#runsWithHolds !== null,
+      waitedForLeader: this.#tried.events['leader-change'] !== undefined,
+    });
+    const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
     return huntedSystem(hunted, {
       failures: this.findings.all,
+      shown: { ...shown, doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])] },
       name: this.#name,
-      mutedFaults: [...this.#muted],
+      kinds: this.#offer.kinds,
+      isOneShortRun: this.#isOneShortRun,
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),
       tried: this.#tried,
@@ -123,13 +132,7 @@ export class HuntRecord {
       yields: this.#yields.with(this.findings.all),
       lastNewsRun: this.#lastNewsRun,
       untried: this.untried,
-      unproved: this.#unproved.missingProofs,
-      idleFaults: this.#unproved.idle,
-      missedFaults:
-        this.#done.runs === runsMax
-          ? this.untried.faults.filter((name) => this.#unproved.declared.includes(name))
-          : this.untried.faults,
-      hasAllRuns: this.#done.runs === runsMax,
+      idleFaults: this.#proofs.idle,
       repeats: this.#offer.isSimulated ? this.#repeats : null,
       ...ending,
     });

@@ -1,28 +1,29 @@
 import type { VerdictKind } from '#checker';
-import { counted, shellQuoted } from '#foundation';
-import type { Property } from '#interfaces';
+import { shellQuoted } from '#foundation';
+import type { KnownBug, Property } from '#interfaces';
 import type { CoverageReport } from '../coverage/index.ts';
 import { exactNeeds } from '../failure/known-findings.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { sentFinding } from '../failure/sent-finding.ts';
 import { mayFollow } from '../failure/violation.ts';
-import { faultSubject, isCheck, subjectText } from '../judge/proofs.ts';
+import { faultSubject } from '../judge/proofs.ts';
 import type { Explained } from '../report/explained.ts';
 import type { RunDifference } from '../run/run-difference.ts';
+import { hinderedIn, noEvidence } from '../verdict/evidence.ts';
+import { type CommandEvidence, countedFinding, verdictOf } from '../verdict/verdict-of.ts';
 import type { Combination } from './combination.ts';
 import { type Finding } from './findings.ts';
 import type { HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
+import { huntSentence } from './hunt-sentence.ts';
 import { huntedProperties } from './hunted-properties.ts';
 import type { SideFailure } from './laboratory/side-failures.ts';
 import type { MemoryReport } from './memory/memory-report.ts';
 import type { HuntedCases } from './merged-runs.ts';
-import { verdictWithoutFailures } from './merged-runs.ts';
 import type { RuleYield } from './rule-yields.ts';
 import type { RunsOfKind } from './runs-by-kind.ts';
 import type { Attempt } from './search.ts';
 import type { Tried } from './tried.ts';
-import type { MissingProof } from './unproved.ts';
 
 /** The kinds of faults and the workloads that a hunt could draw, and that no finished run had. Each has its name in `--nemesis` or `--workload`. */
 export type Untried = Readonly<{ faults: readonly string[]; workloads: readonly string[] }>;
@@ -47,8 +48,9 @@ export type ReportedFailure = ReportedRun &
     explanations: readonly Explained[];
     /** The sentences of the other violations that were counted for this finding. */
     alsoSeen: readonly string[];
-    /** Only in a night: the fingerprint under which its suite lists the finding as known. */
+    /** The fingerprint under which `known` lists the finding, and its ticket. Absent: it has none. */
     knownAs?: string;
+    ticket?: string;
     /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. Absent in the reports of earlier releases. */
     violations?: readonly SentFinding[];
   }>;
@@ -79,7 +81,9 @@ export type HuntedSystem = Readonly<{
   /** The faults that were injected, and never had an effect. */
   idleFaults: readonly string[];
   /** The checks and faults that no run has seen at work, although the hunt owes them. */
-  unproved: readonly MissingProof[];
+  unproved: readonly Readonly<{ subject: string; why: string }>[];
+  /** What it had to show, and what its runs have shown. Absent in the reports of earlier releases. */
+  shown?: CommandEvidence;
   /** The first run of each kind of failure, with the commands for it. */
   failures: readonly ReportedFailure[];
   /** The sentences of the findings whose triggers most runs have avoided. Absent: none. */
@@ -123,45 +127,34 @@ type Circumstances = Pick<
   | 'lastNewsRun'
   | 'untried'
   | 'idleFaults'
-  | 'unproved'
   | 'otherFailures'
   | 'yields'
 > &
   Readonly<{
-    /** Whether the number of runs was given, and all have ended. */
-    hasAllRuns: boolean;
-    /** The untried faults without which the hunt is not `valid`. */
-    missedFaults: readonly string[];
+    shown: CommandEvidence;
+    /** The entries that hold, and those whose triggers most runs avoid from the start (default: none). */
+    known?: readonly KnownBug[];
+    remembered?: readonly string[];
+    /** As for `huntSentence`. */
+    kinds: readonly string[];
+    isOneShortRun: boolean;
     failures: readonly Finding[];
     /** Of the system. */
     name: string;
-    /** The faults that runs have left out on purpose. The hunt does not owe them. */
-    mutedFaults: readonly string[];
     unknown: readonly RunsOfKind[];
     /** Null: the nodes were real. */
     repeats: Readonly<{ twice: number; different: number; first: HuntedPlan | null }> | null;
     store: string;
   }>;
 
-export function huntedSystem(
-  hunted: HuntedCases,
-  {
-    failures,
-    unknown,
-    repeats,
-    store,
-    hasAllRuns,
-    missedFaults: untried,
-    mutedFaults,
-    name: system,
-    ...rest
-  }: Circumstances,
-): HuntedSystem {
-  const { counts, reached } = hunted;
-  const ofBaseline = rest.baseline === undefined ? null : baselineVerdict(failures);
-  const verdict = ofBaseline === null ? hunted.verdict : (ofBaseline.verdict ?? verdictWithoutFailures(counts));
-  const missedFaults = untried.filter((fault) => !mutedFaults.includes(fault));
-  const nothing = ofBaseline !== null && failures.length > 0 ? 'no new finding' : 'no violation';
+export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
+  const { failures, unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
+  const { known = [], remembered = [], kinds, isOneShortRun, ...rest } = ofVerdict;
+  const findings = [
+    ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
+    ...remembered.map((knownAs) => countedFinding({ is: 'known', knownAs }, known)),
+  ];
+  const decided = verdictOf({ ...rest.shown, findings });
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
   const goals = [...reached].flatMap((text) => /^goal: (.*)/s.exec(text)?.[1] ?? []).toSorted();
   const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
@@ -170,21 +163,6 @@ export function huntedSystem(
   const properties = huntedProperties(reached);
   const command = (name: string, directory: string | null): string =>
     `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
-  const differs = repeats !== null && repeats.different > 0;
-  const isTooShort = verdict === 'valid' && missedFaults.length > 0;
-  const missingProofs = rest.unproved.find(({ subject }) => !mutedFaults.map(faultSubject).includes(subject));
-  const isTooCalm = verdict === 'valid' && rest.tried.events['leader-change'] === 0 && count('leader') === 0;
-  const none = `${nothing} in ${counted(counts.valid, 'valid run')}`;
-  const doubt = [
-    differs && `${nothing} was found, but ${system} does not repeat in the simulator.`,
-    missingProofs !== undefined &&
-      `${nothing} was found, but no run has seen ${subjectText(missingProofs.subject)} at work: ${missingProofs.why}`,
-    isTooShort &&
-      `${none}, but the hunt ended before it tried ${missedFaults.join(', ')}; raise ${hasAllRuns ? '--seeds' : '--time-limit'}.`,
-    isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
-  ].find((sentence) => sentence !== false);
-  const besideKnown = ofBaseline === null ? doubtBesideKnown(failures, counts, rest.unproved) : undefined;
-  const open = doubt ?? openSentence({ ...hunted, verdict }, rest.isInterrupted, nothing);
   const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
     reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
   const reported = ({ first, count: runs, later }: RunsOfKind): ReportedRun => ({
@@ -208,7 +186,7 @@ export function huntedSystem(
       directory,
       reproduce: seeded(first).reproduce ?? command('replay', directory),
     };
-    const own = sentFinding(violation, source);
+    const own = { ...sentFinding(violation, source), hinders: hinderedBy(finding) };
     const others = [...alsoSeen.values()].map((other) =>
       sentFinding(other.violation, {
         ...source,
@@ -218,6 +196,7 @@ export function huntedSystem(
       }),
     );
     const { knownAs } = violation.standing ?? {};
+    const { ticket = '' } = known.find(({ fingerprint }) => fingerprint === knownAs) ?? {};
     return {
       ...reported({ first, count: runs.length, later }),
       sentence: violation.sentence,
@@ -229,15 +208,24 @@ export function huntedSystem(
       alsoSeen: others.map(({ sentence }) => sentence),
       violations: [own, ...others],
       ...(knownAs !== undefined && { knownAs }),
+      ...(ticket !== '' && { ticket }),
     };
   };
   return {
     version: 1,
-    verdict: besideKnown !== undefined || (doubt !== undefined && verdict !== 'invalid') ? 'unknown' : verdict,
-    sentence:
-      besideKnown ??
-      (ofBaseline === null ? (failures[0]?.violation ?? hunted.failure)?.sentence : ofBaseline.sentence) ??
-      open,
+    verdict: decided.verdict,
+    sentence: huntSentence(decided, {
+      evidence: rest.shown.evidence,
+      findings: failures,
+      kinds,
+      untried: rest.untried.faults,
+      isOneShortRun,
+      hasBaseline: rest.baseline !== undefined,
+      isInterrupted: rest.isInterrupted,
+    }),
+    unproved: decided.missing
+      .filter(({ subject, isRequired }) => isRequired && /^(?!turn:|part:)/.test(subject))
+      .map(({ subject, why }) => ({ subject: subject.replace(/^effect:/, faultSubject('')), why })),
     ...rest,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
@@ -251,29 +239,9 @@ export function huntedSystem(
   };
 }
 
-/** Empty: all findings are old, so the other runs decide. */
-function baselineVerdict(findings: readonly Finding[]): Partial<Pick<HuntedSystem, 'verdict' | 'sentence'>> {
-  const { new: fresh, undecided } = Object.groupBy(findings, ({ violation }) => violation.standing?.is ?? 'new');
-  if (fresh !== undefined) return { verdict: 'invalid', sentence: `${counted(fresh.length, 'new finding')}.` };
-  if (undecided === undefined) return {};
-  return {
-    verdict: 'unknown',
-    sentence: `${counted(undecided.length, 'finding')} may be new, or also on the baseline.`,
-  };
-}
-
-/** A night excuses known findings, so they must not stand for the verdict of a hunt that proves too little. */
-function doubtBesideKnown(
-  findings: readonly Finding[],
-  { valid, invalid, unknown }: HuntedCases['counts'],
-  unproved: readonly MissingProof[],
-): string | undefined {
-  if (findings.length === 0 || findings.some(({ violation }) => violation.standing?.is !== 'known')) return undefined;
-  if (unknown > valid + invalid)
-    return `all findings are known, but ${unknown} of ${counted(valid + invalid + unknown, 'run')} ended unknown.`;
-  // A failing run may end before its checks have seen anything.
-  const blind = unproved.find(({ subject }) => valid > 0 && isCheck(subject));
-  return blind && `all findings are known, but no run has seen ${subjectText(blind.subject)} at work: ${blind.why}`;
+/** The subjects that the runs of a finding could not show. */
+function hinderedBy({ first, later }: Finding): readonly string[] {
+  return [...new Set([first, ...later].flatMap(({ evidence = noEvidence }) => hinderedIn(evidence)))];
 }
 
 function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {
@@ -281,15 +249,4 @@ function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {
   if (ended === null || difference === null) return null;
   const directories = [ended.directory, ended.second?.directory].flatMap((directory) => directory ?? []);
   return { run: ended.number, seed: ended.one.seed, directories, difference };
-}
-
-function openSentence({ verdict, counts }: HuntedCases, isInterrupted: boolean, nothing: string): string {
-  const { valid, unknown } = counts;
-  if (verdict === 'valid') {
-    return `${nothing} in ${counted(valid, 'valid run')}${unknown === 0 ? '' : `; ${unknown} more ended unknown`}.`;
-  }
-  if (unknown > 0)
-    return `${unknown} of ${counted(valid + unknown, 'run')} ended unknown, so the hunt proves too little.`;
-  if (counts.invalid > 0) return 'every run had a finding of the baseline, and that may hide a new one.';
-  return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
 }

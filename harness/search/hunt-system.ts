@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
+import type { KnownBug } from '#interfaces';
 import { policy, printFault } from '#nemesis';
 import { Change } from '../coverage/index.ts';
 import { subjectText } from '../judge/proofs.ts';
@@ -10,13 +11,16 @@ import { pointLatest } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
+import { evidenceOfVerdict } from '../verdict/evidence-of-run.ts';
 import type { Combination } from './combination.ts';
 import { Combinations, choicesOf, type FixedOptions, likelyCombinations, offeredFault } from './combinations.ts';
 import { isDense } from './dense-draws.ts';
+import { readKnownTriggers } from './explain/known-triggers.ts';
 import { FailingSettings } from './failing-settings.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws } from './hunt-draws.ts';
 import { HuntFindings } from './hunt-findings.ts';
+import type { HuntOffer } from './hunt-proofs.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
@@ -27,7 +31,6 @@ import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './memory/hu
 import { MergedRuns } from './merged-runs.ts';
 import { HuntWatch, type WatchedHunt } from './page/hunt-watch.ts';
 import { type BaselineSystem } from './triage/baseline.ts';
-import type { OfferedFaults } from './unproved.ts';
 import { isShownByNode, UsableValues } from './varied-clients.ts';
 
 /** Null: no limit. At the time limit, the current runs are healed and judged. `workers`: the number of simulations at the same time. */
@@ -42,8 +45,8 @@ export type HuntContext = Readonly<{
   continues?: boolean;
   /** Whether it explains its simulated findings by experiments (default: false). */
   explains?: boolean;
-  /** The fingerprints of a suite. The hunt goes on after those findings (default: none). */
-  known?: readonly string[];
+  /** The bugs that the definition or a suite lists. The hunt goes on after those findings (default: none). */
+  known?: readonly KnownBug[];
   /** The known finding at which it ends all the same (default: none). */
   expects?: string | undefined;
   /** The earlier build whose findings are not new (default: none). */
@@ -65,7 +68,7 @@ export type WholeHunt = Readonly<{
   memory(signal: AbortSignal): Promise<unknown>;
 }>;
 
-export type OpenedHunt = OfferedFaults & Readonly<{ combinations: Combinations; isSimulated: boolean; title: string }>;
+export type OpenedHunt = HuntOffer & Readonly<{ combinations: Combinations; isSimulated: boolean; title: string }>;
 
 const withoutPower = {
   usual: 'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"',
@@ -106,8 +109,12 @@ export async function huntSystem(
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   using change = isSimulated && baseline !== undefined ? new Change() : null;
+  const fingerprints = known.map(({ fingerprint }) => fingerprint);
+  const remembered = (context.memory?.from ? readKnownTriggers(context.memory.from, system.name) : [])
+    .flatMap((trigger) => trigger.fingerprints)
+    .filter((fingerprint) => fingerprints.includes(fingerprint));
   using findings = await HuntFindings.open(
-    { ...context, ...opened, system, record, lab, deadline, leftMs, say, log },
+    { ...context, ...opened, known: fingerprints, system, record, lab, deadline, leftMs, say, log },
     change,
   );
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
@@ -134,6 +141,8 @@ export async function huntSystem(
       store,
       firstSeed,
       runsMax,
+      known,
+      remembered,
       durationMs,
       isInterrupted: runner.stop.aborted,
       ...(baseline && { baseline: baseline.title }),
@@ -213,12 +222,16 @@ export async function huntSystem(
         sum.add(firstSeed, ended, fresh);
         watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
         if (isFinding && directory !== null) pointLatest(store, directory);
+        const earlier = record.findings.all;
         await findings.follow(ended, own);
         for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((run) => run?.directory ?? []))
           lab.settle(one, kept.includes(one));
         const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
         const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
         whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.update(statistics));
+        // An experiment about a known finding may have met another one, which the whole hunt has to count.
+        for (const { first } of record.findings.all.filter((one) => !earlier.includes(one)))
+          whole?.tell({ ...first, evidence: evidenceOfVerdict(first) }, [], learning.update(null));
       },
     },
   );
@@ -232,7 +245,7 @@ export async function huntSystem(
   await findings.finish();
   const report = reportNow();
   // The next command is mostly about the new finding, and its run may have begun with an old one.
-  const [first] = baseline === undefined ? [] : report.failures;
+  const [first] = baseline === undefined && known.length === 0 ? [] : report.failures;
   if (first?.directory) pointLatest(store, first.directory);
   return watch.finish(report);
 }
@@ -265,7 +278,10 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   return {
     combinations,
     kinds: [...new Set(kinds.map(({ name }) => name))],
-    named: combinations.givenFaults ?? offered,
+    listed: combinations.givenFaults === null ? offered : [],
+    asked: combinations.givenFaults ?? [],
+    workloads: combinations.workloads,
+    races: fixed.races,
     isSimulated,
     title,
   };

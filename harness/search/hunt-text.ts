@@ -1,6 +1,6 @@
 import { counted, spanText, visibleText } from '#foundation';
 import { changeLines, coverageHead, coverageLines } from '../coverage/index.ts';
-import { subjectText } from '../judge/proofs.ts';
+import { knownEntryText } from '../failure/known-bug.ts';
 import { explainedLines, labelled, runLines } from '../report/explained.ts';
 import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import type { Reader } from '../report/summary.ts';
@@ -69,6 +69,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
           : [`Reproduce: ${reader !== 'file' && isTooLongToPrint(reproduce) ? replay : reproduce}`]),
         `Replay: ${replay}`,
         `Shrink: ${shrink}`,
+        ...entryLines(failure),
         ...laterLines(failure, reader),
       ];
     }),
@@ -92,13 +93,22 @@ export const standingLabels = {
   known: 'Known:',
 } as const;
 
-/** Says for each finding whether the baseline has it too. Empty: the hunt had no baseline. */
+/** Says for each finding whether it is old. Empty: all are new, and there is no baseline. */
 function standingLines({ baseline, failures }: HuntedSystem): readonly string[] {
-  const width = standingLabels.baseline.length + 2;
-  return (baseline === undefined ? [] : failures).flatMap(({ sentence, violations: [own] = [] }) => [
-    `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${sentence}`,
+  const standings = failures.map(({ violations: [own] = [] }) => own?.standing ?? 'new');
+  if (baseline === undefined && standings.every((standing) => standing === 'new')) return [];
+  const width = (baseline === undefined ? standingLabels.undecided : standingLabels.baseline).length + 2;
+  return failures.flatMap(({ sentence, ticket, violations: [own] = [] }) => [
+    `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${ticket === undefined ? '' : `${ticket}: `}${sentence}`,
     ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
   ]);
+}
+
+/** The entries that would list the violations of a finding as known. */
+function entryLines({ violations = [] }: ReportedFailure): readonly string[] {
+  return violations
+    .filter(({ standing }) => standing !== 'known')
+    .map(({ fingerprint, sentence }, at) => knownEntryText(fingerprint, at === 0 ? undefined : sentence));
 }
 
 /** Says which functions differ from the baseline, and which of them ran. Empty: the hunt had no baseline. */
@@ -159,7 +169,7 @@ export function reachedLine({ reached }: HuntedSystem): string {
 /** What limits the verdict, apart from runs that ended `unknown`, and from what the outlook says. */
 export function doubtLines(hunted: HuntedSystem): readonly string[] {
   return [
-    ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }, 0),
+    ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }),
     ...avoidedLines(hunted),
     ...(hunted.repeats?.first ? repeatLines(hunted) : []),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
@@ -176,13 +186,8 @@ export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): 
   ];
 }
 
-/** `named`: how many of the unproved subjects the verdict has named. */
-function untriedLines(
-  { untried: { faults, workloads }, idleFaults, unproved }: HuntedSystem,
-  named = 1,
-): readonly string[] {
+function untriedLines({ untried: { faults, workloads }, idleFaults }: HuntedSystem): readonly string[] {
   return [
-    ...unproved.slice(named).map(({ subject, why }) => `No run has seen ${subjectText(subject)} at work: ${why}`),
     ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
     ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
     ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),

@@ -5,6 +5,8 @@ import type { HuntedPlan } from './hunt-report.ts';
 import { huntedSystemText } from './hunt-text.ts';
 import { MergedRuns, seedsOfPart } from './merged-runs.ts';
 
+const offer = { workloads: ['register'], kinds: [], listed: [], asked: [], isSimulated: true };
+
 function run(verdict: VerdictKind, seed: number, fingerprint: string | null = null): HuntedPlan {
   const one = { workload: 'register', set: [], faults: [{ name: 'kill' }], intervalMs: 10_000, seed };
   const ended = { verdict, sentence: `Stale read on n${seed}: r0`, fingerprint, directory: `run-${seed}`, tookMs: 1 };
@@ -39,18 +41,9 @@ test('a situation is new only for the first part that reaches it', () => {
   expect(merged.add(merged.join(), run('valid', 2), ['log: b', 'log: c'])).toMatchObject({ number: 2, freshCount: 1 });
 });
 
-test('a hunt without a run is unknown', () => {
-  expect(new MergedRuns(1, null).hunted.verdict).toBe('unknown');
-});
-
 test('findings of several parts are merged by their kind, and only the first of each is copied', () => {
   const merged = new MergedRuns(1, null);
-  const record = new HuntRecord('kv', {
-    combinations: { workloads: ['register'] },
-    kinds: [],
-    named: [],
-    isSimulated: true,
-  });
+  const record = new HuntRecord('kv', offer);
   const copied = [run('valid', 1), run('invalid', 2, 'a'), run('invalid', 3, 'b'), run('invalid', 4, 'a')].flatMap(
     (ended) => {
       const kept = record.keptDirectories(ended);
@@ -72,7 +65,7 @@ test('findings of several parts are merged by their kind, and only the first of 
 
 test('each reason for unknown keeps its first run, however often another reason came before', () => {
   const merged = new MergedRuns(1, null);
-  const record = new HuntRecord('kv', { combinations: { workloads: [] }, kinds: [], named: [], isSimulated: true });
+  const record = new HuntRecord('kv', offer);
   const copied = ['slow', 'slow', 'slow', 'slow', 'stuck'].flatMap((kind, seed) => {
     const ended = { ...run('unknown', seed), kind, reproduce: `run --seed ${seed}` };
     const kept = record.keptDirectories(ended);
@@ -87,20 +80,9 @@ test('each reason for unknown keeps its first run, however often another reason 
   ]);
 });
 
-test.each<[readonly VerdictKind[], VerdictKind]>([
-  [[], 'unknown'],
-  [['unknown', 'valid', 'unknown'], 'unknown'],
-  [['unknown', 'valid'], 'valid'],
-  [['unknown', 'unknown', 'invalid'], 'invalid'],
-])('a hunt with the runs %j is %s', (verdicts, expected) => {
-  const merged = new MergedRuns(1, null);
-  for (const [seed, verdict] of verdicts.entries()) merged.add(1, run(verdict, seed), []);
-  expect(merged.hunted.verdict).toBe(expected);
-});
-
 test('the report has the command of a later run of a finding', () => {
   const merged = new MergedRuns(1, null);
-  const record = new HuntRecord('kv', { combinations: { workloads: [] }, kinds: [], named: [], isSimulated: true });
+  const record = new HuntRecord('kv', offer);
   for (const seed of [1, 2])
     record.add(merged.add(1, { ...run('invalid', seed, 'a'), reproduce: `run --seed ${seed}` }, []));
   const ending = { store: 'store', firstSeed: 1, runsMax: null, durationMs: 1, isInterrupted: false };

@@ -1,18 +1,11 @@
 import type { VerdictKind } from '#checker';
 import type { HuntedPlan } from './hunt-report.ts';
 
-/** The sum of the runs of a hunt. `failure`: the first run that failed. */
+/** The sum of the runs of a hunt. */
 export type HuntedCases = Readonly<{
-  verdict: VerdictKind;
   counts: Readonly<Record<VerdictKind, number>>;
-  failure: HuntedPlan | null;
   reached: ReadonlySet<string>;
 }>;
-
-/** A hunt is `valid` only if at least half of these runs were. */
-export function verdictWithoutFailures({ valid, unknown }: HuntedCases['counts']): VerdictKind {
-  return valid > 0 && valid >= unknown ? 'valid' : 'unknown';
-}
 
 /** Each part of a hunt draws at most so many consecutive seeds. */
 export const seedsOfPart = 500_000;
@@ -25,7 +18,6 @@ export class MergedRuns {
   readonly #reached = new Set<string>();
   /** The parts whose run has begun, and is not counted yet. */
   readonly #running = new Set<number>();
-  #failure: HuntedPlan | null = null;
   #parts = 0;
 
   /** `runsMax` null: no limit. */
@@ -35,9 +27,7 @@ export class MergedRuns {
   }
 
   get hunted(): HuntedCases {
-    const { valid, invalid, unknown } = this.#counts;
-    const verdict = invalid > 0 ? 'invalid' : verdictWithoutFailures(this.#counts);
-    return { verdict, counts: { valid, invalid, unknown }, failure: this.#failure, reached: this.#reached };
+    return { counts: { ...this.#counts }, reached: this.#reached };
   }
 
   get count(): number {
@@ -71,8 +61,6 @@ export class MergedRuns {
     for (const situation of fresh) this.#reached.add(situation);
     this.leave(part);
     this.#counts[run.verdict] += 1;
-    const merged = { ...run, number: this.count, freshCount: this.#reached.size - known };
-    if (run.verdict === 'invalid') this.#failure ??= merged;
-    return merged;
+    return { ...run, number: this.count, freshCount: this.#reached.size - known };
   }
 }

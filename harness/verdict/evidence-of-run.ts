@@ -101,7 +101,7 @@ function complaintIn(doubts: readonly AuditFinding[], facts: RunFacts): string |
   return doubts.find(({ isComplaint }) => isComplaint === true)?.sentence ?? null;
 }
 
-/** `tried`, `effective` and `idle` are names of faults. The subjects `hit` took effect, and those `left` were muted. */
+/** `tried`, `effective` and `idle` are names of faults. The subjects `hit` took effect or were to come, and those `left` were muted. */
 type RunFaults = Readonly<Record<'tried' | 'effective' | 'idle' | 'hit' | 'left' | 'subjects', readonly string[]>>;
 
 function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaults {
@@ -126,6 +126,8 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
           plan,
         ),
       ),
+      // A failure may have ended the run before its faults.
+      ...plan.schedule.flatMap((step) => (step.isMuted === true ? [] : namesIn(step.plan).map(faultSubject))),
       ...(hasHolds ? [heldThreads] : []),
     ],
     left: muted.flatMap((step) => namesIn(step.plan).flatMap((name) => chosenSubjects(name, victimsOf(step), plan))),

@@ -7,7 +7,9 @@
  * Invariant: only evidence meets a demand. An excuse takes a violation off the red list, and does nothing else.
  */
 
-export { type Evidence, noEvidence, together, type WantedProof } from './evidence.ts';
+export { askedFaults } from './asked-faults.ts';
+export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './evidence.ts';
+export { evidenceOfCommand } from './evidence-of-command.ts';
 export { evidenceOfRun, evidenceOfVerdict } from './evidence-of-run.ts';
 export { partSubject } from './subjects.ts';
 export { type CommandEvidence, type CommandVerdict, countedFinding, verdictOf } from './verdict-of.ts';

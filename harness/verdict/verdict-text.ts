@@ -27,7 +27,8 @@ export function doubtText({ reason, missing }: CommandVerdict, { runs, doubt }: 
       return `every run failed with an old bug, which may hide a new one${hindered === null ? '' : `; ${hindered}`}`;
     }
     case 'missing':
-      return untestedText(missing.filter(({ isRequired }) => isRequired));
+      // Without any fault, the known bugs that stood in the way are the reason.
+      return untestedText(missing.filter(({ isRequired, excuses }) => isRequired || excuses.length > 0));
   }
 }
 

@@ -19,7 +19,11 @@ import { statisticsOf } from './statistics-of-run.ts';
 export type MemoryFolders = Readonly<{ folder: string; from: string | null }>;
 
 /** What a part of a hunt tells the whole after each run. `coverage`: saved. `code`: its report. */
-export type WorkerUpdate = Readonly<{ statistics: RunStatistics; coverage: unknown; code: CoverageReport | null }>;
+export type WorkerUpdate = Readonly<{
+  statistics: RunStatistics | null;
+  coverage: unknown;
+  code: CoverageReport | null;
+}>;
 
 /** Feeds the memory of one hunt, from its own runs or from those of workers, and keeps it in the store. */
 export class HuntLearning implements Disposable {
@@ -78,7 +82,7 @@ export class HuntLearning implements Disposable {
     };
   }
 
-  update(statistics: RunStatistics): WorkerUpdate {
+  update(statistics: RunStatistics | null): WorkerUpdate {
     return { statistics, coverage: this.memory.coverage.save(), code: this.report().coverage ?? null };
   }
 

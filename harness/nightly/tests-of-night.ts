@@ -1,0 +1,56 @@
+/** The verdict on each test of a night, from the sum of all its executions. Pure. */
+
+import type { KnownBug } from '#interfaces';
+import { type Evidence, noEvidence } from '../verdict/evidence.ts';
+import { evidenceOfVerdict } from '../verdict/evidence-of-run.ts';
+import {
+  type CommandEvidence,
+  type CommandVerdict,
+  commandsTogether,
+  countedFinding,
+  verdictOf,
+} from '../verdict/verdict-of.ts';
+import { findingRecords, type NightlyFailure, type NightRecord } from './night.ts';
+import type { SuiteTest } from './suite.ts';
+
+/** `records`: its executions, also those that tried an earlier finding again. */
+export type TestOfNight = CommandVerdict &
+  Readonly<{ command: string; records: readonly NightRecord[]; evidence: Evidence }>;
+
+/** The user has named each test of the suite, so each has to show its own evidence. `findings`: those of the whole night. */
+export function testsOfNight(
+  tests: readonly SuiteTest[],
+  all: readonly NightRecord[],
+  findings: readonly NightlyFailure[],
+): readonly TestOfNight[] {
+  const commands = [...tests, ...all.filter(({ kind }) => kind === 'test')].map(({ command }) => command);
+  const known = findings.map(
+    ({ fingerprint, ticket }): KnownBug => ({ fingerprint, ticket: ticket ?? '', until: null }),
+  );
+  return [...new Set(commands)].map((command) => {
+    const records = all.filter((record) => record.kind !== 'control' && record.command === command);
+    const own = records.flatMap(findingRecords).flatMap(({ fingerprint, standing, hinders }) => {
+      const finding = findings.find((one) => one.fingerprint === fingerprint);
+      if (finding === undefined) return [];
+      const is =
+        finding.state === 'known'
+          ? standing === 'baseline'
+            ? standing
+            : 'known'
+          : finding.state === 'undecided'
+            ? 'undecided'
+            : 'new';
+      return [countedFinding({ is, knownAs: finding.fingerprint }, known, hinders)];
+    });
+    const shown = commandsTogether(records.map(shownBy));
+    return { command, records, evidence: shown.evidence, ...verdictOf({ ...shown, findings: own }) };
+  });
+}
+
+function shownBy({ shown, verdict, sentence, doubt, isRepetition }: NightRecord): CommandEvidence {
+  const plain = { verdict: verdict === 'failed' ? 'unknown' : verdict, sentence: doubt ?? sentence } as const;
+  const own = shown ?? { wanted: [], evidence: evidenceOfVerdict(plain) };
+  // The same seed with the same result is no further run.
+  const isSame = isRepetition === true && verdict === 'unknown';
+  return isSame ? { ...own, evidence: { ...noEvidence, complaint: own.evidence.complaint } } : own;
+}

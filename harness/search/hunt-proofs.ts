@@ -1,0 +1,122 @@
+import { isDeclared, kindOfWord, type SingleSpec } from '#nemesis';
+import { faultSubject } from '../judge/proofs.ts';
+import { proofOfAnyFault, proofsOfAsked } from '../verdict/asked-faults.ts';
+import { type Evidence, noEvidence, together, type WantedProof } from '../verdict/evidence.ts';
+import { evidenceOfVerdict } from '../verdict/evidence-of-run.ts';
+import { effectSubject, heldThreads, partSubject, turnSubject } from '../verdict/subjects.ts';
+import type { CommandEvidence } from '../verdict/verdict-of.ts';
+import type { HuntedPlan } from './hunt-report.ts';
+
+/** What a hunt can draw, and what somebody has asked for. */
+export type HuntOffer = Readonly<{
+  /** The names of the faults that it can draw. Empty: the user has given the faults. */
+  kinds: readonly string[];
+  /** Those of them that the definition lists. */
+  listed: readonly string[];
+  /** The faults of `--nemesis`. */
+  asked: readonly SingleSpec[];
+  workloads: readonly string[];
+  /** The value of `--races`; absent: the hunt decides. */
+  races?: string | undefined;
+}>;
+
+/** After so many `unknown` runs with a fault, a hunt stops preferring it. */
+const triesMax = 3;
+const leaderChange = partSubject('a change of the leader');
+
+/** Sums the evidence of the runs of a hunt, and says which proofs the hunt wants. Pure. */
+export class HuntProofs {
+  readonly #offer: HuntOffer;
+  /** The faults that exist only because the definition declares them. */
+  readonly #declared: readonly string[];
+  #evidence: Evidence = noEvidence;
+  readonly #injected = new Set<string>();
+  /** The number of `unknown` runs in which each fault took effect. */
+  readonly #unknownRuns = new Map<string, number>();
+
+  constructor(offer: HuntOffer) {
+    this.#offer = offer;
+    this.#declared = offer.kinds.filter((name) => isDeclared(kindOfWord(name) ?? 'own'));
+  }
+
+  add(run: HuntedPlan): void {
+    const { verdict, proved = [], injected = [], evidence = evidenceOfVerdict(run) } = run;
+    for (const name of injected) this.#injected.add(name);
+    for (const name of verdict === 'unknown' ? new Set(injected) : [])
+      if (proved.includes(faultSubject(name))) this.#unknownRuns.set(name, (this.#unknownRuns.get(name) ?? 0) + 1);
+    this.#evidence = together([this.#evidence, evidence, this.#ofChoices(run, evidence)]);
+  }
+
+  /** The declared faults that have not taken effect yet. */
+  get declared(): readonly string[] {
+    return this.#declared.filter((name) => !this.#hasStruck(name));
+  }
+
+  /** The faults that were injected, and never had an effect. */
+  get idle(): readonly string[] {
+    return [...this.#injected].filter((name) => !this.#hasStruck(name));
+  }
+
+  /** The faults that took effect only in `unknown` runs, and deserve another one. */
+  get retried(): readonly string[] {
+    return [...this.#unknownRuns].flatMap(([name, runs]) =>
+      runs < triesMax && !this.#has(effectSubject(name)) ? name : [],
+    );
+  }
+
+  /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
+  shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
+    const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
+    const { kinds, listed, asked, races } = this.#offer;
+    const untried = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
+    const required = (subject: string, why: string): WantedProof => ({ subject, isRequired: true, why });
+    const isForRaces = races !== undefined && races !== 'none';
+    // A definition offers faults to hunts in general, so they only have to work. If a known bug is in their way, the answer says so.
+    const mustStrike = [...this.#declared, ...listed].filter((name) => this.#injected.has(name));
+    const wanted = [
+      ...proofsOfAsked(asked, untried),
+      ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, why: untried })),
+      ...kinds.map((name) => required(turnSubject(name), untried)),
+      ...mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
+      ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
+      ...(isForRaces || (hasBusyThreads && races === undefined)
+        ? [{ subject: heldThreads, isRequired: isForRaces, why: 'no run that passed has held a thread' }]
+        : []),
+      ...(waitedForLeader
+        ? [required(leaderChange, 'the leader never changed; raise --time-limit, or remove "leader" if it never does')]
+        : []),
+    ];
+    // A hunt needs the time for each kind, unless the user has chosen a small number of runs.
+    const skipped = hasAllRuns ? kinds.filter((name) => !this.#declared.includes(name)).map(turnSubject) : [];
+    const turns = { ...noEvidence, shown: Object.fromEntries(skipped.map((subject) => [subject, 1])) };
+    return { wanted, evidence: together([this.#evidence, turns]) };
+  }
+
+  /** A workload or a setting with which every run fails is not tested either. Any run can show that the leader changes. */
+  #ofChoices({ one, tried, hasLeaderChange = false }: HuntedPlan, { runs }: Evidence): Evidence {
+    const workload = this.#offer.workloads.length > 1 ? [`the workload ${one.workload}`] : [];
+    const subjects = [...workload, ...one.set].map(partSubject);
+    const hasChanged = hasLeaderChange || (tried?.events['leader-change'] ?? 0) > 0;
+    const shown = [...(runs.passed > 0 ? subjects : []), ...(hasChanged ? [leaderChange] : [])];
+    const why = 'no run with it has passed';
+    return {
+      ...noEvidence,
+      shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
+      wanted: subjects.map((subject) => ({ subject, isRequired: false, why, isHindered: runs.failed > 0 })),
+    };
+  }
+
+  #whyIdle(name: string): string {
+    return (
+      this.#evidence.wanted.find(({ subject }) => subject === faultSubject(name))?.why ?? `${name} never took effect`
+    );
+  }
+
+  #hasStruck(name: string): boolean {
+    return this.#has(effectSubject(name)) || this.#unknownRuns.has(name);
+  }
+
+  #has(subject: string): boolean {
+    return Object.hasOwn(this.#evidence.shown, subject);
+  }
+}

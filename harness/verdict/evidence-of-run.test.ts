@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { parseFaultSpecs, partsOf } from '#nemesis';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { hinderedIn, noEvidence } from './evidence.ts';
+import { evidenceOfRun } from './evidence-of-run.ts';
+import { subjectOfEntry, subjectsOfFault } from './subjects.ts';
+import { type MadeRun, madeRun } from './testing/made-run.ts';
+
+const of = (made: MadeRun) => evidenceOfRun(madeRun({ struck: ['kill@db'], proved: ['check:terms'], ...made }));
+const stuck = { verdict: 'unknown', sentence: 'it answers 500', isComplaint: true } as const;
+const alarm = violationOfKind('alarm', 'report');
+
+test('a run that passes shows its checks, and each fault on each node that it has hit', () => {
+  expect(Object.keys(of({}).shown)).toEqual(
+    expect.arrayContaining(['check:terms', 'fault:kill', 'fault:kill@db', 'fault:any']),
+  );
+  expect(of({}).shown).not.toHaveProperty(['fault:kill@api']);
+});
+
+test.each<MadeRun>([{ struck: [] }, { struck: [], idle: ['kill'] }, { struck: [], muted: ['kill'] }])(
+  'a run without a fault that took effect shows none: %j',
+  (made) => {
+    expect(Object.keys(of(made).shown).filter((subject) => /^(fault|effect):/.test(subject))).toEqual([]);
+  },
+);
+
+test.each<[string, MadeRun]>([
+  ['wrong data', { violations: [violationOfKind('lost')] }],
+  ['wrong data beside an alarm', { violations: [alarm, violationOfKind('lost')] }],
+  ['a crash', { violations: [alarm], facts: { unexpectedExits: [{ node: 'db', status: '', logTail: '' }] } }],
+  ['an alarm that ended it', { violations: [alarm], facts: { endedEarlyMs: 10 } }],
+])('a run with %s shows only that its faults took effect', (_, made) => {
+  const evidence = of({ ...made, hasRoles: true, findings: [stuck] });
+  expect(evidence).toMatchObject({ runs: { failed: 1 }, complaint: null });
+  expect(Object.keys(evidence.shown).toSorted()).toEqual(['effect:kill', 'turn:kill']);
+  expect(hinderedIn(evidence)).toEqual(['fault:kill', 'fault:kill@db']);
+});
+
+test('a run in which a node only reports something counts like any other, also with its complaint', () => {
+  expect(of({ violations: [alarm] })).toEqual(of({}));
+  expect(of({ violations: [alarm], findings: [stuck] }).complaint).toBe('it answers 500');
+});
+
+test('a run that was cut short says nothing, unless the system had the time to recover', () => {
+  const cut = (skipsRecovery: boolean) => of({ findings: [stuck], facts: { isInterrupted: true, skipsRecovery } });
+  expect(cut(true)).toEqual(noEvidence);
+  expect(cut(false).complaint).toBe('it answers 500');
+});
+
+test('a short run need not meet the demands of a long one', () => {
+  const run = madeRun({ findings: [{ verdict: 'unknown', sentence: 'few writes', demand: 'progress' }] });
+  expect(evidenceOfRun(run)).toMatchObject({ runs: { inconclusive: 1 }, doubt: 'few writes', complaint: null });
+  expect(evidenceOfRun({ ...run, isShort: true }).runs.passed).toBe(1);
+});
+
+test.each([
+  ['partition', true],
+  ['partition:isolate', true],
+  ['partition:halves', false],
+  ['partition@api>db', true],
+  ['partition@db>api', false],
+  ['partition:isolate@db', true],
+  ['partition:isolate@cache', false],
+  ['kill', false],
+])('a cut of the link from api to db stands for "%s": %s', (entry, expected) => {
+  const nodes = ['api', 'cache', 'db1'];
+  const roles = nodes.map((node) => ({ name: node.replace('1', ''), nodes: [node], servesClients: node === 'api' }));
+  const [spec] = parseFaultSpecs(entry, nodes, { roles }).flatMap(partsOf);
+  const shown = subjectsOfFault({ kind: 'partition', variant: 'isolate', grudge: { db1: ['api'] } }, { nodes, roles });
+  expect(spec !== undefined && shown.includes(subjectOfEntry(spec))).toBe(expected);
+});
