@@ -11,7 +11,9 @@ export { type Certificate, type Control, type Trial } from './certify/certificat
 export { type CertifyOptions, certifiedText, certify } from './certify/certify.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
+export { plainProofs } from './certify/proofs.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
+export { complaintOf } from './certify/trial-outcome.ts';
 export type { MeasurementContext } from './measure/measure-nodes.ts';
 export {
   type AvailabilityRow,

@@ -41,7 +41,7 @@ function decisions(judgement: Judgement): unknown {
   const verdict = combinedVerdict(found);
   const { conflict, twoChosen } = safetyViolations(facts.verdicts);
   const trials = [{ what: 'a run', command: '', verdict, sentence: found[0]?.sentence ?? '' }];
-  const tested = { trials, controls: [], isInterrupted: false, passedText: '', missing: [], change: null };
+  const tested = { trials, proofs: { wanted: [], shown: [] }, isInterrupted: false, passedText: '', change: null };
   return {
     verdicts: [verdict, verdictAmongMany(found), verdictOfShortRun(found)],
     rows: found.map(({ row, subject }) => [row, subject]),

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { answerOf, type Control, type Trial } from './certificate.ts';
+import { type Answer, answerOf, type Control, type Trial } from './certificate.ts';
+import { plainProofs } from './proofs.ts';
 
 const trial: Trial = { what: 'real nodes', command: '', verdict: 'valid', sentence: '' };
 const control: Control = { what: 'amnesia', command: '', seeds: 100, convicted: 7 };
@@ -10,12 +11,17 @@ const good = {
   controls: [control],
   isInterrupted: false,
   passedText: 'the tests found nothing wrong',
-  missing: [],
   change: null,
 } as const;
 
+type Tests = Omit<Parameters<typeof answerOf>[0], 'proofs'> & Readonly<{ controls: readonly Control[] }>;
+
+function answerTo(tests: Tests, lost: string | null): Answer {
+  return answerOf({ ...tests, proofs: plainProofs(tests) }, lost);
+}
+
 test('there is no objection if the tests found no violation and caught every broken control', () => {
-  expect(answerOf(good, null)).toMatchObject({ verdict: 'valid', words: 'NO OBJECTION FOUND' });
+  expect(answerTo(good, null)).toMatchObject({ verdict: 'valid', words: 'NO OBJECTION FOUND' });
 });
 
 test.each([
@@ -32,7 +38,7 @@ test.each([
     'a test failed (real nodes): a lost write',
   ],
 ] as const)('%o rules out the change', (changes, lost, reason) => {
-  expect(answerOf({ ...good, ...changes }, lost)).toEqual({ verdict: 'invalid', words: 'DO NOT', reason });
+  expect(answerTo({ ...good, ...changes }, lost)).toEqual({ verdict: 'invalid', words: 'DO NOT', reason });
 });
 
 test.each([
@@ -52,7 +58,7 @@ test.each([
   ],
   [{ trials: [] }, 'there was not enough time for all tests; give a longer --time-limit'],
 ] as const)('%o is not enough evidence', (changes, reason) => {
-  expect(answerOf({ ...good, ...changes }, null)).toEqual({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
+  expect(answerTo({ ...good, ...changes }, null)).toEqual({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
 });
 
 test.each([
@@ -61,10 +67,27 @@ test.each([
   ['log', 'NO OBJECTION FOUND'],
 ] as const)('if old and new quorums need not intersect, the method %s gets %s', (method, words) => {
   const change = { method, isTodayAssumed: false, sideBySide: 'unsafe', passThrough: null } as const;
-  expect(answerOf({ ...good, change }, null).words).toBe(words);
+  expect(answerTo({ ...good, change }, null).words).toBe(words);
 });
 
 test('an inconclusive trial is ignored if another trial of the same test was conclusive', () => {
   const trials = [{ ...trial, verdict: 'unknown' } as const, trial];
-  expect(answerOf({ ...good, trials }, null).verdict).toBe('valid');
+  expect(answerTo({ ...good, trials }, null).verdict).toBe('valid');
+});
+
+test('no valid trial makes up for one in which the system has complained', () => {
+  const stuck = { ...trial, verdict: 'unknown', complaint: 'n2 exited with status 1' } as const;
+  for (const trials of [
+    [stuck, trial, trial],
+    [trial, trial, stuck],
+  ])
+    expect(answerTo({ ...good, trials }, null)).toMatchObject({
+      verdict: 'unknown',
+      reason: 'a run ended unknown, and may hide a bug: real nodes: n2 exited with status 1',
+    });
+});
+
+test('a test that was valid once and then mostly unknown is not enough evidence', () => {
+  const open = { ...trial, verdict: 'unknown' } as const;
+  expect(answerTo({ ...good, trials: [trial, open, open] }, null).verdict).toBe('unknown');
 });

@@ -1,5 +1,6 @@
 import type { ContestedPicks } from '#definitions';
 import type { HuntedSystem } from '#harness/search';
+import { verdictOf } from '#harness/verdict';
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
 import type { RuleCount } from '../rules/staged-rules.ts';
@@ -7,6 +8,7 @@ import type { AnswerTime } from './answer-time.ts';
 import { type Change, changeObjection } from './change-over.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
 import type { StatedPhases } from './phases-text.ts';
+import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
 
 /** The result of one test of the candidate. */
 export type Trial = Readonly<{
@@ -15,6 +17,8 @@ export type Trial = Readonly<{
   command: string;
   verdict: 'valid' | 'invalid' | 'unknown' | 'failed';
   sentence: string;
+  /** Why it is `unknown`, if the system or its check has complained. Then no other trial makes up for it. Absent: neither has. */
+  complaint?: string;
   /** The number of decisions that a minimal quorum made and the next leader had to recover from a minimal quorum. Absent: not counted. */
   tight?: Readonly<{ classic: number; fast: number }>;
   /** The directory of its run. Absent: there is none. */
@@ -114,37 +118,39 @@ export type Answer = Readonly<{
 }>;
 
 /** `passedText`: the reason if nothing speaks against the change. */
-type Judged = Pick<
-  Certificate,
-  'safety' | 'objection' | 'trials' | 'controls' | 'missing' | 'change' | 'isInterrupted'
-> &
-  Readonly<{ passedText: string }>;
+type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'change' | 'isInterrupted'> &
+  Readonly<{ proofs: Proofs; passedText: string }>;
 
-/** The answer to the change request, with the strongest reason. Pure. `lostText` names the paths that the loss of a zone stops. */
+const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: 'NOT ENOUGH EVIDENCE' } as const;
+
+/**
+ * The answer to the change request, with the strongest reason. No violation is excused, not even one that the definition lists as known.
+ * Pure. `lostText` names the paths that the loss of a zone stops.
+ */
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
-  const { safety, objection, trials, controls, missing, change, isInterrupted, passedText } = certificate;
+  const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
-  const doNot = (reason: string): Answer => ({ verdict: 'invalid', words: 'DO NOT', reason });
-  const notEnough = (reason: string): Answer => ({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
-  if (safety === 'unsafe') return doNot(objection ?? 'the quorums are unsafe');
-  if (ofChange?.verdict === 'invalid') return doNot(ofChange.reason);
-  if (lostText !== null) return doNot(lostText);
-  const convicted = trials.find(({ verdict }) => verdict === 'invalid');
-  if (convicted !== undefined)
-    return doNot(`a test failed (${convicted.what}): ${convicted.sentence.replace(/\.$/, '')}`);
-  if (safety === 'undecided') return notEnough(objection ?? 'whether the quorums are safe is undecided');
-  if (isInterrupted) return notEnough('the certification was interrupted');
-  if (missing[0] !== undefined) return notEnough(missing[0]);
-  const proved = new Set(trials.filter(({ verdict }) => verdict === 'valid').map(({ what }) => what));
-  const open = trials.find(({ what }) => !proved.has(what));
-  if (open !== undefined) return notEnough(`${open.what}: ${open.sentence}`);
-  const missed = controls.find((control) => control.convicted === 0);
-  if (missed !== undefined)
-    return notEnough(
-      `the tests did not detect ${missed.what} in ${missed.seeds} random clusters; a longer --time-limit tries more`,
-    );
-  if (trials.length === 0 || controls.length === 0)
-    return notEnough('there was not enough time for all tests; give a longer --time-limit');
-  if (ofChange !== null) return notEnough(ofChange.reason);
-  return { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: passedText };
+  const objections = [
+    ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
+    ...(ofChange?.verdict === 'invalid' ? [ofChange.reason] : []),
+    ...(lostText === null ? [] : [lostText]),
+    ...trials.flatMap(({ what, verdict, sentence }) =>
+      verdict === 'invalid' ? `a test failed (${what}): ${sentence.replace(/\.$/, '')}` : [],
+    ),
+  ];
+  const wanted = [
+    required('safe quorums', objection ?? 'whether the quorums are safe is undecided'),
+    required('the end', 'the certification was interrupted'),
+    ...proofs.wanted,
+    required('a safe change', ofChange?.reason ?? null),
+  ];
+  const shown = [
+    ...(safety === 'safe' ? ['safe quorums'] : []),
+    ...(isInterrupted ? [] : ['the end']),
+    ...proofs.shown,
+    ...(ofChange === null ? ['a safe change'] : []),
+  ];
+  const tested = testedEvidence({ wanted, shown }, trials);
+  const { verdict } = verdictOf({ ...tested, findings: objections.map(() => ({ standing: 'new' })) });
+  return { verdict, words: answerWords[verdict], reason: objections[0] ?? lackOf(tested) ?? passedText };
 }

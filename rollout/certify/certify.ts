@@ -22,6 +22,7 @@ import { certificatePage } from './certificate-page.ts';
 import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
 import { convictingScene, convictingSceneLines } from './convicting-scene.ts';
 import { statedPhases } from './phases-text.ts';
+import { required } from './proofs.ts';
 import type { Tested, TestSource } from './test-source.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
@@ -80,23 +81,26 @@ export async function certify({
   const environment = given ?? (untested === null ? await source.defaultEnvironment() : null);
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
-  const { foundPhases = null, ...tests } =
-    untested === null && environment !== null
-      ? await source.perform({
-          candidate,
-          today,
-          testsChange: !isTodayAssumed && change?.sideBySide === 'safe',
-          environment,
-          delays: circumstances.delays,
-          store,
-          startedAt: timeStamp(started),
-          timeLimitMs,
-          hasTimeLimit: options.timeLimit !== undefined,
-          nowMs,
-          signal,
-          say,
-        })
-      : noTests(untested ?? '', source);
+  const {
+    foundPhases = null,
+    proofs,
+    ...tests
+  } = untested === null && environment !== null
+    ? await source.perform({
+        candidate,
+        today,
+        testsChange: !isTodayAssumed && change?.sideBySide === 'safe',
+        environment,
+        delays: circumstances.delays,
+        store,
+        startedAt: timeStamp(started),
+        timeLimitMs,
+        hasTimeLimit: options.timeLimit !== undefined,
+        nowMs,
+        signal,
+        say,
+      })
+    : noTests(untested ?? '', source);
   const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
   const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
   const leftMs = timeLimitMs - nowMs();
@@ -132,7 +136,7 @@ export async function certify({
     changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
     notCovered: [...notSpecified(options), ...tests.notCovered],
   };
-  const answer = answerOf({ ...certificate, passedText: source.passedText(tests.controls) }, lost);
+  const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(tests.controls) }, lost);
   const page = join(directory, 'certificate.html');
   writeFileSync(page, certificatePage(certificate, answer));
   writeJson(join(directory, 'certificate.json'), { ...certificate, answer });
@@ -182,15 +186,17 @@ function whyUntested(change: Change | null, { obstacle }: TestSource): string | 
 }
 
 function noTests(reason: string, { obstacle }: TestSource): Tested {
+  const missing =
+    obstacle === null
+      ? []
+      : [`the quorums are safe, but they were not tested on the nodes of your system: ${obstacle}`];
   return {
+    proofs: { wanted: [required('tests', missing[0] ?? null)], shown: [] },
     trials: [],
     controls: [],
     measured: [],
     paths: [],
-    missing:
-      obstacle === null
-        ? []
-        : [`the quorums are safe, but they were not tested on the nodes of your system: ${obstacle}`],
+    missing,
     nodes: `No tests ran: ${reason}.`,
     notCovered: ['Faults, load, answer times and the change itself: no nodes ran.'],
   };

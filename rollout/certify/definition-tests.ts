@@ -15,7 +15,7 @@ import { ruleCounts } from '../rules/staged-rules.ts';
 import { type Control } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
-import { controlOf, type Evidence, missingEvidence, stagingsOf } from './evidence.ts';
+import { controlOf, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { namedQuorums, planOf, type RunTarget } from './run-target.ts';
@@ -141,6 +141,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: evidence.paths,
+    proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     notCovered: [
@@ -181,17 +182,4 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
       'The load of your clients, and faults that last longer than the tests.',
     ],
   };
-}
-
-function trialsOf(tests: Evidence['tests']): Tested['trials'] {
-  return tests.flatMap(({ test: { what }, runs }) =>
-    runs.map(({ command, verdict, sentence, tight, directory }) => ({
-      what,
-      command,
-      verdict,
-      sentence,
-      ...(tight !== undefined && { tight }),
-      ...(directory !== undefined && { directory }),
-    })),
-  );
 }

@@ -2,12 +2,13 @@ import { expect, test } from 'vitest';
 import { denseHuntOf, doubtAbout } from './dense-hunts.ts';
 
 const enough = {
+  verdict: 'valid',
+  sentence: 'no violation in 3 valid runs.',
   runs: { valid: 3, unknown: 0, invalid: 0 },
   tried: { faults: { partition: 7, kill: 3 }, events: { 'leader-change': 2 }, recoveries: 3 },
   untried: { faults: ['stop', 'stall'], workloads: [] },
   unknown: [],
-  unproved: [],
-};
+} as const;
 const stuck = {
   run: 2,
   seed: 2,
@@ -20,6 +21,7 @@ const stuck = {
 
 test.each([
   [{}, null],
+  [{ verdict: 'unknown', sentence: 'a check saw nothing.' } as const, 'a check saw nothing.'],
   [{ runs: { valid: 1, unknown: 0, invalid: 0 } }, 'no run of full length ended in time.'],
   [
     { runs: { valid: 1, unknown: 2, invalid: 0 }, unknown: [stuck] },

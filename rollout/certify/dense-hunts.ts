@@ -6,8 +6,10 @@ import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
+import { noEvidence } from '#harness/verdict';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
+import { lackOf, required } from './proofs.ts';
 import { type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
@@ -132,11 +134,18 @@ export class DenseHunts implements AsyncDisposable {
       twoChosen: null,
     });
     try {
-      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1 };
+      // A known bug speaks against the quorums like any other, so the hunt must not avoid or excuse it.
+      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1, known: [] };
       const report = await huntSystem(target.tested, { ...requestOf(target, candidate), when: 'any' }, place);
       const hunted = { ...report, environment };
       const directory = report.failures[0]?.directory ?? null;
-      if (directory === null) return { hunted, outcome: withoutViolation(doubtAbout(report, target.hasLeader)) };
+      if (directory === null) {
+        // Nodes that never pass in the simulator may need something that it lacks, so the real ones decide.
+        const counts = environment === this.#request.environment || report.runs.valid > 0;
+        const complaint = counts ? (report.shown?.evidence.complaint ?? null) : null;
+        const outcome = withoutViolation(doubtAbout(report, target.hasLeader));
+        return { hunted, outcome: { ...outcome, ...(complaint !== null && { complaint }) } };
+      }
       const results = readJson(runFiles(directory).results) as RunResults;
       return { hunted, outcome: trialOutcome({ kind: 'run', results }, results.reproduce, []) };
     } catch (error) {
@@ -146,18 +155,40 @@ export class DenseHunts implements AsyncDisposable {
   }
 }
 
-/** Why a hunt without a violation proves too little; null: it is enough. Pure. */
+/** Why a hunt without a finding proves too little; null: it is enough. It has to be `valid` itself, and to have done enough. Pure. */
 export function doubtAbout(
-  { runs, tried, unknown: [first], unproved: [owed] }: Pick<HuntedSystem, 'runs' | 'tried' | 'unknown' | 'unproved'>,
+  {
+    verdict,
+    sentence,
+    runs,
+    tried,
+    unknown: [first],
+  }: Pick<HuntedSystem, 'verdict' | 'sentence' | 'runs' | 'tried' | 'unknown'>,
   hasLeader = true,
 ): string | null {
-  if (owed !== undefined) return owed.why;
-  if (runs.valid < 2 && first !== undefined)
-    return `${counted(runs.unknown, 'run')} ended unknown, first ${first.directory ?? `run ${first.run}`}: ${first.sentence}`;
-  if (runs.valid < 2) return 'no run of full length ended in time.';
   const faults = Object.values(tried.faults).reduce((sum, count) => sum + count, 0);
-  if (faults < faultsMin) return `only ${counted(faults, 'fault')} took effect.`;
-  return hasLeader && (tried.events['leader-change'] ?? 0) === 0 ? 'the leader never changed.' : null;
+  const whyFewRuns =
+    first === undefined
+      ? 'no run of full length ended in time.'
+      : `${counted(runs.unknown, 'run')} ended unknown, first ${first.directory ?? `run ${first.run}`}: ${first.sentence}`;
+  return lackOf({
+    wanted: [
+      { ...required('runs', whyFewRuns), runs: 2 },
+      { ...required('faults', `only ${counted(faults, 'fault')} took effect.`), runs: faultsMin },
+      ...(hasLeader ? [required('leaders', 'the leader never changed.')] : []),
+      required('verdict', sentence),
+    ],
+    evidence: {
+      ...noEvidence,
+      runs: { passed: runs.valid, failed: runs.invalid, inconclusive: 0 },
+      shown: {
+        runs: runs.valid,
+        faults,
+        leaders: tried.events['leader-change'] ?? 0,
+        verdict: Number(verdict === 'valid'),
+      },
+    },
+  });
 }
 
 /** What these hunts have tried together; null: no run has ended. Pure. */

@@ -1,8 +1,10 @@
 import { quorumsArgument } from '#definitions';
+import type { WantedProof } from '#harness/verdict';
 import type { RuleSetting } from '../rules/rule-needs.ts';
 import { type Staging, whyTooLittle } from '../rules/staged-rules.ts';
-import type { Control, PathResult } from './certificate.ts';
+import type { Control, PathResult, Trial } from './certificate.ts';
 import type { FaultTest } from './fault-tests.ts';
+import { controlSubject, missingProofs, type Proofs, required, testedEvidence, testSubject } from './proofs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { missingPicks } from './wanted-picks.ts';
@@ -48,56 +50,88 @@ export function nameOf({ system, phase }: Neighbour): string {
 
 const moreTime = 'give a longer --time-limit';
 
-/** Everything that `NO OBJECTION FOUND` needs and the evidence lacks, each with its remedy; the most basic first. Pure. */
-export function missingEvidence(evidence: Evidence, { hasClaims, setting }: EvidenceRules): readonly string[] {
+/** Everything that `NO OBJECTION FOUND` needs, and what the tests have shown of it. Pure. */
+export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const { tests, controls, paths } = evidence;
-  const withOutcome = (wanted: PathResult['outcome']): readonly PathResult[] =>
-    paths.filter(({ outcome }) => outcome === wanted);
   const runs = tests.flatMap((one) => one.runs);
-  const [firstRun] = runs;
-  if (firstRun === undefined) return [`there was no time to run a test; ${moreTime}`];
-  if (runs.some(({ verdict }) => verdict === 'invalid')) return ['the tests ended at the first violation'];
-  if (!runs.some(({ hasServed }) => hasServed))
-    return [
-      `the nodes served no client with these quorums (${bare(firstRun.sentence)}); try the definition with "ballotproof systems check"`,
-    ];
-  const hasLeaderChange = !setting.hasLeader || runs.some((run) => run.hasLeaderChange);
+  const hasLeaderChange = !rules.setting.hasLeader || runs.some((run) => run.hasLeaderChange);
+  const contradicted = paths.filter(({ outcome }) => outcome === 'contradicted');
   // Later steps are left out on purpose then, and more time would not bring them.
-  const isCutShort = !hasLeaderChange || withOutcome('contradicted').length > 0;
-  const tried = isCutShort ? controls.filter((control) => control.runs.length > 0) : controls;
-  const withoutPicks = hasClaims && !isCutShort ? missingPicks(setting.picks, runs) : null;
-  return [
-    ...(hasLeaderChange
-      ? []
-      : [
-          'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key',
-        ]),
-    ...withOutcome('contradicted').map(
-      ({ path, sentence, seen = `${path}: ${bare(sentence)}` }) =>
-        `${seen}, so the nodes do not behave like these quorums; they may count their quorums wrongly or need more than a quorum, or the definition may not pass the quorums on`,
+  const isCutShort = !hasLeaderChange || contradicted.length > 0;
+  const unlessCutShort = (why: string | null): string | null => (isCutShort ? null : why);
+  const ofStart = whyNoStart(runs);
+  const ofScenes = missingScenes(evidence, rules);
+  const ofPicks = rules.hasClaims ? missingPicks(rules.setting.picks, runs) : null;
+  const ofPath = (path: PathResult): WantedProof => required(`path:${path.path}`, whyNotAgreed(path));
+  const later = [
+    required(
+      'a leader change',
+      'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key',
     ),
-    ...tests.flatMap(({ test, runs: own }) => {
-      const last = own.at(-1);
-      if (last === undefined && (test.isSpare === true || withOutcome('contradicted').length > 0)) return [];
-      if (last === undefined) return [`there was no time to test ${test.what}; ${moreTime}`];
-      if (own.some(({ verdict }) => verdict === 'valid')) return [];
-      return [
-        `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`,
-      ];
-    }),
-    ...[isCutShort ? null : missingScenes(evidence, { setting }), withoutPicks].filter((one) => one !== null),
-    ...(paths.length === 0 && !isCutShort
-      ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`]
-      : []),
-    ...withOutcome('unmeasured').map(
-      ({ path, sentence }) => `it is unknown whether the nodes use these quorums (${path}: ${bare(sentence)})`,
+    ...contradicted.map(ofPath),
+    ...tests
+      .filter(({ test, runs: own }) => test.isSpare !== true || own.length > 0)
+      .map((one) =>
+        required(
+          testSubject(one.test.what),
+          one.runs.length === 0 && contradicted.length > 0 ? null : whyNotValid(one),
+        ),
+      ),
+    required('scenes', unlessCutShort(ofScenes)),
+    required('picks', unlessCutShort(ofPicks)),
+    required('paths', unlessCutShort(`there was no time to measure whether the nodes use these quorums; ${moreTime}`)),
+    ...paths.filter((path) => !contradicted.includes(path)).map(ofPath),
+    required('controls', 'no unsafe setting is near these quorums, so nothing shows that the tests can find a bug'),
+    ...controls.map((one) =>
+      required(
+        controlSubject(nameOf(one.neighbour)),
+        isCutShort && one.runs.length === 0 ? null : whyNotConvicted(one, rules.hasClaims),
+      ),
     ),
-    ...(controls.length === 0
-      ? ['no unsafe setting is near these quorums, so nothing shows that the tests can find a bug']
-      : []),
-    ...tried.flatMap((control) => (controlOf(control).convicted > 0 ? [] : [whyNotConvicted(control, hasClaims)])),
-    ...(tried.length < controls.length ? ['the tests are tried on unsafe settings only after that is resolved'] : []),
+    required(
+      'tried controls',
+      isCutShort ? 'the tests are tried on unsafe settings only after that is resolved' : null,
+    ),
   ];
+  const seen = {
+    'a start': ofStart === null,
+    'a leader change': hasLeaderChange,
+    scenes: ofScenes === null,
+    picks: ofPicks === null,
+    paths: paths.length > 0,
+    controls: controls.length > 0,
+    'tried controls': controls.every((one) => one.runs.length > 0),
+  };
+  return {
+    wanted: [
+      required('a start', ofStart),
+      ...later.map((one) => (ofStart === null ? one : required(one.subject, null))),
+    ],
+    shown: [
+      ...Object.entries(seen).flatMap(([subject, isSeen]) => (isSeen ? subject : [])),
+      ...paths.flatMap((path) => (path.outcome === 'agrees' ? ofPath(path).subject : [])),
+      ...controls.map(controlOf).flatMap(({ what, convicted }) => (convicted > 0 ? controlSubject(what) : [])),
+    ],
+  };
+}
+
+/** The proofs that the tests still lack, each with its remedy; the most basic first. Pure. */
+export function missingEvidence(evidence: Evidence, rules: EvidenceRules): readonly string[] {
+  return missingProofs(testedEvidence(proofsOf(evidence, rules), trialsOf(evidence.tests)));
+}
+
+export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
+  return tests.flatMap(({ test: { what }, runs }) =>
+    runs.map(({ command, verdict, sentence, complaint, tight, directory }) => ({
+      what,
+      command,
+      verdict,
+      sentence,
+      ...(complaint !== undefined && { complaint }),
+      ...(tight !== undefined && { tight }),
+      ...(directory !== undefined && { directory }),
+    })),
+  );
 }
 
 /** What the scenes of all runs on the candidate have staged. */
@@ -110,6 +144,27 @@ export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRule
   if (!evidence.tests.some(({ test }) => test.isScenes === true && test.isSpare !== true)) return null;
   const why = whyTooLittle(stagingsOf(evidence), setting);
   return why && `${why}; read the reports of their runs, or ${moreTime}`;
+}
+
+/** Why the tests did not get far enough for any other proof; null: they did. */
+function whyNoStart(runs: readonly TrialOutcome[]): string | null {
+  const [first] = runs;
+  if (first === undefined) return `there was no time to run a test; ${moreTime}`;
+  if (runs.some(({ verdict }) => verdict === 'invalid')) return 'the tests ended at the first violation';
+  if (runs.some(({ hasServed }) => hasServed)) return null;
+  return `the nodes served no client with these quorums (${bare(first.sentence)}); try the definition with "ballotproof systems check"`;
+}
+
+function whyNotValid({ test, runs }: Evidence['tests'][number]): string {
+  const last = runs.at(-1);
+  if (last === undefined) return `there was no time to test ${test.what}; ${moreTime}`;
+  return `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`;
+}
+
+function whyNotAgreed({ path, outcome, sentence, seen = `${path}: ${bare(sentence)}` }: PathResult): string {
+  return outcome === 'contradicted'
+    ? `${seen}, so the nodes do not behave like these quorums; they may count their quorums wrongly or need more than a quorum, or the definition may not pass the quorums on`
+    : `it is unknown whether the nodes use these quorums (${path}: ${bare(sentence)})`;
 }
 
 function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], hasClaims: boolean): string {

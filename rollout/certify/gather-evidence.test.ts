@@ -5,7 +5,7 @@ import { paxosRules } from '../rules/paxos-rules.ts';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { answerOf, type PathResult } from './certificate.ts';
 import { passedText } from './definition-tests.ts';
-import { controlOf, missingEvidence } from './evidence.ts';
+import { controlOf, missingEvidence, proofsOf } from './evidence.ts';
 import { denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { sizes } from './testing/sizes.ts';
@@ -92,7 +92,7 @@ async function certified({
     isInterrupted: false,
     passedText: passedText(evidence.controls.map(controlOf)),
     trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
-    controls: evidence.controls.map(controlOf),
+    proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
   } as const;
   return { ...answerOf(judged, null), runs, begun, evidence, missing: judged.missing };
@@ -218,6 +218,20 @@ test('the candidate takes the test of the controls as often as they need it', as
 test('slow elections get longer windows', async () => {
   const candidate = ({ windowSeconds }: FaultTest) => (windowSeconds < 11 ? ({ verdict: 'unknown' } as const) : {});
   expect((await certified({ candidate })).verdict).toBe('valid');
+});
+
+const complained = { verdict: 'unknown', complaint: 'n2 never served again' } as const;
+
+test('a complaint on the new quorums stays although the test is valid later, and one on unsafe quorums is expected', async () => {
+  let count = 0;
+  const { words, reason } = await certified({ candidate: () => (count++ === 0 ? complained : {}) });
+  expect([words, reason]).toEqual(['NOT ENOUGH EVIDENCE', expect.stringContaining('n2 never served again')]);
+  expect((await certified({ control: (_, run) => (run < 8 ? complained : convicted) })).verdict).toBe('valid');
+});
+
+test('a complaint in the simulator beside real nodes counts if the nodes work there at all', async () => {
+  expect((await certified({ beside: complained })).verdict).toBe('unknown');
+  expect((await certified({ beside: { ...complained, hasServed: false } })).verdict).toBe('valid');
 });
 
 test('nodes without data are not killed', () => {

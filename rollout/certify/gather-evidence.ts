@@ -107,13 +107,16 @@ class Gatherer {
     if (!this.#hasPath('contradicted')) await this.#inLanes(postponed, play);
   }
 
-  /** The real nodes have to give the evidence, so these runs can only convict them and stage rules. */
+  /** The real nodes have to give the evidence, so these runs can only speak against them and stage rules. */
   async #playBeside(): Promise<void> {
     const { runBeside } = this.#gathering;
     if (runBeside === undefined) return;
     const play = async (windows: number): Promise<void> => {
       const outcome = await runBeside({ ...this.#beside.test, windows }, null, this.#over.signal);
-      if (outcome?.verdict !== 'valid' && outcome?.verdict !== 'invalid') return;
+      if (outcome === null) return;
+      // Nodes that serve nobody here may need something that the simulator lacks.
+      const hasComplained = outcome.complaint !== undefined && outcome.hasServed;
+      if (outcome.verdict !== 'valid' && outcome.verdict !== 'invalid' && !hasComplained) return;
       const { picks: _picks, ...rest } = outcome;
       this.#take(this.#beside, { ...rest, hasServed: false, hasLeaderChange: false });
     };

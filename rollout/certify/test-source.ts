@@ -4,6 +4,7 @@ import type { Circumstances } from '#quorums/report';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { Certificate, Control } from './certificate.ts';
 import type { ChangeMethod } from './change-over.ts';
+import type { Proofs } from './proofs.ts';
 
 /** The tests of one system: the built-in node or a definition. */
 export type TestSource = Readonly<{
@@ -48,4 +49,4 @@ export type Tested = Pick<
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
   Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules'>> &
-  Readonly<{ foundPhases?: FoundPhases | null }>;
+  Readonly<{ proofs: Proofs; foundPhases?: FoundPhases | null }>;

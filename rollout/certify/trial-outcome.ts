@@ -1,5 +1,6 @@
 import { type ContestedPicks, firstViolation } from '#definitions';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
+import { evidenceOfRun } from '#harness/verdict';
 import type { NamedVerdict } from '#interfaces';
 import type { Staging } from '../rules/staged-rules.ts';
 import type { Trial } from './certificate.ts';
@@ -31,12 +32,20 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
   const { tight, contestedPicks: picks } = facts as Partial<Pick<Trial, 'tight'> & { contestedPicks: ContestedPicks }>;
   return {
     ...ended,
+    ...complaintOf(result),
     directory,
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
     ...(picks !== undefined && { picks }),
     hasServed: facts.ops.ok > 0,
     ...safetyViolations(facts.verdicts),
   };
+}
+
+/** Empty: the command was no run, or neither the system nor its check has complained in it. Pure. */
+export function complaintOf(result: CommandResult): Pick<Trial, 'complaint'> {
+  if (result.kind !== 'run' || result.results.verdict !== 'unknown') return {};
+  const { complaint } = evidenceOfRun({ judgement: result.results, violations: [], ops: [] });
+  return complaint === null ? {} : { complaint };
 }
 
 /**

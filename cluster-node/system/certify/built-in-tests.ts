@@ -7,6 +7,8 @@ import {
   type Certificate,
   type Control,
   commandText,
+  complaintOf,
+  plainProofs,
   type Tested,
   type TestSource,
   type TestsRequest,
@@ -30,6 +32,7 @@ export const builtInTests: TestSource = {
     const tests = await performTests({ ...request, environment });
     return {
       ...tests,
+      proofs: plainProofs(tests),
       paths: [],
       missing: [],
       nodes:
@@ -181,6 +184,7 @@ async function ran(request: CertifiedTests, forSeconds: number, withinMs: number
     what: nodesOf(request),
     command: commandText(args),
     ...verdictOfResult(result),
+    ...complaintOf(result),
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
   };
 }
