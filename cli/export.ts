@@ -117,7 +117,7 @@ const exportHelp: HelpPage = {
   notes: [
     'The archive has a page of Markdown for a tracker, the logs, the diagram, the capture, and the plan and scripts that repeat the run. Binaries are only named, with their hash. Your folders, user name, host name and the "secrets" of the definition are left out. Nothing is sent anywhere.',
     'Shrink the run first. A simulated run is replayed once, to see that its cleaned copy repeats.',
-    'A test file has only the steps that bring the failure about, and is meant to be committed. Write it before you fix the bug: it is run several times, to record how often it fails.',
+    'A test file has only the steps that bring the failure about, and is meant to be committed. Write it before you fix the bug: it is run several times, to record how often it fails and what those runs reach.',
   ],
   statuses: '0 the file is written, 2 interrupted or the test does not fail, 254 wrong usage, 255 internal error',
   condition: 'after a run has failed',

@@ -70,8 +70,11 @@ export type SimulationRequest = Readonly<{
   firstData?: Readonly<Record<string, string>>;
   /** Whether the end has `seen` (default: false). */
   listsSeen?: boolean;
-  /** With it, the end has `places`. The steady work of a node recurs within `paceMs`. */
-  listsPlaces?: Readonly<{ paceMs: number; hasFunctions: boolean }>;
+  /**
+   * With it, the end has `places`. The steady work of a node recurs within `paceMs`. With `entries`, the list has the steady places
+   * too, and these functions. A named function that a program has and never enters is listed with the count 0.
+   */
+  listsPlaces?: Readonly<{ paceMs: number; hasFunctions: boolean; entries?: 'all' | readonly string[] }>;
   /** Whether the end tells which requests the nodes have sent to each other (default: false). */
   listsExchanges?: boolean;
   /** The functions that the user has named, which the programs must have (default: none). */

@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
+import { knownBugs } from '#harness/failure';
 import type { Judgement } from '#harness/judge';
 import { type RunFiles, readJson, refuseOtherArchitecture, runFiles } from '#harness/run';
 import { isSupervised } from '#harness/runner';
@@ -29,7 +30,8 @@ export async function retestedSystems(
   const oldSource = given === undefined ? find() : orElse(find, given);
   const source = given ?? oldSource;
   const asked = { environment: plan.environment, set, ...(image !== undefined && { image }) };
-  const { own, consistency, delivery } = (await plannedSystem(plan, source)).plan(asked, plan.scenario);
+  const system = await plannedSystem(plan, source);
+  const { own, consistency, delivery } = system.plan(asked, plan.scenario);
   const named = own.system;
   const now = { system: named, consistency, delivery };
   const failure = storedFailure(stored.files);
@@ -46,6 +48,7 @@ export async function retestedSystems(
     changed: {
       open: (one) => open(retestedPlan(one as DefinedRunPlan, now, failure)),
       changes,
+      known: knownBugs(system),
     },
   };
 }

@@ -1,16 +1,25 @@
+import { OperatingError } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/environments';
-import { knownFindings } from '#harness/failure';
+import { knownBugs, knownFindings, withEntry } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
-import type { ReportedRun } from '#harness/runner';
-import { findingsOfRun } from '#harness/search';
 import { sendResult, sendVersion } from '#harness/subcommand';
-import { runTestFile, type TestedFile, testedFilesSummary, testedFileText } from '#harness/test-files';
+import {
+  measureReach,
+  type OpenTestFile,
+  runTestFile,
+  type TestedFile,
+  testedFilesSummary,
+  testedFileText,
+} from '#harness/test-files';
 import { openTestFiles, type SystemChange } from '#systems';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
 /** `runs` null: as many as each file needs. `timeLimitMs`: for each file. */
 export type RetestFilesRequest = Readonly<{ seed: number; runs: number | null; timeLimitMs: number; workers: number }>;
+
+/** The share of its time that a file without `reached` may spend on its own system. */
+const measuringShare = 1 / 3;
 
 /** `retest` for test files. It reads all of them before the first run. Returns the exit status of the worst verdict. */
 export async function retestFiles(
@@ -22,31 +31,49 @@ export async function retestFiles(
   const opened = await openTestFiles(paths, options);
   await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: unfinished tests end unknown', isQuiet: true });
-  const known = knownFindings();
+  const isOtherBuild = (options.system ?? options.set ?? options.image) !== undefined;
   const files: TestedFile[] = [];
   for (const file of opened) {
-    const { system } = file;
-    const onFailure = async (run: ReportedRun): Promise<void> => {
-      await sendResult({ kind: 'run', results: run.results });
-      if (known === null) return;
-      const test = system.open(run.judgement.plan);
-      const findings = await findingsOfRun(test, run, {
-        runner,
-        store,
-        known,
-        open: async (plan) => system.open(plan),
-      });
-      await sendResult({ kind: 'findings', findings });
-    };
+    const { system, failed, path } = file;
     await sendVersion(system.open(file.plan(request.seed).plan).profile);
-    const deadline = AbortSignal.timeout(Math.ceil(request.timeLimitMs));
-    const tested = await runTestFile(file, { ...request, runner, store, deadline, onFailure });
-    const { verdict, sentence } = tested;
-    if (verdict !== 'invalid') await sendResult({ kind: 'empty-hunt', verdict, sentence: `${file.path}: ${sentence}` });
-    files.push(tested);
+    const within = (share: number) => ({
+      ...request,
+      runner,
+      store,
+      deadline: AbortSignal.timeout(Math.ceil(share * request.timeLimitMs)),
+    });
+    const context = within(1);
+    const own = isOtherBuild && failed !== null && file.reached === null ? await asWritten(path) : null;
+    const reached = own === null ? file.reached : await measureReach(own, within(measuringShare));
+    const tested = await runTestFile(
+      { ...file, reached },
+      {
+        ...context,
+        known: knownBugs(system),
+        namesTriggers: knownFindings() !== null,
+        onFailure: ({ results }) => sendResult({ kind: 'run', results }),
+        onEnd: (shown) => sendResult({ kind: 'evidence', ...shown }),
+      },
+    );
+    const { verdict, sentence, findings } = tested;
+    await sendResult({ kind: 'findings', findings: findings.map((finding) => withEntry(finding, system)) });
+    if (verdict !== 'invalid') await sendResult({ kind: 'empty-hunt', verdict, sentence: `${path}: ${sentence}` });
+    const isMeasured = verdict === 'unknown' && own !== null && reached !== null;
+    const note = `The file lacks this key, so its own system was measured. You can add and edit it: reached: ${JSON.stringify(reached)}`;
+    files.push(isMeasured ? { ...tested, notes: [...tested.notes, note] } : tested);
   }
   const { verdict, sentence } = testedFilesSummary(files);
   const total = files.length === 1 ? '' : `${verdict.toUpperCase()}: ${sentence}.\n\n`;
   printResult(options, { version: 1, verdict, sentence, files }, () => total + files.map(testedFileText).join(''));
   return exitStatus[verdict];
+}
+
+/** The file with its own system. Null: that is gone. */
+async function asWritten(path: string): Promise<OpenTestFile | null> {
+  try {
+    return (await openTestFiles([path], {}))[0] ?? null;
+  } catch (error) {
+    if (error instanceof OperatingError) return null;
+    throw error;
+  }
 }

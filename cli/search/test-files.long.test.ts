@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommand } from '#harness/subcommand';
 import { compactingStore } from '../testing/compacting-store.ts';
+import { tinyStore } from '../testing/tiny-store.ts';
 
 // The tutorial exports the finding of a hunt.
 describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
@@ -23,7 +24,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     expect(await on('buggy')).toMatch(/^1 INVALID: .*run 1 failed/);
     expect(await on('fixed')).toMatch(/^0 VALID: /);
     expect(await on('renamed')).toMatch(/^2 UNKNOWN: .*step 1 \(crash\) took no effect.*function=save_values/);
-    expect(await on('missing')).toMatch(/^2 UNKNOWN: .*step 1 .* 1 of 1 run ended unknown/);
+    expect(await on('missing')).toMatch(/^2 UNKNOWN: .*a run ended unknown/);
     appendFileSync(path, 'checks: assertion the journal is sorted\n');
     expect(await on('fixed')).toMatch(/^2 UNKNOWN: .*no run made the check "assertion the journal is sorted"/);
     const before = readFileSync(path, 'utf8');
@@ -36,6 +37,31 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     const path = written(store.folder, 'write of data/journal in put < append < serve < main');
     const { stdout } = await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1');
     expect(stdout).toMatch(/^VALID: .*\n.*step 1 waited at "write of data\/journal in append < serve < main/);
+  });
+
+  test('is unknown if no run enters a function that it records, unless the build lacks that', async () => {
+    using store = compactingStore();
+    const reaching = async (code: string): Promise<string> => {
+      const path = written(store.folder, 'function=save_values');
+      appendFileSync(path, `reached: { code: [${code}] }\n`);
+      return (await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1')).stdout;
+    };
+    expect(await reaching('function=never_called')).toMatch(/^UNKNOWN: .*"function=never_called", and no run does/);
+    expect(await reaching('function=compact, function=gone')).toMatch(/^VALID: [^;]*; not tested: function=gone \(/);
+  });
+
+  test('goes on without a step that provokes a known bug, unless it records that bug', async () => {
+    using store = tinyStore();
+    const path = join(store.folder, 'test.yaml');
+    const definition = store.build('project', ['crashesAtStart']);
+    writeFileSync(path, `system: ${definition}\nrounds: 1\nsteps: [pause, { fault: kill, afterHeal: true }]\n`);
+    const retest = async (...words: readonly string[]): Promise<string> =>
+      (await store.call('retest', path, '--seeds', '1', ...words)).stdout;
+    const [{ findings, violations }] = JSON.parse(await retest('--json')).files;
+    appendFileSync(definition, `known: [{ fingerprint: "${findings[0].fingerprint}", ticket: ABC-12 }]\n`);
+    expect(await retest()).toMatch(/^VALID: .*not tested: step 2 \(kill\), because of ABC-12/);
+    appendFileSync(path, `failure: ${JSON.stringify(violations[0].kind)}\n`);
+    expect(await retest()).toMatch(/^INVALID: .*in the recorded way/);
   });
 
   test('gives a night its finding', async ({ signal }) => {

@@ -165,7 +165,11 @@ async function simulate(
       ...(earlierFiles !== undefined && { earlierFiles }),
       ...(onPaths !== undefined && { listsSeen: true }),
       ...(listsPlaces !== false && {
-        listsPlaces: { paceMs: plan.nemesisIntervalMs / 2, hasFunctions: listsPlaces === true },
+        listsPlaces: {
+          paceMs: plan.nemesisIntervalMs / 2,
+          hasFunctions: listsPlaces !== 'calls',
+          ...(typeof listsPlaces === 'object' && listsPlaces),
+        },
         listsExchanges: isStack(plan),
       }),
       // A new build may have lost a function. Then the run is only `unknown`.

@@ -1,22 +1,26 @@
 import { expect, test } from 'vitest';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
-import { type Pair, retestVerdict, type ServedAttempt } from './retest-verdict.ts';
+import { evidenceOfVerdict, partSubject } from '../verdict/index.ts';
+import { type Pair, type RetestRuns, retestVerdict, type ServedAttempt } from './retest-verdict.ts';
 
 const stale = violationOfKind('stale');
-const passed: ServedAttempt = {
-  verdict: 'valid',
+const ended = (verdict: ServedAttempt['verdict'], how = {}): ServedAttempt => ({
+  verdict,
   sentence: '',
   fingerprint: null,
   directory: null,
   tookMs: 1,
   served: { read: 20, write: 20 },
   proved: ['fault:compact', 'check:replica hashes'],
-};
+  evidence: evidenceOfVerdict({ verdict, sentence: 'job 7 is lost' }, how),
+});
+const passed = ended('valid');
 const runs = {
   passed,
-  failed: { ...passed, verdict: 'invalid', violations: [stale] },
-  crashed: { ...passed, verdict: 'invalid', violations: [violationOfKind('crash')] },
-  stuck: { ...passed, verdict: 'unknown' },
+  failed: { ...ended('invalid'), violations: [stale] },
+  crashed: { ...ended('invalid'), violations: [violationOfKind('crash')] },
+  stuck: ended('unknown'),
+  complaining: ended('unknown', { isComplaint: true }),
   unread: { ...passed, served: { write: 20 } },
   refused: { ...passed, proved: ['check:replica hashes'] },
   unchecked: { ...passed, proved: ['fault:compact'] },
@@ -28,6 +32,8 @@ function pairs(count: number, before: Name, now: Name): readonly Pair[] {
 }
 
 const cured = pairs(7, 'failed', 'passed');
+const judged = (more: Partial<RetestRuns>) =>
+  retestVerdict({ singles: [passed], pairs: cured, wanted: stale, ...more });
 
 test.each([
   ['seven seeds that fail only before', [cured, pairs(93, 'passed', 'passed')], 'valid', 'fixed'],
@@ -43,33 +49,41 @@ test.each([
     'serves-less',
   ],
   ['one that gets stuck instead of failing', [cured, pairs(93, 'failed', 'stuck')], 'unknown', 'serves-less'],
+  ['one whose check complains once', [cured, pairs(1, 'passed', 'complaining')], 'unknown', 'serves-less'],
   ['one that refuses the action', [pairs(7, 'failed', 'refused')], 'unknown', 'proves-less'],
   ['one that escapes the check', [cured, pairs(13, 'failed', 'unchecked')], 'unknown', 'proves-less'],
   ['one whose action misses now and then', [cured, pairs(2, 'failed', 'refused')], 'valid', 'fixed'],
   ['one that refuses all reads', [pairs(20, 'failed', 'unread')], 'unknown', 'serves-less'],
   [
     'unknown runs of both programs',
-    [cured, pairs(40, 'stuck', 'stuck'), pairs(3, 'passed', 'stuck')],
+    [cured, pairs(40, 'stuck', 'stuck'), pairs(50, 'passed', 'passed'), pairs(3, 'passed', 'stuck')],
     'valid',
     'fixed',
   ],
 ])('%s', (_, groups, verdict, outcome) => {
-  expect(retestVerdict(passed, groups.flat(), stale)).toMatchObject({ verdict, outcome });
+  expect(judged({ pairs: groups.flat() })).toMatchObject({ verdict, outcome });
 });
 
 test('the stored seed can refute a fix, but is not counted', () => {
-  expect(retestVerdict(runs.failed, cured, stale).outcome).toBe('still-fails');
-  expect(retestVerdict(passed, cured, stale).sentence).toBe('the failure is gone: failed 7 of 7 before, 0 of 7 now');
+  expect(judged({ singles: [runs.failed] }).outcome).toBe('still-fails');
+  expect(judged({}).sentence).toBe('the failure is gone: failed 7 of 7 before, 0 of 7 now');
 });
 
 test('the new program has to reach each place that the failing run has struck', () => {
-  const places = new Map([['key', 'the entry of save']]);
-  expect(retestVerdict(passed, cured, stale, places)).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
-  expect(retestVerdict({ ...passed, met: ['key'] }, cured, stale, places).outcome).toBe('fixed');
+  const demands = new Map([['key', 'the entry of save']]);
+  expect(judged({ demands })).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
+  expect(judged({ demands, singles: [ended('valid', { shown: [partSubject('key')] })] }).outcome).toBe('fixed');
 });
 
 test('a lost fault is named before the check that depends on it', () => {
   const before = { ...runs.failed, proved: ['check:replica hashes', 'fault:compact'] };
   const all = Array.from({ length: 7 }, () => ({ before, now: { ...passed, proved: [] } }));
-  expect(retestVerdict(passed, all, stale).sentence).toContain('the fault "compact"');
+  expect(judged({ pairs: all }).sentence).toContain('the fault "compact"');
+});
+
+test('a known bug excuses another failure, but not the stored one, and its runs cure nothing', () => {
+  const others = [{ standing: 'known', excuse: 'ABC-12' }] as const;
+  expect(judged({ others, singles: [runs.crashed] }).outcome).toBe('fixed');
+  expect(judged({ others, singles: [runs.failed] }).outcome).toBe('still-fails');
+  expect(judged({ others, pairs: pairs(20, 'failed', 'crashed') }).verdict).toBe('unknown');
 });

@@ -11,9 +11,10 @@ import {
   UsageError,
   visibleText,
 } from '#foundation';
-import type { SystemProfile } from '#interfaces';
+import type { KnownBug, SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 import { cachePath } from '../environments/user-cache.ts';
+import type { SentFinding } from '../failure/sent-finding.ts';
 import { failureKey, type WantedViolation } from '../failure/violation.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
@@ -27,11 +28,12 @@ import { readObservations } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { readFoundPlan } from './found-plan.ts';
 import { withHarshestFaults } from './laboratory/edit-plan.ts';
-import { Laboratory } from './laboratory/laboratory.ts';
+import { Laboratory, type TrialOptions } from './laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
 import { attemptText, outcomeOf } from './laboratory/tally.ts';
 import { retestDemands } from './retest-demands.ts';
+import { countedFindings, entryLines, isExcused, retestFindings } from './retest-findings.ts';
 import {
   harsherRuns,
   laterSeed,
@@ -43,8 +45,12 @@ import {
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
 import { type RetestAttempt, servedAttempt } from './served-attempt.ts';
 
-/** The system after a change. `changes`: what the user has named, such as a setting, in words. */
-export type ChangedSystem = Readonly<{ open: RepeatableRun['open']; changes: readonly string[] }>;
+/** The system after a change. `changes`: what the user has named, such as a setting, in words. `known`: the bugs that it lists. */
+export type ChangedSystem = Readonly<{
+  open: RepeatableRun['open'];
+  changes: readonly string[];
+  known: readonly KnownBug[];
+}>;
 
 /** `seeds` null: `usualSeeds`, or as many as a clear answer takes. */
 export type RetestContext = Readonly<{
@@ -67,6 +73,8 @@ export type Retested = RetestVerdict &
     isCutShort: boolean;
     /** The run of the new program that explains the verdict; null: there is none. */
     kept: Readonly<{ sentence: string; directory: string }> | null;
+    /** The failures of the kept run and the known bugs that have come, with their fingerprints. */
+    findings: readonly SentFinding[];
     /** The first run of each other kind of failure, of either program. Absent: none. */
     otherFailures?: readonly SideFailure[];
   }>;
@@ -77,6 +85,9 @@ const failuresEnough = 20;
 /** The choice of a plan ends when one has failed this often, or after this share of the time or this many runs. */
 const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
 const changesShownMax = 5;
+
+/** A run of the new program. `name`: that of a harsher run. */
+type NewAttempt = RetestAttempt & Readonly<{ findings: readonly SentFinding[]; name?: string }>;
 
 /** `settleOld` removes a run of the old program, unless it has failed in a new way. */
 type Retest = RetestContext &
@@ -126,8 +137,32 @@ export async function retest(
     lab.settle(attempt.directory, isNewKind(attempt, ofOld, whyOfOld));
   const context: Retest = { ...place, lab, wanted, old, settleOld, say };
 
+  const { known } = changedSystem;
+  const runNew = async (one: RunPlan, options: TrialOptions): Promise<NewAttempt | null> => {
+    const trial = await lab.run(one, current, options);
+    const attempt = await servedAttempt(trial);
+    if (trial === null || attempt === null) return null;
+    const listed = outcomeOf(attempt, wanted) === 'same' ? [] : known;
+    return { ...attempt, findings: await retestFindings(trial, { runner, store, known: listed, open: current }) };
+  };
+  const found = new Map<string, SentFinding>();
+  // Of each outcome, the first run of the new program stays until the end.
+  const examples = new Map<string, NewAttempt>();
+  const take = (attempt: NewAttempt): void => {
+    for (const finding of attempt.findings) {
+      const key = `${finding.standing} ${finding.fingerprint}`;
+      if (found.has(key)) continue;
+      found.set(key, finding);
+      if (isExcused(finding)) lab.settle(attempt.directory, true);
+    }
+    const outcome = attempt.evidence.complaint === null ? outcomeOf(attempt, wanted) : 'complaint';
+    if (!isKnown(attempt) && isNewKind(attempt, ofNew, whyOfNew)) lab.settle(attempt.directory, true);
+    if (isKnown(attempt) || examples.has(outcome)) lab.settle(attempt.directory, false);
+    else examples.set(outcome, attempt);
+  };
+
   // Only a run tells which files and images the new program has.
-  const again = await lab.run(plan, current, { mustStart: true }).then(servedAttempt);
+  const again = await runNew(plan, { mustStart: true });
   const firstDirectory = again?.directory ?? null;
   const changed = [
     ...changedSystem.changes,
@@ -138,19 +173,21 @@ export async function retest(
       `nothing has changed since ${files.directory}. Rebuild the program, or name the new one with --system, --set or --image.`,
     );
   if (again !== null) say(`the stored seed on the new program: ${attemptText(again, wanted)}`);
-  const found = readFoundPlan(run) ?? planBeforeShrinking(files);
-  const harsher = again?.verdict === 'invalid' ? [] : harsherRuns(plan, found);
-  const first = (await firstFailure(harsher, current, context)) ?? again;
+  const singles = again === null ? [] : [again];
+  if (!singles.some(isFailure))
+    singles.push(
+      ...(await untilFailure(harsherRuns(plan, readFoundPlan(run) ?? planBeforeShrinking(files)), runNew, context)),
+    );
+  singles.forEach(take);
 
   const pairs: Pair[] = [];
+  const judge = (): RetestVerdict =>
+    retestVerdict({ singles, pairs, wanted, demands, others: countedFindings([...found.values()], known) });
   const hasAnswer = (): boolean => {
-    const { outcome, before } = retestVerdict(first, pairs, wanted, demands);
+    const { outcome, before } = judge();
     const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
     return seeds === null ? outcome === 'still-fails' || (isEnough && outcome !== 'too-rare') : pairs.length >= seeds;
   };
-  // Of each outcome, the first run of the new program stays until the end.
-  const examples = new Map(first === null ? [] : [[outcomeOf(first, wanted), first]]);
-  if (first !== null && isNewKind(first, ofNew, whyOfNew)) lab.settle(first.directory, true);
   const reduced = reducedPlan(files, plan);
   const chosen =
     hasAnswer() || lab.isOver
@@ -160,7 +197,7 @@ export async function retest(
           context,
         );
   let hasFunctions = true;
-  function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
+  function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, NewAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
       // Half a fix may move a race to another function, and any change may rename one.
       const isWide = one.races !== undefined && (count % 2 === 0 || !hasFunctions);
@@ -173,7 +210,7 @@ export async function retest(
       yield async (unwanted) => [
         seeded.seed,
         await lab.run(seeded, old, { unwanted }).then(servedAttempt),
-        await lab.run(seeded, current, { unwanted }).then(servedAttempt),
+        await runNew(seeded, { unwanted }),
       ];
     }
   }
@@ -183,9 +220,7 @@ export async function retest(
     hasFunctions &&= now.lacksHolds !== true;
     const outcome = outcomeOf(now, wanted);
     settleOld(before);
-    if (isNewKind(now, ofNew, whyOfNew)) lab.settle(now.directory, true);
-    if (examples.has(outcome)) lab.settle(now.directory, false);
-    else examples.set(outcome, now);
+    take(now);
     const failed = (side: keyof Pair): number =>
       pairs.filter((pair) => outcomeOf(pair[side], wanted) === 'same').length;
     const tally = `failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now`;
@@ -195,11 +230,11 @@ export async function retest(
     if (hasAnswer()) break;
   }
 
-  const verdict = retestVerdict(first, pairs, wanted, demands);
+  const verdict = judge();
   const shown =
     examples.get('same') ??
     examples.get('other') ??
-    (verdict.verdict === 'valid' ? undefined : examples.get('unknown'));
+    (verdict.verdict === 'valid' ? undefined : (examples.get('complaint') ?? examples.get('unknown')));
   const { directory = null, sentence = '' } = shown ?? {};
   lab.settle(directory, true);
   const kept = directory === null ? null : { sentence, directory };
@@ -211,6 +246,7 @@ export async function retest(
     plan: chosen && planText(chosen, hasFunctions),
     isCutShort: !hasAnswer(),
     kept,
+    findings: [...(shown?.findings ?? []).filter((one) => !isExcused(one)), ...[...found.values()].filter(isExcused)],
     ...(others.length > 0 && { otherFailures: others }),
   };
 }
@@ -224,23 +260,33 @@ function planText({ name, plan: { races } }: NamedPlan, hasFunctions: boolean): 
   return `${name}, with ${holdsText(races)}${races === 'all' ? '' : wider}`;
 }
 
-/** The first of these runs that fails; null: none does. */
-async function firstFailure(
+/** Whether the run has failed, but only with known bugs. */
+function isKnown({ findings }: NewAttempt): boolean {
+  return findings.length > 0 && findings.every(isExcused);
+}
+
+function isFailure(attempt: NewAttempt): boolean {
+  return attempt.verdict === 'invalid' && !isKnown(attempt);
+}
+
+/** The runs of these plans, up to the first that fails. */
+async function untilFailure(
   plans: readonly NamedPlan[],
-  open: RepeatableRun['open'],
-  { lab, wanted, workers, say }: Retest,
-): Promise<(RetestAttempt & Pick<NamedPlan, 'name'>) | null> {
+  runNew: (plan: RunPlan, options: TrialOptions) => Promise<NewAttempt | null>,
+  { wanted, workers, say }: Retest,
+): Promise<readonly NewAttempt[]> {
   const jobs = plans.map(({ name, plan }) => async (unwanted: AbortSignal) => {
-    const attempt = await lab.run(plan, open, { unwanted }).then(servedAttempt);
+    const attempt = await runNew(plan, { unwanted });
     return attempt && { ...attempt, name };
   });
+  const attempts: NewAttempt[] = [];
   for await (const attempt of inOrder(jobs.values(), workers)) {
     if (attempt === null) break;
     say(`the new program with ${attempt.name}: ${attemptText(attempt, wanted)}`);
-    if (attempt.verdict === 'invalid') return attempt;
-    lab.settle(attempt.directory, false);
+    attempts.push(attempt);
+    if (isFailure(attempt)) break;
   }
-  return null;
+  return attempts;
 }
 
 /**
@@ -296,6 +342,7 @@ export function retestedText({
   plan,
   isCutShort,
   kept,
+  findings,
   otherFailures,
 }: Retested): string {
   const more = changed.length - changesShownMax;
@@ -316,6 +363,7 @@ export function retestedText({
     ...(kept === null
       ? []
       : [`Files: ${kept.directory}`, `Repeat: npx ballotproof replay ${shellQuoted(kept.directory)}`]),
+    ...entryLines(findings),
   ];
   return visibleText(`${lines.join('\n')}\n`);
 }

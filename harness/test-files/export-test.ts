@@ -20,6 +20,8 @@ import { type Draft, draftsOfRun } from './drafts-of-run.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { neededRuns } from './file-verdict.ts';
 import { openTestFile, type TestFileRequest } from './open-test-file.ts';
+import { type FailingReach, recordedReach } from './recorded-reach.ts';
+import { shorterDrafts } from './shorter-drafts.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
 import { testFileText } from './test-file-text.ts';
 import { withSparePlace } from './written-place.ts';
@@ -40,10 +42,15 @@ export type ExportedTest = Readonly<{
   otherFailures: readonly SideFailure[];
 }>;
 
-/** A draft and its runs so far. `shown`: the wanted violation of a run. */
+/** A draft and its runs so far. `shown`: the wanted violation of a run. `other`: one of another bug. */
 type Measured = Readonly<{
   draft: Draft;
-  runs: Readonly<{ misses: FileRun['misses']; shown: Violation | undefined }>[];
+  runs: Readonly<{
+    misses: FileRun['misses'];
+    shown: Violation | undefined;
+    other: SideFailure | undefined;
+    failing: FailingReach | undefined;
+  }>[];
 }>;
 
 /** A stage ends after this many failures or runs. Each draft gets a `glance`, or a `search` if none fails, and the best one gets its `rate`. */
@@ -52,6 +59,8 @@ const stages = {
   search: { failed: 1, runs: 16 },
   rate: { failed: 5, runs: 20 },
 } as const;
+/** The search for steps without another failure gives up after this many drafts. */
+const shorterMax = 16;
 
 /** Writes the failure of a simulated run as a test file, if that file fails too. Its rate comes from the text as written. @throws UsageError */
 export async function exportTest(run: RepeatableRun, request: ExportTestRequest): Promise<ExportedTest> {
@@ -70,27 +79,29 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   const wanted = (await storedFailure(run.files)) ?? first;
   const reached = readPlaces(run.files).map(({ place }) => place);
   const tried: Measured[] = [];
-  const measure = async (one: Measured, enough: Rate): Promise<Measured> => {
+  const measure = async (one: Measured, enough: Rate, endsAtOther = false): Promise<Measured> => {
     const { draft, runs } = one;
     if (!tried.includes(one)) tried.push(one);
     const file = await openTestFile(path, { load, text: testFileText(draft, '') });
     const length = rateOf(one).failed >= enough.failed ? 0 : Math.max(0, enough.runs - runs.length);
     const jobs = Array.from({ length }, (_, at): Job<FileRun | null> => {
       const seed = runs.length + at + 1;
-      return (unwanted) => fileRun(file, lab, { seed, unwanted });
+      return (unwanted) => fileRun(file, lab, { seed, recordsReach: true, unwanted });
     });
     for await (const ended of inOrder(jobs.values(), workers)) {
       if (ended === null) break;
       if (ended.error instanceof UsageError) throw ended.error;
       const { attempt, misses } = ended;
       const shown = shownViolation(attempt.violations ?? [], wanted);
-      reached.push(...ended.reached);
-      runs.push({ misses, shown });
+      reached.push(...ended.reach.places.flatMap(({ place }) => (place.kind === 'call' ? place : [])));
+      const own = new SideFailures();
+      own.addOthers(attempt, [shown ?? wanted], '');
+      runs.push({ misses, shown, other: own.all[0], failing: shown && ended.failing?.(shown) });
       lab.settle(attempt.directory, others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the test file.'));
       const holds = draft.options?.['races'] === undefined ? '' : ' and holds of threads';
       const label = `a file with ${counted(file.steps.length, 'step')}${holds}, run ${runs.length}`;
       runner.say(visibleText(`${label}: ${attemptText(attempt, shown ?? wanted)}`));
-      if (rateOf(one).failed >= enough.failed) break;
+      if (rateOf(one).failed >= enough.failed || (endsAtOther && hasFailed(one) && otherOf(one) !== undefined)) break;
     }
     return one;
   };
@@ -106,6 +117,32 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     for (const one of own) if (!own.some(hasFailed)) await measure(one, stages.search);
     return own.find(hasFailed);
   };
+  /** The draft if it provokes no other failure, or else a shorter one that does not. Undefined: none was found. */
+  const withoutOthers = async (start: Measured): Promise<Measured | undefined> => {
+    const isClean = (one: Measured): boolean => hasFailed(one) && otherOf(one) === undefined;
+    if (isClean(await measure(start, stages.rate, true))) return start;
+    const seen = new Set<string>();
+    for (let queue = [...shorterDrafts(start.draft)]; queue.length > 0 && seen.size < shorterMax && !lab.isOver; ) {
+      const draft = queue.shift() ?? start.draft;
+      if (seen.has(JSON.stringify(draft)) || !(await opens(draft))) continue;
+      seen.add(JSON.stringify(draft));
+      const one = await measure({ draft, runs: [] }, stages.glance, true);
+      if (isClean(one) && isClean(await measure(one, stages.rate, true))) return one;
+      // It still has both failures, so its own shorter forms come next.
+      if (hasFailed(one)) queue = [...shorterDrafts(draft), ...queue];
+    }
+    return undefined;
+  };
+  // A step may be aimed at the node of one that is gone.
+  const opens = async (draft: Draft): Promise<boolean> => {
+    try {
+      await openTestFile(path, { load, text: testFileText(draft, '') });
+      return true;
+    } catch (error) {
+      if (error instanceof UsageError) return false;
+      throw error;
+    }
+  };
 
   let best = await glance(await draftsOfRun(run, { path, system: await load(profile.source), explained }));
   if (best === undefined) {
@@ -117,9 +154,14 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     return { version: 1, file: null, failed: null, sentence, warnings: [], otherFailures: others.all };
   }
   best = (await glance(prunedDrafts(best, run.plan.nemesisIntervalMs))) ?? best;
+  best = (await withoutOthers(best)) ?? best;
   const failed = rateOf(await measure(best, stages.rate));
   const violations = best.runs.flatMap(({ shown }) => shown ?? []);
-  const { kind, sentence } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
+  const { sentence } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
+  // Each run that was counted as the same failure has to be "the recorded way" for `retest`.
+  const failure = [...new Set(tried.flatMap(({ runs }) => runs.flatMap(({ shown }) => shown?.kind ?? [])))];
+  const reach = recordedReach(best.runs.flatMap(({ failing }) => failing ?? [])) ?? undefined;
+  const other = otherOf(best);
   // Neither addition changes a run of this build.
   const steps = best.draft.steps.map((step) => ({
     ...step,
@@ -129,16 +171,26 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(
     path,
-    testFileText({ ...best.draft, steps, ...(checks.length > 0 && { checks }), failure: kind, failed }, sentence),
+    testFileText(
+      { ...best.draft, steps, ...(checks.length > 0 && { checks }), failure, failed, reached: reach },
+      sentence,
+    ),
   );
   return {
     version: 1,
     file: path,
     failed,
     sentence: `Wrote ${path}. It failed ${failed.failed} of ${counted(failed.runs, 'run')}, so a fix has to pass ${neededRuns(failed)}.`,
-    warnings: idleParts(best).flatMap((part, index) =>
-      part === null ? [] : `Step ${index + 1} took no effect in those runs. Edit it, or a fix will end unknown.`,
-    ),
+    warnings: [
+      ...idleParts(best).flatMap((part, index) =>
+        part === null ? [] : `Step ${index + 1} took no effect in those runs. Edit it, or a fix will end unknown.`,
+      ),
+      ...(other === undefined
+        ? []
+        : [
+            `No shorter steps were found that avoid another failure, so the test needs a fix of that too: ${other.sentence}`,
+          ]),
+    ],
     otherFailures: others.all,
   };
 }
@@ -167,6 +219,10 @@ function shownViolation(all: readonly Violation[], wanted: Violation & WantedVio
 
 function rateOf({ runs }: Measured): Rate {
   return { failed: runs.filter(({ shown }) => shown !== undefined).length, runs: runs.length };
+}
+
+function otherOf({ runs }: Measured): SideFailure | undefined {
+  return runs.find(({ other }) => other !== undefined)?.other;
 }
 
 function hasFailed(one: Measured): boolean {

@@ -1,50 +1,71 @@
 import { readHistory } from '#checker';
 import { VersionUnavailable } from '#foundation';
-import type { Place } from '#interfaces';
-import { checkSubject, isCheck } from '../judge/proofs.ts';
+import type { Violation } from '../failure/violation.ts';
+import { faultWindows } from '../judge/fault-windows.ts';
+import { checkSubject } from '../judge/proofs.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { NotSimulated } from '../runner/supervise-run.ts';
+import { withMuted } from '../search/laboratory/edit-plan.ts';
 import type { Laboratory, Trial } from '../search/laboratory/laboratory.ts';
 import { metDemands } from '../search/retest-demands.ts';
+import { evidenceOfTrial, servedIn } from '../search/served-attempt.ts';
+import { evidenceOfFileRun, type SeenRun, subjectsOfPass } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
-import { type Miss, stepMisses } from './step-effects.ts';
+import { watchedFunctions } from './reach.ts';
+import { type FailingReach, failingReach } from './recorded-reach.ts';
+import { stepMisses } from './step-effects.ts';
+import { noFault } from './test-file.ts';
 
-/** `misses`: one for each step. `blind`: the sentences of the checks that saw nothing, by their subjects. `reached`: its calls to the disk. */
-export type FileRun = Trial &
-  Readonly<{ misses: readonly (Miss | null)[]; blind: ReadonlyMap<string, string>; reached: readonly Place[] }>;
+/** `failing`: what it has reached before one of its violations. */
+export type FileRun = Trial & SeenRun & Readonly<{ failing: ((violation: Violation) => FailingReach) | null }>;
 
 export type FileRunRequest = Readonly<{
   seed: number;
   places?: ReadonlyMap<number, readonly string[]>;
+  /** The indexes of the steps that inject nothing (default: none). */
+  muted?: readonly number[];
+  /** Whether it lists every function that it enters, for `failing` (default: false). */
+  recordsReach?: boolean;
   unwanted?: AbortSignal;
 }>;
 
 /** One run of a test file. Null: it was interrupted. @throws UsageError if the system cannot run here; StoreFull */
 export async function fileRun(
-  { system, steps, checks, plan }: OpenTestFile,
+  file: OpenTestFile,
   lab: Laboratory,
-  { seed, places, unwanted }: FileRunRequest,
+  { seed, places, muted = [], recordsReach = false, unwanted }: FileRunRequest,
 ): Promise<FileRun | null> {
-  const planned = plan(seed, places);
-  const listsPlaces = steps.some(({ at }) => at !== undefined) && 'calls';
-  const trial = await lab.run(planned.plan, (one) => simulatedWith(system.open(one), { listsPlaces }), { unwanted });
+  const { system, steps, checks, reached } = file;
+  const { plan: whole, owners } = file.plan(seed, places);
+  const plan = muted.length === 0 ? whole : withMuted(whole, (place) => muted.includes(owners?.[place] ?? -1));
+  const entries = recordsReach ? ('all' as const) : reached?.code && watchedFunctions(reached);
+  const listsPlaces = entries === undefined ? steps.some(({ at }) => at !== undefined) && 'calls' : { entries };
+  const trial = await lab.run(plan, (one) => simulatedWith(system.open(one), { listsPlaces }), { unwanted });
   if (trial === null) return null;
-  if (trial.error instanceof NotSimulated || trial.error instanceof VersionUnavailable) throw trial.error;
-  if (trial.judged === null) return { ...trial, misses: stepMisses(steps, planned, []), blind: new Map(), reached: [] };
-  const { files, judgement } = trial.judged;
-  const reached = metDemands({ ops: [], assertions: readObservations(files)?.records?.assertions ?? [] });
-  const blind = new Map(
-    judgement.findings.flatMap(({ subject = '', sentence }) => (isCheck(subject) ? [[subject, sentence]] : [])),
-  );
-  for (const check of checks)
-    if (!reached.includes(check) && !judgement.proved.includes(checkSubject(check)))
-      blind.set(check, `no run made the check "${check}", which the file lists under "checks"`);
+  const { judged, error, attempt } = trial;
+  if (error instanceof NotSimulated || error instanceof VersionUnavailable) throw error;
+  const ops = judged === null ? [] : (await readHistory(judged.files.history)).ops;
+  const misses = stepMisses(steps, { plan, owners }, ops);
+  const reach = { served: servedIn(ops), places: judged === null ? [] : readPlaces(judged.files) };
+  const assertions = (judged && readObservations(judged.files)?.records?.assertions) ?? [];
+  const met = metDemands({ ops: [], assertions });
+  const made = checks.filter((check) => met.includes(check) || judged?.judgement.proved.includes(checkSubject(check)));
+  const ofRun = evidenceOfTrial(trial, ops, subjectsOfPass(file, { misses, muted, reach, made }));
+  const evidence = evidenceOfFileRun(file, ofRun, misses);
+  const endNs = 1e6 * (attempt.violations?.[0]?.atMs ?? Number.POSITIVE_INFINITY);
+  const lastStep = faultWindows(ops)
+    .filter(({ injectedNs }) => injectedNs <= endNs)
+    .flatMap(({ number }) => owners?.[number - 1] ?? [])
+    .findLast((index) => misses[index] === null && steps[index]?.fault !== noFault);
+  const exits = judged?.judgement.facts.unexpectedExits ?? [];
   return {
     ...trial,
-    misses: stepMisses(steps, planned, (await readHistory(files.history)).ops),
-    blind,
-    reached: readPlaces(files).map(({ place }) => place),
+    misses,
+    reach,
+    evidence,
+    suspect: evidence.runs.failed > 0 ? (lastStep ?? null) : null,
+    failing: recordsReach ? (violation) => failingReach(reach, violation, { ops, exits }) : null,
   };
 }

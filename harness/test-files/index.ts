@@ -3,10 +3,11 @@
  *
  * Entry point: `exportTest` writes one, and `openTestFile` and `runTestFile` run one.
  *
- * Invariant: a file passes only if no run has a violation, and each of its steps was seen to take effect.
+ * Invariant: a file passes only if each of its steps was seen to take effect, and its runs have reached what the failing ones did.
  */
 
 export { exportedTestText, exportTest } from './export-test.ts';
+export { measureReach } from './measure-reach.ts';
 export { type OpenTestFile, openTestFile } from './open-test-file.ts';
 export { runTestFile, type TestedFile, testedFilesSummary, testedFileText } from './run-test-file.ts';
 export { testFileSchema } from './test-file.ts';

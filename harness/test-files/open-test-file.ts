@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { orElse, seededRng } from '#foundation';
+import { orElse, seededRng, UsageError } from '#foundation';
 import { type FaultStep, isDeclared, kindsIn, namesIn } from '#nemesis';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -11,7 +11,9 @@ import { YamlValue } from '../yaml/yaml-value.ts';
 import { at, located } from './located.ts';
 import { openScene } from './open-scene.ts';
 import { plannedStep } from './planned-step.ts';
+import type { Reach } from './reach.ts';
 import { type TestFile, testFileSchema, usual, type WrittenStep } from './test-file.ts';
+import { readPlace } from './written-place.ts';
 
 /** `system`, `set` and `image` override the file. `text`: its content (default: it is read). */
 export type TestFileRequest = Readonly<{
@@ -31,8 +33,10 @@ export type OpenTestFile = Readonly<{
   system: TestedSystem;
   steps: readonly WrittenStep[];
   checks: readonly string[];
-  failure: string | null;
+  /** The kinds of violation that the bug caused; empty: none is recorded. */
+  failure: readonly string[];
   failed: Rate | null;
+  reached: Reach | null;
   /** `places`: by the index of a step, the places that take turns instead of its own (default: none). */
   plan(seed: number, places?: ReadonlyMap<number, readonly string[]>): FilePlan;
 }>;
@@ -47,6 +51,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
     throw yaml.error('this is no test file, because it has neither "system" nor "steps". "export --test" writes one.');
   const file = yaml.parsed(testFileSchema);
   refuseMixedKeys(yaml, file);
+  for (const [index, piece] of (file.reached?.code ?? []).entries())
+    at(yaml.at('reached', 'code', index), () => piece.forEach(refuseUnlisted));
   const source = request.system ?? besideFile(path, file.system);
   const system = await request.load(source).catch((error: unknown) => {
     throw request.system === undefined && !existsSync(source) ? located(yaml.at('system'), error) : error;
@@ -64,7 +70,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   const keys = file.registers && { keysInUse: file.registers.atOnce, opsPerKey: file.registers.operations };
   const base = prepared(0);
   const planned = system.plan(asked, base.scenario);
-  const head = { path, system, checks: file.checks ?? [], failure: file.failure ?? null, failed: file.failed ?? null };
+  const { checks = [], failure = [], failed = null, reached = null } = file;
+  const head = { path, system, checks, failure, failed, reached };
   if (file.scene !== undefined) {
     at(yaml, () => system.open(base));
     return { ...head, ...openScene(yaml, file, base, planned) };
@@ -130,6 +137,15 @@ function refuseMixedKeys(yaml: YamlValue, file: TestFile): void {
   for (const key of ['steps', 'windows', 'registers'] as const)
     if (file.scene !== undefined && file[key] !== undefined)
       throw yaml.at(key).error(`"scene" and "${key}" cannot be combined; remove one.`);
+}
+
+/** A run lists only some forms of places. @throws UsageError */
+function refuseUnlisted(text: string): void {
+  const { place } = readPlace(text);
+  if (place.kind === 'call' ? place.stack.length > 0 : place.kind !== 'entry' && place.kind !== 'line')
+    throw new UsageError(
+      `"reached" cannot have "${text}"; write a place such as "function=save", "rename of data/log" or "log-message=saved".`,
+    );
 }
 
 /** The options of `run` that give the plan of a file, apart from its faults. */

@@ -1,11 +1,25 @@
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
+import type { KnownBug } from '#interfaces';
+import type { SentFinding } from '../failure/sent-finding.ts';
 import type { Violation } from '../failure/violation.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
 import { attemptText } from '../search/laboratory/tally.ts';
+import { countedFindings, entryLines, isExcused, retestFindings } from '../search/retest-findings.ts';
+import {
+  anyFault,
+  type CommandEvidence,
+  type CommandVerdict,
+  doubtText,
+  type Evidence,
+  effectSubject,
+  partSubject,
+  untestedText,
+  verdictOf,
+} from '../verdict/index.ts';
 import { type FileRun, fileRun } from './file-run.ts';
-import { doubtAbout, neededRuns } from './file-verdict.ts';
+import { fileEvidence, hasBug, isRecorded, neededRuns, passSubject, spoilingSteps, stepWords } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
 import { rebuiltPlaces } from './written-place.ts';
 
@@ -15,9 +29,14 @@ export type TestFileContext = LaboratoryContext &
     seed: number;
     runs: number | null;
     workers: number;
+    /** The bugs that do not fail the test, unless the file records them (default: none). */
+    known?: readonly KnownBug[];
+    /** As in `TriageParts` (default: false). */
+    namesTriggers?: boolean;
     /** Whether the last run of a test that passes is kept (default: false). */
     keepsPass?: boolean;
     onFailure?(run: ReportedRun): Promise<void>;
+    onEnd?(shown: CommandEvidence): Promise<void>;
   }>;
 
 /** One file in the output of `retest --json`. */
@@ -29,18 +48,24 @@ export type TestedFile = Readonly<{
   /** The number of the step that took no effect; null: there is none. */
   step: number | null;
   violations: readonly (Pick<Violation, 'kind' | 'sentence'> & Readonly<{ isRecorded: boolean }>)[];
+  /** Each failure once, with its fingerprint and its standing. The known ones come last. */
+  findings: readonly SentFinding[];
   /** The places of this build that stood for written ones, as sentences. */
   notes: readonly string[];
   /** The run that explains the verdict; null: there is none. */
   directory: string | null;
 }>;
 
-/** Runs a test file until a run has a violation, or enough have passed. @throws UsageError if the system cannot run here; StoreFull */
+/** Known bugs may spoil this many runs for each that has to pass. */
+const spoiledPerNeeded = 4;
+
+/** Runs a test file until a run has a new violation, or enough have passed. @throws UsageError if the system cannot run here; StoreFull */
 export async function runTestFile(file: OpenTestFile, context: TestFileContext): Promise<TestedFile> {
-  const { runner, workers, keepsPass = false } = context;
+  const { runner, workers, known = [], keepsPass = false } = context;
   using lab = new Laboratory(context);
   const places = new Map<number, readonly string[]>();
   const all: FileRun[] = [];
+  const findings: SentFinding[] = [];
   /** The runs since the places have last changed. */
   let counting: FileRun[] = [];
   let shown: FileRun | null = null;
@@ -51,33 +76,72 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   // If several places take turns, only one of them may have the bug.
   const needed = (): number =>
     context.runs ?? neededRuns(file.failed) * Math.max(1, ...[...places.values()].map(({ length }) => length));
-  const isDone = (): boolean =>
-    shown?.attempt.verdict === 'invalid' ||
-    // Nodes that do not start, or refuse the first request, do that under any seed.
-    shown?.error instanceof UsageError ||
-    counting.length >= 2 * needed() ||
-    doubtAbout(file, counting, needed()) === null;
+  const hasItsBug = ({ attempt }: FileRun): boolean =>
+    attempt.violations?.some((one) => isRecorded(file, one)) === true;
+  const judge = (): CommandEvidence & CommandVerdict => {
+    const { wanted, evidence: sum } = fileEvidence(file, counting, needed());
+    const evidence = {
+      ...sum,
+      complaint: all.map((run) => run.evidence.complaint).find((one) => one !== null) ?? null,
+    };
+    const own = all.some(hasItsBug) ? [{ standing: 'new' } as const] : [];
+    return {
+      wanted,
+      evidence,
+      ...verdictOf({ wanted, evidence, findings: [...own, ...countedFindings(findings, known)] }),
+    };
+  };
+  const isDone = (): boolean => {
+    const { verdict, reason, evidence } = judge();
+    const { passed, failed, inconclusive } = evidence.runs;
+    // No further run can make these green, but one may still find the bug.
+    const isLost =
+      reason.kind === 'complaint' ||
+      reason.kind === 'undecided' ||
+      (hasBug(file) && spoilingSteps(file, counting, needed()).length > 0);
+    return (
+      verdict !== 'unknown' ||
+      // Nodes that do not start, or refuse the first request, do that under any seed.
+      all.at(-1)?.error instanceof UsageError ||
+      passed + inconclusive >= (isLost ? 1 : 2) * needed() ||
+      failed >= (spoiledPerNeeded + file.steps.length) * needed() + file.steps.length
+    );
+  };
   while (!lab.isOver && !isDone()) {
+    const muted = spoilingSteps(file, counting, needed());
     // Until each place is found, a run decides the plan of the next one.
-    const length = unstruck().length > 0 ? 1 : Math.max(1, needed() - counting.length);
+    const length = unstruck().length > 0 ? 1 : needed();
     const jobs = Array.from({ length }, (_, at): Job<FileRun | null> => {
       const seed = context.seed + all.length + at;
-      return (unwanted) => fileRun(file, lab, { seed, places, unwanted });
+      return (unwanted) => fileRun(file, lab, { seed, places, muted, unwanted });
     });
     runner.show?.({ doing: file.path });
     for await (const run of inOrder(jobs.values(), workers)) {
       if (run === null) break;
-      const { attempt, misses } = run;
+      const { attempt, misses, evidence } = run;
+      (runner.log ?? runner.say)(visibleText(`${file.path}, run ${all.length + 1}: ${attemptText(attempt, null)}`));
+      const own = await retestFindings(run, { ...context, known, open: async (plan) => file.system.open(plan) });
+      const fresh = own.filter(
+        (one) => !findings.some((old) => old.fingerprint === one.fingerprint && old.standing === one.standing),
+      );
+      findings.push(...fresh);
       for (const list of [all, counting]) list.push({ ...run, judged: null });
-      (runner.log ?? runner.say)(visibleText(`${file.path}, run ${all.length}: ${attemptText(attempt, null)}`));
-      const isTelling = keepsPass || attempt.verdict !== 'valid' || misses.some((miss) => miss !== null);
+      if (fresh.length > 0) lab.settle(attempt.directory, true);
+      // The run of the first complaint explains the verdict, unless a violation follows.
+      const isTelling =
+        attempt.verdict === 'invalid'
+          ? hasItsBug(run) || !own.every(isExcused)
+          : (shown?.evidence.complaint ?? null) === null &&
+            (keepsPass ||
+              evidence.runs.passed === 0 ||
+              misses.some((miss, at) => miss !== null && !muted.includes(at)));
       lab.settle((isTelling ? shown : run)?.attempt.directory ?? null, false);
       if (isTelling) shown = run;
-      if (isDone()) break;
+      if (isDone() || spoilingSteps(file, counting, needed()).length > muted.length) break;
     }
-    for (const index of shown?.attempt.verdict === 'invalid' ? [] : unstruck()) {
+    for (const index of judge().verdict === 'invalid' ? [] : unstruck()) {
       const { at = [] } = file.steps[index] ?? {};
-      const reached = all.flatMap((run) => run.reached);
+      const reached = all.flatMap(({ reach }) => reach.places.map(({ place }) => place));
       const local = at.flatMap((text) => rebuiltPlaces(text, reached));
       if (local.every((text) => text === at[0])) continue;
       places.set(index, local);
@@ -88,33 +152,74 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const notes = [...places].map(
     ([index, local]) => `In this build, step ${index + 1} waited at ${local.map((text) => `"${text}"`).join(' or ')}.`,
   );
-  const doubt = doubtAbout(file, counting, needed());
-  const hasPassed = shown?.attempt.verdict !== 'invalid' && doubt === null;
-  const directory = hasPassed && !keepsPass ? null : (shown?.attempt.directory ?? null);
+  const judged = judge();
+  const { verdict, wanted, evidence, reason } = judged;
+  await context.onEnd?.({ wanted, evidence });
+  const directory = verdict === 'valid' && !keepsPass ? null : (shown?.attempt.directory ?? null);
   lab.settle(directory, true);
-  const result = { file: file.path, runs: all.length, step: null, violations: [], notes, directory };
-  if (hasPassed) {
-    const before = file.failed === null ? '' : `; with the bug, ${file.failed.failed} of ${file.failed.runs} failed`;
-    return { ...result, verdict: 'valid', sentence: `no violation in ${counted(counting.length, 'run')}${before}` };
+  const sorted = findings.toSorted((one, other) => Number(isExcused(one)) - Number(isExcused(other)));
+  const result = {
+    file: file.path,
+    verdict,
+    runs: all.length,
+    step: null,
+    violations: [],
+    findings: sorted,
+    notes,
+    directory,
+  };
+  if (verdict === 'valid') return { ...result, sentence: passText(file, judged, evidence) };
+  if (verdict === 'unknown') {
+    const isIdle = (index: number): boolean =>
+      reason.kind === 'missing' &&
+      reason.proof.excuses.length === 0 &&
+      [partSubject, effectSubject].some((subject) => subject(stepWords(file, index)) === reason.proof.subject) &&
+      counting.some(({ misses }) => misses[index] !== null);
+    const index = [...file.steps.keys()].find(isIdle);
+    return { ...result, sentence: unknownText(judged, evidence), step: index === undefined ? null : index + 1 };
   }
-  if (shown?.attempt.verdict !== 'invalid') return { ...result, verdict: 'unknown', sentence: '', ...doubt };
-  if (shown.judged !== null) await context.onFailure?.(shown.judged);
-  const violations = (shown.attempt.violations ?? []).map(({ kind, earlierKinds = [], sentence }) => ({
-    kind,
-    sentence,
-    isRecorded: [kind, ...earlierKinds].some((one) => one === file.failure),
+  if (shown?.judged) await context.onFailure?.(shown.judged);
+  const violations = (shown?.attempt.violations ?? []).map((one) => ({
+    kind: one.kind,
+    sentence: one.sentence,
+    isRecorded: isRecorded(file, one),
   }));
-  const isRecorded = violations.some((one) => one.isRecorded);
-  const how = file.failure === null ? '' : isRecorded ? ' in the recorded way' : ', but not in the recorded way';
-  return { ...result, verdict: 'invalid', sentence: `run ${all.length} failed${how}`, violations };
+  const isSame = violations.some((one) => one.isRecorded);
+  const how = file.failure.length === 0 ? '' : isSame ? ' in the recorded way' : ', but not in the recorded way';
+  return { ...result, sentence: `run ${all.length} failed${how}`, violations };
 }
 
-export function testedFileText({ file, verdict, sentence, violations, notes, step, directory }: TestedFile): string {
+function passText(file: OpenTestFile, { missing }: CommandVerdict, { runs }: Evidence): string {
+  const { failed, reached } = file;
+  return [
+    `no violation in ${counted(runs.passed, 'run')}`,
+    failed === null ? [] : `with the bug, ${failed.failed} of ${failed.runs} failed`,
+    untestedText(missing) ?? [],
+    hasBug(file) && reached === null
+      ? 'the file records no reach, so these runs may have missed the code of the bug'
+      : [],
+  ]
+    .flat()
+    .join('; ');
+}
+
+function unknownText(judged: CommandVerdict, evidence: Evidence): string {
+  const { reason, missing } = judged;
+  const excused = missing.filter(({ excuses }) => excuses.length > 0);
+  const ofSteps = excused.filter(({ subject }) => subject !== anyFault && subject !== passSubject);
+  if (reason.kind !== 'missing') return doubtText({ ...judged, missing: ofSteps }, evidence) ?? '';
+  if (reason.proof.excuses.length === 0) return reason.proof.why.replace(/\.$/, '');
+  return untestedText(ofSteps.length > 0 ? ofSteps : excused) ?? '';
+}
+
+export function testedFileText(tested: TestedFile): string {
+  const { file, verdict, sentence, violations, findings, notes, step, directory } = tested;
   const details = [
     ...violations.map((violation) => violation.sentence),
     ...notes,
     ...(step === null || directory === null ? [] : ['If the code has changed, edit the step.']),
     ...(directory === null ? [] : [`Repeat: npx ballotproof replay ${shellQuoted(directory)}`]),
+    ...entryLines(findings),
   ];
   return visibleText(`${[`${verdict.toUpperCase()}: ${file}: ${sentence}.`, ...details].join('\n  ')}\n`);
 }

@@ -28,6 +28,8 @@ export function stepMisses(
   const windows = new Map(faultWindows(ops).map((window) => [window.number - 1, window]));
   const missOf = ({ fault, when, at }: WrittenStep, place: number): Miss | null | undefined => {
     const [injection, window] = [injections.get(place), windows.get(place)];
+    if (fault !== noFault && plan.schedule[place]?.isMuted === true)
+      return { of: 'start', why: 'it was left out, because it provokes a known bug' };
     if (injection === undefined) return window && { of: 'target', why: window.evidence };
     if (when !== undefined && injection.cue?.node === null)
       return { of: 'event', why: `its event "${when}" did not come` };

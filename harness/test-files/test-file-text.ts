@@ -7,7 +7,7 @@ const linesWanted = 25;
 
 /** The content of a test file. `comment`: its first line. Pure. */
 export function testFileText(
-  { steps, scene, rounds, failure, failed, checks, ...head }: TestFile,
+  { steps, scene, rounds, failure, failed, reached, checks, ...head }: TestFile,
   comment: string,
 ): string {
   const numeric = (text = ''): string | number => (String(Number(text)) === text ? Number(text) : text);
@@ -18,8 +18,9 @@ export function testFileText(
     scene,
     rounds,
     checks,
-    failure,
+    failure: failure?.length === 1 ? failure[0] : failure,
     failed: failed && `${failed.failed} of ${failed.runs} runs`,
+    reached,
   });
   const inOneLine = (node: unknown): void => {
     if (isCollection(node)) node.flow = true;
@@ -27,6 +28,9 @@ export function testFileText(
   const text = (): string =>
     `# ${visibleText(comment).replaceAll(/\s+/g, ' ')}\n${document.toString({ lineWidth: 0 })}`;
   for (const key of ['set', 'options', 'registers', 'checks']) inOneLine(document.get(key));
+  inOneLine(document.getIn(['reached', 'operations']));
+  const code = document.getIn(['reached', 'code']);
+  if (isSeq(code)) code.items.forEach(inOneLine);
   const list = document.get(scene ? 'scene' : 'steps');
   if ((scene || text().trimEnd().split('\n').length > linesWanted) && isSeq(list)) list.items.forEach(inOneLine);
   return text();

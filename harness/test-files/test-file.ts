@@ -4,6 +4,7 @@ import { durationMs, UsageError } from '#foundation';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import { keyName } from '../yaml/schema-problems.ts';
 import * as is from '../yaml/schema-values.ts';
+import type { Reach } from './reach.ts';
 import { type Optional, sceneStepSchema, type WrittenSceneStep } from './written-scene.ts';
 
 export type TestFile = Readonly<{ system: string }> &
@@ -17,8 +18,9 @@ export type TestFile = Readonly<{ system: string }> &
     registers: Readonly<{ atOnce: number; operations: number }>;
     windows: boolean;
     rounds: number;
-    failure: string;
+    failure: readonly string[];
     failed: Rate;
+    reached: Reach;
     checks: readonly string[];
   }>;
 
@@ -134,8 +136,24 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
     is.wholeNumber(1, 100),
     'How often each run performs the steps (default: 8), or plays the scene (default: 24).',
   ),
-  failure: is.optional(is.text, 'The kind of violation that the bug caused. Any other fails the test too.'),
+  failure: is.optional(
+    is.list(is.text, 1),
+    'The kinds of violation that the bug caused. Any other fails the test too.',
+  ),
   failed: is.optional(rate, 'How often the bug showed, such as `7 of 8 runs`. It decides the number of runs.'),
+  reached: is.optional(
+    is.fields({
+      operations: is.optional(
+        is.byName(is.wholeNumber(0, 1_000_000_000), '"write: 20"'),
+        'How many operations of each name succeeded. A pass needs half as many.',
+      ),
+      code: is.optional(
+        is.items(is.list(is.text, 1)),
+        'Pieces of code, such as `[function=compact, rename of data/log]`. A pass has to reach one place of each.',
+      ),
+    }),
+    'What every failing run has reached.',
+  ),
   checks: is.optional(is.list(is.text), 'The checks that a pass has to make, such as `terms` or `assertion MESSAGE`.'),
   $schema: is.schemaKey,
 });

@@ -28,6 +28,9 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
   const failed = traitsOf(plan.environment).isVirtual
     ? { failed: enough.failedSeeds.length, runs: enough.seeds.length }
     : undefined;
-  writeFileSync(path, testFileText({ ...draft, failure: kind, failed }, scene.shown.sentence));
+  writeFileSync(
+    path,
+    testFileText({ ...draft, failure: kind === undefined ? undefined : [kind], failed }, scene.shown.sentence),
+  );
   return path;
 }

@@ -11,6 +11,12 @@ export { askedFaults } from './asked-faults.ts';
 export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './evidence.ts';
 export { evidenceOfCommand } from './evidence-of-command.ts';
 export { evidenceOfRun, evidenceOfVerdict } from './evidence-of-run.ts';
-export { partSubject } from './subjects.ts';
-export { type CommandEvidence, type CommandVerdict, countedFinding, verdictOf } from './verdict-of.ts';
+export { anyFault, effectSubject, heldThreads, partSubject } from './subjects.ts';
+export {
+  type CommandEvidence,
+  type CommandVerdict,
+  type CountedFinding,
+  countedFinding,
+  verdictOf,
+} from './verdict-of.ts';
 export { doubtText, untestedText } from './verdict-text.ts';

@@ -36,6 +36,10 @@ export class Aim {
   get reached(): readonly ReachedPlace[] {
     if (this.#listing === null) return [];
     const { list, functions, sinceNs, paceNs } = this.#listing;
+    if (this.#world.request.listsPlaces?.entries !== undefined) {
+      const idle = (functions?.idle ?? []).map((name) => ({ kind: 'function', name }) as const);
+      return [...list.all, ...idle.map((place) => ({ place, count: 0, occurrences: [], fingerprint: '' }))];
+    }
     const { steady, doubtful } = functions ?? { steady: new Set(), doubtful: new Set() };
     const linesMax = (this.#world.agenda.nowNs - sinceNs) / paceNs / 2;
     return list.all.filter(({ place, count, occurrences }) => {

@@ -1,3 +1,4 @@
+import { isNamed } from '#nemesis';
 import type { BreakpointOwner } from '../code/breakpoints.ts';
 import type { Host } from '../machine/host.ts';
 import type { AddressSpace, Process } from '../processes/process.ts';
@@ -28,6 +29,9 @@ export class RareFunctions implements BreakpointOwner {
   readonly #seen = new Map<OwnFunction, Seen>();
   /** For each program that is watched, the functions that lack their breakpoint. */
   readonly #lacking = new WeakMap<AddressSpace, Set<OwnFunction>>();
+  readonly #entries: 'all' | readonly string[] | undefined;
+  /** The functions of the programs that `entries` names. */
+  readonly #named = new Set<string>();
   #round = 0;
   #roundNs: number;
 
@@ -37,8 +41,10 @@ export class RareFunctions implements BreakpointOwner {
     this.#list = list;
     this.#paceNs = paceNs;
     this.#roundNs = world.agenda.nowNs;
-    for (const process of this.#processes) this.#lacking.set(process.space, watched(process));
-    for (const process of this.#processes) if (process.host.index === 0) this.#setAgain(process, () => true);
+    this.#entries = world.request.listsPlaces?.entries;
+    for (const process of this.#processes) this.#lacking.set(process.space, this.#watched(ownCode(process).entries));
+    for (const process of this.#processes)
+      if (process.host.index === 0 || this.#entries !== undefined) this.#setAgain(process, () => true);
     for (const host of world.nodes) host.onLoad.add((process, methods) => this.#watchClass(process, methods));
   }
 
@@ -74,15 +80,33 @@ export class RareFunctions implements BreakpointOwner {
     return new Set([...this.#seen].flatMap(([{ name }, seen]) => (isDoubtful(seen) ? [name] : [])));
   }
 
+  /** The named functions that were never entered. */
+  get idle(): readonly string[] {
+    const entered = new Set([...this.#seen.keys()].map(({ name }) => name));
+    return [...this.#named].filter((name) => !entered.has(name));
+  }
+
+  #watched(all: readonly OwnFunction[]): Set<OwnFunction> {
+    const names = this.#entries;
+    if (typeof names !== 'object') return new Set(all.filter((own) => !isMinor(own)));
+    // A large program has many functions, and most are ruled out by one word.
+    const named = names.flatMap((name) => {
+      const word = name.replace(/.*\W/, '');
+      return all.filter((own) => own.name.endsWith(word) && isNamed(own.name, name));
+    });
+    for (const { name } of named) this.#named.add(name);
+    return new Set(named);
+  }
+
   #watch(process: Process, isInStart: boolean): void {
-    this.#lacking.set(process.space, watched(process));
+    this.#lacking.set(process.space, this.#watched(ownCode(process).entries));
     this.#setAgain(process, (seen) => !(isInStart && seen.hasRunInStart));
   }
 
   #watchClass(process: Process, methods: readonly OwnFunction[]): void {
     const [lacking, [thread]] = [this.#lacking.get(process.space), process.threads];
     if (lacking === undefined || thread === undefined || jvmOf(process) === null) return;
-    const added = methods.filter((own) => !isMinor(own));
+    const added = [...this.#watched(methods)];
     for (const own of added) lacking.add(own);
     this.#setAgain(process, (seen) => !(isStarting(thread) && seen.hasRunInStart), added);
   }
@@ -109,8 +133,4 @@ export class RareFunctions implements BreakpointOwner {
     const all = this.#world.nodes.flatMap(({ processes }) => [...processes.values()]);
     return all.filter(({ threads, isBeside }) => threads.size > 0 && !isBeside);
   }
-}
-
-function watched(process: Process): Set<OwnFunction> {
-  return new Set(ownCode(process).entries.filter((own) => !isMinor(own)));
 }

@@ -15,12 +15,12 @@ import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 export async function findingsOfRun(
   test: PlannedTest,
   { files, cause, results }: ReportedRun,
-  context: Pick<TriageParts, 'runner' | 'store' | 'known' | 'open'>,
+  context: Pick<TriageParts, 'runner' | 'store' | 'known' | 'open' | 'namesTriggers'>,
 ): Promise<readonly SentFinding[]> {
   using lab = new Laboratory(context);
   const explains = isSupervised(test);
   const deadline = context.runner.stop;
-  const triage = new Triage({ ...context, lab, deadline, explains, workers: 1, baseline: null, namesTriggers: true });
+  const triage = new Triage({ namesTriggers: true, ...context, lab, deadline, explains, workers: 1, baseline: null });
   const own = { directory: files.directory, violations: cause.violations };
   const runs: TriagedRun[] = [{ ...own, violations: await triage.sort(own) }];
   for (let stray = await triage.nextStray(); stray !== null; stray = await triage.nextStray()) runs.push(stray);
