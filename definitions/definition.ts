@@ -67,6 +67,8 @@ export type SystemDefinition = DefinitionData &
     }>;
     /** @internal Whether its probes may start programs, and so need `removed` of their nodes. */
     startsPrograms?: boolean;
+    /** @internal Tells the HTTP clients of a YAML definition of a node to which they may go on. Its `ready` does that too. */
+    addNode?: (at: ClusterNode) => void;
     /** @internal The key `prepare` of a YAML definition. */
     firstSteps?: DefinedSteps;
     /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */

@@ -28,6 +28,7 @@ export { isMaelstromSource } from './maelstrom/node-program.ts';
 export { networkLogName } from './maelstrom/traffic.ts';
 export { definedSystem } from './nodes/defined-system.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
+export { sharedLaunch } from './nodes/shared-launch.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';
@@ -36,6 +37,13 @@ export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
-export { capabilitiesOf, type DefinedRunPlan, definitionOptions, testedDefinition } from './tested-definition.ts';
+export {
+  capabilitiesOf,
+  type DefinedRunPlan,
+  definitionOptions,
+  launchOf,
+  testedDefinition,
+} from './tested-definition.ts';
+export { withChecksOf } from './with-checks-of.ts';
 export { customWorkloadsOf } from './workload-definition.ts';
 export { HttpConnection } from './yaml/http-connection.ts';

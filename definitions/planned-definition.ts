@@ -8,6 +8,8 @@ export type PlannedDefinition = Readonly<{
   source: string;
   /** The settings given with `--set`. */
   set: Readonly<Record<string, string>>;
+  /** Only in the run of a baseline: the definition whose workloads and checks it has, and the settings of that one. */
+  checksOf?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
   /** The flags of `maelstrom test`; absent: another command made the plan. */
   typed?: readonly GivenOption[];
   /** The value of `--image`; null: the definition's image. */

@@ -32,6 +32,7 @@ import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
 import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-origins.ts';
+import type { Launch } from './nodes/shared-launch.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
@@ -142,6 +143,16 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       };
     },
   };
+}
+
+/** How a definition starts its nodes in an environment. */
+export function launchOf(
+  { source, definition }: LoadedDefinition,
+  environment: string,
+  { set, image }: Pick<PlannedDefinition, 'set' | 'image'>,
+): Launch {
+  const settings = { ...defaultSettings(definition), ...set };
+  return { source, definition, form: nodeForm(definition, environment, image), settings, image };
 }
 
 function huntOffer(definition: SystemDefinition): HuntOffer {

@@ -75,7 +75,7 @@ tellCommand({
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   startBytes: world.startBytes,
   files: [...world.files].toSorted(),
-  ...(request.listsSeen === true && { seen: [...world.seen] }),
+  ...(request.listsSeen === true && { seen: [...world.seen], nodeFiles: [...world.nodeFiles] }),
   ...(request.listsPlaces !== undefined && { places: world.aim.reached }),
   ...(world.exchanges !== null && { exchanges: world.exchanges.all }),
   ...(inspected !== undefined && { inspected }),

@@ -179,6 +179,8 @@ export type SimulationEnd = Readonly<{
   files: readonly string[];
   /** Only with `listsSeen`: the paths outside the run whose status they asked for. */
   seen?: readonly string[];
+  /** Only with `listsSeen`: those of `files` that nodes have read, and not only clients. */
+  nodeFiles?: readonly string[];
   /** Only with `listsExchanges`. */
   exchanges?: readonly CountedExchange[];
   /** Only with `listsPlaces`. */

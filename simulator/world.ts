@@ -73,6 +73,8 @@ export class World {
   /** The programs and files that are inputs of the run. */
   readonly files: Set<string> = new Set();
   /** As in `SimulationEnd`. */
+  readonly nodeFiles: Set<string> = new Set();
+  /** As in `SimulationEnd`. */
   readonly seen: Set<string> = new Set();
   /** Null: the command wants no coverage. */
   reached: ReachedCode | null = null;

@@ -1,12 +1,15 @@
-import type { DefinedRunPlan } from '#definitions';
+import { realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { type DefinedRunPlan, type LoadedDefinition, launchOf, sharedLaunch, withChecksOf } from '#definitions';
 import { UsageError } from '#foundation';
+import type { RunPlan, TestedSystem } from '#harness/plan';
 import type { BaselineSystem } from '#harness/search';
 import { loadDefinition } from './load-definition.ts';
 import { loadSystem, systemNamed } from './load-system.ts';
 
 /**
  * The system that `--baseline` names, for the plans of the `tested` one. `given`: the values of `--set`. A setting may choose the build, so
- * the baseline gets only those for which both definitions have the same default.
+ * the nodes of the baseline get only those for which both definitions have the same default.
  * @throws UsageError
  */
 export async function baselineSystem(
@@ -17,28 +20,57 @@ export async function baselineSystem(
   if (systemNamed(source).huntsScenarios)
     throw new UsageError('--baseline needs a definition, and the built-in node has none; give the file of one.');
   const [old, now] = [await loadDefinition(source), await loadDefinition(tested)];
-  const system = await loadSystem(old);
+  const alone = await loadSystem(old);
   const isShared = (setting: string): boolean => {
     const [key = ''] = setting.split('=');
     return old.definition.settings?.[key] === now.definition.settings?.[key];
   };
+  /** By the settings of the tested system. */
+  const checked = new Map<string, TestedSystem>();
+  const checkedWith = async (set: Readonly<Record<string, string>>): Promise<TestedSystem> => {
+    const key = JSON.stringify(set);
+    const definition = withChecksOf(old.definition, now.definition, set);
+    const system = checked.get(key) ?? (await loadSystem({ ...old, definition }));
+    checked.set(key, system);
+    return system;
+  };
+  const planOf = (system: TestedSystem, plan: DefinedRunPlan): DefinedRunPlan => {
+    const { set, quorums, changeTo } = plan.system;
+    const shared = Object.entries(set)
+      .map(([key, value]) => `${key}=${value}`)
+      .filter(isShared);
+    const asked = { environment: plan.environment, workload: plan.workload, set: shared };
+    const own = (system.plan(asked, plan.scenario).own as DefinedRunPlan).system;
+    return { ...plan, system: { ...own, ...(quorums && { quorums }), ...(changeTo && { changeTo }) } };
+  };
+  const openAlone = (plan: RunPlan): ReturnType<TestedSystem['open']> =>
+    alone.open(planOf(alone, plan as DefinedRunPlan));
   return {
     source,
+    tested,
     title: [source, ...given.filter(isShared)].join(' --set '),
-    open: (one) => {
+    openAlone,
+    open: async (one) => {
+      // An adapter has workloads and checks of its own.
+      if ((old.adapted ?? now.adapted) !== undefined) return openAlone(one);
+      const { set } = (one as DefinedRunPlan).system;
+      const system = await checkedWith(set);
+      const plan = planOf(system, one as DefinedRunPlan);
+      const checksOf = { source: fromAnywhere(now), set };
+      const withChecks: DefinedRunPlan = { ...plan, system: { ...plan.system, checksOf } };
+      return system.open(withChecks);
+    },
+    sharedLaunch: (one) => {
       const plan = one as DefinedRunPlan;
-      const set = Object.entries(plan.system.set).map(([key, value]) => `${key}=${value}`);
-      const asked = { environment: plan.environment, set: set.filter(isShared) };
-      const own = (system.plan(asked, plan.scenario).own as DefinedRunPlan).system;
-      const { quorums, changeTo, alarms } = plan.system;
-      // An alarm that the change has added may show an old bug.
-      const shared = {
-        ...(quorums && { quorums }),
-        ...(changeTo && { changeTo }),
-        alarms: [...new Set([...own.alarms, ...alarms])],
-      };
-      const ofBaseline: DefinedRunPlan = { ...plan, system: { ...own, ...shared } };
-      return system.open(ofBaseline);
+      const set = Object.fromEntries(Object.entries(plan.system.set).filter(([key]) => isShared(key)));
+      const launch = launchOf(now, plan.environment, plan.system);
+      const paths = sharedLaunch(launch, launchOf(old, plan.environment, { set, image: null }));
+      return paths && { now: paths[0], baseline: paths[1], runsImage: launch.form === 'image' };
     },
   };
+}
+
+/** The controller of a simulation has another working directory. A link to a definition keeps its own folder. */
+function fromAnywhere({ source, isBundled = false }: LoadedDefinition): string {
+  return isBundled ? source : join(realpathSync(dirname(source)), basename(source));
 }

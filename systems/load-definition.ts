@@ -8,6 +8,7 @@ import {
   loadMaelstrom,
   plannedSetUp,
   testedDefinition,
+  withChecksOf,
 } from '#definitions';
 import { moduleUrl, nearestWord, UsageError } from '#foundation';
 import { findDefinition, type RunFiles } from '#harness/run';
@@ -35,9 +36,12 @@ export async function plannedSystem(
   plan: DefinedRunPlan,
   source: string,
 ): Promise<ReturnType<typeof testedDefinition>> {
-  return plan.system.isSetUp === true
-    ? plannedSetUp(plan, source, controller)
-    : testedDefinition(await loadDefinition(source));
+  const { isSetUp = false, checksOf } = plan.system;
+  if (isSetUp) return plannedSetUp(plan, source, controller);
+  const loaded = await loadDefinition(source);
+  if (checksOf === undefined) return testedDefinition(loaded);
+  const { definition: tested } = await loadDefinition(checksOf.source);
+  return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });
 }
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '#harness/subcommand';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
@@ -20,7 +20,7 @@ function inNewFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-findings-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const built = (...names: readonly (keyof typeof bugs)[]): string => {
-    const cwd = join(folder, names.join('-'));
+    const cwd = join(folder, ['kv', ...names].join('-'));
     const correct = readFileSync(join(import.meta.dirname, '../testing/compacting-store.c'), 'utf8');
     const source = names.reduce((text, name) => text.replace(bugs[name][0], bugs[name][1]), correct);
     mkdirSync(cwd);
@@ -29,18 +29,22 @@ function inNewFolder() {
     writeFileSync(join(cwd, 'kv.yaml'), `nodes: 1\nprocess: exec ./kv {port} {data}\n${clients}\n`);
     return join(cwd, 'kv.yaml');
   };
-  return { store: join(folder, 'store'), built };
+  const copied = (definition: string): string => {
+    cpSync(dirname(definition), join(folder, 'copy'), { recursive: true });
+    return join(folder, 'copy/kv.yaml');
+  };
+  return { store: join(folder, 'store'), built, copied };
 }
 
 describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_000 }, () => {
   test('fails a hunt only for the bug that its baseline lacks, although both lose writes', async () => {
-    const { store, built } = inNewFolder();
+    const { store, built, copied } = inNewFolder();
     const baseline = built('neverSyncs');
     const hunt = (system: string) => {
       const words = `hunt --system ${system} --baseline ${baseline} ${load} --nemesis power,kill --seed 1 --seeds 3`;
       return startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended;
     };
-    const unchanged = await hunt(baseline);
+    const unchanged = await hunt(copied(baseline));
     expect(unchanged.stdout).toMatch(/^VALID: no new finding in .*\nAlso on the baseline: /);
     expect(unchanged.stdout).toContain('Change of kv: none, the baseline runs the same program.');
     const changed = await hunt(built('neverSyncs', 'forgets'));
@@ -48,6 +52,24 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
       /^INVALID: 1 new finding\.\nNew: .*\n +fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
     );
     expect([unchanged.status, changed.status]).toEqual([0, 1]);
+  });
+
+  test('has a check of the tested definition on its baseline too, unless that runs the tested file', async () => {
+    const { store, built, copied } = inNewFolder();
+    const tested = built();
+    const baseline = copied(tested);
+    writeFileSync(
+      join(dirname(tested), 'check.sh'),
+      'grep -q write "$1" || exit 0\necho "a write has no receipt"\nexit 1\n',
+    );
+    appendFileSync(tested, 'eventually: { command: "sh check.sh {history}", within: 0 }\n');
+    const hunt = async (): Promise<string> => {
+      const words = `hunt --system ${tested} --baseline ${baseline} ${load} --nemesis none --no-explain --seed 1 --seeds 1`;
+      return (await startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended).stdout;
+    };
+    expect(await hunt()).toMatch(/^Also on the baseline: .*a write has no receipt/m);
+    writeFileSync(baseline, readFileSync(baseline, 'utf8').replace('./kv', join(dirname(tested), 'kv')));
+    expect(await hunt()).toMatch(/^UNKNOWN: .*\nUndecided: .*\n.* runs the very files of the tested build/);
   });
 
   test('names the one of two changed functions that never ran', { tags: ['x64'] }, async () => {

@@ -59,7 +59,7 @@ export type SimulationOptions = Readonly<{
   /** Present if the run has the programs and search paths of that stored run: the copies of those files that have changed since, by path. */
   earlierFiles?: Readonly<Record<string, string>>;
   /** Called at the end of a simulation, also if it has failed. */
-  onPaths?(paths: AskedPaths): void;
+  onPaths?(paths: AskedPaths & Readonly<{ readByNodes?: readonly string[] }>): void;
   /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
   hasNewImages?: boolean;
   /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */

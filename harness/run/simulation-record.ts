@@ -9,7 +9,7 @@ import { assertVersion1 } from './stored-run.ts';
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
 export type SimulationRecord = Omit<
   SimulationEnd,
-  'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected' | 'seen' | 'holdLog'
+  'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog'
 > &
   Readonly<{
     version: 1;
@@ -56,6 +56,7 @@ export async function simulationRecord(
     reason: _reason,
     inspected: _inspected,
     seen: _seen,
+    nodeFiles: _nodeFiles,
     places: _places,
     holdLog: _holdLog,
     files: paths,

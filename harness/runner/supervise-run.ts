@@ -193,7 +193,7 @@ async function simulate(
   abandon.throwIfAborted();
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
   const ofVersions = [unpacked, upgrade].flatMap((version) => (version ? [version.folder, ...version.programs] : []));
-  onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions] });
+  onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions], readByNodes: real(end.nodeFiles) });
   const { reason } = end;
   if (reason.kind === 'refused') {
     const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';

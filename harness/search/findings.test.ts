@@ -93,6 +93,7 @@ test('a known finding takes in no new violation, not even one of its own kind', 
     'new abort in append',
     'new stale read',
     'known stale read',
+    'undecided segfault in load',
     'baseline segfault in load',
   ]);
 });

@@ -90,8 +90,8 @@ export class Findings {
     const violations = violationsOf(ended);
     const notNew = violations.filter((one) => !isNew(one)).map((one) => this.#addNotNew(ended, one));
     const findings = [...new Set([...this.#addNew(ended, violations.filter(isNew)), ...notNew])];
-    // A place is the same bug in each run, so a later run can decide what an earlier one has left open.
-    const decided = violations.filter((one) => !saysLittle(one) && one.standing?.is !== 'undecided');
+    // A new finding at the same place replaces one that was left open. An excuse holds only for its own run.
+    const decided = violations.filter((one) => !saysLittle(one) && isNew(one));
     this.#notNew = this.#notNew.filter(
       ({ violation }) =>
         violation.standing?.is !== 'undecided' || !decided.some((one) => isSameViolation(violation, one)),

@@ -9,7 +9,6 @@ import type { Combination } from './combination.ts';
 import { isRace } from './explain/avoidance.ts';
 import type { Confirmation, ConfirmRequest } from './explain/confirm-failure.ts';
 import { HuntExplainer } from './explain/hunt-explainer.ts';
-import { readKnownTriggers } from './explain/known-triggers.ts';
 import type { Finding } from './findings.ts';
 import type { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
@@ -44,13 +43,11 @@ export class HuntFindings implements Disposable {
 
   /** @throws UsageError if the baseline cannot run */
   static async open(parts: HuntFindingsParts, change: Change | null): Promise<HuntFindings> {
-    const { baseline: old, combinations, memory, system, say } = parts;
+    const { baseline: old, combinations, say } = parts;
     if (old === undefined) return new HuntFindings(parts, null, null);
     say(`findings are compared with the baseline ${old.title}`);
     const baseline = new Baseline({ ...parts, system: old });
     const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)), change);
-    for (const { kind, fingerprints } of memory?.from ? readKnownTriggers(memory.from, system.name) : [])
-      if (name !== null && fingerprints.includes(name)) baseline.kinds.add(kind);
     return new HuntFindings(parts, baseline, name);
   }
 

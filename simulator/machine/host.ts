@@ -120,7 +120,9 @@ export class Host {
     if (this.isNode && list === this.world.files && path.endsWith('/libcoreclr.so'))
       this.clock.setStep(this.world.request.clockStepNs ?? clockStepNs.dotnet);
     const input = this.root.input(path);
-    if (input !== null) list.add(input);
+    if (input === null) return;
+    list.add(input);
+    if (this.isNode && list === this.world.files) this.world.nodeFiles.add(input);
   }
 
   /** Each start has random bytes of its own, whatever the one before has used. */

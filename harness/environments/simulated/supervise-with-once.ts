@@ -40,6 +40,7 @@ export async function superviseWithOnce(
     ...end,
     files: [...new Set([...ends, end].flatMap(({ files }) => files))].toSorted(),
     seen: [...new Set([...ends, end].flatMap(({ seen = [] }) => seen))],
+    nodeFiles: [...new Set([...ends, end].flatMap(({ nodeFiles = [] }) => nodeFiles))],
   });
   for (const [key, nodes] of Map.groupBy(run.system.nodes, (node) => onceKey(run.system, node))) {
     const [first] = nodes;

@@ -1,32 +1,60 @@
-/** Decides from counts whether a program fails more often than its baseline. Pure. */
+/** Decides from runs with the same steps and seeds whether a program fails more easily than its baseline. Pure. */
 import { counted } from '#foundation';
+import { isLater, type Onset } from './onset.ts';
 
 export type Rate = Readonly<{ failed: number; runs: number }>;
-export type Rates = Readonly<Record<'now' | 'baseline', Rate>>;
 
-/** The counts are tested after each run, so the bar for "more often" is high: 5 of 5 runs against 0 of 8 just reach it. */
-const chances = { ofMoreOften: 0.001, ofAlike: 0.1 } as const;
-/** A single failure of the baseline may come from a much rarer bug. */
-const alikeFailuresMin = 2;
+/** The runs of one seed. Null: that program did not fail. */
+export type Pair = Readonly<Record<'now' | 'baseline', Onset | null>>;
 
-/** Null: the counts do not tell yet. */
-export function comparedRates(rates: Rates): 'more-often' | 'alike' | null {
-  const chance = chanceIfEqual(rates);
-  if (chance <= chances.ofMoreOften) return 'more-often';
-  return rates.baseline.failed >= alikeFailuresMin && chance > chances.ofAlike ? 'alike' : null;
+/** The counts are tested after each seed, so the bar for "more often" is high: 7 of 7 runs against 0 of 7 reach it. */
+const chanceOfMoreOften = 0.001;
+/** A program that fails ten times as often as its baseline fails first with this share of the seeds, and an equal one with at most half. */
+const firstShares = { ofWorse: 0.9, ofEqual: 0.5 } as const;
+/** The programs are alike if the counts are so many times as likely for an equal program as for such a worse one. One seed is never enough. */
+const oddsOfAlike = 20;
+
+/** With many steps both programs may fail in each run. So it also counts which of them fails first. Null: the counts do not tell yet. */
+export function comparedRates(pairs: readonly Pair[]): 'more-often' | 'alike' | null {
+  const { now, baseline, nowFirst, baselineFirst, baselineKeptUp } = countsOf(pairs);
+  const chances = [chanceOfFailures(now, baseline, pairs.length), chanceOfOrder(nowFirst, baselineFirst)];
+  if (Math.min(...chances) <= chanceOfMoreOften) return 'more-often';
+  const likelihood = (share: number): number => share ** nowFirst * (1 - share) ** baselineKeptUp;
+  return likelihood(firstShares.ofEqual) >= oddsOfAlike * likelihood(firstShares.ofWorse) ? 'alike' : null;
 }
 
-export function ratesText({ now, baseline }: Rates): string {
-  return `fails ${now.failed} of ${counted(now.runs, 'run')}, and ${baseline.failed} of ${baseline.runs} on the baseline`;
+type Counts = Readonly<Record<keyof Pair | 'nowFirst' | 'baselineFirst' | 'baselineKeptUp', number>>;
+
+/** The seeds with which each program failed, failed first or alone, and with which the baseline failed no later than the other. */
+export function countsOf(pairs: readonly Pair[]): Counts {
+  const count = (holds: (pair: Pair) => boolean): number => pairs.filter(holds).length;
+  return {
+    now: count(({ now }) => now !== null),
+    baseline: count(({ baseline }) => baseline !== null),
+    nowFirst: count(({ now, baseline }) => isLater(baseline, now)),
+    baselineFirst: count(({ now, baseline }) => isLater(now, baseline)),
+    baselineKeptUp: count(({ now, baseline }) => baseline !== null && !isLater(baseline, now)),
+  };
+}
+
+export function ratesText(pairs: readonly Pair[]): string {
+  const { now, baseline, baselineKeptUp } = countsOf(pairs);
+  const later = baseline > baselineKeptUp ? `, which needs more steps in ${baseline - baselineKeptUp} of them` : '';
+  return `fails ${now} of ${counted(pairs.length, 'run')}, and ${baseline} of ${pairs.length} on the baseline${later}`;
 }
 
 /** Fisher's exact test, one-sided: the chance that the baseline gets so few of the failures if both programs fail equally often. */
-function chanceIfEqual({ now, baseline }: Rates): number {
-  const failures = now.failed + baseline.failed;
+function chanceOfFailures(now: number, baseline: number, runs: number): number {
   let ways = 0;
-  for (let few = 0; few <= baseline.failed; few++)
-    ways += choices(baseline.runs, few) * choices(now.runs, failures - few);
-  return ways / choices(now.runs + baseline.runs, failures);
+  for (let few = 0; few <= baseline; few++) ways += choices(runs, few) * choices(runs, now + baseline - few);
+  return ways / choices(2 * runs, now + baseline);
+}
+
+/** The sign test, one-sided: the chance that the baseline fails first so rarely if both programs are equal. */
+function chanceOfOrder(nowFirst: number, baselineFirst: number): number {
+  let ways = 0;
+  for (let few = 0; few <= baselineFirst; few++) ways += choices(nowFirst + baselineFirst, few);
+  return ways / 2 ** (nowFirst + baselineFirst);
 }
 
 function choices(all: number, some: number): number {

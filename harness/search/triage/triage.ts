@@ -12,9 +12,9 @@ import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun }
 import { Laboratory, type LaboratoryContext } from '../laboratory/laboratory.ts';
 import { storedViolations } from '../laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../laboratory/side-failures.ts';
-import { type Attempt } from '../search.ts';
 import type { Baseline } from './baseline.ts';
 import { knownStanding } from './known-standing.ts';
+import { onsetIn } from './onset.ts';
 import { isNew, type Suspect, type Triaged } from './suspect.ts';
 
 export type TriageParts = Required<LaboratoryContext> &
@@ -35,8 +35,8 @@ export type TriagedRun = Readonly<{ directory: string; violations: readonly Tria
 
 export class Triage {
   readonly #parts: TriageParts;
-  /** The standings that hold for each later violation of a kind. */
-  readonly #decided = new Map<string, Standing>();
+  /** The kinds of violation that the baseline has shown to be new. An excuse holds only for its own run. */
+  readonly #newKinds = new Map<string, Standing>();
   readonly #seenKinds = new Set<string>();
   readonly #strays = new SideFailures();
   readonly #returned: TriagedRun[] = [];
@@ -56,9 +56,10 @@ export class Triage {
     // The others may follow from a listed one, so that comes first.
     for (const violation of violations.toSorted((one, other) => isListed(other) - isListed(one))) {
       const causes = [...done.values()].filter((cause) => mayFollow(violation, cause));
-      // An old bug cannot be the cause of a violation that the baseline never shows.
+      // An old bug cannot be the cause of a violation that the baseline does not show with these steps.
       const excuses = causes.filter(
-        (cause) => !isNew(cause) && (cause.standing?.is !== 'baseline' || baseline?.kinds.has(violation.kind) === true),
+        (cause) =>
+          !isNew(cause) && (cause.standing?.is !== 'baseline' || baseline?.hasShown(violation, directory) === true),
       );
       // Without its own experiments it would get a fingerprint that the next night does not accept.
       if (causes.some(isNew) && !namesTriggers) done.set(violation, violation);
@@ -98,14 +99,13 @@ export class Triage {
         discardOthers(failure, (other) => this.addStray(other), runner.say);
         return failure;
       },
-      attempt: (plan) => this.#attempt(plan, all, null),
-      alsoTest: async (plan) => void (await this.#attempt(plan, all, violation)),
+      attempt: (plan) => this.#attempt(plan, violation, { all, isWatched: false }),
+      alsoTest: async (plan) => void (await this.#attempt(plan, violation, { all, isWatched: true })),
     };
     let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
     if (standing.is !== 'known' && baseline !== null) {
-      standing = this.#decided.get(violation.kind) ?? (await baseline.standingOf(suspect));
-      if (standing.is === 'new' || (standing.is === 'baseline' && !saysLittle(violation)))
-        this.#decided.set(violation.kind, standing);
+      standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect));
+      if (standing.is === 'new') this.#newKinds.set(violation.kind, standing);
     }
     const mayBeCause =
       standing.is === 'known' && all.some((other) => other !== violation && mayFollow(other, violation));
@@ -115,15 +115,20 @@ export class Triage {
     return { ...violation, standing, ...(failure !== null && { failure }) };
   }
 
-  /** `expected`: the violations that are no strays. `watched`: the one of them that gets a new standing if it returns. */
-  async #attempt(plan: RunPlan, expected: readonly Violation[], watched: Violation | null): Promise<Attempt | null> {
+  /** `all`: the violations that are no strays. `isWatched`: whether the `wanted` one gets a new standing if it returns. */
+  async #attempt(
+    plan: RunPlan,
+    wanted: Violation,
+    { all, isWatched }: Readonly<{ all: readonly Violation[]; isWatched: boolean }>,
+  ): ReturnType<Suspect['attempt']> {
     const { lab, open } = this.#parts;
     const { attempt = null } = (await lab.run(plan, open)) ?? {};
     if (!attempt?.directory) return attempt;
-    const violations = (attempt.violations ?? []).filter((one) => watched !== null && isSameViolation(watched, one));
+    const violations = (attempt.violations ?? []).filter((one) => isWatched && isSameViolation(wanted, one));
+    const onset = await onsetIn(attempt, plan, wanted);
     if (violations.length > 0) this.#returned.push({ directory: attempt.directory, violations });
-    lab.settle(attempt.directory, this.#strays.addOthers(attempt, expected, '') || violations.length > 0);
-    return attempt;
+    lab.settle(attempt.directory, this.#strays.addOthers(attempt, all, '') || violations.length > 0);
+    return { ...attempt, onset };
   }
 }
 

@@ -1,0 +1,51 @@
+import type { ClusterNode } from '#interfaces';
+import type { Settings, SystemDefinition } from './definition.ts';
+import { defaultSettings } from './nodes/versions.ts';
+import { customWorkloadsOf } from './workload-definition.ts';
+
+/** The keys with plain data that say what counts as a violation. */
+const ruleKeys = [
+  'alarms',
+  'allowedAlarms',
+  'allowedExits',
+  'allowedAssertions',
+  'promisesRecovery',
+  'agreeSeconds',
+  'leaderLog',
+  'needs',
+] as const;
+const checkKeys: readonly string[] = [...ruleKeys, 'finalCheck', 'digest', 'localRead', 'ownWorkloads'];
+
+/**
+ * The nodes of a baseline, with the workloads and checks of the `tested` definition. `set`: the values of `--set` for that one. The
+ * baseline keeps its clients of bundled workloads, because a change may alter the protocol, or add a bug to a client.
+ */
+export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinition, set: Settings): SystemDefinition {
+  const settings = { ...defaultSettings(tested), ...set };
+  const asTested =
+    <Rest extends readonly unknown[], Result>(call: (at: ClusterNode, s: Settings, ...rest: Rest) => Result) =>
+    (at: ClusterNode, s: Settings, ...rest: Rest): Result => {
+      for (const node of at.cluster ?? [at]) tested.addNode?.(node);
+      return call(at, { ...s, ...settings }, ...rest);
+    };
+  const { finalCheck, digest, localRead, failStatuses } = tested;
+  const customWorkloads = customWorkloadsOf(tested);
+  const clients = Object.entries(tested.workloads)
+    .filter(([name]) => name in customWorkloads || !(name in baseline.workloads))
+    .map(([name, open]) => [name, asTested(open)] as const);
+  return {
+    ready: baseline.ready,
+    ...Object.fromEntries(Object.entries(baseline).filter(([key]) => !checkKeys.includes(key))),
+    ...Object.fromEntries(ruleKeys.flatMap((key) => (tested[key] === undefined ? [] : [[key, tested[key]]]))),
+    ...(finalCheck !== undefined && { finalCheck: { ...finalCheck, script: asTested(finalCheck.script) } }),
+    ...(digest !== undefined && { digest: asTested(digest) }),
+    ...(localRead !== undefined && { localRead: asTested(localRead) }),
+    ...(failStatuses !== undefined && {
+      failStatuses: [...new Set([baseline.failStatuses ?? [], failStatuses].flat())],
+    }),
+    ...(tested.startsPrograms === true && { startsPrograms: true }),
+    secrets: [...new Set([baseline.secrets ?? [], tested.secrets ?? []].flat())],
+    customWorkloads,
+    workloads: { ...baseline.workloads, ...Object.fromEntries(clients) },
+  };
+}

@@ -1,0 +1,81 @@
+import { hash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { type Build, isEqualCopy, runsTestedFiles } from './same-build.ts';
+
+const contents: Readonly<Record<string, string>> = {
+  'new/kv.yaml': 'nodes: 1',
+  'new/kv': 'second build',
+  'new/kv.conf': 'sync',
+  'new/recover.so': 'second library',
+  'new/node_modules/log.js': 'log',
+  'new/old.yaml': 'nodes: 1',
+  'new/kv-copy': 'second build',
+  'old/kv.yaml': 'nodes: 1',
+  'old/kv': 'first build',
+  'old/kv.conf': 'sync',
+  'copy/kv.yaml': 'nodes: 1',
+  'copy/kv': 'second build',
+  'copy/recover.so': 'first library',
+  'usr/python': 'interpreter',
+};
+
+/** A build is its definition and the files that its nodes read, with spaces between them. */
+function inNewFolder(): (words: string) => Build {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-same-build-')));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, text] of Object.entries(contents)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return (words) => {
+    const [source = '', ...read] = words.split(' ');
+    const files = new Map(read.map((path) => [join(folder, path), hash('sha256', contents[path] ?? '')]));
+    return { source: join(folder, source), inputs: { files, images: undefined } };
+  };
+}
+
+test.each([
+  ['old/kv.yaml usr/python new/kv', true],
+  ['new/old.yaml usr/python new/kv new/kv.conf', true],
+  ['old/kv.yaml new/kv old/kv.conf', true],
+  ['old/kv.yaml usr/python', true],
+  ['old/kv.yaml old/kv new/kv.conf', false],
+  ['copy/kv.yaml usr/python copy/kv new/node_modules/log.js', false],
+  ['new/old.yaml new/kv-copy new/kv.conf', false],
+])('the baseline %s runs the tested files: %s', (words, answer) => {
+  const build = inNewFolder();
+  const builds = {
+    now: build('new/kv.yaml usr/python new/kv new/kv.conf new/node_modules/log.js'),
+    baseline: build(words),
+  };
+  expect(runsTestedFiles(builds, { now: [], baseline: [], runsImage: false })).toBe(answer);
+  expect(runsTestedFiles(builds, null)).toBe(false);
+});
+
+test('on real nodes, the commands have to name a file of the tested project, or one image', () => {
+  const build = inNewFolder();
+  const real = (source: string): Build => ({ ...build(source), inputs: null });
+  const builds = { now: real('new/kv.yaml'), baseline: real('old/kv.yaml') };
+  const bothName = (path: string, runsImage = false): boolean => {
+    const named = path === '' ? [] : [build(path).source];
+    return runsTestedFiles(builds, { now: named, baseline: named, runsImage });
+  };
+  expect([bothName('new/kv'), bothName('usr/python'), bothName(''), bothName('', true)]).toEqual([
+    true,
+    false,
+    false,
+    true,
+  ]);
+});
+
+test('a copy is equal only if the files that its own run has not read are equal too', async () => {
+  const build = inNewFolder();
+  const isCopy = (now: string, baseline: string) => isEqualCopy({ now: build(now), baseline: build(baseline) });
+  expect(await isCopy('new/kv.yaml usr/python new/kv', 'copy/kv.yaml copy/kv')).toBe(true);
+  expect(await isCopy('new/kv.yaml new/kv', 'old/kv.yaml old/kv')).toBe(false);
+  expect(await isCopy('new/kv.yaml new/kv new/recover.so', 'copy/kv.yaml copy/kv')).toBe(false);
+  expect(await isCopy('new/kv.yaml new/kv new/kv.conf', 'copy/kv.yaml copy/kv')).toBe(false);
+});
