@@ -5,17 +5,28 @@ import { runStack } from './testing/run-stack.ts';
 describe('a role that always restarts', { tags: ['python3', 'simulator'] }, () => {
   const calm = '--environment sim --nemesis none --time-limit 3';
 
-  test('may die of an exception, and the leader may be in a role without clients', async () => {
-    const { status, output } = await runStack('processes', calm);
+  const withoutDb = '--environment sim --nemesis kill@db --nemesis-interval 3 --time-limit 3';
+
+  test('may die of an exception in a fault, and the leader may be in a role without clients', async () => {
+    const { status, output } = await runStack('processes', withoutDb);
     expect(status, output).toBe(0);
     expect(output).toMatch(/worker ended by itself and was restarted \d+ time[^]*leader: db reported to lead/);
   });
 
   test('is killed and paused between two lives', async () => {
     const faults = '--environment sim --nemesis kill@worker,pause@worker --nemesis-interval 3 --time-limit 6';
-    const { status, output } = await runStack('processes', faults, '--set', 'worker_is=true');
+    const { status, output } = await runStack('processes', faults, '--set', 'worker_is=python3 -S stack.py job');
     expect(status, output).toBe(0);
     expect(output).toContain('Faults that took effect: 2 of 2');
+  });
+
+  test.each([
+    ['rounds=20', /UNKNOWN: worker keeps failing without a fault.*TypeError/],
+    ['worker_is=python3 -S stack.py login', /UNKNOWN: the role worker never worked/],
+    ['worker_is=python3 -S stack.py tired', /UNKNOWN: the role worker worked before the faults, but not after them/],
+  ])('is no pass with %s', async (setting, words) => {
+    const { status, output } = await runStack('processes', withoutDb, '--set', setting);
+    expect([status, output]).toEqual([2, expect.stringMatching(words)]);
   });
 
   test.each([

@@ -61,6 +61,34 @@ export type UnexpectedExit = Readonly<{
 export type NodeRestarts = Pick<UnexpectedExit, 'node' | 'status' | 'logTail'> &
   Readonly<{ count: number; isLooping: boolean }>;
 
+/** What a simulated node has exchanged with other hosts. Its *work* is the data that it sends, except that of a start, such as a login. */
+export type NodeTraffic = Readonly<{
+  /** The time since its last byte, and since its first and last work after the start of the cluster; null: there was none. */
+  sentAgoMs: number | null;
+  firstWorkAgoMs: number | null;
+  lastWorkAgoMs: number | null;
+  /** Whether another node or a client of the workload has sent it a request. */
+  wasCalled: boolean;
+  /** Whether it has got data after its start, or has closed a connection on which it had sent some. */
+  hasTalked: boolean;
+  /** Of its connections to other nodes. `waiting`: a request has no answer yet, as that for a lock. */
+  link: 'waiting' | 'open' | 'none';
+  /** Whether it may write to a volume of another host, and so work without a network. */
+  sharesFiles: boolean;
+}>;
+
+/** What a node has done so far. */
+export type NodeActivity = Readonly<{
+  node: string;
+  /** Of its present life; null: it is down. */
+  ageMs: number | null;
+  /** Whether a life has ended by itself without an error, and the lives since then that have ended by themselves with one. */
+  hasFinished: boolean;
+  failures: readonly Readonly<{ agoMs: number; lifeMs: number }>[];
+  /** Absent: the environment cannot see it. */
+  traffic?: NodeTraffic;
+}>;
+
 /** Paths of a node's files after `collect`; null: there is no such file. */
 export type CollectedNode = Readonly<{
   node: string;
@@ -122,6 +150,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   unexpectedExits(): readonly UnexpectedExit[];
   /** Complete after `collect`. Absent: none. */
   restarts?(): readonly NodeRestarts[];
+  /** Absent: its nodes cannot be watched. */
+  activity?(): readonly NodeActivity[];
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
   deviations?(): readonly string[];
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */

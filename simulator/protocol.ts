@@ -14,6 +14,7 @@ import type {
   LinkTrouble,
   MessageGate,
   NodeEvent,
+  NodeTraffic,
   PlaceRule,
   ReachedPlace,
   RoutedMessage,
@@ -366,6 +367,7 @@ export interface Control {
   fileTable(node: string, pid: number): FileTable | null;
   limitFiles(node: string, pid: number, limit: number): void;
   openPorts(node: string): readonly number[];
+  traffic(node: string): NodeTraffic;
   /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
   saveLog(node: string): readonly (readonly [number, number])[];
   /** Each cut of a link needs a restore. */

@@ -95,7 +95,7 @@ describe('a system of two programs', { tags: ['simulator', 'python3'] }, () => {
     expect(await run('lost.yaml', text, faults)).toMatch(expected);
   });
 
-  test('finds the leader of each role', async () => {
+  test('finds the leader of each role, and is no pass if nobody uses those roles', async () => {
     const desk = { process: `${program()} desk {port}` };
     const led = (index: number) => ({ ...desk, count: 2, leader: { command: `test {index} = ${index}` } });
     const text = JSON.stringify({
@@ -106,7 +106,7 @@ describe('a system of two programs', { tags: ['simulator', 'python3'] }, () => {
       'kill@db:leader+stop@lock:leader',
       ...slowVariants('kill,stop@lock:leader --when any --nemesis-interval 0.3 --time-limit 10'),
     ]) {
-      expect(await run('led.yaml', text, `register --nemesis ${faults}`)).toMatch(/^VALID/);
+      expect(await run('led.yaml', text, `register --nemesis ${faults}`)).toMatch(/^UNKNOWN: the role db never worked/);
       const summary = readFileSync(stored('summary.txt'), 'utf8');
       expect([summary, summary]).toEqual([expect.stringMatching(/kill.*db2/), expect.stringMatching(/stop.*lock1/)]);
       expect(summary).not.toMatch(/stop +lock2|kill +desk/);

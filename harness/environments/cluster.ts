@@ -9,6 +9,7 @@ import type {
   FaultInjector,
   FirstStartFaults,
   FirstSteps,
+  NodeActivity,
   NodeEvents,
   NodeRestarts,
   StateDigest,
@@ -184,6 +185,13 @@ class NodeCluster implements Cluster {
 
   restarts(): readonly NodeRestarts[] {
     return this.#members.flatMap(({ lives }) => lives.restarts ?? []);
+  }
+
+  activity(): readonly NodeActivity[] {
+    return this.#members.map(({ lives, driver }) => ({
+      ...lives.activity,
+      ...(driver.traffic && { traffic: driver.traffic() }),
+    }));
   }
 
   deviations(): readonly string[] {

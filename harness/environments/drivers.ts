@@ -6,6 +6,7 @@ import type {
   LineRouter,
   NodeAddress,
   NodeFile,
+  NodeTraffic,
   StartAs,
   StartOccasion,
 } from '#interfaces';
@@ -71,6 +72,8 @@ export interface NodeDriver
   openPorts(): Promise<readonly number[]>;
   /** Tries them, if `openPorts` takes those of a running node for granted. */
   triedPorts?(): Promise<readonly number[]>;
+  /** Absent: the driver cannot see it. */
+  traffic?(): NodeTraffic;
   /** As in `FaultyNode`. */
   unplug?(): void;
   /** The host and ports of its server, for a proxy in front of it. */

@@ -1,5 +1,5 @@
 import { SystemClock, waitUntil } from '#foundation';
-import type { NodeRestarts } from '#interfaces';
+import type { Exit, NodeActivity, NodeRestarts } from '#interfaces';
 import type { End } from './node-ends.ts';
 
 /** `isOver`: the node is down, and nobody will start it. */
@@ -24,9 +24,21 @@ export class NodeLives {
   readonly #parts: LivesParts;
   /** It began with the present life; null: the node is down. */
   #age: SystemClock | null = null;
+  #hasEverFinished = false;
+  /** Each clock began with the end of that life. */
+  #failures: Readonly<{ since: SystemClock; lifeMs: number }>[] = [];
 
   constructor(parts: LivesParts) {
     this.#parts = parts;
+  }
+
+  get activity(): NodeActivity {
+    return {
+      node: this.#parts.node,
+      ageMs: this.#age === null ? null : this.#age.nowNs() / 1e6,
+      hasFinished: this.#hasEverFinished,
+      failures: this.#failures.map(({ since, lifeMs }) => ({ agoMs: since.nowNs() / 1e6, lifeMs })),
+    };
   }
 
   noteStart(): void {
@@ -34,15 +46,19 @@ export class NodeLives {
     this.hasFinished = false;
   }
 
-  noteEnd(): void {
+  /** `exit` undefined: the node has not ended by itself. */
+  noteEnd(exit: Exit | undefined): void {
+    if (this.#isClean(exit)) [this.#hasEverFinished, this.#failures] = [true, []];
+    else if (exit !== undefined && 'code' in exit)
+      this.#failures.push({ since: new SystemClock(), lifeMs: (this.#age?.nowNs() ?? 0) / 1e6 });
     this.#age = null;
   }
 
   /** A node that ends without an error has finished a piece of work, however short its life was. */
   async noteRestart({ exit, status }: End, tail: Promise<string>): Promise<void> {
-    const { node, allowedExits } = this.#parts;
+    const { node } = this.#parts;
     const { count = 0, logTail: earlier = '', isLooping = false } = this.restarts ?? {};
-    this.hasFinished = exit !== undefined && 'code' in exit && [0, ...allowedExits].includes(exit.code);
+    this.hasFinished = this.#isClean(exit);
     this.restarts = { node, count: count + 1, status, logTail: earlier, isLooping };
     const logTail = await tail;
     this.restarts = { ...this.restarts, logTail };
@@ -56,5 +72,9 @@ export class NodeLives {
     const isLooping = !(await waitUntil(() => this.#parts.isOver() || isSteady(), { timeoutMs: triesMs, signal }));
     this.restarts &&= { ...this.restarts, isLooping };
     return !isLooping && !this.#parts.isOver();
+  }
+
+  #isClean(exit: Exit | undefined): boolean {
+    return exit !== undefined && 'code' in exit && [0, ...this.#parts.allowedExits].includes(exit.code);
   }
 }

@@ -426,7 +426,7 @@ export class Node implements FaultyNode, StatedNode {
       }),
     );
     current.end = end;
-    if (current === this.#current) this.lives.noteEnd();
+    if (current === this.#current) this.lives.noteEnd(current.askedEnd === 'none' ? end.exit : undefined);
     this.#parts.onEvent('exit');
     if (this.#restartIfIntended(current)) return;
     if (await this.#ends.isExpected(current, end.exit))

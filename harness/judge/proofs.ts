@@ -58,20 +58,25 @@ export function faultSubject(name: string): string {
   return `fault:${name}`;
 }
 
+export function roleSubject(role: string): string {
+  return `role:${role}`;
+}
+
 /** Such as `the check "terms"`. */
 export function subjectText(subject: string): string {
   const at = subject.indexOf(':');
   return `the ${subject.slice(0, at)} "${subject.slice(at + 1)}"`;
 }
 
-/** The checks that have decided, the test commands that ran, the faults that took effect, and the assertions that had to be reached and were. */
+/** The checks that have decided, the test commands that ran, the faults that took effect, the roles that worked, and the assertions that had to be reached and were. */
 export function provedSubjects(
   {
     verdicts,
     windows,
     keptState = [],
     properties = [],
-  }: Pick<RunFacts, 'verdicts' | 'windows' | 'keptState' | 'properties'>,
+    roles = [],
+  }: Pick<RunFacts, 'verdicts' | 'windows' | 'keptState' | 'properties' | 'roles'>,
   assertions: readonly SeenAssertion[] = [],
 ): readonly string[] {
   const subjects = [
@@ -86,6 +91,7 @@ export function provedSubjects(
       unread.length > 0 ? [] : checkSubject(`earlier state of ${workload}`),
     ),
     ...windows.flatMap(({ outcome, names }) => (outcome === 'effective' ? names.map(faultSubject) : [])),
+    ...roles.flatMap(({ role, work }) => (work === 'seen' ? roleSubject(role) : [])),
     ...assertionGoals(assertions.filter(({ kind }) => kind === 'always')).met.map((message) => `assertion:${message}`),
   ];
   return [...new Set(subjects)];

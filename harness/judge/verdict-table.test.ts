@@ -49,7 +49,37 @@ const loopSentence =
 
 const restarted = { node: 'mail', count: 3, status: 'exited with status 1', logTail: 'Error: no queue\n' };
 
+const mail = { role: 'mail', work: 'seen', failing: [], isSettled: true } as const;
+
 const cases: readonly Case[] = [
+  [
+    'a node that keeps failing',
+    { restarts: [{ ...restarted, isLooping: false }], roles: [{ ...mail, failing: ['mail'] }] },
+    'unknown',
+    2,
+    'mail keeps failing without a fault. It was restarted 3 times, and last exited with status 1: Error: no queue',
+  ],
+  [
+    'a role that stopped working',
+    { roles: [{ ...mail, work: 'stopped' }] },
+    'unknown',
+    2,
+    'the role mail worked before the faults, but not after them: it has no connection to another node',
+  ],
+  [
+    'a role that was not seen at work',
+    { roles: [{ ...mail, work: 'never' }] },
+    'unknown',
+    2,
+    'the role mail never worked with another node, so it was not tested',
+  ],
+  [
+    'a quiet role',
+    { roles: [{ ...mail, work: 'quiet' }] },
+    'valid',
+    0,
+    'the role mail never worked with another node, which may be right for a standby',
+  ],
   [
     'restarts of a node',
     { restarts: [{ ...restarted, isLooping: false }] },

@@ -79,7 +79,7 @@ export function prepareRun<Asked, Own extends object>(
   const warmsUp = system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.length > 0);
   const whole = {
     ...plan,
-    ...(system.roles !== undefined && { roles: system.roles }),
+    ...(system.roles !== undefined && { roles: system.roles, watchesRoles: true }),
     readsBack: true,
     triesEachKind: true,
     judgesRefusals: true,

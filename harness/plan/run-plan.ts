@@ -36,6 +36,8 @@ export type RunPlan = Readonly<
     judgesRefusals?: boolean;
     /** Whether the check of `eventually` is tested too, and runs at its deadline in virtual time. Absent: its first pass decides. */
     testsCheck?: boolean;
+    /** Whether each role has to be seen at work, and must not keep failing. The run may wait for that. Absent: it only has to stay up. */
+    watchesRoles?: boolean;
     /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
     readsEveryKey?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { NodeRecords } from '#checker';
 import type { CollectedNode, NodeRestarts, SeenFinalCheck, SeenSetUp, StepOutcome, UnexpectedExit } from '#interfaces';
+import type { SeenActivity } from '../judge/role-facts.ts';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';
@@ -41,6 +42,8 @@ export type RunObservations = Readonly<{
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];
   /** Absent: none. */
   restarts?: readonly NodeRestarts[];
+  /** Absent: the plan has no `watchesRoles`. */
+  activity?: SeenActivity;
   /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
   receipts?: readonly ReceiptCount[];
   /** The deviations from the plan in kills and restarts, in sentences. Absent: none. */

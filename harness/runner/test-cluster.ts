@@ -28,6 +28,7 @@ import { waitForAnswers } from '../run/wait-for-answers.ts';
 import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
+import { watchRoles } from '../run/watch-roles.ts';
 import { whileWatching } from '../run/while-watching.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
@@ -132,7 +133,7 @@ async function observeCluster(
       : null;
   const ops: Op[] = [];
   const observeAll: RunObserver = (event) => {
-    if (event.kind === 'op' && system.finalCheck !== undefined) ops.push(event.op);
+    if (event.kind === 'op' && (system.finalCheck !== undefined || plan.watchesRoles === true)) ops.push(event.op);
     if (event.kind === 'op') for (const taker of [reports, samples, used, violations]) taker?.take(event.op);
     if (event.kind === 'op' && nemesisEvent(event.op)?.phase === 'stop') execution.onStuck?.();
     observe(event);
@@ -219,6 +220,10 @@ async function observeCluster(
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: notReady === null }));
   const hasExit = cluster.unexpectedExits().some(({ isStuck }) => isStuck !== true);
   if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
+  const mayWait = notReady === null && !hasEndedEarly && !isDecided() && stage.outages?.hasAny !== true;
+  const { isVirtual } = traitsOf(plan.environment);
+  const activity =
+    plan.watchesRoles === true ? await watchRoles(cluster, { ops, isVirtual, mayWait, signal: stopOrAbandon }) : null;
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);
   await watch.look();
@@ -254,6 +259,7 @@ async function observeCluster(
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
     ...(deviations.length > 0 && { mishaps: deviations }),
     ...(restarts.length > 0 && { restarts }),
+    ...(activity !== null && { activity }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),

@@ -115,6 +115,7 @@ function controlOf(world: World): Control {
     beginServing: () => {
       world.startBytes = Math.max(0, ...world.nodes.map(({ memory }) => memory.touchedBytes));
       world.chatter.beginServing(agenda.nowNs);
+      for (const { traffic } of world.nodes) traffic.beginServing();
       if (request.listsExchanges === true) world.exchanges = new Exchanges();
       return world.aim.beginServing();
     },
@@ -130,7 +131,11 @@ function controlOf(world: World): Control {
       for (const kind of kinds) world.control.wanted.add(kind);
     },
     prepared: () => request.prepared,
-    install: (node, container) => world.named(node).replaceRoot(new ImageRoot(world.named(node), container)),
+    install: (node, container) => {
+      const host = world.named(node);
+      host.replaceRoot(new ImageRoot(host, container));
+      host.traffic.noteMounts(container.mounts);
+    },
     start: (node, command, hasPipes) => {
       const host = world.named(node);
       const pipes = hasPipes === true ? new StandardPipes(host, (text) => onOutput(node, text)) : null;
@@ -167,6 +172,7 @@ function controlOf(world: World): Control {
     },
     limitFiles: (node, pid, limit) => void (world.named(node).processes.has(pid) && limitFiles(pid, limit)),
     openPorts: (node) => network.tcp.openAt(world.named(node)),
+    traffic: (node) => world.named(node).traffic.summary,
     saveLog: (node) => world.named(node).log.save(),
     cut: (links) => routes(links).forEach((route) => route.cut()),
     restore: (links) => routes(links).forEach((route) => route.restore()),

@@ -9,6 +9,7 @@ import type { WovenMethod } from '../jvm/weave-class.ts';
 import { SECOND } from '../linux.ts';
 import { ipOf } from '../network/addresses.ts';
 import { hostAddress } from '../network/host-address.ts';
+import { Traffic } from '../network/traffic.ts';
 import { UnixSockets } from '../network/unix-sockets.ts';
 import { nodePlaces } from '../places.ts';
 import { Crashes } from '../processes/crashes.ts';
@@ -51,6 +52,7 @@ export class Host {
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);
   readonly uses: FileUses = new FileUses(this);
+  readonly traffic: Traffic = new Traffic(this);
   readonly identities: FileIdentities = new FileIdentities();
   readonly streams: KnownStreams = new KnownStreams();
   /** Decides when its threads lose their turn, and which of them a futex wakes. */
@@ -130,6 +132,7 @@ export class Host {
     this.isHalted = false;
     this.uses.isServing = false;
     this.isEnding = false;
+    this.traffic.beginLife();
     const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.starts++}`, 'buffer');
     this.#random = createCipheriv('aes-256-ctr', key, Buffer.alloc(16));
   }

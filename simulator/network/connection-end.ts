@@ -45,6 +45,8 @@ export class ConnectionEnd implements TimedConnection {
   peer: ConnectionEnd = this;
   /** Both ends share it. Null: they are not on two nodes. */
   conversation: Conversation | null = null;
+  /** Whether its program has opened the connection. */
+  isCaller = false;
   /** Whether the handshake has succeeded. */
   isEstablished = false;
   isClosed = false;
@@ -84,6 +86,11 @@ export class ConnectionEnd implements TimedConnection {
     this.timeouts = new Timeouts(host.world.agenda, this);
   }
 
+  /** Whether both ends are there, and the peer may still send. */
+  get isAlive(): boolean {
+    return this.isEstablished && !this.isClosed && !this.peer.isClosed && !this.peer.#hasSentFin;
+  }
+
   /** Whether a packet from `sender` is delivered now. This end is then used up, and the packet takes no time and is not in the trace. */
   isReachedFrom(sender: ConnectionEnd): boolean {
     const { agenda, network } = this.host.world;
@@ -101,6 +108,7 @@ export class ConnectionEnd implements TimedConnection {
   /** Begins the handshake. `socket` is the program's, and `half` is joined to it. */
   dial(socket: number, half: number): void {
     this.#half = half;
+    this.isCaller = true;
     this.host.world.network.noteOpen(this, this.address.port);
     syscall(SYS.sendto, socket, transfer.address, ballastBytes, MSG_DONTWAIT);
     this.#send('SYN');
@@ -143,6 +151,7 @@ export class ConnectionEnd implements TimedConnection {
       if (size < 0) return this.#reset(); // it has closed the socket with unread data
       if (size === 0 && this.options.resetsAtClose && this.#hasGivenUp()) return this.#reset();
       this.#hasSentFin = size === 0;
+      if (size === 0 && this.isCaller && this.conversation?.hasRequest === true) this.host.traffic.noteHangUp();
       if (size === 0) this.#send('FIN');
       else this.#sendData(Buffer.from(transfer.bytes.subarray(0, size)));
       this.#update();
@@ -201,6 +210,7 @@ export class ConnectionEnd implements TimedConnection {
     const count = arriving.length;
     const last = arriving.at(-1);
     this.#hasWritten = false;
+    this.host.traffic.noteSent(this.peer.host);
     const isAwaited = this.conversation?.noteData(this.host, data, this.#arriving.length === 0);
     for (const [place, segment] of route.segmentsOf(data, count === 0).entries())
       this.#send('DATA', segment, place > 0);
@@ -333,6 +343,7 @@ export class ConnectionEnd implements TimedConnection {
   }
 
   #write(packet: Packet): number {
+    this.host.traffic.noteReceived(this.peer.host, packet.data, !this.isCaller);
     const size = packet.data.copy(transfer.bytes);
     const written = syscall(SYS.sendto, this.#half, transfer.address, size, MSG_NOSIGNAL);
     if (written < 0 && written !== -ERRNO.EAGAIN) {

@@ -32,8 +32,12 @@ export function sendDatagram(thread: Thread, sender: Socket, datagram: Datagram)
     if (hearsFrom(sender, to)) sender.inbox?.fail(ERRNO.ECONNREFUSED);
     return true;
   };
+  host.traffic.noteSent(target);
   transmit([here, there], 'UDP', data, () => {
-    if (giveToSocket(target, datagram)) return true;
+    if (giveToSocket(target, datagram)) {
+      target.traffic.noteReceived(host, data, true);
+      return true;
+    }
     if (sender.peer !== null) transmit([there, here], 'ICMP', nothing, refuse);
     return false;
   });

@@ -15,10 +15,16 @@ export class Conversation {
   #request: Buffer | null = null;
   #earlier: Buffer | null = null;
   #syncsBefore = 0;
+  /** Whether the caller has sent anything. */
+  hasRequest = false;
 
   constructor(caller: Host, callee: Host) {
     this.#caller = caller;
     this.#callee = callee;
+  }
+
+  get isUnanswered(): boolean {
+    return this.#request !== null;
   }
 
   /** Returns whether the controller was told of an answer. `hasReadAll`: no data is on its way to the sender. */
@@ -30,6 +36,7 @@ export class Conversation {
   }
 
   #noteRequest(data: Buffer): void {
+    this.hasRequest = true;
     if (this.#request === null) [this.#request, this.#syncsBefore] = [data, this.#callee.syncs];
     else if (this.#request.length < keptBytes)
       this.#request = Buffer.concat([this.#request, data.subarray(0, keptBytes)]);

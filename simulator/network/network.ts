@@ -111,6 +111,12 @@ export class Network {
     this.tcp.countEnd(dialledFrom, 1);
   }
 
+  /** The living connections that a node has opened to other nodes. */
+  callsOf(host: Host): readonly Conversation[] {
+    const own = [...this.#open.keys()].filter((end) => end.host === host && end.isCaller && end.isAlive);
+    return own.flatMap(({ conversation }) => conversation ?? []);
+  }
+
   noteClosed(end: ConnectionEnd): void {
     const port = this.#open.get(end);
     if (port !== undefined) this.tcp.countEnd(port, -1);

@@ -11,7 +11,7 @@ services:
     deploy: { replicas: 2 }
   worker:
     build: *build
-    command: python3 -S stack.py worker api:8000 8
+    command: python3 -S stack.py worker api:8000
     depends_on: [api]
     restart: on-failure
 volumes:

@@ -6,7 +6,7 @@ roles:
     after: db
     # Only its own image has this program.
     packages: [busybox-static]
-    command: bash -c 'echo GET /job >/dev/tcp/{db:host}/{db:port}' && busybox sleep 3 && exit 3
+    command: bash -c 'echo GET /job >/dev/tcp/{db:host}/{db:port}' && busybox sleep 3
     restart: always
 register:
   read: GET /{key}

@@ -1,4 +1,4 @@
-"""A small system of three roles: `db PORT DATA` stores values, `api PORT DB` passes requests on, and `worker DB` has no port."""
+"""A small system of three roles: `db PORT DATA` stores values, `api PORT DB` passes requests on, and `worker DB` has no port. `job`, `login` and `tired` are other workers."""
 import os, socket, sys, time
 
 
@@ -41,7 +41,7 @@ def serve(port, answer):
 def work(db, rounds='1000000'):
     """It dies if the database is away, and of a TypeError after its rounds."""
     for _ in range(int(rounds)):
-        ask(db, b'GET /job')
+        assert ask(db, b'GET /job')
         time.sleep(0.25)
     len(None)
 
@@ -51,5 +51,16 @@ if role == 'db':
     serve(words[0], lambda request: stored(request, words[1]))
 elif role == 'api':
     serve(words[0], lambda request: ask(words[1], request))
+elif role == 'job':
+    ask(words[0], b'GET /job')
+elif role == 'login':
+    link = socket.create_connection(words[0].split(':'))
+    link.sendall(b'GET /login')
+    time.sleep(3600)
+elif role == 'tired':
+    try:
+        work(*words)
+    except (OSError, AssertionError):
+        time.sleep(3600)
 else:
     work(*words)

@@ -1,4 +1,13 @@
-import type { Exit, FailedStart, NodeAddress, NodeCalls, NodeFile, StartAs, StartOccasion } from '#interfaces';
+import type {
+  Exit,
+  FailedStart,
+  NodeAddress,
+  NodeCalls,
+  NodeFile,
+  NodeTraffic,
+  StartAs,
+  StartOccasion,
+} from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { NodeClocks, type ServerClocks } from '../../injectors/clock/index.ts';
 import type { FaultyDisk } from '../../injectors/disk/index.ts';
@@ -73,6 +82,10 @@ export abstract class SupervisedDriver implements NodeDriver {
 
   async openPorts(): Promise<readonly number[]> {
     return ask('openPorts', this.node);
+  }
+
+  traffic(): NodeTraffic {
+    return ask('traffic', this.node);
   }
 
   async saveLog(): Promise<void> {

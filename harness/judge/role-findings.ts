@@ -1,0 +1,49 @@
+import { crashOf } from './crash.ts';
+import { roleSubject, type Shortfall } from './proofs.ts';
+import type { RoleWork } from './role-facts.ts';
+import type { RunFacts } from './run-facts.ts';
+import { hasStoppedNode } from './stuck-cluster.ts';
+
+/** Whether a node keeps failing without a fault. */
+export function isFailing(node: string, { roles = [] }: RunFacts): boolean {
+  return roles.some(({ failing }) => failing.includes(node));
+}
+
+/** A node that does not even stay up has a finding of its own. */
+export function failingNodesIn(facts: RunFacts): readonly string[] {
+  const failing = (facts.restarts ?? []).filter(({ node, isLooping }) => !isLooping && isFailing(node, facts));
+  return failing.map(({ node, count, status, logTail }) => {
+    const { message } = crashOf({ logTail });
+    return `${node} keeps failing without a fault. It was restarted ${count} times, and last ${status}${message === '' ? '' : `: ${message}`}`;
+  });
+}
+
+export function stoppedRolesIn(facts: RunFacts): readonly string[] {
+  return rolesWith('stopped', facts).map((role) => `${stoppedText(role)}: it has no connection to another node`);
+}
+
+/** Another run may still show these roles at work. */
+export function unprovedRolesIn(facts: RunFacts): readonly Shortfall[] {
+  const owed = (role: string, sentence: string): Shortfall => ({ subject: roleSubject(role), sentence });
+  return [
+    ...rolesWith('never', facts).map((role) => owed(role, `${neverText(role)}, so it was not tested`)),
+    ...rolesWith('idle', facts).map((role) => owed(role, `${stoppedText(role)}, although the clients went on`)),
+  ];
+}
+
+export function quietRolesIn(facts: RunFacts): readonly string[] {
+  return rolesWith('quiet', facts).map((role) => `${neverText(role)}, which may be right for a standby`);
+}
+
+/** The exit of a node may be the reason why others have nothing to do. */
+function rolesWith(wanted: RoleWork, facts: RunFacts): readonly string[] {
+  return (hasStoppedNode(facts) ? [] : (facts.roles ?? [])).flatMap(({ role, work }) => (work === wanted ? role : []));
+}
+
+function neverText(role: string): string {
+  return `the role ${role} never worked with another node`;
+}
+
+function stoppedText(role: string): string {
+  return `the role ${role} worked before the faults, but not after them`;
+}

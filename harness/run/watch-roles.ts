@@ -1,0 +1,31 @@
+import type { Op } from '#checker';
+import type { Cluster } from '#interfaces';
+import { roleFacts, runCourse, type SeenActivity } from '../judge/role-facts.ts';
+
+/** Simulated time is cheap, so there the wait covers a job that runs every two minutes. */
+const waitMsMax = { virtual: 125_000, real: 30_000 } as const;
+/** `restart: always` hides the exits of a worker, so a simulation watches it for at least this long after the faults. */
+const workerMsMin = 25_000;
+const everyMs = 1000;
+
+type Watch = Readonly<{ ops: readonly Op[]; isVirtual: boolean; mayWait: boolean; signal: AbortSignal }>;
+
+/** At the end of a run, waits for each role that has not worked yet, and for each node that may keep failing. Null: there are no roles. */
+export async function watchRoles(
+  cluster: Cluster,
+  { ops, isVirtual, mayWait, signal }: Watch,
+): Promise<SeenActivity | null> {
+  const { clock, roles = [] } = cluster;
+  if (cluster.activity === undefined || roles.length === 0) return null;
+  const course = runCourse(ops);
+  const hasWorker = roles.some(({ restarts, servesClients }) => restarts === true && !servesClients);
+  const leastMs = isVirtual && hasWorker ? course.healedMs + workerMsMin : 0;
+  const endMs = clock.nowNs() / 1e6 + waitMsMax[isVirtual ? 'virtual' : 'real'];
+  for (;;) {
+    const seen = { atMs: clock.nowNs() / 1e6, isWhole: true, nodes: cluster.activity() };
+    const isSettled = seen.atMs >= leastMs && roleFacts(roles, course, seen).every((role) => role.isSettled);
+    if (isSettled || seen.atMs >= endMs) return seen;
+    if (!mayWait || signal.aborted || cluster.unexpectedExits().length > 0) return { ...seen, isWhole: false };
+    await clock.sleep(everyMs, signal).catch(() => undefined);
+  }
+}
