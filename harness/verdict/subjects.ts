@@ -23,6 +23,10 @@ export function turnSubject(name: string): string {
   return `turn:${name}`;
 }
 
+export function isTurnSubject(subject: string): boolean {
+  return subject.startsWith(turnSubject(''));
+}
+
 /** The subjects of the entries of `--nemesis` that this fault stands for, such as `fault:kill`, `fault:kill@db` and `fault:kill@db2`. */
 export function subjectsOfFault(fault: WindowFault, cluster: NodesInRoles): readonly string[] {
   const name = faultName(fault);

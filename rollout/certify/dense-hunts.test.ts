@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import { noEvidence } from '#harness/verdict';
 import { denseHuntOf, doubtAbout } from './dense-hunts.ts';
 
+const passed = { ...noEvidence, runs: { passed: 3, failed: 0, inconclusive: 0 } };
+const owing = (subject: string, isRequired = true) => ({
+  shown: { wanted: [{ subject, isRequired, why: 'it was not seen' }], evidence: passed },
+});
 const enough = {
-  verdict: 'valid',
-  sentence: 'no violation in 3 valid runs.',
+  shown: { wanted: [], evidence: passed },
   runs: { valid: 3, unknown: 0, invalid: 0 },
   tried: { faults: { partition: 7, kill: 3 }, events: { 'leader-change': 2 }, recoveries: 3 },
   untried: { faults: ['stop', 'stall'], workloads: [] },
@@ -21,7 +25,13 @@ const stuck = {
 
 test.each([
   [{}, null],
-  [{ verdict: 'unknown', sentence: 'a check saw nothing.' } as const, 'a check saw nothing.'],
+  [owing('check:terms'), 'it was not seen'],
+  [owing('fault:stall', false), null],
+  [owing('turn:stall'), null],
+  [
+    { shown: { wanted: [], evidence: { ...passed, complaint: 'n1 exited.' } } },
+    'a run ended unknown, and may hide a bug: n1 exited',
+  ],
   [{ runs: { valid: 1, unknown: 0, invalid: 0 } }, 'no run of full length ended in time.'],
   [
     { runs: { valid: 1, unknown: 2, invalid: 0 }, unknown: [stuck] },

@@ -6,7 +6,7 @@ import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
-import { noEvidence } from '#harness/verdict';
+import { isTurnSubject, noEvidence, together } from '#harness/verdict';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { lackOf, required } from './proofs.ts';
@@ -155,39 +155,34 @@ export class DenseHunts implements AsyncDisposable {
   }
 }
 
-/** Why a hunt without a finding proves too little; null: it is enough. It has to be `valid` itself, and to have done enough. Pure. */
+/**
+ * Why a hunt without a finding proves too little; null: it is enough. It has to show all that any hunt has to, and some more. But it is
+ * short on purpose, so it need not try every kind of fault. The page lists those that it has not. Pure.
+ */
 export function doubtAbout(
   {
-    verdict,
-    sentence,
+    shown: own = { wanted: [], evidence: noEvidence },
     runs,
     tried,
     unknown: [first],
-  }: Pick<HuntedSystem, 'verdict' | 'sentence' | 'runs' | 'tried' | 'unknown'>,
+  }: Pick<HuntedSystem, 'shown' | 'runs' | 'tried' | 'unknown'>,
   hasLeader = true,
 ): string | null {
   const faults = Object.values(tried.faults).reduce((sum, count) => sum + count, 0);
+  const counts = { runs: runs.valid, faults, leaders: tried.events['leader-change'] ?? 0 };
   const whyFewRuns =
     first === undefined
       ? 'no run of full length ended in time.'
       : `${counted(runs.unknown, 'run')} ended unknown, first ${first.directory ?? `run ${first.run}`}: ${first.sentence}`;
   return lackOf({
+    ...own,
     wanted: [
       { ...required('runs', whyFewRuns), runs: 2 },
       { ...required('faults', `only ${counted(faults, 'fault')} took effect.`), runs: faultsMin },
       ...(hasLeader ? [required('leaders', 'the leader never changed.')] : []),
-      required('verdict', sentence),
+      ...own.wanted.filter(({ subject }) => !isTurnSubject(subject)),
     ],
-    evidence: {
-      ...noEvidence,
-      runs: { passed: runs.valid, failed: runs.invalid, inconclusive: 0 },
-      shown: {
-        runs: runs.valid,
-        faults,
-        leaders: tried.events['leader-change'] ?? 0,
-        verdict: Number(verdict === 'valid'),
-      },
-    },
+    evidence: together([own.evidence, { ...noEvidence, shown: counts }]),
   });
 }
 

@@ -74,9 +74,11 @@ function evidenceOfTrial({ what, verdict, sentence, complaint }: Trial): Evidenc
   );
 }
 
-/** The wanted proofs that are missing, each with its remedy; the most basic first. Pure. */
+/** The required proofs that are missing, each with its remedy; the most basic first. Pure. */
 export function missingProofs(tested: CommandEvidence): readonly string[] {
-  return verdictOf({ ...tested, findings: [] }).missing.flatMap(({ why }) => (why === '' ? [] : why));
+  return verdictOf({ ...tested, findings: [] }).missing.flatMap(({ isRequired, why }) =>
+    isRequired && why !== '' ? why : [],
+  );
 }
 
 /** Why the evidence is not enough. A missing proof comes before the general rules, because it has a remedy. Null: it is enough. Pure. */
