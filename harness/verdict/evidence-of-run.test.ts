@@ -3,7 +3,7 @@ import { parseFaultSpecs, partsOf } from '#nemesis';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { hinderedIn, noEvidence } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
-import { subjectOfEntry, subjectsOfFault } from './subjects.ts';
+import { failingCheck, subjectOfEntry, subjectsOfFault } from './subjects.ts';
 import { type MadeRun, madeRun } from './testing/made-run.ts';
 
 const of = (made: MadeRun) => evidenceOfRun(madeRun({ struck: ['kill@db'], proved: ['check:terms'], ...made }));
@@ -68,4 +68,11 @@ test.each([
   const [spec] = parseFaultSpecs(entry, nodes, { roles }).flatMap(partsOf);
   const shown = subjectsOfFault({ kind: 'partition', variant: 'isolate', grudge: { db1: ['api'] } }, { nodes, roles });
   expect(spec !== undefined && shown.includes(subjectOfEntry(spec))).toBe(expected);
+});
+
+test('a check that has passed its sabotage is wanted, until it fails in some run', () => {
+  const sabotaged = (noticesSabotage: boolean) =>
+    of({ facts: { verdicts: [{ checker: 'eventually', noticesSabotage, verdict: { kind: 'valid', evidence: [] } }] } });
+  expect(sabotaged(false).wanted).toMatchObject([{ subject: failingCheck, isRequired: false }]);
+  expect([false, true].map((notices) => failingCheck in sabotaged(notices).shown)).toEqual([false, true]);
 });
