@@ -52,6 +52,8 @@ export type RetestRuns = Readonly<{
   wanted: WantedViolation;
   /** The `retestDemands` of the failing run (default: none). */
   demands?: ReadonlyMap<string, string>;
+  /** The `unreachedCode` of the new program (default: none). */
+  unreached?: readonly WantedProof[];
   /** The other violations of the new program, with their standings. A failed run without any counts as new (default: none). */
   others?: readonly CountedFinding[];
 }>;
@@ -60,7 +62,8 @@ export type RetestRuns = Readonly<{
 type RetestProof = WantedProof & Readonly<{ outcome: RetestVerdict['outcome']; isShown?: boolean }>;
 
 /** Decides whether a change has fixed the `wanted` violation. No list of known bugs excuses that one. Pure. */
-export function retestVerdict({ singles, pairs, wanted, demands = new Map(), others = [] }: RetestRuns): RetestVerdict {
+export function retestVerdict(sources: RetestRuns): RetestVerdict {
+  const { singles, pairs, wanted, demands = new Map<string, string>(), unreached = [], others = [] } = sources;
   const tally = (side: keyof Pair): Tally =>
     tallyOf(
       pairs.map((pair) => pair[side]),
@@ -76,6 +79,7 @@ export function retestVerdict({ singles, pairs, wanted, demands = new Map(), oth
     ...[...demands].map(([key, why]) => required(key, 'proves-less', why)),
     ...serviceProofs(pairs, before, now),
     ...keptProofs(cured),
+    ...unreached.map((proof): RetestProof => ({ ...proof, outcome: 'proves-less' })),
     required('enough seeds', 'too-rare', tooRare, cured.length >= curedMin),
   ];
   const shown = Object.fromEntries(proofs.flatMap(({ subject, isShown }) => (isShown === true ? [[subject, 1]] : [])));

@@ -26,12 +26,14 @@ import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
+import type { WantedProof } from '../verdict/index.ts';
 import { readFoundPlan } from './found-plan.ts';
 import { withHarshestFaults } from './laboratory/edit-plan.ts';
 import { Laboratory, type TrialOptions } from './laboratory/laboratory.ts';
 import { type RepeatableRun, storedFailure } from './laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures, sideFailureLines } from './laboratory/side-failures.ts';
 import { attemptText, outcomeOf } from './laboratory/tally.ts';
+import { unreachedCode } from './reach/unreached-code.ts';
 import { retestDemands } from './retest-demands.ts';
 import { countedFindings, entryLines, isExcused, retestFindings } from './retest-findings.ts';
 import {
@@ -84,6 +86,8 @@ export const usualSeeds = 100;
 const failuresEnough = 20;
 /** The choice of a plan ends when one has failed this often, or after this share of the time or this many runs. */
 const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
+/** The code that the programs reach is compared in this many runs. */
+const reachRuns = 3;
 const changesShownMax = 5;
 
 /** A run of the new program. `name`: that of a harsher run. */
@@ -181,8 +185,10 @@ export async function retest(
   singles.forEach(take);
 
   const pairs: Pair[] = [];
+  const cured: RunPlan[] = [];
+  let unreached: readonly WantedProof[] = [];
   const judge = (): RetestVerdict =>
-    retestVerdict({ singles, pairs, wanted, demands, others: countedFindings([...found.values()], known) });
+    retestVerdict({ singles, pairs, wanted, demands, unreached, others: countedFindings([...found.values()], known) });
   const hasAnswer = (): boolean => {
     const { outcome, before } = judge();
     const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
@@ -197,7 +203,7 @@ export async function retest(
           context,
         );
   let hasFunctions = true;
-  function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, NewAttempt | null]>> {
+  function* jobs(one: RunPlan): Iterator<Job<readonly [RunPlan, RetestAttempt | null, NewAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
       // Half a fix may move a race to another function, and any change may rename one.
       const isWide = one.races !== undefined && (count % 2 === 0 || !hasFunctions);
@@ -208,25 +214,27 @@ export async function retest(
         seed: laterSeed(plan, choice.runsMax + count),
       };
       yield async (unwanted) => [
-        seeded.seed,
+        seeded,
         await lab.run(seeded, old, { unwanted }).then(servedAttempt),
         await runNew(seeded, { unwanted }),
       ];
     }
   }
-  for await (const [seed, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
+  for await (const [seeded, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
     if (before === null || now === null) break;
     pairs.push({ before, now });
     hasFunctions &&= now.lacksHolds !== true;
     const outcome = outcomeOf(now, wanted);
     settleOld(before);
     take(now);
+    if (outcomeOf(before, wanted) === 'same' && now.evidence.runs.passed > 0 && cured.push(seeded) === reachRuns)
+      unreached = await unreachedCode(cured, { lab, wanted, old, current });
     const failed = (side: keyof Pair): number =>
       pairs.filter((pair) => outcomeOf(pair[side], wanted) === 'same').length;
     const tally = `failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now`;
     runner.show?.({ doing: 'each seed on the old and the new program', results: [tally] });
     if (before.verdict === 'invalid' || now.verdict === 'invalid' || pairs.length % 10 === 0)
-      say(`seed ${seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, wanted)}` : ''}`);
+      say(`seed ${seeded.seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, wanted)}` : ''}`);
     if (hasAnswer()) break;
   }
 

@@ -14,17 +14,17 @@ import { Laboratory, type LaboratoryContext } from '../search/laboratory/laborat
 import { type RepeatableRun, storedFailure } from '../search/laboratory/repeatable-run.ts';
 import { type SideFailure, SideFailures, sideFailureLines } from '../search/laboratory/side-failures.ts';
 import { attemptText } from '../search/laboratory/tally.ts';
+import { type FailingReach, recordedReach } from '../search/reach/recorded-reach.ts';
+import { withSparePlace } from '../search/reach/written-place.ts';
 import { retestDemands } from '../search/retest-demands.ts';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import { type Draft, draftsOfRun } from './drafts-of-run.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { neededRuns } from './file-verdict.ts';
 import { openTestFile, type TestFileRequest } from './open-test-file.ts';
-import { type FailingReach, recordedReach } from './recorded-reach.ts';
 import { shorterDrafts } from './shorter-drafts.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
 import { testFileText } from './test-file-text.ts';
-import { withSparePlace } from './written-place.ts';
 import { withoutEmptySteps } from './written-steps.ts';
 
 /** `halfTime` ends the explanation, so that time is left to run the file. */

@@ -9,12 +9,12 @@ import { readObservations } from '../run/stored-run.ts';
 import { NotSimulated } from '../runner/supervise-run.ts';
 import { withMuted } from '../search/laboratory/edit-plan.ts';
 import type { Laboratory, Trial } from '../search/laboratory/laboratory.ts';
+import { watchedFunctions } from '../search/reach/reach.ts';
+import { type FailingReach, failingReach } from '../search/reach/recorded-reach.ts';
 import { metDemands } from '../search/retest-demands.ts';
 import { evidenceOfTrial, servedIn } from '../search/served-attempt.ts';
 import { evidenceOfFileRun, type SeenRun, subjectsOfPass } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
-import { watchedFunctions } from './reach.ts';
-import { type FailingReach, failingReach } from './recorded-reach.ts';
 import { stepMisses } from './step-effects.ts';
 import { noFault } from './test-file.ts';
 

@@ -2,6 +2,7 @@
 import { counted } from '#foundation';
 import { isSameViolation, type Violation } from '../failure/violation.ts';
 import { faultSubject } from '../judge/proofs.ts';
+import { type RunReach, reachProofs, reachShown } from '../search/reach/reach.ts';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import {
   anyFault,
@@ -15,7 +16,6 @@ import {
   type WantedProof,
 } from '../verdict/index.ts';
 import type { OpenTestFile } from './open-test-file.ts';
-import { type RunReach, reachProofs, reachShown } from './reach.ts';
 import type { Miss } from './step-effects.ts';
 import { noFault } from './test-file.ts';
 

@@ -1,11 +1,11 @@
 import { inOrder, type Job, OperatingError, StoreFull, visibleText } from '#foundation';
 import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
 import { attemptText } from '../search/laboratory/tally.ts';
+import type { Reach } from '../search/reach/reach.ts';
+import { type FailingReach, recordedReach } from '../search/reach/recorded-reach.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { isRecorded, neededRuns } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
-import type { Reach } from './reach.ts';
-import { type FailingReach, recordedReach } from './recorded-reach.ts';
 
 /** With fewer failing runs, too many places are in all of them by chance. */
 const failuresWanted = 3;

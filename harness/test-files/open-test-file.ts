@@ -6,14 +6,14 @@ import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { withWindows } from '../search/laboratory/edit-plan.ts';
+import type { Reach } from '../search/reach/reach.ts';
+import { readPlace } from '../search/reach/written-place.ts';
 import type { Rate } from '../search/triage/failure-rates.ts';
 import { YamlValue } from '../yaml/yaml-value.ts';
 import { at, located } from './located.ts';
 import { openScene } from './open-scene.ts';
 import { plannedStep } from './planned-step.ts';
-import type { Reach } from './reach.ts';
 import { type TestFile, testFileSchema, usual, type WrittenStep } from './test-file.ts';
-import { readPlace } from './written-place.ts';
 
 /** `system`, `set` and `image` override the file. `text`: its content (default: it is read). */
 export type TestFileRequest = Readonly<{

@@ -6,6 +6,7 @@ import type { Violation } from '../failure/violation.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
 import { attemptText } from '../search/laboratory/tally.ts';
+import { rebuiltPlaces } from '../search/reach/written-place.ts';
 import { countedFindings, entryLines, isExcused, retestFindings } from '../search/retest-findings.ts';
 import {
   anyFault,
@@ -21,7 +22,6 @@ import {
 import { type FileRun, fileRun } from './file-run.ts';
 import { fileEvidence, hasBug, isRecorded, neededRuns, passSubject, spoilingSteps, stepWords } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
-import { rebuiltPlaces } from './written-place.ts';
 
 /** `seed`: that of the first run. `runs` null: as many as the recorded rate needs. `onFailure` gets the run that fails the test. */
 export type TestFileContext = LaboratoryContext &

@@ -19,9 +19,9 @@ import {
 } from '#nemesis';
 import { planFaults } from '../plan/plan-faults.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
+import { readPlace } from '../search/reach/written-place.ts';
 import { type Aim, aimOf, type Cast, isName, linksOf, nodeOf, nodesOf, shapes, wordsOf } from './targets.ts';
 import type { WrittenStep } from './test-file.ts';
-import { readPlace } from './written-place.ts';
 
 /** `zones`: the value of `--zones`. `hasWindows`: the schedule is not dense, so its only anchor is the leader. */
 export type FaultSetting = Cast &

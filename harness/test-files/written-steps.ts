@@ -14,9 +14,9 @@ import {
 } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { isChosen } from '../search/laboratory/repeated-steps.ts';
+import { writtenPlace } from '../search/reach/written-place.ts';
 import { type Aim, aimOf, isName, linksText, positionOf, shapeOf, wordsFor, wordsOf } from './targets.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
-import { writtenPlace } from './written-place.ts';
 
 /** The first steps of a plan, as a test file has them. Choices without a key, such as the speed of a slow link, are drawn again. Pure. */
 export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep[] {

@@ -2,8 +2,8 @@
 
 import type { Op } from '#checker';
 import type { DiskCall, Place, UnexpectedExit } from '#interfaces';
-import type { Violation } from '../failure/violation.ts';
-import { faultWindows } from '../judge/fault-windows.ts';
+import type { Violation } from '../../failure/violation.ts';
+import { faultWindows } from '../../judge/fault-windows.ts';
 import type { Reach, RunReach } from './reach.ts';
 import { writtenPlace } from './written-place.ts';
 

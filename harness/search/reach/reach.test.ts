@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import type { DiskCall, Place, ReachedPlace } from '#interfaces';
-import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
-import { type Reach, reachProofs, reachShown } from './reach.ts';
+import { violationOfKind } from '../../failure/testing/violation-of-kind.ts';
+import { type Reach, reachProofs, reachShown, unreachedPieces } from './reach.ts';
 import { failingReach, recordedReach } from './recorded-reach.ts';
 
 const entry = (name: string): Place => ({ kind: 'function', name });
@@ -62,4 +62,12 @@ test.each([
   const run = { served: { write: 30 }, places };
   const lacking = reachProofs(reach, [run], 1).filter(({ subject }) => !reachShown(reach, run).includes(subject));
   expect(lacking.map(({ subject, isRequired }) => [subject.replace('part:', ''), isRequired])).toEqual(missing);
+});
+
+test('a stored run requires only code that still exists and has changed the disk', () => {
+  const required = (...places: readonly ReachedPlace[]) =>
+    unreachedPieces(reach, [append, ...places]).map(({ isRequired }) => isRequired);
+  expect(required(idle('compact'), idle('evict'))).toEqual([true, false]);
+  expect(required()).toEqual([false]);
+  expect(required(idle('compact'), truncate)).toEqual([]);
 });

@@ -3,7 +3,7 @@
 import { counted } from '#foundation';
 import type { ReachedPlace } from '#interfaces';
 import { isNamed } from '#nemesis';
-import { partSubject, type WantedProof } from '../verdict/index.ts';
+import { partSubject, type WantedProof } from '../../verdict/index.ts';
 import { readPlace } from './written-place.ts';
 
 /**
@@ -64,6 +64,24 @@ export function reachProofs(
     return { subject, isRequired: true, runs, why };
   });
   return [...ofWork, ...ofCode];
+}
+
+/**
+ * The pieces that these places lack, for the retest of a stored run. That has no file in which to accept a change. So a piece is only required if
+ * the program still has its function, and neither enters it nor makes its calls.
+ */
+export function unreachedPieces({ code = [] }: Reach, places: readonly ReachedPlace[]): readonly WantedProof[] {
+  return code
+    .filter((piece) => !piece.some((text) => isReached(text, places)))
+    .flatMap((piece) => {
+      const hasCall = piece.some((text) => readPlace(text).place.kind === 'call');
+      const isUnused = piece.some((text) => isIdle(text, places));
+      const isRequired = hasCall && isUnused;
+      const why = isRequired
+        ? `the failing runs reached "${piece[0]}", and the new program does not. If the fix has made that code needless, remove it`
+        : 'the failing runs reached it, and the new program does not';
+      return hasCall || isUnused ? { subject: pieceSubject(piece), isRequired, why } : [];
+    });
 }
 
 /** A fix may be slower, or refuse what the bug has accepted. */
