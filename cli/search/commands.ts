@@ -159,10 +159,10 @@ const huntHelp: HelpPage = {
   details: [
     'A hunt injects only faults that the system promises to survive. Real nodes run one cluster at a time. With --environment sim it uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
     'Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.',
-    'A hunt is inconclusive if no run finished, most runs ended unknown, a seed did not repeat, or a seed exceeded its time limit.',
+    'A hunt is inconclusive if no run passed with a fault, a fault that you named was not tested, the system or its check complained, most runs ended unknown, or a seed did not repeat or exceeded its time limit.',
     unitsHelp,
   ],
-  statuses: '0 no run failed, 1 a violation, 2 inconclusive, 254 wrong usage, 255 internal error',
+  statuses: '0 no new finding, 1 a new finding, 2 inconclusive, 254 wrong usage, 255 internal error',
   moreExamples: [
     'hunt --system etcd --workload register --set reads=serializable --time-limit 15m',
     'hunt --mutant no-k2a --seed 1 --seeds 500',
