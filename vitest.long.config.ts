@@ -9,7 +9,7 @@ const computing = [
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/{antithesis,ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,restarted-roles,stacks}',
   'cli/quorum/simulated-paxos',
-  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,test-files,watching}',
+  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
@@ -48,7 +48,7 @@ const paced = [
 
 /** They take over a minute, so they begin first, and do not leave a core idle at the end. */
 const slowest =
-  /cli\/(?:disk-bugs|documented-steps|maelstrom|search\/(?:crossed-checks|declared-checks|explained|failed-scenes|stored-plan)|simulated-programs)\./;
+  /cli\/(?:disk-bugs|documented-steps|maelstrom|search\/(?:crossed-checks|declared-checks|excuses|explained|failed-scenes|stored-plan)|simulated-programs)\./;
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
