@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { definitionOptions, setUpOptions } from '#definitions';
-import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
+import { askedSeed, askedWorkers, durationMs, UsageError, visibleText, wholeNumber } from '#foundation';
 import { expectedFinding, knownBugs, withEntry } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
@@ -140,6 +140,9 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
   const explains = options.explain !== false && !isPart;
+  const known = knownBugs(system);
+  for (const { fingerprint, until } of system.known?.filter((entry) => !known.includes(entry)) ?? [])
+    runner.say(visibleText(`the entry ${fingerprint} of "known" has expired on ${until}, so its bug counts as new`));
   const place = {
     ...limits,
     runner,
@@ -147,7 +150,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     memory,
     explains,
     baseline,
-    known: knownBugs(system),
+    known,
     expects: expectedFinding(),
     hasPage: !isWorker(),
   };

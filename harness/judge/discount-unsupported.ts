@@ -1,4 +1,5 @@
 import type { NamedVerdict, SystemAudit } from '#interfaces';
+import { checkComplains } from './proofs.ts';
 
 /** The checkers' verdicts, and the contradictions in the run's record. */
 export type UncheckedVerdicts = Readonly<{
@@ -60,5 +61,5 @@ function downgradeToUnknown(named: NamedVerdict): NamedVerdict {
   if (verdict.kind !== 'invalid') return named;
   const [first = ''] = verdict.evidence;
   const reason = `This is not evidence against the nodes, because the record of the run is wrong: ${first}`;
-  return { checker, verdict: { kind: 'unknown', reasons: [reason] } };
+  return { checker, verdict: { kind: 'unknown', code: checkComplains, reasons: [reason] } };
 }

@@ -107,9 +107,8 @@ type RunFaults = Readonly<Record<'tried' | 'effective' | 'idle' | 'hit' | 'left'
 function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaults {
   const { windows, simulation } = facts;
   const numbers = new Set(windows.filter(({ outcome }) => outcome === 'effective').map(({ number }) => number));
-  const struck = faultWindows(ops)
-    .filter(({ number }) => numbers.has(number))
-    .flatMap(partsOfWindow);
+  const proved = faultWindows(ops).filter(({ number }) => numbers.has(number));
+  const struck = proved.flatMap(partsOfWindow);
   const injected = new Set(windows.flatMap(({ names }) => names));
   const effective = new Set(struck.map(faultName));
   const muted = plan.schedule.filter(({ isMuted }) => isMuted === true);
@@ -132,7 +131,9 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
     ],
     left: muted.flatMap((step) => namesIn(step.plan).flatMap((name) => chosenSubjects(name, victimsOf(step), plan))),
     subjects: [
-      ...struck.flatMap((fault) => subjectsOfFault(fault, plan)),
+      ...proved.flatMap((window) =>
+        partsOfWindow(window).flatMap((fault) => subjectsOfFault(fault, plan, plan.schedule[window.number - 1]?.plan)),
+      ),
       ...(hasHolds ? [heldThreads] : []),
       ...(hasHolds || struck.length > 0 ? [anyFault] : []),
     ],

@@ -1,7 +1,18 @@
 /** The names of the things that runs show about faults. Checks have `checkSubject`, and a command may add subjects of its own. */
 
 import type { NodesInRoles, WindowFault } from '#interfaces';
-import { faultName, hitLinks, hitNodes, roleOfNode, rolesOf, type SingleSpec } from '#nemesis';
+import {
+  type FaultPlan,
+  faultName,
+  hitLinks,
+  hitNodes,
+  leaderTarget,
+  namesIn,
+  printTarget,
+  roleOfNode,
+  rolesOf,
+  type SingleSpec,
+} from '#nemesis';
 import { faultSubject } from '../judge/proofs.ts';
 
 /** The system has survived some fault. Holding threads counts as one. */
@@ -27,14 +38,18 @@ export function isTurnSubject(subject: string): boolean {
   return subject.startsWith(turnSubject(''));
 }
 
-/** The subjects of the entries of `--nemesis` that this fault stands for, such as `fault:kill`, `fault:kill@db` and `fault:kill@db2`. */
-export function subjectsOfFault(fault: WindowFault, cluster: NodesInRoles): readonly string[] {
+/**
+ * The subjects of the entries of `--nemesis` that this fault stands for, such as `fault:kill`, `fault:kill@db` and `fault:kill@db2`.
+ * `planned`: its step, which knows whether it was aimed at the leader or a majority.
+ */
+export function subjectsOfFault(fault: WindowFault, cluster: NodesInRoles, planned?: FaultPlan): readonly string[] {
   const name = faultName(fault);
   const namesOf = (node: string): readonly string[] => [node, roleOfNode(cluster, node)?.name ?? node];
   const isSingle = fault.kind !== 'overlap' && fault.kind !== 'quorum';
   const links = isSingle ? hitLinks(fault) : [];
   const nodes = isSingle ? [...hitNodes(fault), ...links.flatMap(({ from, to }) => [from, to])] : [];
   const targets = [
+    ...(planned === undefined ? [] : plannedTargets(planned, name)),
     ...nodes.flatMap(namesOf),
     ...links.flatMap(({ from, to }) => namesOf(from).flatMap((one) => namesOf(to).map((other) => `${one}>${other}`))),
   ];
@@ -43,24 +58,23 @@ export function subjectsOfFault(fault: WindowFault, cluster: NodesInRoles): read
   return entries.flatMap((entry) => suffixes.map((suffix) => faultSubject(`${entry}${suffix}`)));
 }
 
+function plannedTargets(plan: FaultPlan, name: string): readonly string[] {
+  if (plan.on === 'overlap') return plan.parts.flatMap((part) => plannedTargets(part, name));
+  if (plan.on === 'quorums' || !namesIn(plan).includes(name)) return [];
+  return plan.on === 'leader' ? [leaderTarget(plan)] : plan.target === null ? [] : [plan.target];
+}
+
 /** The subjects by which an answer names a fault that we have chosen: its kind, or its kind on each role that it hits. */
 export function chosenSubjects(name: string, hit: readonly string[], cluster: NodesInRoles): readonly string[] {
   const roles = rolesOf(cluster).length > 1 ? hit.flatMap((node) => roleOfNode(cluster, node)?.name ?? []) : [];
   return [name, ...new Set(roles.map((role) => `${name}@${role}`))].map(faultSubject);
 }
 
-/** The subject of an entry of `--nemesis`. It has the variant and the node, role or link that the user has written. */
+/** The subject of an entry of `--nemesis`. It has the variant and the target that the user has written, except for a zone. */
 export function subjectOfEntry(spec: SingleSpec): string {
   const { text, variants, target } = spec;
   const [variant] = variants?.length === 1 && /^[^=@]*:/.test(text) ? variants : [];
-  const place =
-    target?.kind === 'node'
-      ? target.node
-      : target?.kind === 'link'
-        ? `${target.from}>${target.to}`
-        : target?.kind === 'word' && text.includes('@')
-          ? target.role
-          : undefined;
+  const place = target === null || target.kind === 'zone' || !text.includes('@') ? undefined : printTarget(target);
   return faultSubject(
     `${faultName(spec)}${variant === undefined ? '' : `:${variant}`}${place === undefined ? '' : `@${place}`}`,
   );

@@ -1,7 +1,7 @@
 import type { VerdictKind } from '#checker';
 import type { KnownBug } from '#interfaces';
 import type { Standing } from '../failure/sent-finding.ts';
-import { type Evidence, mergedProofs, together, type WantedProof } from './evidence.ts';
+import { type Evidence, hinderedIn, mergedProofs, together, type WantedProof } from './evidence.ts';
 
 /** A violation that the runs have had. `excuse` names its ticket or the baseline. `hinders`: the subjects of the runs that had it. */
 export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }>;
@@ -40,7 +40,9 @@ export type CommandVerdict = Readonly<{
  */
 export function verdictOf({ wanted, evidence, findings, doubts = [] }: VerdictSources): CommandVerdict {
   const { runs, complaint } = evidence;
+  const hindered = hinderedIn(evidence);
   const missing = mergedProofs([...wanted, ...evidence.wanted])
+    .map((proof) => (hindered.includes(kindOf(proof.subject)) ? { ...proof, isHindered: true } : proof))
     .map((proof): MissingProof => ({ ...proof, shown: shownBy(evidence, proof), excuses: excusesOf(proof, findings) }))
     .filter((proof) => proof.shown < (proof.runs ?? 1));
   const ended = (verdict: VerdictKind, reason: VerdictReason): CommandVerdict => ({ verdict, reason, missing });
@@ -81,6 +83,11 @@ export function countedFinding(
   return { standing: is, hinders, ...((is === 'known' || is === 'baseline') && { excuse }) };
 }
 
+/** The subject of a fault without its variant and target. */
+function kindOf(subject: string): string {
+  return /^fault:[^:@]*/.exec(subject)?.[0] ?? subject;
+}
+
 function shownBy({ shown }: Evidence, { subject }: WantedProof): number {
   return Object.hasOwn(shown, subject) ? (shown[subject] ?? 0) : 0;
 }
@@ -89,6 +96,6 @@ function shownBy({ shown }: Evidence, { subject }: WantedProof): number {
 function excusesOf({ subject, isHindered }: WantedProof, findings: readonly CountedFinding[]): readonly string[] {
   if (isHindered !== true) return [];
   const excused = findings.filter(({ excuse }) => excuse !== undefined);
-  const own = excused.filter(({ hinders = [] }) => hinders.includes(subject));
+  const own = excused.filter(({ hinders = [] }) => [subject, kindOf(subject)].some((one) => hinders.includes(one)));
   return [...new Set((own.length > 0 ? own : excused).flatMap(({ excuse }) => excuse ?? []))];
 }
