@@ -4,12 +4,13 @@
  *
  * Each command runs as the test of a night, so that one execution gives both verdicts. A real night would draw its seeds at random.
  */
-import { writeFileSync } from 'node:fs';
+import { realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { summarizeNight } from '../../harness/nightly/classify.ts';
 import { summaryForLog } from '../../harness/nightly/night-reports.ts';
 import { runCommand } from '../../harness/subcommand/run-command.ts';
+import type { Ended } from '../testing/start-ballotproof.ts';
 import { type TinyBug, type TinyStore, tinyStore } from '../testing/tiny-store.ts';
 
 /** So the hunts choose between kills and pauses themselves. */
@@ -90,11 +91,24 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
     });
 
     test('in a hunt, if "restart: always" covers the old one', async () => {
-      const role = 'roles: { n1: { process: "exec ./server {port} {data}", clients: true, restart: always } }';
+      // That key excuses an exit, but no crash. So here the first start after a kill ends with a status.
+      const start = 'if rm {data}/running; then sleep 0.2; exit 1; fi; exec ./server {port} {data}';
+      const role = `roles: { n1: { process: "${start}", clients: true, restart: always } }`;
       const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
       const definition = beside(build(bugs), 'restarted.yaml', [role, clients, twoFaults].join('\n'));
       expectEnd(await night(`hunt --system ${definition} ${hunting} --no-explain`), '');
     });
+  });
+
+  test('is neither red nor green in "retest" of a run whose steps always meet the known bug, but red with a new bug', async () => {
+    const faults = '--environment sim --rate 50 --nemesis pause,kill --nemesis-interval 1 --time-limit 4 --seed 1';
+    await store.call('run', 'register', '--system', build(['forgetsInPause']), ...faults.split(' '));
+    const retest = (...bugs: readonly TinyBug[]): Promise<Ended> =>
+      store.call('retest', run, '--system', build(bugs, 'the definition'), '--seeds', '2', '--workers', '1');
+    const run = realpathSync(join(store.folder, 'store', 'latest'));
+    const old = await retest('crashesAtStart');
+    expect([old.status, old.stdout]).toEqual([2, expect.stringContaining('ABC-12')]);
+    expect((await retest('crashesAtStart', 'dropsWrites')).status).toBe(1);
   });
 
   test.each(['hunt --workers 1 --seeds 3', 'run register --time-limit 4'])(

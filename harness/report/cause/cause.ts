@@ -131,12 +131,14 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     const words = trouble.isTypical === true ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
     const earlierKinds = new Set(parts.flatMap((part) => (part.kind === kind ? (part.earlierKinds ?? []) : [])));
     const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
-    const earlier = course.windows.filter(({ injectedNs }) => atMs === null || injectedNs / 1e6 <= atMs);
+    // The work of an operation may be lost long after its answer.
+    const untilMs = moment?.isOfOperation === true ? null : atMs;
+    const earlier = course.windows.filter(({ injectedNs }) => untilMs === null || injectedNs / 1e6 <= untilMs);
     const sorts = [
       ...(hasHolds(whole) ? [raceSort] : []),
       ...earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))),
       ...timedScenes(course.ops).flatMap(({ played, fromMs }) =>
-        fromMs <= (atMs ?? fromMs) ? sceneSorts(played.scene) : [],
+        fromMs <= (untilMs ?? fromMs) ? sceneSorts(played.scene) : [],
       ),
     ];
     const violation: Violation = {
