@@ -161,3 +161,6 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */
   collect(signal: AbortSignal): Promise<readonly CollectedNode[]>;
 }
+
+/** What the nodes had done at a time of the history. `isWhole`: the run has waited for the roles in doubt. */
+export type SeenActivity = Readonly<{ atMs: number; isWhole: boolean; nodes: readonly NodeActivity[] }>;

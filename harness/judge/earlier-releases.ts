@@ -16,11 +16,6 @@ export function wasUnready(sentence: string): boolean {
   return sentence.includes('not ready') && !sentence.includes('in state T');
 }
 
-/** Plans without `judgesRefusals` know a lost comparison, an empty queue and a held lock by these words. */
-export function hasWordsOfAnswer(error: string): boolean {
-  return /another value|no value|mismatch|empty|held/i.test(error);
-}
-
 /** The node that led. Its name begins the text. */
 export function leaderOfSpan({ node, text }: LeaderSpan): string | undefined {
   return node ?? text.split(' ')[0];

@@ -1,13 +1,10 @@
 /** Decides for each role whether it was seen at work, and whether its nodes keep failing without a fault. */
 
 import type { Op } from '#checker';
-import type { NodeActivity, Role } from '#interfaces';
+import type { NodeActivity, Role, SeenActivity } from '#interfaces';
 import { hitNodes } from '#nemesis';
 import { recoveryMs } from '../run/failure-streak.ts';
 import { faultWindows, partsOfWindow } from './fault-windows.ts';
-
-/** What the nodes had done at a time of the history. `isWhole`: the run has waited for the roles in doubt. */
-export type SeenActivity = Readonly<{ atMs: number; isWhole: boolean; nodes: readonly NodeActivity[] }>;
 
 /**
  * `unseen`: the run cannot tell. `quiet`: it has not worked, and may have had no reason to. `never`: it has not worked. `stopped`: it worked

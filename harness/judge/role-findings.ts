@@ -18,17 +18,20 @@ export function failingNodesIn(facts: RunFacts): readonly string[] {
   });
 }
 
+/** Another run in which such a role works does not show that it survives these faults. */
 export function stoppedRolesIn(facts: RunFacts): readonly string[] {
-  return rolesWith('stopped', facts).map((role) => `${stoppedText(role)}: it has no connection to another node`);
+  return [
+    ...rolesWith('stopped', facts).map((role) => `${stoppedText(role)}: it has no connection to another node`),
+    ...rolesWith('idle', facts).map((role) => `${stoppedText(role)}, although the clients went on`),
+  ];
 }
 
 /** Another run may still show these roles at work. */
 export function unprovedRolesIn(facts: RunFacts): readonly Shortfall[] {
-  const owed = (role: string, sentence: string): Shortfall => ({ subject: roleSubject(role), sentence });
-  return [
-    ...rolesWith('never', facts).map((role) => owed(role, `${neverText(role)}, so it was not tested`)),
-    ...rolesWith('idle', facts).map((role) => owed(role, `${stoppedText(role)}, although the clients went on`)),
-  ];
+  return rolesWith('never', facts).map((role) => ({
+    subject: roleSubject(role),
+    sentence: `${neverText(role)}, so it was not tested`,
+  }));
 }
 
 export function quietRolesIn(facts: RunFacts): readonly string[] {

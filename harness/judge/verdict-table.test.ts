@@ -67,6 +67,13 @@ const cases: readonly Case[] = [
     'the role mail worked before the faults, but not after them: it has no connection to another node',
   ],
   [
+    'a role that only keeps its connection',
+    { roles: [{ ...mail, work: 'idle' }] },
+    'unknown',
+    2,
+    'the role mail worked before the faults, but not after them, although the clients went on',
+  ],
+  [
     'a role that was not seen at work',
     { roles: [{ ...mail, work: 'never' }] },
     'unknown',

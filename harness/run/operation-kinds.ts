@@ -1,7 +1,6 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import { accessOf, type Workload } from '#workloads';
-import { hasWordsOfAnswer } from '../judge/earlier-releases.ts';
 import { attemptsMin, extended, type FailureStreak, longOutage, type Outage, outageOf } from './failure-streak.ts';
 import { KnownObjects } from './known-objects.ts';
 import { isTaking } from './object-access.ts';
@@ -190,4 +189,9 @@ function lossOf({ name, f, hasWorked, isBack, failures, refusals }: Kind, nodeCo
 
 function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {
   return refusedBy === 'value';
+}
+
+/** Plans without `judgesRefusals` know a lost comparison, an empty queue and a held lock by these words. */
+function hasWordsOfAnswer(error: string): boolean {
+  return /another value|no value|mismatch|empty|held/i.test(error);
 }

@@ -1,8 +1,15 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { NodeRecords } from '#checker';
-import type { CollectedNode, NodeRestarts, SeenFinalCheck, SeenSetUp, StepOutcome, UnexpectedExit } from '#interfaces';
-import type { SeenActivity } from '../judge/role-facts.ts';
+import type {
+  CollectedNode,
+  NodeRestarts,
+  SeenActivity,
+  SeenFinalCheck,
+  SeenSetUp,
+  StepOutcome,
+  UnexpectedExit,
+} from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';

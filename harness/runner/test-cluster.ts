@@ -28,13 +28,13 @@ import { waitForAnswers } from '../run/wait-for-answers.ts';
 import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
-import { watchRoles } from '../run/watch-roles.ts';
 import { whileWatching } from '../run/while-watching.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
 import { isConvicted } from './is-convicted.ts';
 import { runFinalCheck, runFirstCheck } from './run-final-check.ts';
 import { ViolationWatch } from './violation-watch.ts';
+import { watchRoles } from './watch-roles.ts';
 
 /** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
 export type RunExecution = PlannedTest &

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Explanation, Op } from '#checker';
+import { type Explanation, type Op, pairOps } from '#checker';
 import type { Fault } from '#interfaces';
 import { describeFault } from '#nemesis';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
@@ -316,4 +316,21 @@ test('neither a logged alarm nor a wrong answer hides a cluster that hangs', () 
     kindsIn({ ...failingWith('timeout'), verdicts }),
     kindsIn({ ...failingWith('too little money'), verdicts }),
   ]).toEqual([['alarm slow disk', 'stuck'], ['bank', 'stuck'], ['bank']]);
+});
+
+test('a kill after an operation may be the trigger of its lost work', () => {
+  const [operation] = pairOps([
+    { index: 0, process: 0, type: 'invoke', f: 'submit', value: 1, timeNs: 1e9 },
+    { index: 1, process: 0, type: 'ok', f: 'submit', value: 1, timeNs: 2e9 },
+  ]);
+  const verdict = {
+    kind: 'invalid',
+    evidence: ['job 1 is lost'],
+    namedOperations: operation ? [operation] : [],
+  } as const;
+  const { violations } = causeIn({
+    faults: [[5, { kind: 'kill', nodes: ['n1'] }]],
+    verdicts: [{ checker: 'eventually', verdict }],
+  });
+  expect(violations).toMatchObject([{ atMs: 2000, after: ['restart'] }]);
 });

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
-import type { Cluster } from '#interfaces';
-import { roleFacts, runCourse, type SeenActivity } from '../judge/role-facts.ts';
+import type { Cluster, SeenActivity } from '#interfaces';
+import { roleFacts, runCourse } from '../judge/role-facts.ts';
 
 /** Simulated time is cheap, so there the wait covers a job that runs every two minutes. */
 const waitMsMax = { virtual: 125_000, real: 30_000 } as const;
