@@ -67,13 +67,6 @@ const cases: readonly Case[] = [
     'the role mail worked before the faults, but not after them: it has no connection to another node',
   ],
   [
-    'a role that only keeps its connection',
-    { roles: [{ ...mail, work: 'idle' }] },
-    'unknown',
-    2,
-    'the role mail worked before the faults, but not after them, although the clients went on',
-  ],
-  [
     'a role that was not seen at work',
     { roles: [{ ...mail, work: 'never' }] },
     'unknown',
@@ -735,4 +728,9 @@ test('faults at places that a dense run never reached do not count against it', 
   const idle = [2, 3, 4, 5].map((number) => goodWindow({ number, outcome: 'idle', hitsCalls: true, isAtPlace: true }));
   const facts = factsOfAGoodRun({ dense: { reads: 9, writes: 9 }, windows: [goodWindow(), ...idle] });
   expect(combinedVerdict(findings(facts))).toBe('valid');
+});
+
+test('no other run makes up for a role that only keeps its connection after the faults', () => {
+  const found = findings(factsOfAGoodRun({ roles: [{ ...mail, work: 'idle' }] }));
+  expect(found).toMatchObject([{ verdict: 'unknown', isComplaint: true }]);
 });
