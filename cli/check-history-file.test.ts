@@ -78,22 +78,22 @@ describe('a standalone history file', () => {
     expect((await check(path, '--unwritten-reads', 'ignored')).status).toBe(0);
   });
 
+  const r = (key: string, value: number): unknown => ['r', key, value];
+  const w = (key: string, value: number): unknown => ['w', key, value];
+  const done = (process: number, ...value: readonly unknown[]): string =>
+    event(process, 'invoke', 'txn', value) + event(process, 'ok', 'txn', value);
+  const halfSeen = (): string => done(0, w('x', 1)) + done(0, w('x', 2), w('y', 2)) + done(1, r('x', 1), r('y', 2));
+  const writeSkew = (): string =>
+    done(0, w('x', 1), w('y', 1)) + done(0, r('x', 1), r('y', 1), w('x', 2)) + done(1, r('x', 1), r('y', 1), w('y', 2));
+
   test.each([
-    ['--linearizable-keys', []],
-    ['--sequential-keys', []],
-    ['--wfr-keys', [['r', 'x', 1]]],
-  ])('%s orders register versions, and other models reject it', async (flag, reads) => {
-    const done = (process: number, value: unknown): string =>
-      event(process, 'invoke', 'txn', value) + event(process, 'ok', 'txn', value);
-    const r = (key: string, value: number): unknown => ['r', key, value];
-    const w = (key: string, value: number): unknown => ['w', key, value];
-    const old = done(0, [w('x', 1)]);
-    const path = fileOf(
-      'half.jsonl',
-      old + done(0, [...reads, w('x', 2), w('y', 2)]) + done(1, [r('x', 1), r('y', 2)]),
-    );
-    expect((await check(path, '--consistency', 'serializable')).status).toBe(0);
-    expect((await check(path, '--consistency', 'serializable', flag)).status).toBe(1);
+    ['--linearizable-keys', 'serializable', halfSeen],
+    ['--sequential-keys', 'serializable', halfSeen],
+    ['--wfr-keys', 'repeatable-read', writeSkew],
+  ])('%s orders register versions, and other models reject it', async (flag, model, history) => {
+    const path = fileOf('half.jsonl', history());
+    expect((await check(path, '--consistency', model)).status).toBe(0);
+    expect((await check(path, '--consistency', model, flag)).status).toBe(1);
     expect(await check(example('write-skew.edn'), flag)).toMatchObject({
       status: 254,
       stderr: expect.stringMatching(/^.*apply to transactions over registers only, and the model is list-append\n$/),

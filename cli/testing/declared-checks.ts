@@ -185,6 +185,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'yaml workloads',
   ],
   'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums'],
+  'excuses findings of hunts, which search/excuses.long.test.ts crosses with each command': ['known'],
   'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
 };
 

@@ -57,7 +57,7 @@ export function definitionKind(
   const hasKey = (key: string): boolean => new RegExp(`^(?:${key}|[{ ]*"${key}"):`, 'm').test(text);
   const isComplete = nodeKeys.some(hasKey) && clientKeys.some(hasKey);
   if (isComplete) return { format: 'data', isComplete };
-  if (language === 'json' || ['tests', 'steps', 'scene'].some(hasKey) || text.includes('OWNER/ballotproof'))
+  if (language === 'json' || ['tests', 'steps', 'scene', 'reached'].some(hasKey) || text.includes('OWNER/ballotproof'))
     return null;
   const { services = [] } = parse(text) as Readonly<{ services?: unknown }>;
   return Array.isArray(services) ? { format: 'data', isComplete } : null;
