@@ -16,6 +16,8 @@ export type NamedVerdict = Readonly<{
   checker: string;
   /** Whether a user's check that has passed did fail with a sabotaged history. Absent: it was not tried. */
   noticesSabotage?: boolean;
+  /** Whether a user's check has passed, and failed when it was called again at once (default: false). */
+  isSingleUse?: boolean;
   verdict: Verdict &
     Readonly<{
       explanations?: readonly Explanation[];

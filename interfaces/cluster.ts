@@ -82,9 +82,10 @@ export type NodeActivity = Readonly<{
   node: string;
   /** Of its present life; null: it is down. */
   ageMs: number | null;
-  /** Whether a life has ended by itself without an error, and the lives since then that have ended by themselves with one. */
+  /** Whether a life has ended by itself without an error. */
   hasFinished: boolean;
-  failures: readonly Readonly<{ agoMs: number; lifeMs: number }>[];
+  /** The lives that have ended by themselves with an error. `isMended`: a later life has finished. `followsFinish`: the one before had. */
+  failures: readonly Readonly<{ agoMs: number; lifeMs: number; isMended?: boolean; followsFinish?: boolean }>[];
   /** Absent: the environment cannot see it. */
   traffic?: NodeTraffic;
 }>;

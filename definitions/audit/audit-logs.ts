@@ -67,11 +67,11 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   );
   if (!isSearched) {
     const sentence = `the search of the log of ${node} took too long at line ${number}; simplify the patterns in "alarms" and "allowedAlarms"`;
-    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
+    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence, isComplaint: true });
   }
   if (isCutLog(log)) {
     const sentence = `the log of ${node} was cut at its limit, so the rest was not searched; let the node log less, or raise "logMegabytes"`;
-    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
+    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence, isComplaint: true });
   }
   if (allowedLines.length > 0) {
     const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;

@@ -26,7 +26,10 @@ export class NodeLives {
   #age: SystemClock | null = null;
   #hasEverFinished = false;
   /** Each clock began with the end of that life. */
-  #failures: Readonly<{ since: SystemClock; lifeMs: number }>[] = [];
+  readonly #failures: Readonly<{ since: SystemClock; lifeMs: number; followsFinish: boolean }>[] = [];
+  /** The number of those before the last life that has finished. */
+  #mended = 0;
+  #hasLastFinished = false;
 
   constructor(parts: LivesParts) {
     this.#parts = parts;
@@ -37,7 +40,11 @@ export class NodeLives {
       node: this.#parts.node,
       ageMs: this.#age === null ? null : this.#age.nowNs() / 1e6,
       hasFinished: this.#hasEverFinished,
-      failures: this.#failures.map(({ since, lifeMs }) => ({ agoMs: since.nowNs() / 1e6, lifeMs })),
+      failures: this.#failures.map(({ since, ...life }, at) => ({
+        agoMs: since.nowNs() / 1e6,
+        ...life,
+        isMended: at < this.#mended,
+      })),
     };
   }
 
@@ -48,9 +55,14 @@ export class NodeLives {
 
   /** `exit` undefined: the node has not ended by itself. */
   noteEnd(exit: Exit | undefined): void {
-    if (this.#isClean(exit)) [this.#hasEverFinished, this.#failures] = [true, []];
+    if (this.#isClean(exit)) [this.#hasEverFinished, this.#mended] = [true, this.#failures.length];
     else if (exit !== undefined && 'code' in exit)
-      this.#failures.push({ since: new SystemClock(), lifeMs: (this.#age?.nowNs() ?? 0) / 1e6 });
+      this.#failures.push({
+        since: new SystemClock(),
+        lifeMs: (this.#age?.nowNs() ?? 0) / 1e6,
+        followsFinish: this.#hasLastFinished,
+      });
+    this.#hasLastFinished = this.#isClean(exit);
     this.#age = null;
   }
 

@@ -77,6 +77,7 @@ function passOf(effort: string, lines: readonly string[], test: CheckTest | unde
   return {
     checker: finalChecker,
     verdict: { kind: 'valid', evidence },
+    ...(test?.isSingleUse === true && { isSingleUse: true }),
     ...(noticed !== undefined && { noticesSabotage: noticed !== null }),
   };
 }

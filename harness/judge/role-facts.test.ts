@@ -76,3 +76,14 @@ test.each<[string, number, readonly number[], boolean, boolean]>([
   const ageMs = ago(ends.at(-1) ?? 0) - 1000;
   expect(factsOf([{ failures, ageMs }])).toMatchObject([{ failing: isFailing ? ['n1'] : [], isSettled }]);
 });
+
+test.each<[string, Partial<NodeActivity['failures'][number]>, boolean]>([
+  ['after some work', { lifeMs: 2000 }, true],
+  ['between lives that finish', { lifeMs: 100, followsFinish: true, isMended: true }, true],
+  ['at its start', { lifeMs: 100 }, false],
+  ['in lives that began before the fault', { lifeMs: 20_000 }, false],
+])('a worker that fails twice after a fault, while clients are served: %s', (_, life, isFailing) => {
+  const failures = [24, 28].map((end) => ({ agoMs: ago(end), lifeMs: 0, ...life }));
+  expect(factsOf([{ failures, ageMs: ago(29) }])).toMatchObject([{ failing: isFailing ? ['n1'] : [] }]);
+  expect(factsOf([{ failures, ageMs: ago(29) }], { servesClients: true })).toMatchObject([{ failing: [] }]);
+});

@@ -2,7 +2,7 @@
 
 import type { Op } from '#checker';
 import type { NodeActivity, Role, SeenActivity } from '#interfaces';
-import { hitNodes } from '#nemesis';
+import { faultTraits, hitNodes } from '#nemesis';
 import { recoveryMs } from '../run/failure-streak.ts';
 import { faultWindows, partsOfWindow } from './fault-windows.ts';
 
@@ -21,13 +21,21 @@ export type RunCourse = Readonly<{
   firstFaultMs: number;
   healedMs: number;
   hit: ReadonlySet<string>;
+  /** Each fault, from its injection to the end of its heal, with the nodes that it has ended. */
+  faults: readonly Readonly<{ fromMs: number; toMs: number; ended: readonly string[] }>[];
   successes: readonly Op[];
 }>;
+
+type Life = NodeActivity['failures'][number] & Readonly<{ startMs: number; endMs: number }>;
 
 /** An exit within this time after the faults may be their consequence, if its life began before they ended. */
 const afterFaultsMs = 10_000;
 /** One exit may be chance. */
 const failuresMin = 2;
+/** This share of the faults may still end a life that began after them. */
+const unluckyShare = 1 / 10;
+/** A life that fails sooner may have been refused at its start, as while its database recovers. */
+const startedMs = 1000;
 /** A life has lasted if it is longer than twice the longest failed one, plus this. */
 const lastingMs = 2000;
 /** So many operations should have given a worker something to do. */
@@ -38,7 +46,10 @@ export function roleFacts(roles: readonly Role[], course: RunCourse, seen: SeenA
   return roles.map((role) => {
     const nodes = seen.nodes.filter(({ node }) => role.nodes.includes(node));
     const work = workOf(role, course, { ...seen, nodes });
-    const lives = role.restarts === true ? nodes.map((node) => livesOf(node, course, seen.atMs)) : [];
+    const lives =
+      role.restarts === true
+        ? nodes.map((node) => livesOf(node, course, { atMs: seen.atMs, isWorker: !role.servesClients }))
+        : [];
     return {
       role: role.name,
       work: ['stopped', 'idle'].includes(work) && !seen.isWhole ? 'unseen' : work,
@@ -62,6 +73,13 @@ export function runCourse(ops: readonly Op[]): RunCourse {
     hit: new Set(
       struck.flatMap((fault) => (fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : hitNodes(fault))),
     ),
+    faults: windows.map((window) => ({
+      fromMs: window.injectedNs / 1e6,
+      toMs: (window.healedNs ?? Number.POSITIVE_INFINITY) / 1e6,
+      ended: partsOfWindow(window).flatMap((fault) =>
+        'nodes' in fault && faultTraits(fault.kind).family === 'down' ? fault.nodes : [],
+      ),
+    })),
     successes,
   };
 }
@@ -98,18 +116,35 @@ function workOf(
 /** A node may fail again and again while its database recovers. So after a fault, only failures that go on count. */
 function livesOf(
   { node, ageMs, failures }: NodeActivity,
-  { beganMs, firstFaultMs, healedMs }: RunCourse,
-  atMs: number,
+  course: RunCourse,
+  { atMs, isWorker }: Readonly<{ atMs: number; isWorker: boolean }>,
 ): Readonly<{ node: string; isFailing: boolean; hasLasted: boolean }> {
-  const all = failures.map(({ agoMs, lifeMs }) => ({ startMs: atMs - agoMs - lifeMs, endMs: atMs - agoMs, lifeMs }));
+  const { beganMs, firstFaultMs, healedMs, faults } = course;
+  const all = failures.map(
+    (life): Life => ({ ...life, startMs: atMs - life.agoMs - life.lifeMs, endMs: atMs - life.agoMs }),
+  );
   const early = all.filter(({ startMs, endMs }) => startMs > beganMs && endMs < firstFaultMs);
+  const between = isWorker ? all.filter((life) => life.endMs > firstFaultMs && isUnprovoked(node, life, course)) : [];
   const late = all.filter(({ endMs }) => endMs > healedMs + afterFaultsMs);
   const suspect = [
     ...late,
     ...all.filter(({ startMs, endMs }) => startMs >= healedMs || (endMs > beganMs && endMs < firstFaultMs)),
   ];
-  const hasLasted = suspect.every(({ lifeMs }) => (ageMs ?? 0) > 2 * lifeMs + lastingMs);
+  const hasLasted = suspect.every(({ lifeMs, isMended = false }) => isMended || (ageMs ?? 0) > 2 * lifeMs + lastingMs);
   const goesOn = !hasLasted && late.length >= failuresMin && late.some(({ endMs }) => endMs > healedMs + recoveryMs);
-  const isCertain = early.length >= failuresMin;
+  const isCertain =
+    early.length >= failuresMin || early.length + between.length >= Math.max(failuresMin, faults.length * unluckyShare);
   return { node, isFailing: isCertain || goesOn, hasLasted: isCertain || hasLasted };
+}
+
+/** Whether a life has started well and then failed, while clients were served and no fault was in force. The heal of a kill may have started it. */
+function isUnprovoked(node: string, life: Life, { faults, successes }: RunCourse): boolean {
+  const { startMs, endMs, lifeMs, followsFinish = false } = life;
+  const touching = faults.filter(({ fromMs, toMs }) => fromMs <= endMs && startMs <= toMs);
+  const isCalm = touching.every(({ fromMs, toMs, ended }) => ended.includes(node) && fromMs < startMs && toMs < endMs);
+  const healsMs = faults.map(({ toMs }) => toMs).filter((toMs) => toMs < endMs);
+  // The life of a periodic job may be too short for any operation.
+  const sinceMs = Math.max(followsFinish ? 0 : startMs, ...healsMs);
+  const wasServed = successes.some(({ timeNs }) => timeNs / 1e6 > sinceMs && timeNs / 1e6 < endMs);
+  return isCalm && wasServed && (lifeMs >= startedMs || followsFinish);
 }

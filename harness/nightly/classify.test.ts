@@ -137,6 +137,14 @@ describe('a nightly run', () => {
     expect(night(true)).toMatch(/^UNKNOWN: .*not tested: kill, because of ABC-12\.\n/);
   });
 
+  test('says on its first line which faults no run had, and that a test has not run since an interruption', () => {
+    const short = { ...passed, ...showing({}, [{ subject: 'fault:power', isRequired: false, why: 'no time' }]) };
+    expect(summarize([short]).limit).toBe('not tested: power (no time)');
+    const records = [passed, { ...passed, command: 'run set' }];
+    expect(summarize(records).limit).toBeUndefined();
+    expect(summarize(records, { resumedAt: 1 }).limit).toMatch('1 test ran only before the night was interrupted');
+  });
+
   test('reports each finding once, and whether it is new', () => {
     const state = (...nights: readonly Pick<NightSummary, 'findings'>[]): string | undefined =>
       summarize([failed, { ...failed, seed: 2 }], { earlier: nights }).findings[0]?.state;

@@ -1,6 +1,8 @@
+import { counted } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { isExpired } from '../failure/known-bug.ts';
 import { hasTrigger } from '../failure/known-findings.ts';
+import { partSubject } from '../verdict/subjects.ts';
 import { doubtText, untestedText } from '../verdict/verdict-text.ts';
 import {
   findingRecords,
@@ -21,13 +23,15 @@ export type NightResults = Readonly<{
   shrunk: ReadonlyMap<string, string>;
   /** The lines that explain the run of a record; empty: it has none (default: none has). */
   explanationOf?: (record: NightRecord) => readonly string[];
+  /** The number of the records from before an interruption (default: 0). */
+  resumedAt?: number;
   startedAt: string;
   tookMs: number;
 }>;
 
 /** Groups the findings of a night, and decides whether it needs attention. Pure. */
 export function summarizeNight(results: NightResults): NightSummary {
-  const { suite, records, earlier, shrunk, explanationOf = () => [], startedAt, tookMs } = results;
+  const { suite, records, earlier, shrunk, explanationOf = () => [], startedAt, tookMs, resumedAt = 0 } = results;
   const violations = records
     .filter(({ kind, verdict, standing }) => kind !== 'control' && (verdict === 'invalid' || standing !== undefined))
     .flatMap(findingRecords);
@@ -71,7 +75,10 @@ export function summarizeNight(results: NightResults): NightSummary {
   const open = tests.find(({ verdict }) => verdict !== 'valid');
   const isProved = tests.length > 0 && open === undefined && undecided.length === 0;
   const warnings = wideEntries(suite.known, violations);
-  const limit = open === undefined ? untestedText(tests.flatMap(tellingProofs)) : testDoubt(open);
+  const limit =
+    open === undefined
+      ? untestedText([...tests.flatMap(({ missing }) => missing), ...notResumed(tests, records.slice(resumedAt))])
+      : testDoubt(open);
   return {
     version: 1,
     startedAt,
@@ -152,9 +159,13 @@ function wideEntries(known: readonly KnownBug[], violations: readonly NightRecor
   });
 }
 
-/** The first line of a night leaves out the faults that its hunts have merely not come to. The notes have them. */
-function tellingProofs({ missing }: TestOfNight): TestOfNight['missing'] {
-  return missing.filter(({ subject, isHindered }) => isHindered === true || !/^(?:fault|races):/.test(subject));
+/** The system may have been rebuilt during an interruption. `later`: the records since then. */
+function notResumed(tests: readonly TestOfNight[], later: readonly NightRecord[]): TestOfNight['missing'] {
+  const { length } = tests.filter(({ command }) => later.every((record) => record.command !== command));
+  const why = `${counted(length, 'test')} ran only before the night was interrupted`;
+  return length === 0
+    ? []
+    : [{ subject: partSubject('the present build'), isRequired: false, why, shown: 0, excuses: [] }];
 }
 
 /** Why a test is `unknown`; null: it is not. */

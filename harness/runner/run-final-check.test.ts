@@ -77,6 +77,7 @@ test.each<readonly [string, Check]>([
 test.each<readonly [string, Check]>([
   ['is silent', () => ending(0, [])],
   ['only counts', ({ acknowledged }) => ending(0, [`checked ${acknowledged.length} orders`])],
+  ['only wants two successes', ({ acknowledged: { length } }) => listing(length === 1 ? ['too few orders'] : [])],
   ['only wants a history', ({ acknowledged }) => listing(acknowledged.length === 0 ? ['no orders'] : [])],
 ])('a check that %s passes, but has never been seen to fail', async (_how, check) => {
   expect(await judged(check)).toMatchObject({ noticesSabotage: false, verdict: { kind: 'valid' } });
@@ -121,4 +122,13 @@ test.each([
   [{ sabotagesCheck: false, environment: 'process' }, ['first', 'final']],
 ])('a plan with %j makes the calls %j', async (plan, calls) => {
   expect((await judged(forLoss, { plan })).calls).toEqual(calls);
+});
+
+test('a script that has only the status of its second check does not pass the lines of the first', async () => {
+  const both: Check = (seen) => {
+    const hasStranger = seen.stored.some((one) => !seen.acknowledged.includes(one));
+    return ending(Number(hasStranger), [forLoss(seen).stdout]);
+  };
+  expect((await judged(both, { kept: [3] })).verdict).toMatchObject({ kind: 'unknown', code: 'complains' });
+  expect((await judged(both)).verdict).toMatchObject({ kind: 'valid' });
 });

@@ -7,7 +7,7 @@ import type { Op } from '#checker';
 import type { CheckAttempts, CheckTest, Cluster, CommandEnd, SeenFinalCheck, System } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { accessOf } from '#workloads';
-import { hasCheckPassed, hasEndedWell, newLineOf } from '../judge/check-output.ts';
+import { hasCheckPassed, hasEndedWell, linesOf, newLineOf } from '../judge/check-output.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunWorkload } from '../run/workloads.ts';
@@ -35,8 +35,6 @@ type FinalCheckParts = CheckedCluster &
 /** Null: the run was cut short. */
 type Trial = (name: string, ops: readonly Op[]) => Promise<CheckAttempts | null>;
 
-/** Idle nodes cost CPU time in virtual time too, so a longer `within` is not waited for after a pass. */
-const watchMsMax = 600_000;
 /** A check may fail for a moment in a correct system, for example while a periodic job is at work. Harm stays. */
 const pausesAtDeadlineMs = [1000, 2000];
 const cutShort = { skipped: 'the run was cut short' } as const;
@@ -66,7 +64,7 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
   const trial: Trial = (name, given) => attemptsOf(check, parts, { trial: name, ops: given });
   const nowMs = (): number => cluster.clock.nowNs() / 1e6;
   const startMs = nowMs() - seen.waitedMs;
-  const leftMs = (): number => startMs + Math.min(check.withinMs, watchMsMax) - nowMs();
+  const leftMs = (): number => startMs + check.withinMs - nowMs();
   const watches = traitsOf(plan.environment).isVirtual && leftMs() > 0;
   // Only a failure can show that the status of a check works, and so that its lines are mere notes.
   const sabotages = ({ last }: CheckAttempts): boolean =>
@@ -85,22 +83,29 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
     if (isPass(late) || late.last === null) break;
   }
   if (!isPass(seen) || !sabotages(seen)) return { ...seen, test: { first } };
-  const sabotage = await sabotageOf(trial, { ops, isWrite, first });
+  const sabotage = await sabotageOf(trial, { ops, isWrite, first, passed: seen.last });
   return sabotage === undefined ? cutShort : { ...seen, test: { first, sabotage } };
 }
 
-type Sabotaged = Readonly<{ ops: readonly Op[]; isWrite: (op: Op) => boolean; first: CommandEnd | null }>;
+/** `passed`: the attempt with the true history. */
+type Sabotaged = Readonly<
+  { ops: readonly Op[]; isWrite: (op: Op) => boolean } & Record<'first' | 'passed', CommandEnd | null>
+>;
 
 /** Tries to make a check fail that passes with `ops`. Undefined: the run was cut short. */
-async function sabotageOf(trial: Trial, { ops, isWrite, first }: Sabotaged): Promise<CheckTest['sabotage']> {
+async function sabotageOf(trial: Trial, sabotaged: Sabotaged): Promise<CheckTest['sabotage']> {
+  const { ops, isWrite, first, passed } = sabotaged;
+  // A script with several checks has only the status of the last one. Another answers to sabotage with more of its lines.
+  let losesStatus = false;
   const noticed = (words: string, end: CommandEnd | null): CheckTest['sabotage'] => ({
     noticed: words,
-    hasStatus: end === null || !('code' in end.exit) || end.exit.code !== 0,
+    hasStatus: !losesStatus && (end === null || !('code' in end.exit) || end.exit.code !== 0),
   });
   for (const { name, words, ops: wrong } of sabotagedHistories(ops, isWrite)) {
     const tried = await trial(name, wrong);
     if (tried === null) return undefined;
     if (!isPass(tried)) return noticed(words, tried.last);
+    losesStatus ||= linesOf(tried.last?.stdout ?? '').length > linesOf(passed?.stdout ?? '').length;
   }
   // A check may ignore the history. It has then failed on the empty store, if the empty history is not the reason.
   if (first !== null && !hasCheckPassed(first) && isPass(await trial('empty', [])))

@@ -15,8 +15,8 @@ export function sabotagedHistories(ops: readonly Op[], isWrite: (op: Op) => bool
     const [invocation, completion] = [ops[invokeIndex], ops[completeIndex ?? -1]];
     return invocation && completion?.type === 'ok' && isWrite(invocation) ? [[invocation, completion] as const] : [];
   });
-  // One write stays, because even a blind check may refuse a history without any.
-  const acknowledged = new Set(writes.slice(writes.length > 1 ? 1 : 0).flat());
+  // Most writes stay, because even a blind check may refuse a history with too few.
+  const acknowledged = new Set(writes.slice(-Math.ceil(writes.length / 4)).flat());
   // The operations of a run draw no larger number than their count.
   const offset = 10 ** String(ops.length).length;
   const renumbered = (op: Op): Op => ({

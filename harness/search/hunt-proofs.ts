@@ -13,9 +13,13 @@ export type HuntOffer = Readonly<{
   kinds: readonly string[];
   /** Those of them that the definition lists. */
   listed: readonly string[];
+  /** Whether the definition is one of ours, so that the user has named none of its faults (default: false). */
+  isBundled?: boolean;
   /** The faults of `--nemesis`. */
   asked: readonly SingleSpec[];
   workloads: readonly string[];
+  /** The settings that it can draw, as `key=value` (default: none). */
+  settings?: readonly string[];
   /** The value of `--races`; absent: the hunt decides. */
   races?: string | undefined;
 }>;
@@ -47,6 +51,13 @@ export class HuntProofs {
     this.#evidence = together([this.#evidence, evidence, this.#ofChoices(run, evidence)]);
   }
 
+  /** The subjects of the workloads and settings that no run had. */
+  get untriedChoices(): readonly string[] {
+    const { workloads, settings = [] } = this.#offer;
+    const drawn = this.#evidence.wanted.map(({ subject }) => subject);
+    return this.#subjectsOf(workloads, settings).filter((subject) => !drawn.includes(subject));
+  }
+
   /** The declared faults that have not taken effect yet. */
   get declared(): readonly string[] {
     return this.#declared.filter((name) => !this.#hasStruck(name));
@@ -67,7 +78,7 @@ export class HuntProofs {
   /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
-    const { kinds, listed, asked, races } = this.#offer;
+    const { kinds, listed, asked, races, isBundled = false } = this.#offer;
     const untried = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
     const required = (subject: string, why: string): WantedProof => ({ subject, isRequired: true, why });
     const isForRaces = races !== undefined && races !== 'none';
@@ -76,6 +87,7 @@ export class HuntProofs {
     const wanted = [
       ...proofsOfAsked(asked, untried),
       ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, why: untried })),
+      ...this.untriedChoices.map((subject) => ({ subject, isRequired: false, why: untried })),
       ...kinds.map((name) => required(turnSubject(name), untried)),
       ...mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
       ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
@@ -86,16 +98,16 @@ export class HuntProofs {
         ? [required(leaderChange, 'the leader never changed; raise --time-limit, or remove "leader" if it never does')]
         : []),
     ];
-    // A hunt needs the time for each kind, unless the user has chosen a small number of runs.
-    const skipped = hasAllRuns ? kinds.filter((name) => !this.#declared.includes(name)).map(turnSubject) : [];
+    // A hunt needs the time for each kind. With a given number of runs it may leave out those that the user has not named.
+    const named = [...this.#declared, ...(isBundled ? [] : listed)];
+    const skipped = hasAllRuns ? kinds.filter((name) => !named.includes(name)).map(turnSubject) : [];
     const turns = { ...noEvidence, shown: Object.fromEntries(skipped.map((subject) => [subject, 1])) };
     return { wanted, evidence: together([this.#evidence, turns]) };
   }
 
   /** A workload or a setting with which every run fails is not tested either. Any run can show that the leader changes. */
   #ofChoices({ one, tried, hasLeaderChange = false }: HuntedPlan, { runs }: Evidence): Evidence {
-    const workload = this.#offer.workloads.length > 1 ? [`the workload ${one.workload}`] : [];
-    const subjects = [...workload, ...one.set].map(partSubject);
+    const subjects = this.#subjectsOf([one.workload], one.set);
     const hasChanged = hasLeaderChange || (tried?.events['leader-change'] ?? 0) > 0;
     const shown = [...(runs.passed > 0 ? subjects : []), ...(hasChanged ? [leaderChange] : [])];
     const why = 'no run with it has passed';
@@ -104,6 +116,11 @@ export class HuntProofs {
       shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
       wanted: subjects.map((subject) => ({ subject, isRequired: false, why, isHindered: runs.failed > 0 })),
     };
+  }
+
+  #subjectsOf(workloads: readonly string[], settings: readonly string[]): readonly string[] {
+    const named = this.#offer.workloads.length > 1 ? workloads.map((name) => `the workload ${name}`) : [];
+    return [...named, ...settings].map(partSubject);
   }
 
   #whyIdle(name: string): string {

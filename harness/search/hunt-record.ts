@@ -124,6 +124,7 @@ export class HuntRecord {
       shown: { ...shown, doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])] },
       name: this.#name,
       kinds: this.#offer.kinds,
+      untriedChoices: this.#proofs.untriedChoices,
       isOneShortRun: this.#isOneShortRun,
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),

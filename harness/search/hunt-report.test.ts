@@ -46,13 +46,19 @@ const known = { ...kill, violations: [oldBug] };
 test('a hunt whose time ends before it has tried each kind of fault is unknown', () => {
   const within = (...struck: readonly string[]): string => reportOf([{ struck }], { hasAllRuns: false });
   expect(within('kill', 'power')).toMatch(/^UNKNOWN: .* not tested: pause \(.* raise --time-limit\)/);
-  expect(within('kill', 'power', 'pause')).toMatch(/^VALID: no violation in 1 valid run\.\n/);
+  expect(within('kill', 'power', 'pause')).toMatch(
+    /^VALID: no violation in 1 valid run; 1 workload or setting is untried\.\n/,
+  );
 });
 
 test('a hunt of a given number of seeds is valid, and says what it never tried', () => {
   expect(reportOf([kill])).toMatch(
-    /^VALID: .*; 2 of 3 kinds of fault are untried\.\n[^]*Faults never tried: pause, power\.\nWorkloads never tried: set\./,
+    /^VALID: .*; 2 of 3 kinds of fault are untried; [^]*Faults never tried: pause, power\.\nWorkloads never tried: set\./,
   );
+});
+
+test('a fault that the definition lists needs its turn also with a given number of seeds', () => {
+  expect(reportOf([kill], { listed: ['power'] })).toMatch(/^UNKNOWN: .* not tested: power \(.* raise --seeds\)/);
 });
 
 test('a hunt without a run, or without a fault that took effect, is unknown', () => {

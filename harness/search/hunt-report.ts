@@ -137,6 +137,7 @@ type Circumstances = Pick<
     remembered?: readonly string[];
     /** As for `huntSentence`. */
     kinds: readonly string[];
+    untriedChoices: readonly string[];
     isOneShortRun: boolean;
     failures: readonly Finding[];
     /** Of the system. */
@@ -149,7 +150,7 @@ type Circumstances = Pick<
 
 export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
   const { failures, unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
-  const { known = [], remembered = [], kinds, isOneShortRun, ...rest } = ofVerdict;
+  const { known = [], remembered = [], kinds, untriedChoices, isOneShortRun, ...rest } = ofVerdict;
   const findings = [
     ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
     ...remembered.map((knownAs) => countedFinding({ is: 'known', knownAs }, known)),
@@ -219,6 +220,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       findings: failures,
       kinds,
       untried: rest.untried.faults,
+      untriedChoices,
       isOneShortRun,
       hasBaseline: rest.baseline !== undefined,
       isInterrupted: rest.isInterrupted,

@@ -11,6 +11,8 @@ export type SentenceParts = Readonly<{
   /** The kinds of fault that the hunt can draw, and those that no run had. */
   kinds: readonly string[];
   untried: readonly string[];
+  /** The subjects of the workloads and settings that no run had. */
+  untriedChoices: readonly string[];
   /** Whether its only run was the first dense one, which is short. */
   isOneShortRun: boolean;
   hasBaseline: boolean;
@@ -20,7 +22,7 @@ export type SentenceParts = Readonly<{
 /** The first line of the report of a hunt, after its verdict. */
 export function huntSentence(decided: CommandVerdict, parts: SentenceParts): string {
   const { reason, missing } = decided;
-  const { evidence, findings, kinds, untried, isOneShortRun, hasBaseline, isInterrupted } = parts;
+  const { evidence, findings, kinds, untried, untriedChoices, isOneShortRun, hasBaseline, isInterrupted } = parts;
   const { passed, failed, inconclusive } = evidence.runs;
   if (reason.kind === 'new') {
     const first = findings[0]?.violation.sentence;
@@ -38,10 +40,14 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
   const isUntried = ({ subject, isHindered }: CommandVerdict['missing'][number]): boolean =>
     neverDrawn.includes(subject) && isHindered !== true;
   const count = missing.filter(isUntried).length;
+  const choices = untriedChoices.length;
   const limits = [
     inconclusive > 0 ? `${inconclusive} more ended unknown` : null,
-    untestedText(missing.filter((proof) => !isUntried(proof))),
+    untestedText(missing.filter((proof) => !isUntried(proof) && !untriedChoices.includes(proof.subject))),
     count > 0 ? `${count} of ${counted(kinds.length, 'kind')} of fault ${count === 1 ? 'is' : 'are'} untried` : null,
+    choices > 0
+      ? `${choices === 1 ? '1 workload or setting is' : `${choices} workloads or settings are`} untried`
+      : null,
   ];
   return `${[none, ...limits.filter((limit) => limit !== null)].join('; ')}.`;
 }

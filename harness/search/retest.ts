@@ -166,7 +166,11 @@ export async function retest(
   };
 
   // Only a run tells which files and images the new program has.
-  const again = await runNew(plan, { mustStart: true });
+  // The change may also have blinded the check, so this run sabotages it.
+  const again = await runNew(
+    { ...plan, ...(plan.testsCheck === true && { sabotagesCheck: true }) },
+    { mustStart: true },
+  );
   const firstDirectory = again?.directory ?? null;
   const changed = [
     ...changedSystem.changes,

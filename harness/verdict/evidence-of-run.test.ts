@@ -76,3 +76,15 @@ test('a check that has passed its sabotage is wanted, until it fails in some run
   expect(sabotaged(false).wanted).toMatchObject([{ subject: failingCheck, isRequired: false }]);
   expect([false, true].map((notices) => failingCheck in sabotaged(notices).shown)).toEqual([false, true]);
 });
+
+test('an alarm does not hide that the system has stopped serving', () => {
+  const withoutWrites = { nodes: ['db'], forMs: 20_000, attempts: 50, lastError: '500' };
+  const facts = { outages: { withoutWrites, silentNodes: [], isSimulated: true } };
+  expect(of({ violations: [alarm], facts, findings: [stuck] }).complaint).toBe('it answers 500');
+  expect(of({ violations: [alarm], facts }).complaint).toBe('the system stopped serving its clients');
+});
+
+test('a check that passes only once has not been tested', () => {
+  const verdicts = [{ checker: 'eventually', isSingleUse: true, verdict: { kind: 'valid', evidence: [] } }] as const;
+  expect(of({ facts: { verdicts } }).wanted).toMatchObject([{ why: expect.stringContaining('called again') }]);
+});

@@ -29,6 +29,8 @@ export type EvidenceSources = Readonly<{
   alsoShown?: readonly string[];
 }>;
 
+type Doubt = Pick<AuditFinding, 'sentence' | 'isComplaint'>;
+
 /**
  * What one run has shown. Only a run that has passed shows that the system survives its faults, and that its checks work. A run with a
  * violation has passed too if a node has only reported something and gone on, because then all other checks were made. Pure.
@@ -37,8 +39,11 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   const { judgement, violations, isShort = false, alsoShown = [] } = sources;
   const { findings, proved, facts } = judgement;
   const unknown = findings.filter(({ verdict }) => verdict === 'unknown');
-  const doubts = unknown.filter((one) => one.subject === undefined && !(isShort && isOfLongRuns(one)));
   const hasViolation = findings.some(({ verdict }) => verdict === 'invalid');
+  const doubts: readonly Doubt[] = [
+    ...unknown.filter((one) => one.subject === undefined && !(isShort && isOfLongRuns(one))),
+    ...(hasViolation ? outageBesideReport(facts) : []),
+  ];
   const outcome =
     hasViolation && !hasGoneOn(violations, facts) ? 'failed' : doubts.length > 0 ? 'inconclusive' : 'passed';
   const complaint = outcome === 'inconclusive' ? complaintIn(doubts, facts) : null;
@@ -57,6 +62,9 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
     shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
     wanted: mergedProofs([
       ...(ofCheck?.noticesSabotage === false ? [chosen(failingCheck, 'it has never been seen to fail')] : []),
+      ...(ofCheck?.isSingleUse === true
+        ? [chosen(failingCheck, 'it passed, and failed when it was called again')]
+        : []),
       ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`)),
       ...faults.left.map((subject) => chosen(subject, 'the runs have left it out, to avoid a finding', true)),
       ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),
@@ -86,16 +94,21 @@ export function evidenceOfVerdict(
   return { ...noEvidence, runs: { ...runs, passed: 1 }, shown: Object.fromEntries(shown.map((one) => [one, 1])) };
 }
 
-/** Whether nodes have only reported something, such as an alarm, and have served their clients to the end. */
+/** Whether nodes have only reported something, such as an alarm, and have stayed up to the end. */
 function hasGoneOn(violations: readonly Violation[], facts: RunFacts): boolean {
-  const { withoutWrites = null, stop, lostKinds = [] } = facts.outages ?? {};
-  const hasStopped = hasStoppedNode(facts) || withoutWrites !== null || stop !== undefined || lostKinds.length > 0;
   const areReports = violations.length > 0 && violations.every(({ family }) => family === 'report');
-  return areReports && !hasStopped && facts.endedEarlyMs === undefined;
+  return areReports && !hasStoppedNode(facts) && facts.endedEarlyMs === undefined;
+}
+
+/** The judge takes refused writes for a consequence of any failed check, also of an assertion. A report must not excuse them. */
+function outageBesideReport({ outages }: RunFacts): readonly Doubt[] {
+  const { withoutWrites = null, stop, lostKinds = [] } = outages ?? {};
+  const isStuck = withoutWrites !== null || (stop !== undefined && !stop.doubt) || lostKinds.length > 0;
+  return isStuck ? [{ sentence: 'the system stopped serving its clients', isComplaint: true }] : [];
 }
 
 /** If the run was cut short before the system could recover, only an exit or a check can be blamed on the system. */
-function complaintIn(doubts: readonly AuditFinding[], facts: RunFacts): string | null {
+function complaintIn(doubts: readonly Doubt[], facts: RunFacts): string | null {
   const isOwn = hasStoppedNode(facts) || facts.verdicts.some(({ verdict }) => verdict.code === checkComplains);
   if (facts.skipsRecovery === true && !isOwn) return null;
   return doubts.find(({ isComplaint }) => isComplaint === true)?.sentence ?? null;

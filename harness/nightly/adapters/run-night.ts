@@ -6,7 +6,7 @@ import { explainedLines, readExplained } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { isWorker } from '../../subcommand/ask-owner.ts';
 import { type CommandOutcome, runCommand } from '../../subcommand/run-command.ts';
-import { summarizeNight, unexpired } from '../classify.ts';
+import { type NightResults, summarizeNight, unexpired } from '../classify.ts';
 import { MemoryStarts } from '../memory-starts.ts';
 import { type NightRecord, type NightSummary, type Shard } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
@@ -71,7 +71,7 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
     signal,
   });
   if (signal.aborted) return null;
-  return finishNight(files, records, { suite, store, started, shard });
+  return finishNight(files, records, { suite, store, started, shard, resumedAt: done.length });
 }
 
 /** Merges the latest nights of several stores into one. @throws UsageError */
@@ -93,13 +93,14 @@ export async function mergeNights(
 }
 
 /** `failures`: further reasons why the night needs attention (default: none). */
-type Ending = Readonly<{ suite: Suite; store: string; started: Date; shard: Shard; failures?: readonly string[] }>;
+type Ending = Readonly<{ suite: Suite; store: string; started: Date; shard: Shard; failures?: readonly string[] }> &
+  Pick<NightResults, 'resumedAt'>;
 
 /** Writes the results of a night. */
 export function finishNight(
   files: NightFiles,
   records: readonly NightRecord[],
-  { suite, store, started, shard, failures = [] }: Ending,
+  { suite, store, started, shard, failures = [], resumedAt = 0 }: Ending,
 ): NightSummary {
   const { earlier } = files;
   const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
@@ -114,6 +115,7 @@ export function finishNight(
     earlier,
     shrunk,
     explanationOf,
+    resumedAt,
     startedAt: started.toISOString(),
     tookMs,
   });

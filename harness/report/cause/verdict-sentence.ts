@@ -1,3 +1,4 @@
+import type { NamedVerdict } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { ruleOf } from '../../judge/rules.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
@@ -12,8 +13,7 @@ export function verdictSentence({
   const first = findings.find((finding) => finding.verdict === verdict)?.sentence ?? '';
   switch (verdict) {
     case 'valid': {
-      const blind = facts.verdicts.find(({ noticesSabotage }) => noticesSabotage === false);
-      const end = blind === undefined ? '.' : `; but the check "${blind.checker}" has never been seen to fail.`;
+      const end = `${facts.verdicts.map(limitOf).join('')}.`;
       if (findings.some((one) => ruleOf(one).id === 'onlyIdleCuts'))
         return `all guarantees held; the partitions met no message of the nodes${end}`;
       return facts.faultKinds.length === 0 && !facts.simulation?.holds?.count
@@ -25,4 +25,9 @@ export function verdictSentence({
     case 'unknown':
       return first;
   }
+}
+
+function limitOf({ checker, noticesSabotage, isSingleUse }: NamedVerdict): string {
+  if (isSingleUse === true) return `; but the check "${checker}" failed when it was called again`;
+  return noticesSabotage === false ? `; but the check "${checker}" has never been seen to fail` : '';
 }

@@ -54,6 +54,7 @@ test.each([
   ['the same code', [append, evict, compact], []],
   ['a later compaction', [append, evict, idle('compact')], [['function=compact', true]]],
   ['only the call of a start', [append, evict, seen(truncate.place, 0, true)], [['function=compact', true]]],
+  ['only the function of a start', [append, evict, seen(compact.place, 0, true)], [['function=compact', true]]],
   ['a later eviction', [append, idle('evict'), compact], [['function=evict', true]]],
   ['a copy that is renamed', [append, evict, seen(call('rename', 'data/log'))], []],
   ['no names', [write, truncate], [['function=evict', false]]],

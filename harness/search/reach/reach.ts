@@ -98,10 +98,8 @@ function pieceSubject([first = '']: readonly string[]): string {
 }
 
 function isReached(text: string, places: readonly ReachedPlace[]): boolean {
-  return matching(text, places).some(
-    // A start makes many of the same calls, for other reasons.
-    ({ place, occurrences }) => occurrences.some(({ isStarting }) => place.kind !== 'call' || !isStarting),
-  );
+  // A start runs much of the same code, for other reasons.
+  return matching(text, places).some(({ occurrences }) => occurrences.some(({ isStarting }) => !isStarting));
 }
 
 /** Whether the build has this function, or has made this call or line. */
@@ -111,7 +109,7 @@ function isListed(text: string, places: readonly ReachedPlace[]): boolean {
 
 function isIdle(text: string, places: readonly ReachedPlace[]): boolean {
   const own = matching(text, places);
-  return own.length > 0 && own.every(({ count }) => count === 0);
+  return own.some(({ place }) => place.kind === 'function') && !isReached(text, own);
 }
 
 function matching(text: string, places: readonly ReachedPlace[]): readonly ReachedPlace[] {

@@ -19,6 +19,7 @@ import { programsOf } from '../../run/kept-programs.ts';
 import { readJson, runFiles } from '../../run/run-store.ts';
 import { readSimulationRecord } from '../../run/simulation-record.ts';
 import { readPlan } from '../../run/stored-run.ts';
+import { withMuted, withoutRaces } from '../laboratory/edit-plan.ts';
 import { Laboratory, type OpenTest, type Trial } from '../laboratory/laboratory.ts';
 import { storedViolations } from '../laboratory/repeatable-run.ts';
 import { laterSeed } from '../retest-plans.ts';
@@ -75,6 +76,8 @@ export class Baseline {
   #open: OpenTest;
   /** What its nodes have read in its first run. It stands in for a run that the time limit has cut off. */
   #firstInputs: Inputs | null = null;
+  /** Its first run, which has no faults, and the kinds of violation that it has had all the same. */
+  #calm: Readonly<{ plan: RunPlan; kinds: readonly string[] }> | null = null;
   /** The sorts of trigger of its findings. */
   readonly #sorts = new Set<string>();
   /** By the directory of a failing run. */
@@ -106,6 +109,7 @@ export class Baseline {
       throw new UsageError(`the baseline ${system.source} cannot run: ${errorLine(trial.error)}`);
     const { files } = trial.judged;
     this.#firstInputs = trial.inputs;
+    this.#calm = { plan: calm, kinds: (trial.attempt.violations ?? []).map(({ kind }) => kind) };
     change?.addBaseline(reachedIn(files));
     const record = readSimulationRecord(files);
     if (record === null) return null;
@@ -121,6 +125,11 @@ export class Baseline {
     const twin = this.#twins.get(run.files.directory) ?? (await this.#twinOf(suspect));
     this.#twins.set(run.files.directory, twin);
     if (twin.byFiles !== null) return twin.byFiles;
+    if (await this.#failsMoreEasily(suspect))
+      return {
+        is: 'undecided',
+        evidence: 'the baseline has it without any fault, and this build does not, so it may be another bug',
+      };
     if (twin.shared.has(violation.kind) && this.#compared.has(violation.kind)) return atSameStep;
     const standing = await this.#compare(suspect, twin);
     if (standing.is === 'baseline') this.#compared.add(violation.kind);
@@ -135,6 +144,14 @@ export class Baseline {
   /** Takes what experiments have shown about one of its findings. */
   learn(needs: readonly string[]): void {
     for (const sort of tellingSorts(needs)) this.#sorts.add(sort);
+  }
+
+  /** A baseline that fails anyway, for example because it lacks what a new check asks for, also fails at every step of a new bug. */
+  async #failsMoreEasily({ violation, run, attempt }: Suspect): Promise<boolean> {
+    if (this.#calm?.kinds.includes(violation.kind) !== true) return false;
+    for (const plan of [this.#calm.plan, withMuted(withoutRaces(run.plan), () => true)])
+      if ((await attempt(plan))?.onset) return false;
+    return true;
   }
 
   async #twinOf({ run: { files, plan } }: Suspect): Promise<Twin> {
