@@ -16,7 +16,7 @@ export const policy = {
       { run: 'slow-kinds', first: 18, every: 12 },
       { run: 'untried-slow-kinds', first: 6, every: 3 },
     ],
-    /** The runs of a system with several roles are dear, so a short hunt has few. It is valid only when it has tried the slow kinds too. */
+    /** The runs of a system with several roles are dear, so a short hunt has few. It should still try the slow kinds. */
     ofStack: [
       { run: 'any-kinds', first: 30, every: 48 },
       { run: 'slow-kinds', first: 18, every: 12 },

@@ -11,6 +11,8 @@ import type { HuntedPlan } from './hunt-report.ts';
 export type HuntOffer = Readonly<{
   /** The names of the faults that it can draw. Empty: the user has given the faults. */
   kinds: readonly string[];
+  /** Those of them that need a run of their own, and so come late (default: none). */
+  slow?: readonly string[];
   /** Those of them that the definition lists. */
   listed: readonly string[];
   /** Whether the definition is one of ours, so that the user has named none of its faults (default: false). */
@@ -78,17 +80,20 @@ export class HuntProofs {
   /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
-    const { kinds, listed, asked, races, isBundled = false } = this.#offer;
+    const { kinds, slow = [], listed, asked, races, isBundled = false } = this.#offer;
     const untried = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
     const required = (subject: string, why: string): WantedProof => ({ subject, isRequired: true, why });
     const isForRaces = races !== undefined && races !== 'none';
     // A definition offers faults to hunts in general, so they only have to work. If a known bug is in their way, the answer says so.
     const mustStrike = [...this.#declared, ...listed].filter((name) => this.#injected.has(name));
+    // The second run has all quick kinds. A hunt that had no time for them has hardly begun.
+    const named = [...this.#declared, ...(isBundled ? [] : listed)];
+    const due = kinds.filter((name) => named.includes(name) || !slow.includes(name));
     const wanted = [
       ...proofsOfAsked(asked, untried),
       ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, why: untried })),
       ...this.untriedChoices.map((subject) => ({ subject, isRequired: false, why: untried })),
-      ...kinds.map((name) => required(turnSubject(name), untried)),
+      ...due.map((name) => required(turnSubject(name), untried)),
       ...mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
       ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
       ...(isForRaces || (hasBusyThreads && races === undefined)
@@ -98,8 +103,7 @@ export class HuntProofs {
         ? [required(leaderChange, 'the leader never changed; raise --time-limit, or remove "leader" if it never does')]
         : []),
     ];
-    // A hunt needs the time for each kind. With a given number of runs it may leave out those that the user has not named.
-    const named = [...this.#declared, ...(isBundled ? [] : listed)];
+    // With a given number of runs, the user accepts that the hunt leaves out kinds of its own choice.
     const skipped = hasAllRuns ? kinds.filter((name) => !named.includes(name)).map(turnSubject) : [];
     const turns = { ...noEvidence, shown: Object.fromEntries(skipped.map((subject) => [subject, 1])) };
     return { wanted, evidence: together([this.#evidence, turns]) };

@@ -10,15 +10,24 @@ import { nothingTried } from './tried.ts';
 
 /** `kinds`: the faults that the hunt can draw. `nemesis`: those of the user instead. */
 type Circumstances = Partial<
-  Readonly<{ hasAllRuns: boolean; nemesis: string } & Record<'reached' | 'kinds' | 'listed', readonly string[]>>
+  Readonly<
+    { hasAllRuns: boolean; nemesis: string } & Record<'reached' | 'kinds' | 'slow' | 'listed', readonly string[]>
+  >
 >;
 type Run = MadeRun & Readonly<{ more?: Partial<HuntedPlan> }>;
 
 function reportOf(runs: readonly Run[], circumstances: Circumstances = {}): string {
-  const { hasAllRuns = true, reached = [], nemesis, listed = [] } = circumstances;
+  const { hasAllRuns = true, reached = [], nemesis, slow = [], listed = [] } = circumstances;
   const { kinds = nemesis === undefined ? ['kill', 'pause', 'power'] : [] } = circumstances;
   const asked = parseFaultSpecs(nemesis ?? 'none', ['api', 'db']).flatMap(partsOf);
-  const record = new HuntRecord('store', { kinds, listed, asked, workloads: ['register', 'set'], isSimulated: false });
+  const record = new HuntRecord('store', {
+    kinds,
+    slow,
+    listed,
+    asked,
+    workloads: ['register', 'set'],
+    isSimulated: false,
+  });
   const counts = { valid: 0, unknown: 0, invalid: 0 };
   for (const [at, { more, ...made }] of runs.entries()) {
     const sources = madeRun(made);
@@ -49,6 +58,12 @@ test('a hunt whose time ends before it has tried each kind of fault is unknown',
   expect(within('kill', 'power', 'pause')).toMatch(
     /^VALID: no violation in 1 valid run; 1 workload or setting is untried\.\n/,
   );
+});
+
+test('a hunt whose time ends before a slow kind of its own choice is valid, and says so', () => {
+  const circumstances = { hasAllRuns: false, slow: ['power'] };
+  expect(reportOf([kill, pause], circumstances)).toMatch(/^VALID: .*; 1 of 3 kinds of fault is untried/);
+  expect(reportOf([kill, pause], { ...circumstances, listed: ['power'] })).toMatch(/^UNKNOWN: /);
 });
 
 test('a hunt of a given number of seeds is valid, and says what it never tried', () => {

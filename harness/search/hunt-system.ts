@@ -278,6 +278,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   return {
     combinations,
     kinds: [...new Set(kinds.map(({ name }) => name))],
+    slow: kinds.filter((kind) => !isDense(kind)).map(({ name }) => name),
     listed: combinations.givenFaults === null ? offered : [],
     asked: combinations.givenFaults ?? [],
     isBundled: system.open(combinations.calmPlan(first)).profile.isBundled === true,
