@@ -23,8 +23,9 @@ export async function runCommand(preset: string | undefined, options: RunCommand
   const { store, json, ...request } = withoutChoice(options);
   const system = await chosenSystem(options);
   // By itself, `run` reports any violation. Only a night excuses the known ones.
-  const known = sendsResults() ? knownBugs(system).map(({ fingerprint }) => fingerprint) : [];
-  const sortsFindings = knownFindings() !== null || known.length > 0;
+  const hasSuite = knownFindings() !== null;
+  const known = hasSuite || sendsResults() ? knownBugs(system).map(({ fingerprint }) => fingerprint) : [];
+  const sortsFindings = hasSuite || known.length > 0;
   // A suite may have the `Reproduce:` command of a hunt. If that ended at a known violation, it would hide a new one.
   const toTheEnd = known.length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };
   const tests = await prepareTests(system, { ...request, ...toTheEnd, preset }, { store, say });

@@ -45,13 +45,16 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
       return startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended;
     };
     const unchanged = await hunt(copied(baseline));
-    expect(unchanged.stdout).toMatch(/^VALID: no new finding in .*\nAlso on the baseline: /);
+    // The command names the power failure, and no run survives one.
+    expect(unchanged.stdout).toMatch(
+      /^UNKNOWN: no new finding in .* power.*, because of a bug of the baseline\.\nAlso on the baseline: /,
+    );
     expect(unchanged.stdout).toContain('Change of kv: none, the baseline runs the same program.');
     const changed = await hunt(built('neverSyncs', 'forgets'));
     expect(changed.stdout).toMatch(
       /^INVALID: 1 new finding\.\nNew: .*\n +fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
     );
-    expect([unchanged.status, changed.status]).toEqual([0, 1]);
+    expect([unchanged.status, changed.status]).toEqual([2, 1]);
   });
 
   test('has a check of the tested definition on its baseline too, unless that runs the tested file', async () => {
