@@ -130,6 +130,9 @@ test('a fault that took effect only in unknown runs makes the hunt unknown', () 
   const runs = [kill, { ...pause, findings: [busy] }];
   expect(reportOf(runs)).toMatch(/^UNKNOWN: .* pause \(.* ended unknown\)/);
   expect(reportOf([...runs, pause])).toMatch(/^VALID: .* 1 more ended unknown/);
+  const fewHits = [kill, { ...pause, findings: [{ ...busy, demand: 'each-kind' as const }] }];
+  expect(reportOf(fewHits)).toMatch(/^VALID: .* not tested: pause /);
+  expect(reportOf(fewHits, { nemesis: 'kill,pause' })).toMatch(/^UNKNOWN: /);
 });
 
 test('a hunt is unknown if most of its runs are, or if the system has complained in one', () => {

@@ -29,7 +29,7 @@ export type EvidenceSources = Readonly<{
   alsoShown?: readonly string[];
 }>;
 
-type Doubt = Pick<AuditFinding, 'sentence' | 'isComplaint'>;
+type Doubt = Pick<AuditFinding, 'sentence' | 'isComplaint' | 'demand'>;
 
 /**
  * What one run has shown. Only a run that has passed shows that the system survives its faults, and that its checks work. A run with a
@@ -68,7 +68,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
       ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`)),
       ...faults.left.map((subject) => chosen(subject, 'the runs have left it out, to avoid a finding', true)),
       ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),
-      ...(outcome === 'inconclusive' ? faults.effective.flatMap(undecidedFault) : []),
+      ...(outcome === 'inconclusive' ? faults.effective.flatMap((name) => undecidedFault(name, doubts)) : []),
       // A failing run may end before its checks have seen anything.
       ...(outcome === 'failed' ? [] : unknown.flatMap(owedBy)),
     ]),
@@ -162,10 +162,11 @@ function chosen(subject: string, why: string, isHindered = false): WantedProof {
   return { subject, isRequired: false, why, ...(isHindered && { isHindered }) };
 }
 
-/** The fault may be the very reason why its runs reach no verdict. */
-function undecidedFault(name: string): readonly WantedProof[] {
+/** The fault may be the very reason why its runs reach no verdict, unless the reason is that other faults have missed. */
+function undecidedFault(name: string, doubts: readonly Doubt[]): readonly WantedProof[] {
   const why = 'every run in which it took effect ended unknown';
-  return [chosen(faultSubject(name), why), { subject: effectSubject(name), isRequired: true, why }];
+  const isRequired = doubts.some(({ demand }) => demand !== 'each-kind');
+  return [chosen(faultSubject(name), why), { subject: effectSubject(name), isRequired, why }];
 }
 
 /** The user has declared each check. A fault is only required if the command says so. */
