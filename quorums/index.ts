@@ -15,6 +15,7 @@ export { type MessageCosts, messageCosts } from './costs/message-costs.ts';
 export { dominatedBy, paretoSettings, safeSettings } from './costs/pareto-settings.ts';
 export { pathTest, type QuorumPath } from './costs/quorum-paths.ts';
 export { expectedWaitingTimes } from './costs/waiting-time.ts';
+export { type WriteCase, type WriteNeeds, writesSurvive, writesTest } from './costs/writes-survive.ts';
 export { stoppedWithout } from './costs/zone-losses.ts';
 export type {
   ChosenValue,

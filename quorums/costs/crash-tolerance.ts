@@ -4,7 +4,7 @@ import type { QuorumSide } from '../safety/quorum-side.ts';
 import { smallestMeeting } from '../safety/smallest-meeting.ts';
 import { assertMeaningfulSystem } from '../systems/meaningful-system.ts';
 import type { QuorumSystem } from '../systems/system.ts';
-import { byPath, type PathSide, type QuorumPath } from './quorum-paths.ts';
+import { byPath, type PathPhase, type PathSide, type QuorumPath } from './quorum-paths.ts';
 
 /** The number of crashes that a path survives in the worst case, and a smallest set of nodes whose crash stops it. */
 export type CrashTolerance = Readonly<{ survived: number; blockedBy: NodeSet }>;
@@ -16,11 +16,14 @@ export type CrashTolerance = Readonly<{ survived: number; blockedBy: NodeSet }>;
  */
 export function crashTolerance(system: QuorumSystem): Readonly<Record<QuorumPath, CrashTolerance | null>> {
   assertMeaningfulSystem(system);
-  return byPath(system, (phases) => {
-    const blocking = phases.map((phase) => blockingSet({ system, phase }));
-    const [blockedBy = null] = blocking.toSorted((one, other) => nodeSetSize(one ?? 0) - nodeSetSize(other ?? 0));
-    return blockedBy === null ? null : { survived: nodeSetSize(blockedBy) - 1, blockedBy };
-  });
+  return byPath(system, (phases) => toleranceOf(system, phases));
+}
+
+/** The crashes after which a quorum of each of `phases` is left. Null as for `crashTolerance`. */
+export function toleranceOf(system: QuorumSystem, phases: readonly PathPhase[]): CrashTolerance | null {
+  const blocking = phases.map((phase) => blockingSet({ system, phase }));
+  const [blockedBy = null] = blocking.toSorted((one, other) => nodeSetSize(one ?? 0) - nodeSetSize(other ?? 0));
+  return blockedBy === null ? null : { survived: nodeSetSize(blockedBy) - 1, blockedBy };
 }
 
 function blockingSet({ system, phase }: PathSide): NodeSet | null {
