@@ -7,7 +7,12 @@
  */
 
 export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
-export { availability, availabilityOfBothPhases, type FailureProbabilities } from './costs/availability.ts';
+export {
+  availability,
+  availabilityOfBothPhases,
+  availabilityOfWrites,
+  type FailureProbabilities,
+} from './costs/availability.ts';
 export { collisionProbability, collisionProbabilityBetween } from './costs/collision-probability.ts';
 export { type CrashTolerance, crashTolerance, smallestBlockingSet } from './costs/crash-tolerance.ts';
 export { type DelaysMs, expectedLatencies, type Geography, type Latency } from './costs/latency.ts';
@@ -16,7 +21,7 @@ export { dominatedBy, paretoSettings, safeSettings } from './costs/pareto-settin
 export { pathTest, type QuorumPath } from './costs/quorum-paths.ts';
 export { expectedWaitingTimes } from './costs/waiting-time.ts';
 export { type WriteCase, type WriteNeeds, writesSurvive, writesTest } from './costs/writes-survive.ts';
-export { stoppedWithout } from './costs/zone-losses.ts';
+export { stoppedWithout, writesStoppedWithout } from './costs/zone-losses.ts';
 export type {
   ChosenValue,
   Contender,

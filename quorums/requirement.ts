@@ -10,7 +10,7 @@ export type QuorumRequirement = Readonly<{
   sentence: string;
 }>;
 
-/** The number of crashes that each path survives; null: the path exists only with fast rounds. */
+/** The number of crashes that each path survives by itself; null: it exists only with fast rounds. For writes, see `writesSurvive`. */
 export type CrashesSurvived = Readonly<{
   classic: number;
   leaderChange: number;

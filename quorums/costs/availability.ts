@@ -5,6 +5,7 @@ import { nodeNames } from '../systems/nodes.ts';
 import type { QuorumSystem } from '../systems/system.ts';
 import { type NodeChoice, overStates } from './over-states.ts';
 import { byPath, type PathPhase, pathLeaveOuts, type QuorumPath } from './quorum-paths.ts';
+import { byWriteCase, type WriteCase, type WriteNeeds } from './writes-survive.ts';
 
 /** Independent probabilities, from 0 to 1, that a node or zone is down. */
 export type FailureProbabilities = Readonly<{
@@ -41,6 +42,15 @@ export function availabilityOfBothPhases(
   { nodes, zones = [] }: FailureProbabilities,
 ): number | null {
   return overZones(system, ['phase1', 'classic'], nodes, zones);
+}
+
+/** The probability that the live nodes are enough for writes in each case. Null if it is too expensive to compute. */
+export function availabilityOfWrites(
+  system: QuorumSystem,
+  { nodes, zones = [] }: FailureProbabilities,
+  needs: WriteNeeds = {},
+): Readonly<Record<WriteCase, number | null>> {
+  return byWriteCase(system, needs, (phases) => overZones(system, phases, nodes, zones));
 }
 
 /** Sums over all combinations of zones that are up or down. */

@@ -7,12 +7,14 @@ import { usesFastRounds } from '../systems/fast-rounds.ts';
 import { nodeNames } from '../systems/nodes.ts';
 import type { QuorumSystem } from '../systems/system.ts';
 import { randomSystem } from '../testing/random-systems.ts';
-import { availability } from './availability.ts';
+import { availability, availabilityOfWrites } from './availability.ts';
 import { collisionProbability } from './collision-probability.ts';
 import { crashTolerance } from './crash-tolerance.ts';
 import { messageCosts } from './message-costs.ts';
+import { safeSettings } from './pareto-settings.ts';
 import { pathTest, type QuorumPath } from './quorum-paths.ts';
 import { quorumsBySize } from './quorums-by-size.ts';
+import { type WriteCase, writesSurvive, writesTest } from './writes-survive.ts';
 
 const paths: readonly QuorumPath[] = ['fast', 'classic', 'leaderChange', 'collisionRecovery'];
 
@@ -32,6 +34,35 @@ test('crash tolerance and the blocking set match brute force', () => {
       }
     }),
     { numRuns: 500 },
+  );
+});
+
+test('writes survive as many crashes as found by trying every leader and every set of crashed nodes', () => {
+  const sizes = [1, 2, 3, 4, 5, 6].flatMap(safeSettings).flatMap((setting): readonly QuorumSystem[] => [
+    { kind: 'cardinality', ...setting },
+    { kind: 'cardinality', ...setting, fast: null },
+  ]);
+  const safeSystem = randomSystem.filter((system) => examineQuorums(system).safety === 'safe');
+  fc.assert(
+    fc.property(fc.oneof(safeSystem, fc.constantFrom(...sizes)), fc.boolean(), (system, repeatsPhase1) => {
+      const nodes = nodeNames(system);
+      const survived = writesSurvive(system, { repeatsPhase1 });
+      const available = availabilityOfWrites(system, { nodes: nodes.map(() => 0.5) }, { repeatsPhase1 });
+      for (const writeCase of ['leaderCrashed', 'leaderAlive', 'leaderAliveRevised', 'classicRound'] as const) {
+        const goesOn = writingSets(system, writeCase, repeatsPhase1);
+        const leadersOf = (live: NodeSet): readonly number[] =>
+          [...nodes.keys()].filter((leader) => writeCase === 'leaderCrashed' || (live & (1 << leader)) !== 0);
+        const working = setsOf(system).filter(
+          (live) => live !== 0 && leadersOf(live).every((leader) => goesOn(live, leader)),
+        );
+        const blocking = setsOf(system).filter((crashed) => !working.includes(others(system, crashed)));
+        expect(setsOf(system).filter(writesTest(system, writeCase, { repeatsPhase1 }))).toEqual(working);
+        expect(survived[writeCase]?.survived).toBe(Math.min(...blocking.map(nodeSetSize)) - 1);
+        expect(blocking).toContain(survived[writeCase]?.blockedBy);
+        expect(available[writeCase]).toBeCloseTo(working.length / 2 ** nodes.length, 9);
+      }
+    }),
+    { numRuns: 300 },
   );
 });
 
@@ -136,6 +167,24 @@ function liveSets(system: QuorumSystem, path: QuorumPath): ((live: NodeSet) => b
     return (live) => settles(live) && isClassic(live);
   }
   return path === 'classic' ? isClassic : quorumTest({ system, phase: path === 'fast' ? 'fast' : 'phase1' });
+}
+
+/** Follows a leader through its steps after a crash, with two writes that collide. */
+function writingSets(
+  system: QuorumSystem,
+  writeCase: WriteCase,
+  repeatsPhase1: boolean,
+): (live: NodeSet, leader: number) => boolean {
+  const isPhase1 = quorumTest({ system, phase: 'phase1' });
+  const isClassic = quorumTest({ system, phase: 'classic' });
+  const settles = settling(system);
+  return (live, leader) => {
+    const needsNewRound = repeatsPhase1 || (live & (1 << leader)) === 0;
+    const isInFastRound = usesFastRounds(system) && writeCase !== 'classicRound';
+    const recovers = writeCase === 'leaderAliveRevised' && settles(live);
+    const mayPropose = isPhase1(live) || (!needsNewRound && (!isInFastRound || recovers));
+    return mayPropose && isClassic(live);
+  };
 }
 
 /** Whether any two fast quorums have a common member in a set, by trying all pairs. */

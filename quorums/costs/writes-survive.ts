@@ -36,7 +36,7 @@ export function writesSurvive(
   needs: WriteNeeds = {},
 ): Readonly<Record<WriteCase, CrashTolerance | null>> {
   assertMeaningfulSystem(system);
-  return byWriteCase((writeCase) => toleranceOf(system, phasesOfWrites(system, writeCase, needs)));
+  return byWriteCase(system, needs, (phases) => toleranceOf(system, phases));
 }
 
 /**
@@ -49,18 +49,29 @@ export function writesTest(system: QuorumSystem, writeCase: WriteCase, needs: Wr
 }
 
 /** The families from which writes need one quorum each. */
-export function phasesOfWrites(system: QuorumSystem, writeCase: WriteCase, needs: WriteNeeds): readonly PathPhase[] {
+function phasesOfWrites(system: QuorumSystem, writeCase: WriteCase, needs: WriteNeeds): readonly PathPhase[] {
   if (writeCase === 'leaderCrashed' || needs.repeatsPhase1 === true) return ['phase1', 'classic'];
   if (writeCase === 'classicRound' || !usesFastRounds(system)) return ['classic'];
   return [writeCase === 'leaderAlive' ? 'phase1' : 'reports', 'classic'];
 }
 
-/** Calls `of` for each case. */
-export function byWriteCase<Value>(of: (writeCase: WriteCase) => Value): Readonly<Record<WriteCase, Value>> {
+/** The value of each case. `of` may be expensive, so it is called once for cases that need the same quorums. */
+export function byWriteCase<Value>(
+  system: QuorumSystem,
+  needs: WriteNeeds,
+  of: (phases: readonly PathPhase[]) => Value,
+): Readonly<Record<WriteCase, Value>> {
+  const known = new Map<string, Readonly<{ value: Value }>>();
+  const valueOf = (writeCase: WriteCase): Value => {
+    const phases = phasesOfWrites(system, writeCase, needs);
+    const found = known.get(phases.join()) ?? { value: of(phases) };
+    known.set(phases.join(), found);
+    return found.value;
+  };
   return {
-    leaderCrashed: of('leaderCrashed'),
-    leaderAlive: of('leaderAlive'),
-    leaderAliveRevised: of('leaderAliveRevised'),
-    classicRound: of('classicRound'),
+    leaderCrashed: valueOf('leaderCrashed'),
+    leaderAlive: valueOf('leaderAlive'),
+    leaderAliveRevised: valueOf('leaderAliveRevised'),
+    classicRound: valueOf('classicRound'),
   };
 }

@@ -21,6 +21,7 @@ import {
 import type { Circumstances } from './circumstances.ts';
 import { type Price, priceOf } from './price.ts';
 import { settingNames } from './setting-names.ts';
+import { type WritesChange, writesChange } from './writes-in-words.ts';
 import { type ZonesKept, zonesKept } from './zones-kept.ts';
 
 /** The result of `quorum check` for one system. `--json` prints it. */
@@ -47,6 +48,8 @@ export type CheckReport = Readonly<{
   nearestSafe: readonly Readonly<{ system: object; text: string }>[];
   /** Null unless safe. */
   price: Price | null;
+  /** The crashes that writes survive, compared with the current quorums; null unless the system is safe and they are given. */
+  writesChange: WritesChange | null;
   /** The paths that the loss of one zone stops; null unless the system is safe and zones are known. */
   zones: ZonesKept | null;
   /** Safe settings with smaller quorums and no larger one; null for systems without sizes, and for unsafe ones. */
@@ -85,6 +88,8 @@ export function checkReport(
   const { safety, requirements, witness, reason } = examineQuorums(system, limits);
   const nodes = nodeNames(system);
   const isSafe = safety === 'safe';
+  const price = isSafe ? priceOf(system, circumstances) : null;
+  const { today } = circumstances;
   return {
     version: 1,
     system: systemJson(system),
@@ -100,7 +105,8 @@ export function checkReport(
     witness: witness === null ? null : witnessByName(witness, nodes),
     consequence: safety === 'unsafe' ? consequenceOf(system) : null,
     nearestSafe: safety === 'unsafe' ? nearestSafe(system) : [],
-    price: isSafe ? priceOf(system, circumstances) : null,
+    price,
+    writesChange: price && today && writesChange(priceOf(today, circumstances), price, 'the new quorums'),
     zones: isSafe ? zonesKept(system, circumstances) : null,
     dominatedBy: isSafe && system.kind === 'cardinality' ? dominating(system) : null,
   };

@@ -26,6 +26,7 @@ const heavyFirst: QuorumSystem = {
 test('a safe setting comes with its proof and its costs', () => {
   expect(text(cardinality(10, 8, 3, 7))).toMatchInlineSnapshot(`
     "SAFE: N=10 L=8 R=3 F=7
+    Writes survive 2 crashes.
 
     Nodes
       n1..n10
@@ -40,13 +41,15 @@ test('a safe setting comes with its proof and its costs', () => {
       yes  every phase-1 quorum and any two fast quorums share a node  at least 2 nodes  L + 2F > 2N: 8 + 2*7 = 22 > 20
 
     Fault tolerance
-                          survives crash of  stopped by  enough nodes up
-      fast path           any 3 nodes        any 4       99.99979 %
-      classic path        any 7 nodes        any 8       > 99.99999999 %
-      leader change       any 2 nodes        any 3       99.988 %
-      collision recovery  any 3 nodes        any 4       99.99979 %
+                                    survives crash of  stopped by  enough nodes up
+      writes                        any 2 nodes        any 3       99.988 %
+      writes if the leader lives    any 2 nodes        any 3       99.988 %
+      writes with revised recovery  any 3 nodes        any 4       99.99979 %
+      writes in a classic round     any 7 nodes        any 8       > 99.99999999 %
+      fast path                     any 3 nodes        any 4       99.99979 %
+      The fast path works until a collision. The leader needs a phase-1 quorum to recover it, or to begin a classic round.
+      Revised recovery: the leader lives, and recovers from as few reports as settle a collision, as the built-in node does.
       Enough nodes up: probability, if each node is down 1 % of the time, independently.
-      If the leader is among the crashed nodes, the cluster needs a leader change to continue.
 
     Cost of one decision
                           messages  delays  copies  waiting
@@ -106,6 +109,7 @@ test('an unsafe setting comes with quorums that share no node, the consequence, 
 test('a grid names the nodes whose crash stops it', () => {
   expect(text(grid)).toMatchInlineSnapshot(`
     "SAFE: grid 2x3 F=2 columns
+    Writes survive 1 crash.
 
     Nodes
       n1..n3 / n4..n6
@@ -120,13 +124,15 @@ test('a grid names the nodes whose crash stops it', () => {
       yes  every phase-1 quorum and any two fast quorums share a node  at least 1 node
 
     Fault tolerance
-                          survives crash of  stopped by  enough nodes up
-      fast path           any 1 node         n2, n4      99.88 %
-      classic path        any 2 nodes        n3..n5      99.99921 %
-      leader change       any 1 node         n1, n4      99.911 %
-      collision recovery  any 1 node         n3, n6      99.969 %
+                                    survives crash of  stopped by  enough nodes up
+      writes                        any 1 node         n1, n4      99.911 %
+      writes if the leader lives    any 1 node         n1, n4      99.911 %
+      writes with revised recovery  any 1 node         n3, n6      99.969 %
+      writes in a classic round     any 2 nodes        n3..n5      99.99921 %
+      fast path                     any 1 node         n2, n4      99.88 %
+      The fast path works until a collision. The leader needs a phase-1 quorum to recover it, or to begin a classic round.
+      Revised recovery: the leader lives, and recovers from as few reports as settle a collision, as the built-in node does.
       Enough nodes up: probability, if each node is down 1 % of the time, independently.
-      If the leader is among the crashed nodes, the cluster needs a leader change to continue.
 
     Cost of one decision
                           messages  delays  copies  waiting
@@ -147,6 +153,7 @@ test('a grid names the nodes whose crash stops it', () => {
 test('weights that fail the sum test are safe if their quorums intersect', () => {
   expect(text(heavyFirst)).toMatchInlineSnapshot(`
     "SAFE: weights 3,1,1,1 L=4 R=3 F=4
+    Writes survive no crash.
 
     Nodes
       weights: n1 3, n2 1, n3 1, n4 1
@@ -161,14 +168,16 @@ test('weights that fail the sum test are safe if their quorums intersect', () =>
       yes  every phase-1 quorum and any two fast quorums share a node  at least 1 node  L + 2F > 2W: 4 + 2*4 = 12 is not > 12; every phase-1 quorum and any two fast quorums have at least 1 node in common
 
     Fault tolerance
-                          survives crash of  stopped by  enough nodes up
-      fast path           no node            n1          98.9 %
-      classic path        any 1 node         n1, n2      99.970 %
-      leader change       no node            n1          98.9 %
-      collision recovery  no node            n1          99.0 %
+                                    survives crash of  stopped by  enough nodes up
+      writes                        no node            n1          98.9 %
+      writes if the leader lives    no node            n1          98.9 %
+      writes with revised recovery  no node            n1          99.0 %
+      writes in a classic round     any 1 node         n1, n2      99.970 %
+      fast path                     no node            n1          98.9 %
+      The fast path works until a collision. The leader needs a phase-1 quorum to recover it, or to begin a classic round.
+      Revised recovery: the leader lives, and recovers from as few reports as settle a collision, as the built-in node does.
       Enough nodes up: probability, if each node is down 1 % of the time, independently.
-      If the leader is among the crashed nodes, the cluster needs a leader change to continue.
-      WARNING: the crash of a single node may stop the fast path and the leader change and the collision recovery.
+      WARNING: the crash of a single node may stop writes.
 
     Cost of one decision
                           messages  delays  copies  waiting
@@ -211,8 +220,13 @@ describe('the answer', () => {
     expect(checkText(system, report, { toBreak: '', toRun: '' })).toContain('Raise --steps');
   });
 
+  test('is followed by the crashes that writes survive', () => {
+    expect(text(cardinality(5, 4, 2, 4)).split('\n')[1]).toBe('Writes survive 1 crash.');
+    expect(text(cardinality(5, 4, 2, null)).split('\n')[1]).toBe('Writes survive 1 crash, or 3 if the leader lives.');
+  });
+
   test('warns when one crash stops a path', () => {
-    expect(text(cardinality(5, 5, 1, 3))).toContain('WARNING: the crash of a single node may stop the leader change');
+    expect(text(cardinality(5, 5, 1, 3))).toContain('WARNING: the crash of a single node may stop writes');
     expect(text(cardinality(5, 3, 3, 4))).not.toContain('WARNING');
   });
 
@@ -225,7 +239,7 @@ describe('the answer', () => {
   test('states the trade-off of smaller fast quorums', () => {
     expect(text(cardinality(10, 8, 3, 8))).toContain(
       'A trade-off: N=10 L=8 R=3 F=7 is also safe, with fast quorums of 7 instead of 8, ' +
-        'but its collision recovery survives 3 crashes instead of 5.',
+        'but with revised recovery, its writes survive 3 crashes instead of 5.',
     );
   });
 });

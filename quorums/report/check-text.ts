@@ -2,12 +2,12 @@ import { textTable } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, DominatingSetting } from './check-report.ts';
 import { hasLikeNodes } from './circumstances.ts';
-import { quorumPaths } from './price.ts';
 import { priceText } from './price-text.ts';
 import { nodesInWords, quorumsInWords } from './quorums-in-words.ts';
 import { answer, inCommon, requirementName, sumsText } from './requirement-words.ts';
 import { section } from './section.ts';
 import { consequenceText, witnessText } from './witness-text.ts';
+import { crashesText, writesSentence } from './writes-in-words.ts';
 import { lostHeadline, zonesText } from './zones-text.ts';
 
 /** The arguments that select the same system for `quorum break` and for `run`. */
@@ -19,6 +19,7 @@ export function checkText(system: QuorumSystem, report: CheckReport, next: NextC
   const lost = lostHeadline(report.zones);
   return [
     `${report.safety.toUpperCase()}: ${report.text}${names}`,
+    ...writesLines(report),
     ...(lost === null ? [] : [lost]),
     ...section('Nodes', [nodesInWords(system)]),
     ...section('Quorums', quorumLines(system)),
@@ -26,6 +27,10 @@ export function checkText(system: QuorumSystem, report: CheckReport, next: NextC
     ...sectionsOfAnswer(system, report, next),
     '',
   ].join('\n');
+}
+
+function writesLines({ price, writesChange }: CheckReport): readonly string[] {
+  return price === null ? [] : [writesChange?.sentence ?? writesSentence(price)];
 }
 
 function sectionsOfAnswer(system: QuorumSystem, report: CheckReport, next: NextCommands): readonly string[] {
@@ -47,10 +52,7 @@ function sectionsOfAnswer(system: QuorumSystem, report: CheckReport, next: NextC
     case 'safe':
       return [
         ...(price === null ? [] : priceText(price, hasLikeNodes(system))),
-        ...zonesText(
-          report.zones,
-          quorumPaths.filter((path) => price !== null && price.paths[path] !== null),
-        ),
+        ...zonesText(report.zones),
         ...section('Is there a better setting?', paretoLines(report)),
         '',
         `Test it: ballotproof run register ${next.toRun}`,
@@ -88,6 +90,6 @@ function paretoLines({ dominatedBy }: CheckReport): readonly string[] {
 function dominatingText({ text, smaller, recovery }: DominatingSetting): string {
   const gains = smaller.map(({ quorum, size, insteadOf }) => `${quorum} quorums of ${size} instead of ${insteadOf}`);
   if (recovery === null) return `Yes: ${text} is also safe, with ${gains.join(' and ')}.`;
-  const loss = `its collision recovery survives ${recovery.crashes} crashes instead of ${recovery.insteadOf}`;
+  const loss = `with revised recovery, its writes survive ${crashesText(recovery.crashes)} instead of ${recovery.insteadOf}`;
   return `A trade-off: ${text} is also safe, with ${gains.join(' and ')}, but ${loss}.`;
 }

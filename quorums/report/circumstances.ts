@@ -1,4 +1,4 @@
-import type { QuorumSystem, Zone } from '#quorums';
+import type { QuorumSystem, WriteNeeds, Zone } from '#quorums';
 import type { DelayTable } from './delay-table.ts';
 
 /** The failure probabilities and delays that influence the costs of quorums. */
@@ -31,6 +31,11 @@ export const usualCircumstances: Circumstances = {
   zones: null,
   today: null,
 };
+
+/** What writes need with the protocol of the circumstances. */
+export function writeNeeds({ protocol }: Circumstances): WriteNeeds {
+  return { repeatsPhase1: protocol !== undefined && protocol.needs !== 'phase2' };
+}
 
 /** Whether all nodes are equivalent, so that it does not matter which ones lead or crash. */
 export function hasLikeNodes(system: QuorumSystem): boolean {

@@ -1,7 +1,17 @@
-import { examineQuorums, nodeNames, type QuorumExamination, type QuorumSystem, systemJson, systemText } from '#quorums';
-import type { Circumstances } from './circumstances.ts';
+import {
+  examineQuorums,
+  nodeNames,
+  type QuorumExamination,
+  type QuorumSystem,
+  systemJson,
+  systemText,
+  usesFastRounds,
+  type WriteCase,
+} from '#quorums';
+import { type Circumstances, writeNeeds } from './circumstances.ts';
 import { countOf, duration, percent, percentUp } from './numbers-in-words.ts';
-import { type PathPrice, type Price, pathNames, priceOf, quorumPaths } from './price.ts';
+import { type PathPrice, type Price, pathNames, priceOf, quorumPaths, type Survival } from './price.ts';
+import { shownCases, type WritesChange, writeNames, writesChange } from './writes-in-words.ts';
 
 /** One of the two systems. */
 export type ComparedSystem = Readonly<{
@@ -19,7 +29,13 @@ export type ComparedRow = Readonly<{
   b: number | null;
   /** The values as text. */
   texts: readonly [a: string, b: string];
+  /** Null if a value is missing, and for writes in a classic round, which a cluster with fast rounds may never begin. */
   better: 'A' | 'B' | 'same' | null;
+  /**
+   * False for the fault tolerance of a path that writes cannot use by itself, because its gain may be a loss for writes. Tables, pictures and
+   * the conclusion leave such a row out.
+   */
+  isShown: boolean;
 }>;
 
 /** The result of `quorum compare`. `--json` prints it. */
@@ -27,6 +43,8 @@ export type Comparison = Readonly<{
   version: 1;
   a: ComparedSystem;
   b: ComparedSystem;
+  /** The crashes that writes survive after a change from A to B; null unless both are safe. */
+  writesChange: WritesChange | null;
   rows: readonly ComparedRow[];
   /** The conclusion: the better system, or the strengths of each. */
   sentence: string;
@@ -40,10 +58,19 @@ export type Comparison = Readonly<{
 export function comparison(a: QuorumSystem, b: QuorumSystem, circumstances: Circumstances): Comparison {
   const one = compared(a, circumstances);
   const other = compared(b, circumstances);
-  const rows = measures(circumstances)
+  const rows = measures(circumstances, usesFastRounds(a) || usesFastRounds(b))
     .map((measure) => row(measure, one.price, other.price))
     .filter((found) => found.a !== null || found.b !== null);
-  return { version: 1, a: one, b: other, rows, sentence: sentence(one, other, rows) };
+  const areSafe = one.safety === 'safe' && other.safety === 'safe';
+  const shown = rows.filter(({ isShown }) => isShown);
+  return {
+    version: 1,
+    a: one,
+    b: other,
+    writesChange: areSafe ? writesChange(one.price, other.price, 'B') : null,
+    rows,
+    sentence: sentence(one, other, shown),
+  };
 }
 
 function compared(system: QuorumSystem, circumstances: Circumstances): ComparedSystem {
@@ -60,16 +87,19 @@ type Measure = Readonly<{
   name: string;
   valueOf: (price: Price) => number | null;
   text: (value: number) => string;
-  isMoreBetter: boolean;
+  /** Null: the row has no winner. */
+  isMoreBetter: boolean | null;
+  isShown: boolean;
 }>;
 
 /** The compared properties, in the order of the table. */
-function measures({ delays }: Circumstances): readonly Measure[] {
+function measures(circumstances: Circumstances, hasFastRounds: boolean): readonly Measure[] {
+  const { delays } = circumstances;
   const ofPaths = (
     what: string,
     value: (price: PathPrice) => number | null,
     text: Measure['text'],
-    isMoreBetter: boolean,
+    isTolerance: boolean,
   ): readonly Measure[] =>
     quorumPaths.map((path) => ({
       name: `${pathNames[path]}: ${what}`,
@@ -78,17 +108,35 @@ function measures({ delays }: Circumstances): readonly Measure[] {
         return price === null ? null : value(price);
       },
       text,
-      isMoreBetter,
+      isMoreBetter: isTolerance,
+      isShown: !isTolerance || path === 'fast',
     }));
+  const cases: readonly WriteCase[] =
+    writeNeeds(circumstances).repeatsPhase1 === true ? ['leaderCrashed'] : shownCases(hasFastRounds);
+  const tolerance = (
+    what: string,
+    value: (survival: Survival) => number | null,
+    text: Measure['text'],
+  ): readonly Measure[] => [
+    ...cases.map(
+      (writeCase): Measure => ({
+        name: `${writeNames[writeCase]}: ${what}`,
+        valueOf: ({ writes }) => value(writes[writeCase]),
+        text,
+        isMoreBetter: writeCase === 'classicRound' ? null : true,
+        isShown: true,
+      }),
+    ),
+    ...ofPaths(what, value, text, true),
+  ];
   return [
-    ...ofPaths('crashes survived', (price) => price.crashesSurvived, String, true),
-    ...ofPaths(
+    ...tolerance('crashes survived', (survival) => survival.crashesSurvived, String),
+    ...tolerance(
       'loss of any one zone',
       ({ survivesAnyZone }) => (survivesAnyZone === null ? null : Number(survivesAnyZone)),
       (value) => (value === 1 ? 'works' : 'may stop'),
-      true,
     ),
-    ...ofPaths('enough nodes up', (price) => price.available, percentUp, true),
+    ...tolerance('enough nodes up', (survival) => survival.available, percentUp),
     ...(delays === null
       ? ofPaths('waiting', (price) => price.waiting, duration, false)
       : ofPaths('median ms', (price) => price.latency?.medianMs ?? null, duration, false)),
@@ -98,6 +146,7 @@ function measures({ delays }: Circumstances): readonly Measure[] {
       valueOf: ({ collisionProbability }) => collisionProbability,
       text: percent,
       isMoreBetter: false,
+      isShown: true,
     },
   ];
 }
@@ -105,16 +154,17 @@ function measures({ delays }: Circumstances): readonly Measure[] {
 /** Floating-point sums in different orders differ in the last digits. */
 const relativeNoise = 1e-9;
 
-function row({ name, valueOf, text, isMoreBetter }: Measure, one: Price, other: Price): ComparedRow {
+function row({ name, valueOf, text, isMoreBetter, isShown }: Measure, one: Price, other: Price): ComparedRow {
   const a = valueOf(one);
   const b = valueOf(other);
   const words = (value: number | null): string => (value === null ? '-' : text(value));
-  return { name, a, b, texts: [words(a), words(b)], better: better(a, b, isMoreBetter) };
+  return { name, a, b, texts: [words(a), words(b)], better: better(a, b, isMoreBetter), isShown };
 }
 
-function better(a: number | null, b: number | null, isMoreBetter: boolean): ComparedRow['better'] {
+function better(a: number | null, b: number | null, isMoreBetter: boolean | null): ComparedRow['better'] {
   if (a === null || b === null) return null;
   if (Math.abs(a - b) <= relativeNoise * Math.max(Math.abs(a), Math.abs(b))) return 'same';
+  if (isMoreBetter === null) return null;
   return a > b === isMoreBetter ? 'A' : 'B';
 }
 
@@ -132,8 +182,8 @@ function sentence(a: ComparedSystem, b: ComparedSystem, rows: readonly ComparedR
   const wins = (who: 'A' | 'B'): readonly string[] => rows.filter((one) => one.better === who).map(({ name }) => name);
   const winsOfA = wins('A');
   const winsOfB = wins('B');
-  const missing = rows.some(({ better: who }) => who === null)
-    ? ' Rows without a winner apply to only one of them.'
+  const missing = rows.some((one) => one.a === null || one.b === null)
+    ? ' Rows with a dash apply to only one of them.'
     : '';
   if (winsOfA.length === 0 && winsOfB.length === 0) return `Both are equally good.${missing}`;
   if (winsOfB.length === 0)

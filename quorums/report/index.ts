@@ -18,5 +18,6 @@ export { priceOf } from './price.ts';
 export { roundsReport, roundsText } from './rounds-report.ts';
 export { type Preference, type SettingsList, settingsList } from './settings-list.ts';
 export { witnessText } from './witness-text.ts';
+export { type WritesChange, writesChange } from './writes-in-words.ts';
 export { todayOf, type ZonesKept, zonesKept } from './zones-kept.ts';
 export { lostText, zonesText } from './zones-text.ts';

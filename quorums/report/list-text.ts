@@ -1,22 +1,23 @@
 import { textTable } from '#foundation';
 import { countOf, duration, percent } from './numbers-in-words.ts';
-import { type PathPrice, quorumPaths } from './price.ts';
-import type { ListedSetting, SettingsList } from './settings-list.ts';
-import { pathsText } from './zones-text.ts';
+import type { PathPrice } from './price.ts';
+import { type ListedSetting, lossesOf, type SettingsList } from './settings-list.ts';
+import { fastRoundNotes, shownCases } from './writes-in-words.ts';
+import { lossesText } from './zones-text.ts';
 
 /** The text that `quorum list` prints: the recommendation with its reason, and all settings as a table. */
 export function listText({ nodes, settings, why }: SettingsList): string {
   const [best] = settings;
   if (best === undefined) return '';
-  const paths = quorumPaths.filter((path) => best.price.paths[path] !== null);
   const hasFast = best.sizes.fast !== null;
+  const cases = shownCases(hasFast);
   const hasLatency = best.price.paths.classic?.latency !== null;
   const header = [
     'L',
     'R',
     ...(hasFast ? ['F'] : []),
-    ...paths.map((path) => columnNames[path]),
-    ...(hasFast ? ['fast in'] : []),
+    ...cases.map((writeCase) => columnNames[writeCase]),
+    ...(hasFast ? ['fast path', 'fast in'] : []),
     'classic in',
     ...(hasFast ? ['collide'] : []),
     '',
@@ -27,8 +28,8 @@ export function listText({ nodes, settings, why }: SettingsList): string {
       sizes.phase1,
       sizes.classic,
       ...(sizes.fast === null ? [] : [sizes.fast]),
-      ...paths.map((path) => price.paths[path]?.crashesSurvived ?? '?'),
-      ...(hasFast ? [waitOf(price.paths.fast)] : []),
+      ...cases.map((writeCase) => price.writes[writeCase].crashesSurvived ?? '?'),
+      ...(hasFast ? [price.paths.fast?.crashesSurvived ?? '?', waitOf(price.paths.fast)] : []),
       waitOf(price.paths.classic),
       ...(hasFast ? [price.collisionProbability === null ? '?' : percent(price.collisionProbability)] : []),
       notes(listed, listed === best),
@@ -41,7 +42,13 @@ export function listText({ nodes, settings, why }: SettingsList): string {
     ...textTable([header, ...settings.map(row)]),
     '',
     'L, R, F: size of a quorum in phase 1, in a classic round and in a fast round.',
-    `${paths.map((path) => columnNames[path]).join(', ')}: crashes that the path survives, whichever nodes crash.`,
+    'writes: crashes that writes survive, whichever nodes crash. leader lives: the same if the leader is not among them.',
+    ...(hasFast
+      ? [
+          'revised, classic round, fast path: the same with revised recovery, in a classic round, and on the fast path.',
+          ...fastRoundNotes,
+        ]
+      : []),
     hasLatency
       ? `${hasFast ? 'fast in, classic in' : 'classic in'}: median ms until the client's node knows the result, counting only message delays.`
       : `${hasFast ? 'fast in, classic in' : 'classic in'}: average time until the quorum has answered, in mean reply times of a node.`,
@@ -51,10 +58,10 @@ export function listText({ nodes, settings, why }: SettingsList): string {
 }
 
 const columnNames = {
-  fast: 'fast path',
-  classic: 'classic path',
-  leaderChange: 'leader change',
-  collisionRecovery: 'recovery',
+  leaderCrashed: 'writes',
+  leaderAlive: 'leader lives',
+  leaderAliveRevised: 'revised',
+  classicRound: 'classic round',
 } as const;
 
 function waitOf(price: PathPrice | null): string {
@@ -62,10 +69,12 @@ function waitOf(price: PathPrice | null): string {
   return value === null ? '?' : duration(value);
 }
 
-function notes({ knownAs, isOnFront, lost }: ListedSetting, isBest: boolean): string {
+function notes(listed: ListedSetting, isBest: boolean): string {
+  const { knownAs, isOnFront } = listed;
+  const lost = lossesText(lossesOf(listed));
   return [
     ...(isBest ? ['recommended'] : []),
-    ...(lost === null || lost.length === 0 ? [] : [pathsText(lost)]),
+    ...(lost === '' ? [] : [lost]),
     ...knownAs,
     ...(isOnFront ? [] : ['not on the front']),
   ].join('; ');

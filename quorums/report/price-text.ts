@@ -1,7 +1,8 @@
 import { textTable } from '#foundation';
 import { countOf, duration, namesText, percent, percentUp } from './numbers-in-words.ts';
-import { type PathPrice, type Price, pathNames, quorumPaths } from './price.ts';
+import { type PathPrice, type Price, pathNames, quorumPaths, type Survival } from './price.ts';
 import { section } from './section.ts';
+import { fastRoundNotes, shownCases, writeNames } from './writes-in-words.ts';
 
 /**
  * The fault tolerance and costs of a safe system, as tables. `hasLikeNodes`: all nodes are equivalent, so it does not matter
@@ -14,40 +15,41 @@ export function priceText(price: Price, hasLikeNodes: boolean): readonly string[
   ];
 }
 
-function crashRows(price: Price, hasLikeNodes: boolean): readonly (readonly string[])[] {
+function crashRows({ writes, paths: { fast } }: Price, hasLikeNodes: boolean): readonly (readonly string[])[] {
+  const row = (name: string, { crashesSurvived, stoppedBy, available }: Survival): readonly string[] => [
+    name,
+    anyNodes(crashesSurvived),
+    stoppersText(stoppedBy, hasLikeNodes),
+    percentUp(available),
+  ];
   return [
     ['', 'survives crash of', 'stopped by', 'enough nodes up'],
-    ...pricedPaths(price).map(([name, { crashesSurvived, stoppedBy, available }]) => [
-      name,
-      crashesSurvived === null
-        ? 'unknown'
-        : crashesSurvived === 0
-          ? 'no node'
-          : `any ${countOf(crashesSurvived, 'node')}`,
-      stoppedBy === null ? 'unknown' : hasLikeNodes ? `any ${stoppedBy.length}` : namesText(stoppedBy),
-      percentUp(available),
-    ]),
+    ...shownCases(fast !== null).map((writeCase) => row(writeNames[writeCase], writes[writeCase])),
+    ...(fast === null ? [] : [row(pathNames.fast, fast)]),
   ];
 }
 
-function crashNotes(price: Price): readonly string[] {
-  const { failure, zoneFailure } = price.circumstances;
-  const frail = pricedPaths(price).filter(([, { crashesSurvived }]) => crashesSurvived === 0);
+function anyNodes(count: number | null): string {
+  if (count === null) return 'unknown';
+  return count === 0 ? 'no node' : `any ${countOf(count, 'node')}`;
+}
+
+function stoppersText(stoppedBy: Survival['stoppedBy'], hasLikeNodes: boolean): string {
+  if (stoppedBy === null) return 'unknown';
+  return hasLikeNodes ? `any ${stoppedBy.length}` : namesText(stoppedBy);
+}
+
+function crashNotes({ circumstances: { failure, zoneFailure }, writes, paths: { fast } }: Price): readonly string[] {
+  const frail = [
+    ...(writes.leaderCrashed.crashesSurvived === 0 ? ['writes'] : []),
+    ...(fast?.crashesSurvived === 0 ? ['the fast path'] : []),
+  ];
   const zones = zoneFailure === null ? '' : `, and each zone with all of its nodes ${percent(zoneFailure)}`;
   return [
+    ...(fast === null ? [] : fastRoundNotes),
     `Enough nodes up: probability, if each node is down ${percent(failure)} of the time${zones}, independently.`,
-    ...leaderNote(price),
-    ...(frail.length === 0
-      ? []
-      : [`WARNING: the crash of a single node may stop the ${frail.map(([name]) => name).join(' and the ')}.`]),
+    ...frail.slice(0, 1).map((name) => `WARNING: the crash of a single node may stop ${name}.`),
   ];
-}
-
-/** Every path needs a leader, if only to open a fast round and to recover collisions. */
-function leaderNote(price: Price): readonly string[] {
-  const crashes = price.paths.leaderChange?.crashesSurvived ?? Number.POSITIVE_INFINITY;
-  const isWeakest = pricedPaths(price).some(([, { crashesSurvived }]) => (crashesSurvived ?? 0) > crashes);
-  return isWeakest ? ['If the leader is among the crashed nodes, the cluster needs a leader change to continue.'] : [];
 }
 
 function costRows(price: Price): readonly (readonly (string | number)[])[] {

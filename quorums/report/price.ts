@@ -1,6 +1,7 @@
 import {
   availability,
-  availabilityOfBothPhases,
+  availabilityOfWrites,
+  type CrashTolerance,
   collisionProbability,
   crashTolerance,
   expectedLatencies,
@@ -14,34 +15,41 @@ import {
   type QuorumPath,
   type QuorumSystem,
   stoppedWithout,
+  type WriteCase,
+  writesStoppedWithout,
+  writesSurvive,
 } from '#quorums';
-import type { Circumstances } from './circumstances.ts';
+import { type Circumstances, writeNeeds } from './circumstances.ts';
 import { geographyOf } from './delay-table.ts';
 import { pathsByPhases } from './price-by-phases.ts';
 import { zonesOf } from './zones-kept.ts';
 
-/**
- * The costs and the fault tolerance of one path. Unless stated otherwise, null means that a value is too expensive to compute.
- */
-export type PathPrice = Readonly<{
-  /** Number of crashes that the path survives in the worst case. */
+/** The fault tolerance of writes or of one path. Unless stated otherwise, null means that a value is too expensive to compute. */
+export type Survival = Readonly<{
+  /** Number of crashes that it survives in the worst case. */
   crashesSurvived: number | null;
-  /** A smallest set of nodes whose crash stops the path. */
+  /** A smallest set of nodes whose crash stops it. */
   stoppedBy: readonly string[] | null;
-  /** Whether the path survives the loss of any one zone; null: no zones are known. */
+  /** Whether it survives the loss of any one zone; null: no zones are known. */
   survivesAnyZone: boolean | null;
   /** The probability that enough nodes are up. */
   available: number | null;
-  costs: MessageCosts;
-  /** Average time until the quorum has answered, in mean reply times of a node. */
-  waiting: number | null;
-  /** Null: the delays between nodes are unknown. */
-  latency: Latency | null;
 }>;
+
+/** The costs and the fault tolerance of one path by itself. Writes need several paths, so they may survive fewer crashes. */
+export type PathPrice = Survival &
+  Readonly<{
+    costs: MessageCosts;
+    /** Average time until the quorum has answered, in mean reply times of a node. */
+    waiting: number | null;
+    /** Null: the delays between nodes are unknown. */
+    latency: Latency | null;
+  }>;
 
 /** The costs and the fault tolerance of a system, by path; null if the path exists only with fast rounds. */
 export type Price = Readonly<{
   circumstances: Readonly<{ failure: number; zoneFailure: number | null; leader: string }>;
+  writes: Readonly<Record<WriteCase, Survival>>;
   paths: Readonly<Record<QuorumPath, PathPrice | null>>;
   /** Probability that two simultaneous proposals collide; null without fast rounds, or if too expensive to compute. */
   collisionProbability: number | null;
@@ -77,14 +85,17 @@ export function priceOf(system: QuorumSystem, circumstances: Circumstances): Pri
   const costs = messageCosts(system, leader);
   const waiting = expectedWaitingTimes(system, leader);
   const latencies = geography === null ? null : expectedLatencies(system, geography);
-  const stops = zonesOf(system, circumstances)?.map((zone) => stoppedWithout(system, zone));
+  const knownZones = zonesOf(system, circumstances);
+  const stops = knownZones?.map((zone) => stoppedWithout(system, zone));
+  const crashesOf = (tolerance: CrashTolerance | null): Pick<Survival, 'crashesSurvived' | 'stoppedBy'> => ({
+    crashesSurvived: tolerance?.survived ?? null,
+    stoppedBy: tolerance === null ? null : membersOf(tolerance.blockedBy, nodes),
+  });
   const priceOfPath = (path: QuorumPath): PathPrice | null => {
-    const tolerance = crashes[path];
     const pathCosts = costs[path];
     if (pathCosts === null) return null;
     return {
-      crashesSurvived: tolerance?.survived ?? null,
-      stoppedBy: tolerance === null ? null : membersOf(tolerance.blockedBy, nodes),
+      ...crashesOf(crashes[path]),
       survivesAnyZone: stops?.every((paths) => !paths.includes(path)) ?? null,
       available: available[path],
       costs: pathCosts,
@@ -92,6 +103,15 @@ export function priceOf(system: QuorumSystem, circumstances: Circumstances): Pri
       latency: latencies?.[path] ?? null,
     };
   };
+  const needs = writeNeeds(circumstances);
+  const writeCrashes = writesSurvive(system, needs);
+  const writesAvailable = availabilityOfWrites(system, probabilities, needs);
+  const writeStops = knownZones?.flatMap((zone) => writesStoppedWithout(system, zone, needs));
+  const survivalOf = (writeCase: WriteCase): Survival => ({
+    ...crashesOf(writeCrashes[writeCase]),
+    survivesAnyZone: writeStops === undefined ? null : !writeStops.includes(writeCase),
+    available: writesAvailable[writeCase],
+  });
   const paths = {
     fast: priceOfPath('fast'),
     classic: priceOfPath('classic'),
@@ -100,14 +120,16 @@ export function priceOf(system: QuorumSystem, circumstances: Circumstances): Pri
   };
   return {
     circumstances: { failure, zoneFailure, leader: nodes[leader] ?? '' },
+    writes: {
+      leaderCrashed: survivalOf('leaderCrashed'),
+      leaderAlive: survivalOf('leaderAlive'),
+      leaderAliveRevised: survivalOf('leaderAliveRevised'),
+      classicRound: survivalOf('classicRound'),
+    },
     paths:
       protocol === undefined
         ? paths
-        : pathsByPhases(paths, protocol, {
-            system,
-            geography,
-            available: availabilityOfBothPhases(system, probabilities),
-          }),
+        : pathsByPhases(paths, protocol, { system, geography, available: writesAvailable.leaderCrashed }),
     collisionProbability: collisionProbability(system),
   };
 }

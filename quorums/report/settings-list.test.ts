@@ -38,16 +38,19 @@ test('the list is a table with the recommended setting first', () => {
   const list = settingsList({ nodes: 4, hasFastRounds: true, prefer: 'crashes', all: false }, usualCircumstances);
   expect(listText(list)).toMatchInlineSnapshot(`
     "4 safe settings for 4 nodes, on the Pareto front: no quorum can shrink unless another one grows.
-    Recommended: N=4 L=3 R=2 F=3: every path works with any 1 node down, and no setting survives more.
+    Recommended: N=4 L=3 R=2 F=3: writes survive 1 crash, and the fast path 1; no setting survives more in both.
 
-    L  R  F  fast path  classic path  leader change  recovery  fast in  classic in  collide
-    3  2  3          1             2              1         1  1.08     0.33        38 %     recommended; even nodes
-    4  1  3          1             3              0         1  1.08     0.00        38 %     singleton
-    2  3  4          0             1              2         1  2.08     0.83        88 %
-    1  4  4          0             0              3         0  2.08     1.83        88 %     all aboard
+    L  R  F  writes  leader lives  revised  classic round  fast path  fast in  classic in  collide
+    3  2  3       1             1        1              2          1  1.08     0.33        38 %     recommended; even nodes
+    2  3  4       1             1        1              1          0  2.08     0.83        88 %
+    4  1  3       0             0        1              3          1  1.08     0.00        38 %     singleton
+    1  4  4       0             0        0              0          0  2.08     1.83        88 %     all aboard
 
     L, R, F: size of a quorum in phase 1, in a classic round and in a fast round.
-    fast path, classic path, leader change, recovery: crashes that the path survives, whichever nodes crash.
+    writes: crashes that writes survive, whichever nodes crash. leader lives: the same if the leader is not among them.
+    revised, classic round, fast path: the same with revised recovery, in a classic round, and on the fast path.
+    The fast path works until a collision. The leader needs a phase-1 quorum to recover it, or to begin a classic round.
+    Revised recovery: the leader lives, and recovers from as few reports as settle a collision, as the built-in node does.
     fast in, classic in: average time until the quorum has answered, in mean reply times of a node.
     collide: probability that two simultaneous proposals collide.
     "

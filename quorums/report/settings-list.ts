@@ -3,8 +3,9 @@ import type { Circumstances } from './circumstances.ts';
 import { duration } from './numbers-in-words.ts';
 import { type Price, priceOf, quorumPaths } from './price.ts';
 import { settingNames } from './setting-names.ts';
-import { lostPaths, type StoppedPath, todayOf } from './zones-kept.ts';
-import { pathsText } from './zones-text.ts';
+import { crashesText } from './writes-in-words.ts';
+import { lossCount, type StoppedPath, type StoppedWrites, todayOf, type ZoneLosses, zoneLosses } from './zones-kept.ts';
+import { lossesText } from './zones-text.ts';
 
 /** The order of safe settings. */
 export type Preference = 'crashes' | 'fast-latency' | 'leader-change';
@@ -20,6 +21,8 @@ export type ListedSetting = Readonly<{
   price: Price;
   /** The paths that survive a zone loss today but would stop with this setting; null: no zones are known. */
   lost: readonly StoppedPath[] | null;
+  /** The same for writes. */
+  lostWrites: readonly StoppedWrites[] | null;
 }>;
 
 /** The result of `quorum list`. `--json` prints it. */
@@ -62,11 +65,18 @@ export function settingsList(
       knownAs: settingNames(system),
       isOnFront: front.has(text),
       price: priceOf(system, circumstances),
-      lost: zones === null ? null : lostPaths(system, todayOf(system, circumstances), zones),
+      ...(zones === null
+        ? { lost: null, lostWrites: null }
+        : zoneLosses(system, todayOf(system, circumstances), zones)),
     };
   });
   const settings = listed.toSorted((one, other) => compare(merits(other, prefer), merits(one, prefer)));
   return { version: 1, nodes, prefer, settings, why: why(settings[0], prefer) };
+}
+
+/** What the setting loses with a zone; nothing if no zones are known. */
+export function lossesOf({ lost, lostWrites }: ListedSetting): ZoneLosses {
+  return { lost: lost ?? [], lostWrites: lostWrites ?? [] };
 }
 
 type CardinalitySystem = Extract<QuorumSystem, { kind: 'cardinality' }>;
@@ -81,19 +91,21 @@ function sizesOf(settings: ReturnType<typeof safeSettings>, hasFastRounds: boole
 
 /** The sort keys, most important first. Higher is better. */
 function merits(listed: ListedSetting, prefer: Preference): readonly number[] {
-  return [-(listed.lost?.length ?? 0), ...ownMerits(listed, prefer)];
+  return [-lossCount(lossesOf(listed)), ...ownMerits(listed, prefer)];
 }
 
 function ownMerits(listed: ListedSetting, prefer: Preference): readonly number[] {
   const fromWeakest = crashesByPath(listed).toSorted((one, other) => one - other);
-  const isRobust = fromWeakest[0] === 0 ? 0 : 1;
+  const [weakest = 0] = fromWeakest;
+  const isRobust = weakest === 0 ? 0 : 1;
+  const crashes = [weakest, crashesOfWrites(listed), ...fromWeakest];
   switch (prefer) {
     case 'crashes':
-      return [isRobust, ...fromWeakest, -waitFor(listed, 'fast'), -waitFor(listed, 'classic')];
+      return [isRobust, ...crashes, -waitFor(listed, 'fast'), -waitFor(listed, 'classic')];
     case 'fast-latency':
-      return [isRobust, -waitFor(listed, 'fast'), ...fromWeakest];
+      return [isRobust, -waitFor(listed, 'fast'), ...crashes];
     case 'leader-change':
-      return [isRobust, crashesOfTakeover(listed), -waitFor(listed, 'leaderChange'), ...fromWeakest];
+      return [isRobust, crashesOfWrites(listed), -waitFor(listed, 'leaderChange'), ...crashes];
   }
 }
 
@@ -101,9 +113,8 @@ function crashesByPath({ price }: ListedSetting): readonly number[] {
   return quorumPaths.flatMap((path) => price.paths[path]?.crashesSurvived ?? []);
 }
 
-/** A new leader needs both quorums: a phase-1 quorum to take over, and a classic quorum to decide. */
-function crashesOfTakeover({ price: { paths } }: ListedSetting): number {
-  return Math.min(paths.leaderChange?.crashesSurvived ?? 0, paths.classic?.crashesSurvived ?? 0);
+function crashesOfWrites({ price }: ListedSetting): number {
+  return price.writes.leaderCrashed.crashesSurvived ?? 0;
 }
 
 function waitFor({ price }: ListedSetting, path: 'fast' | 'classic' | 'leaderChange'): number {
@@ -120,26 +131,27 @@ function why(best: ListedSetting | undefined, prefer: Preference): string {
   if (best === undefined) return '';
   const reason = ownReason(best, prefer);
   if (best.lost === null) return reason;
-  return best.lost.length === 0
+  return lossCount(lossesOf(best)) === 0
     ? `it survives the same zone losses as today; of the settings that do, ${reason}`
-    : `every setting loses something that works today: here ${pathsText(best.lost)}`;
+    : `every setting loses something that works today: here ${lossesText(lossesOf(best))}`;
 }
 
 function ownReason(best: ListedSetting, prefer: Preference): string {
   const weakest = Math.min(...crashesByPath(best));
-  const mind = weakest === 0 ? ', though one crash may stop a path' : '';
-  const nodesDown = (count: number): string => `${count} ${count === 1 ? 'node' : 'nodes'} down`;
+  const writes = `writes survive ${crashesText(crashesOfWrites(best))}`;
+  const { fast } = best.price.paths;
+  const both = fast === null ? writes : `${writes}, and the fast path ${fast.crashesSurvived ?? 0}`;
   switch (prefer) {
     case 'crashes':
-      return weakest === 0
-        ? 'one crash may stop a path, as in every setting with so few nodes'
-        : `every path works with any ${nodesDown(weakest)}, and no setting survives more`;
+      return `${both}; no setting survives more${fast === null ? '' : ' in both'}`;
     case 'fast-latency': {
-      const unit = best.price.paths.fast?.latency === null ? 'mean reply times' : 'ms';
+      const unit = fast?.latency === null ? 'mean reply times' : 'ms';
       const among = weakest === 0 ? '' : ' of all settings in which no single crash stops a path';
-      return `its fast path is the fastest${among}: ${duration(waitFor(best, 'fast'))} ${unit}${mind}`;
+      return `${writes}, and its fast path is the fastest${among}: ${duration(waitFor(best, 'fast'))} ${unit}`;
     }
-    case 'leader-change':
-      return `a new leader takes over and decides with any ${nodesDown(crashesOfTakeover(best))}, and no setting survives more${mind}`;
+    case 'leader-change': {
+      const unless = weakest === 0 || fast === null ? '' : ' unless one crash stops its fast path';
+      return `${writes}, also with a leader change; no setting survives more${unless}`;
+    }
   }
 }

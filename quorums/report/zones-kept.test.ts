@@ -5,6 +5,7 @@ import { checkText } from './check-text.ts';
 import { usualCircumstances } from './circumstances.ts';
 import { settingsList } from './settings-list.ts';
 import { zonesKept } from './zones-kept.ts';
+import { lostText } from './zones-text.ts';
 
 const candidate: CardinalitySystem = { kind: 'cardinality', nodes: 7, phase1: 5, classic: 3, fast: 5 };
 const zones = parseZoneList('3,2,2', nodeNames(candidate));
@@ -27,11 +28,25 @@ describe('the loss of a zone', () => {
 
   test('is reported first if it stops a path that currently survives it', () => {
     const report = checkReport(candidate, { ...usualCircumstances, zones, today });
-    const [answer, warning] = checkText(candidate, report, { toBreak: '', toRun: '' }).split('\n');
+    const [answer, writes, warning] = checkText(candidate, report, { toBreak: '', toRun: '' }).split('\n');
     expect(answer).toBe('SAFE: N=7 L=5 R=3 F=5');
+    expect(writes).toBe('With the new quorums, writes survive fewer crashes: 2 instead of 3.');
     expect(warning).toBe(
-      'Before you change: the loss of z1 stops the leader change. With the current quorums (N=7 L=4 R=4), this keeps working.',
+      'Before you change: the loss of z1 stops writes and the leader change. With the current quorums (N=7 L=4 R=4), this keeps working.',
     );
+  });
+
+  test('can stop writes in a new fast round, although every path of today keeps its quorums', () => {
+    const circumstances = { ...usualCircumstances, zones, today: { ...candidate, fast: null } };
+    const kept = zonesKept(candidate, circumstances);
+    expect(kept).toMatchObject({ lost: [], lostWrites: [{ zone: 'z1', isRevisionEnough: false }] });
+    expect(lostText(kept)).toContain('the loss of the largest zone (z1) stops writes, which');
+    expect(lostText(zonesKept({ ...candidate, fast: 6 }, circumstances))).toContain(
+      'stops writes without revised recovery',
+    );
+    expect(
+      lostText(zonesKept(candidate, { ...circumstances, protocol: { hasLeader: false, needs: 'both' } })),
+    ).toBeNull();
   });
 
   test('decides which setting is recommended', () => {

@@ -9,35 +9,56 @@ import {
   systemJson,
   systemText,
   usesFastRounds,
+  type WriteCase,
+  type WriteNeeds,
+  writesStoppedWithout,
   type Zone,
 } from '#quorums';
-import type { Circumstances } from './circumstances.ts';
+import { type Circumstances, writeNeeds } from './circumstances.ts';
 
 /** A path that stops while a zone is down. */
 export type StoppedPath = Readonly<{ path: QuorumPath; zone: string }>;
 
+/** Writes that stop while a zone is down, even if the leader lives. `isRevisionEnough`: they go on with the revised recovery. */
+export type StoppedWrites = Readonly<{ zone: string; isRevisionEnough: boolean }>;
+
+/** The paths and the writes that survive a zone loss today but would stop. */
+export type ZoneLosses = Readonly<{ lost: readonly StoppedPath[]; lostWrites: readonly StoppedWrites[] }>;
+
 /** The effect of losing one zone, compared with the current quorums. */
-export type ZonesKept = Readonly<{
-  zones: readonly Readonly<{ name: string; nodes: readonly string[]; stops: readonly QuorumPath[] }>[];
-  /** The baseline. `isAssumed`: none was given, so the majorities of classic Paxos are used. */
-  today: Readonly<{ text: string; isAssumed: boolean }>;
-  /** The paths that survive today but would stop. */
-  lost: readonly StoppedPath[];
-  /** The nearest safe sizes that lose nothing, and the paths that stop with them; null: nothing is lost, or there are none. */
-  keeping: Readonly<{ system: object; text: string; stops: readonly StoppedPath[] }> | null;
-}>;
+export type ZonesKept = ZoneLosses &
+  Readonly<{
+    hasFastRounds: boolean;
+    zones: readonly Readonly<{
+      name: string;
+      nodes: readonly string[];
+      stops: readonly QuorumPath[];
+      stopsWrites: readonly WriteCase[];
+    }>[];
+    /** The baseline. `isAssumed`: none was given, so the majorities of classic Paxos are used. */
+    today: Readonly<{ text: string; isAssumed: boolean }>;
+    /** The nearest safe sizes that lose nothing, and the paths that stop with them; null: nothing is lost, or there are none. */
+    keeping: Readonly<{ system: object; text: string; stops: readonly StoppedPath[] }> | null;
+  }>;
 
 /** Null if no zones are known. @throws QuorumSettingError for an invalid system */
 export function zonesKept(system: QuorumSystem, circumstances: Circumstances): ZonesKept | null {
   const zones = zonesOf(system, circumstances);
   if (zones === null) return null;
   const today = todayOf(system, circumstances);
-  const lost = lostPaths(system, today, zones);
+  const needs = writeNeeds(circumstances);
+  const losses = zoneLosses(system, today, zones, needs);
   return {
-    zones: zones.map((zone) => ({ ...zone, stops: stoppedWithout(system, zone) })),
+    hasFastRounds: usesFastRounds(system),
+    zones: zones.map((zone) => ({
+      ...zone,
+      stops: stoppedWithout(system, zone),
+      stopsWrites: writesStoppedWithout(system, zone, needs),
+    })),
     today: { text: systemText(today), isAssumed: circumstances.today === null },
-    lost,
-    keeping: lost.length === 0 || system.kind !== 'cardinality' ? null : nearestThatKeeps(system, today, zones),
+    ...losses,
+    keeping:
+      lossCount(losses) === 0 || system.kind !== 'cardinality' ? null : nearestThatKeeps(system, today, zones, needs),
   };
 }
 
@@ -51,8 +72,34 @@ export function todayOf(system: QuorumSystem, { today }: Circumstances): QuorumS
   return today ?? { kind: 'cardinality', ...majority(nodeNames(system).length), fast: null };
 }
 
-/** The paths that survive a zone loss with the quorums of `today`, but not with those of `system`. */
-export function lostPaths(system: QuorumSystem, today: QuorumSystem, zones: readonly Zone[]): readonly StoppedPath[] {
+/** What survives a zone loss with the quorums of `today`, but not with those of `system`. */
+export function zoneLosses(
+  system: QuorumSystem,
+  today: QuorumSystem,
+  zones: readonly Zone[],
+  needs: WriteNeeds = {},
+): ZoneLosses {
+  return {
+    lost: lostPaths(system, today, zones),
+    lostWrites: needs.repeatsPhase1 === true ? [] : lostWrites(system, today, zones),
+  };
+}
+
+/** 0 if nothing is lost. */
+export function lossCount(losses: ZoneLosses): number {
+  return losses.lost.length + losses.lostWrites.length;
+}
+
+/** New fast rounds can stop writes although no path of today is lost, because the leader cannot leave them. */
+function lostWrites(system: QuorumSystem, today: QuorumSystem, zones: readonly Zone[]): readonly StoppedWrites[] {
+  return zones.flatMap((zone) => {
+    const stops = writesStoppedWithout(system, zone);
+    const isLost = stops.includes('leaderAlive') && !writesStoppedWithout(today, zone).includes('leaderAlive');
+    return isLost ? [{ zone: zone.name, isRevisionEnough: !stops.includes('leaderAliveRevised') }] : [];
+  });
+}
+
+function lostPaths(system: QuorumSystem, today: QuorumSystem, zones: readonly Zone[]): readonly StoppedPath[] {
   return zones.flatMap((zone) => {
     const stopsToday = stoppedWithout(today, zone);
     return stoppedWithout(system, zone)
@@ -69,6 +116,7 @@ function nearestThatKeeps(
   system: CardinalitySystem,
   today: QuorumSystem,
   zones: readonly Zone[],
+  needs: WriteNeeds,
 ): ZonesKept['keeping'] {
   const distance = ({ phase1, classic, fast }: CardinalitySystem): number =>
     Math.abs(phase1 - system.phase1) + Math.abs(classic - system.classic) + Math.abs((fast ?? 0) - (system.fast ?? 0));
@@ -80,7 +128,7 @@ function nearestThatKeeps(
         ...(system.fast === null && { fast: null }),
       }),
     )
-    .filter((candidate) => lostPaths(candidate, today, zones).length === 0)
+    .filter((candidate) => lossCount(zoneLosses(candidate, today, zones, needs)) === 0)
     .toSorted((one, other) => distance(one) - distance(other));
   if (nearest === undefined) return null;
   const stops = zones.flatMap((zone) =>

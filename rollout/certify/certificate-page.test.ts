@@ -94,8 +94,8 @@ test('pictures of gains and losses come before the table', () => {
   const flexible = comparison(today, { ...today, phase1: 4, classic: 2 }, usualCircumstances);
   const page = certificatePage({ ...certificate, comparison: flexible }, { verdict: 'valid', words: '', reason: '' });
   const [picture = ''] = page.slice(page.indexOf('<svg'), page.indexOf('<table')).split('</svg>');
-  expect(picture).toContain('Crashes survived. classic path: today 2, new 3; leader change: today 2, new 1');
-  expect(picture).toMatch(/>classic path<.*\n.*▲ gain[^]*>leader change<.*\n.*▼ loss/);
+  expect(picture).toContain('Crashes survived. writes: today 2, new 1; writes if the leader lives: today 2, new 3');
+  expect(picture).toMatch(/>writes<.*\n.*▼ loss[^]*>writes if the leader lives<.*\n.*▲ gain/);
 });
 
 test('each rule has its count, or the reason why it was not tested', () => {

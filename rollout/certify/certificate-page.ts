@@ -53,11 +53,13 @@ ${list([...trials, ...controls].map((one) => one.command))}`,
 
 /** Both settings side by side; the better value of each row is named. */
 function comparisonSection({ comparison, candidate, today, measured, phases }: Certificate): Content {
-  const rows = comparison.rows.map(({ name, texts, better }): readonly Cell[] => [
-    name,
-    ...texts,
-    better === 'A' ? 'today' : better === 'B' ? 'new' : '',
-  ]);
+  const rows = comparison.rows
+    .filter(({ isShown }) => isShown)
+    .map(({ name, texts, better }): readonly Cell[] => [
+      name,
+      ...texts,
+      better === 'A' ? 'today' : better === 'B' ? 'new' : '',
+    ]);
   const inShort = [
     ...gainsAndLosses(comparison.a.price, comparison.b.price),
     ...measuredSentences({ measured, today, candidate }),
@@ -142,12 +144,9 @@ ${table([['Deliberate bug', 'Detected in', ''], ...rows], 'Not tried.')}
 ${htmlList(others)}`;
 }
 
-function zonesSection({ zones, comparison }: Certificate): Content {
+function zonesSection({ zones }: Certificate): Content {
   if (zones === null) return null;
-  const paths = (['fast', 'classic', 'leaderChange', 'collisionRecovery'] as const).filter(
-    (path) => comparison.b.price.paths[path] !== null,
-  );
-  const [, heading = '', ...lines] = zonesText(zones, paths);
+  const [, heading = '', ...lines] = zonesText(zones);
   return markup`<h2>${heading}</h2>${preformatted(lines.map((line) => line.slice(2)))}`;
 }
 

@@ -11,7 +11,7 @@ export function gainsSvg({ rows, a, b }: Comparison): Markup {
   const rowsOf = (measure: string): readonly Row[] =>
     rows.flatMap((row) => {
       const [path = '', name] = row.name.split(': ');
-      return name === measure ? [{ ...row, name: path }] : [];
+      return row.isShown && name === measure ? [{ ...row, name: path }] : [];
     });
   const panels: readonly Panel[] = [
     { title: 'Crashes survived', hint: 'more is better', rows: rowsOf('crashes survived'), isCount: true },
@@ -32,7 +32,16 @@ export function gainsSvg({ rows, a, b }: Comparison): Markup {
 function writeDelays(...systems: readonly Comparison['a'][]): readonly Row[] {
   const [a, b] = systems.map(({ price: { paths } }) => (paths.fast ?? paths.classic)?.costs.delays.elsewhere);
   if (a === undefined || b === undefined || a === b) return [];
-  return [{ name: 'write without a collision', a, b, texts: [String(a), String(b)], better: a < b ? 'A' : 'B' }];
+  return [
+    {
+      name: 'write without a collision',
+      a,
+      b,
+      texts: [String(a), String(b)],
+      better: a < b ? 'A' : 'B',
+      isShown: true,
+    },
+  ];
 }
 
 function panelSvg(panel: Panel): Content {
@@ -68,10 +77,11 @@ function rowSvg(row: Row, { rows, isCount }: Panel): Content {
   ];
 }
 
-function changeOf({ a, better }: Row): Readonly<{ word: string; colour: string }> {
+function changeOf({ a, b, better }: Row): Readonly<{ word: string; colour: string }> {
   if (better === 'B') return { word: '▲ gain', colour: 'var(--good)' };
   if (better === 'A') return { word: '▼ loss', colour: 'var(--bad)' };
   if (better === 'same') return { word: 'same', colour: 'var(--faint)' };
+  if (a !== null && b !== null) return { word: '', colour: 'var(--faint)' };
   return { word: a === null ? 'only new' : 'only today', colour: 'var(--ok)' };
 }
 

@@ -61,7 +61,7 @@ export function measuredText({
   notes = [],
 }: MeasureResults): string {
   const found = [...contradictions.map((seen) => `Seen: ${seen}.`), ...(phases === undefined ? [] : [phases.sentence])];
-  return `${[...comparisonTable(rows), sentences[outcome], ...found, ...notes, ...zoneLines(zones, rows)].join('\n')}\n`;
+  return `${[...comparisonTable(rows), sentences[outcome], ...found, ...notes, ...zoneLines(zones)].join('\n')}\n`;
 }
 
 /** The rows as a text table with a heading. */
@@ -97,11 +97,11 @@ export const pathWords: Readonly<Record<QuorumPath, string>> = {
   collisionRecovery: 'collision recovery',
 };
 
-function zoneLines(zones: ZonesKept | null, rows: readonly AvailabilityRow[]): readonly string[] {
+function zoneLines(zones: ZonesKept | null): readonly string[] {
   if (zones === null) return [];
   const lost = lostText({ ...zones, keeping: null });
   return [
-    ...zonesText(zones, [...new Set(rows.map(({ path }) => path))]),
+    ...zonesText(zones),
     ...(lost === null ? [] : [`  Before you change: ${lost}.`]),
     '  This table is computed from the quorums. Test it with "run --nemesis kill@zone".',
   ];
