@@ -1,7 +1,7 @@
 /**
  * Turns the files of a run into facts, and the facts into a verdict. docs/contributing/evidence.md explains the rules.
  *
- * Entry point: `judgeRun`; verdict-table.ts has every reason for `invalid` and `unknown`.
+ * Entry point: `judgeRun`; the folder `rows` has every reason for `invalid` and `unknown`.
  *
  * Invariant: the same files give the same verdict, and a check that saw nothing has not passed.
  */

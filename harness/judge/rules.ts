@@ -1,6 +1,6 @@
 /**
  * The rules of the judge. Code names a rule by its id, which the compiler checks. Files name it by its `row`, which is frozen: stored
- * results have it, and fingerprints are made from it. verdict-table.ts says when each rule applies.
+ * results have it, and fingerprints are made from it. The folder `rows` says when each rule applies.
  *
  * A system may add rules of its own, with rows that are not listed here. The harness knows those only by the fields of their findings.
  */

@@ -6,6 +6,7 @@ import { evidenceOfVerdict } from '../verdict/evidence-of-run.ts';
 import {
   type CommandEvidence,
   type CommandVerdict,
+  type CountedFinding,
   commandsTogether,
   countedFinding,
   verdictOf,
@@ -32,19 +33,18 @@ export function testsOfNight(
     const own = records.flatMap(findingRecords).flatMap(({ fingerprint, standing, hinders }) => {
       const finding = findings.find((one) => one.fingerprint === fingerprint);
       if (finding === undefined) return [];
-      const is =
-        finding.state === 'known'
-          ? standing === 'baseline'
-            ? standing
-            : 'known'
-          : finding.state === 'undecided'
-            ? 'undecided'
-            : 'new';
+      const is = standingInNight(finding, standing);
       return [countedFinding({ is, knownAs: finding.fingerprint }, known, hinders)];
     });
     const shown = commandsTogether(records.map(shownBy));
     return { command, records, evidence: shown.evidence, ...verdictOf({ ...shown, findings: own }) };
   });
+}
+
+/** The state of a finding in the whole night overrules the `standing` that its command gave it. */
+function standingInNight({ state }: NightlyFailure, standing: NightRecord['standing']): CountedFinding['standing'] {
+  if (state === 'known') return standing === 'baseline' ? standing : 'known';
+  return state === 'undecided' ? state : 'new';
 }
 
 function shownBy({ shown, verdict, sentence, doubt, isRepetition }: NightRecord): CommandEvidence {

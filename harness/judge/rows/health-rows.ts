@@ -1,0 +1,162 @@
+import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
+import { checkComplains, checkSubject, type Shortfall } from '../proofs.ts';
+import { failingNodesIn, isFailing, quietRolesIn, stoppedRolesIn, unprovedRolesIn } from '../role-findings.ts';
+import {
+  isHeldToRecovery,
+  lostKindSentence,
+  lostKindsIn,
+  messageLoopIn,
+  noWriteIn,
+  silentNodesIn,
+  stallIn,
+  stopDoubt,
+  stopIn,
+  withRecoveryDoubt,
+} from '../stuck-cluster.ts';
+import { hasOnlyIdleCuts, isEffective } from '../window-outcomes.ts';
+import type { VerdictRow } from './verdict-row.ts';
+
+/** The rules about a run that is not whole or did nothing, and about nodes and checks that show trouble without a proof. */
+export const healthRows: readonly VerdictRow[] = [
+  {
+    rule: 'wrongRecord',
+    verdict: 'unknown',
+    find: ({ contradictions }) =>
+      contradictions.map(
+        (sentence) => `the record of this run is wrong, so the run proves nothing about the system: ${sentence}`,
+      ),
+  },
+  {
+    rule: 'filesDiffer',
+    verdict: 'unknown',
+    find: ({ doubts }) => doubts,
+  },
+  {
+    rule: 'maybeMessageLoop',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => messageLoopIn(facts, 'unknown'),
+  },
+  {
+    rule: 'endedEarly',
+    verdict: 'unknown',
+    find: ({ endedEarlyMs: ms }) =>
+      ms === undefined
+        ? []
+        : [`the run ended early, at a sign of a violation after ${(ms / 1000).toFixed(1)} s, so it shows no later one`],
+  },
+  {
+    rule: 'recoverySkipped',
+    verdict: 'unknown',
+    find: ({ skipsRecovery = false, final }) =>
+      skipsRecovery && final !== null ? ['the run was cut short before it had shown that the system recovers'] : [],
+  },
+  {
+    rule: 'noSuccessAtEnd',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => (isHeldToRecovery(facts) ? [] : stallIn(facts)),
+  },
+  {
+    rule: 'maybeNoWrite',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => withRecoveryDoubt(noWriteIn(facts), facts),
+  },
+  {
+    rule: 'maybeSilentNode',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => withRecoveryDoubt(silentNodesIn(facts), facts),
+  },
+  {
+    rule: 'maybeLostOperation',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => lostKindsIn(facts, 'unknown').map((kind) => lostKindSentence(kind, facts)),
+  },
+  {
+    rule: 'maybeNoWriteDuringFaults',
+    verdict: 'unknown',
+    find: (facts) =>
+      (stopDoubt(facts) === null ? [] : stopIn(facts)).map((stop) => ({
+        sentence: `${stop}. ${stopDoubt(facts)}`,
+        ...(!facts.outages?.stop?.doubt && { isComplaint: true }),
+      })),
+  },
+  {
+    rule: 'noSuccess',
+    verdict: 'unknown',
+    demand: 'operations',
+    find: ({ ops }) => {
+      if (ops.invoked === 0) return ['no operation was issued, so nothing was tested'];
+      const sentence = `none of ${ops.invoked} operations succeeded, so nothing was tested`;
+      return ops.ok === 0 ? [{ sentence, isComplaint: true }] : [];
+    },
+  },
+  {
+    rule: 'noEffectiveFault',
+    verdict: 'unknown',
+    demand: 'effects',
+    find: (facts) =>
+      facts.faultKinds.length === 0 || facts.windows.some(isEffective) || hasOnlyIdleCuts(facts)
+        ? []
+        : ['no fault took effect, so fault tolerance was not tested'],
+  },
+  {
+    rule: 'onlyIdleCuts',
+    verdict: 'valid',
+    find: (facts) => (hasOnlyIdleCuts(facts) ? ['the nodes sent no message over a link while it was cut'] : []),
+  },
+  {
+    rule: 'undecidedChecker',
+    verdict: 'unknown',
+    find: ({ verdicts }) =>
+      verdicts.flatMap(({ checker, verdict }) =>
+        (verdict.kind === 'unknown' ? verdict.reasons : []).map(
+          (reason): Shortfall => ({
+            sentence: `${checker}: ${reason}`,
+            ...(verdict.code === 'saw-nothing' && { demand: 'declarations', subject: checkSubject(checker) }),
+            ...(verdict.code === checkComplains && { isComplaint: true }),
+          }),
+        ),
+      ),
+  },
+  {
+    rule: 'failedSelfTest',
+    verdict: 'unknown',
+    find: ({ selfTests }) =>
+      selfTests
+        .filter(({ outcome }) => outcome !== 'convicted')
+        .map(
+          ({ violation, outcome, reason }): Shortfall => ({
+            sentence: `the checker did not pass its self-test with a planted ${violation}: ${reason}`,
+            ...(outcome === 'skipped' && { demand: 'rich-history' }),
+          }),
+        ),
+  },
+  {
+    rule: 'unexpectedExit',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => facts.unexpectedExits.filter((exit) => !isCrash(exit, facts)).map(exitSentence),
+  },
+  {
+    rule: 'restartLoop',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: ({ restarts = [] }) => restarts.filter(({ isLooping }) => isLooping).map(restartSentence),
+  },
+  { rule: 'failingNode', verdict: 'unknown', isComplaint: true, find: failingNodesIn },
+  {
+    rule: 'restarts',
+    verdict: 'valid',
+    find: (facts) =>
+      (facts.restarts ?? [])
+        .filter(({ node, isLooping }) => !isLooping && !isFailing(node, facts))
+        .map(restartSentence),
+  },
+  { rule: 'stoppedRole', verdict: 'unknown', isComplaint: true, find: stoppedRolesIn },
+  { rule: 'unprovedRole', verdict: 'unknown', demand: 'declarations', find: unprovedRolesIn },
+  { rule: 'quietRole', verdict: 'valid', find: quietRolesIn },
+];

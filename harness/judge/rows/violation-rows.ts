@@ -1,0 +1,67 @@
+import { exitSentence, isCrash } from '../node-exits.ts';
+import {
+  isHeldToRecovery,
+  lostKindSentence,
+  lostKindsIn,
+  messageLoopIn,
+  noWriteIn,
+  recoveryDoubt,
+  silentNodesIn,
+  stallIn,
+  stopDoubt,
+  stopIn,
+} from '../stuck-cluster.ts';
+import type { VerdictRow } from './verdict-row.ts';
+
+/** The rules that make a run `invalid`. */
+export const violationRows: readonly VerdictRow[] = [
+  {
+    rule: 'checker',
+    verdict: 'invalid',
+    find: ({ verdicts }) =>
+      verdicts.flatMap(({ checker, verdict }) =>
+        verdict.kind === 'invalid' ? verdict.evidence.map((sentence) => `${checker}: ${sentence}`) : [],
+      ),
+  },
+  {
+    rule: 'alarm',
+    verdict: 'invalid',
+    find: ({ alarms }) =>
+      alarms.map(({ node, message }) => ({ node, sentence: `${node} raised an alarm: ${message}` })),
+  },
+  {
+    rule: 'crash',
+    verdict: 'invalid',
+    find: (facts) => [...new Set(facts.unexpectedExits.filter((exit) => isCrash(exit, facts)).map(exitSentence))],
+  },
+  {
+    rule: 'stall',
+    verdict: 'invalid',
+    find: (facts) => (isHeldToRecovery(facts) ? stallIn(facts) : []),
+  },
+  {
+    rule: 'noWrite',
+    verdict: 'invalid',
+    find: (facts) => (recoveryDoubt(facts) === null ? noWriteIn(facts) : []),
+  },
+  {
+    rule: 'lostOperation',
+    verdict: 'invalid',
+    find: (facts) => lostKindsIn(facts, 'invalid').map((kind) => lostKindSentence(kind, facts)),
+  },
+  {
+    rule: 'silentNode',
+    verdict: 'invalid',
+    find: (facts) => (recoveryDoubt(facts) === null ? silentNodesIn(facts) : []),
+  },
+  {
+    rule: 'noWriteDuringFaults',
+    verdict: 'invalid',
+    find: (facts) => (stopDoubt(facts) === null ? stopIn(facts) : []),
+  },
+  {
+    rule: 'messageLoop',
+    verdict: 'invalid',
+    find: (facts) => messageLoopIn(facts, 'invalid'),
+  },
+];
