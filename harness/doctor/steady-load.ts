@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
-import type { Cluster, Generator } from '#interfaces';
+import type { Cluster, Generator, PlannedOp } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { accessOf, stagger } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -14,6 +14,8 @@ export type LoadCounts = Readonly<{ invoked: number; written: number }>;
 const ratePerSecond = 50;
 const opTimeoutMs = 2000;
 const heldNs = 50e6;
+/** No client of the load has this number. */
+const repeatingProcess = 1e9;
 
 /** Two clients at each node, which perform the workload of a plan until it is disposed. It counts their operations, and checks none. */
 export class SteadyLoad implements AsyncDisposable {
@@ -22,6 +24,7 @@ export class SteadyLoad implements AsyncDisposable {
   readonly #clients: Clients;
   readonly #done: Promise<unknown>;
   #lastError: string | null = null;
+  #lastWrite: PlannedOp | null = null;
   /** The node that gets all operations from now on; null: each client has its own. */
   target: string | null = null;
   /** Whether no new operation begins. */
@@ -44,7 +47,16 @@ export class SteadyLoad implements AsyncDisposable {
     this.#clients = new Clients({ runId: `load-${clock.nowNs()}`, cluster, rng, resendFraction: 0, opTimeoutMs });
     this.#done = interpret({
       generator: this.#directed(stagger(ratePerSecond, workload.generator(plan))),
-      clients: this.#clients,
+      clients: {
+        home: (op) => this.#clients.home(op),
+        retire: (process) => this.#clients.retire(process),
+        perform: async (op) => {
+          const completion = await this.#clients.perform(op);
+          // The same "cas" would fail the next time.
+          if (completion.kind === 'ok' && op.f !== 'cas' && accessOf(op).writes) this.#lastWrite = op;
+          return completion;
+        },
+      },
       recorder: { record },
       clock,
       rng,
@@ -66,6 +78,13 @@ export class SteadyLoad implements AsyncDisposable {
       },
       update: (event, context) => this.#directed(source.update(event, context)),
     };
+  }
+
+  /** Sends the last successful write again, to `node`, also while the load is held. Returns whether it succeeded. */
+  async repeatWrite(node: string): Promise<boolean> {
+    if (this.#lastWrite === null) return false;
+    const { kind } = await this.#clients.perform({ ...this.#lastWrite, process: repeatingProcess, node });
+    return kind === 'ok';
   }
 
   /** The number of operations that have begun. */

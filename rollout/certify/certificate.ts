@@ -43,6 +43,8 @@ export type PathResult = Readonly<{
   path: string;
   outcome: 'agrees' | 'contradicted' | 'unmeasured';
   sentence: string;
+  /** Whether it is `unmeasured` because these nodes do not show it. Then the answer does not need it, and says so (default: false). */
+  isHidden?: boolean;
   /** The first contradiction, such as `writes stopped with two of three nodes, although R is 1`. Absent: there is none. */
   seen?: string;
   /** A crash, an alarm or a failed assertion during the measurement, with the command that repeats it. Absent: there was none. */

@@ -136,7 +136,7 @@ export async function certify({
     changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
     notCovered: [...notSpecified(options), ...tests.notCovered],
   };
-  const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(tests.controls) }, lost);
+  const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(tests.controls, tests.paths) }, lost);
   const page = join(directory, 'certificate.html');
   writeFileSync(page, certificatePage(certificate, answer));
   writeJson(join(directory, 'certificate.json'), { ...certificate, answer });

@@ -10,6 +10,7 @@ import { contradictionText } from '../measure/contradiction-text.ts';
 import { measureNodes } from '../measure/measure-nodes.ts';
 import { namesInWords, outcomeOf, pathWords } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
+import type { ObservedRow } from '../measure/observe-paths.ts';
 import { stagingOf } from '../rules/staged-rules.ts';
 import type { PathResult } from './certificate.ts';
 import { commandText } from './command-text.ts';
@@ -41,6 +42,7 @@ export class DefinitionRuns {
   readonly #environment: Environment;
   /** Scenes count their own seeds, so that they are the same whenever their turn comes. */
   readonly #seedsUsed = { scenes: 0, others: 0 };
+  #hiddenFast: ObservedRow | undefined;
 
   /** @throws UsageError if the environment cannot be used */
   static async open(target: RunTarget, request: TestsRequest): Promise<DefinitionRuns> {
@@ -158,6 +160,7 @@ export class DefinitionRuns {
     ]);
     const { rows, phases } = await measureNodes({
       test: planOf(this.#target, candidate, { nemesis: 'none', seed }),
+      hiddenFast: this.#hiddenFast,
       testWith: (quorums) => planOf(this.#target, quorums, { nemesis: 'none', seed }),
       system: candidate,
       environment: this.#environment,
@@ -167,6 +170,7 @@ export class DefinitionRuns {
       say: (line) => say(`measuring with nodes down: ${line}`),
     });
     if (phases !== undefined && (phases.needs !== null || this.phases === null)) this.phases = phases;
+    this.#hiddenFast = rows.find(({ isHidden }) => isHidden === true);
     return [...new Set(rows.map(({ path }) => path))].map((path) => {
       const own = rows.filter((row) => row.path === path);
       const outcome = outcomeOf(own);
@@ -178,6 +182,7 @@ export class DefinitionRuns {
       const contradicted = own.find(({ agrees }) => agrees === false);
       return {
         ...(contradicted !== undefined && { seen: contradictionText(contradicted, candidate) }),
+        ...(outcome === 'unmeasured' && own.some(({ isHidden }) => isHidden === true) && { isHidden: true }),
         ...(violated !== undefined && { violation: { sentence: violated.measured, command } }),
         path: path === 'leaderChange' ? pathWords[path] : `${pathWords[path]} path`,
         outcome,

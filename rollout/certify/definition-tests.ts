@@ -11,8 +11,9 @@ import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { ruleCounts } from '../rules/staged-rules.ts';
-import { type Control } from './certificate.ts';
+import type { Control, PathResult } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
@@ -68,9 +69,14 @@ export async function definitionTests(
 }
 
 /** What the tests of a definition have shown, if they found nothing wrong. */
-export function passedText(controls: readonly Control[]): string {
+export function passedText(controls: readonly Control[], paths: readonly PathResult[]): string {
   const convicted = new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what));
-  return `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${convicted}`;
+  const hidden = paths.find(({ isHidden }) => isHidden === true);
+  const found =
+    hidden === undefined
+      ? 'your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they'
+      : `the tests found nothing wrong, but the ${hidden.path} was not measured: ${hidden.sentence}. On the same code the tests`;
+  return `${found} convicted ${convicted}`;
 }
 
 function obstacleOf({ quorums, claims }: SystemDefinition, { requireContestedPick }: CertifyOptions): string | null {
@@ -93,6 +99,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   if (testsChange) planOf(target, today, { nemesis: 'none' });
   const runs = await DefinitionRuns.open(target, request);
   const hasClaims = definition.claims !== undefined;
+  const hiddenFast = usesFastRounds(candidate) ? hiddenFastRow(hasClaims, runs.isSimulated) : null;
+  if (hiddenFast !== null)
+    request.say(`The fast path will not be measured: ${hiddenFast.measured}. Add them, or use --environment sim.`);
   const { hasLeader } = target;
   const playsScenes = can.has('gate') && (runs.isSimulated || !hasLeader);
   const all = faultTests(candidate, can, { hasClaims, playsScenes });
@@ -145,6 +154,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     missing: missingEvidence(evidence, rules),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     notCovered: [
+      ...evidence.paths.flatMap(({ path, sentence, isHidden }) =>
+        isHidden === true ? `The ${path} with nodes down was not measured: ${sentence}.` : [],
+      ),
       ...all
         .filter((test) => !tests.includes(test) && test.isSpare !== true)
         .map(({ what }) => `The test of ${what}: these quorums or this machine do not allow its faults.`),

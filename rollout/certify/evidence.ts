@@ -80,7 +80,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
     required('scenes', unlessCutShort(ofScenes)),
     required('picks', unlessCutShort(ofPicks)),
     required('paths', unlessCutShort(`there was no time to measure whether the nodes use these quorums; ${moreTime}`)),
-    ...paths.filter((path) => !contradicted.includes(path)).map(ofPath),
+    ...paths.filter((path) => !contradicted.includes(path) && path.isHidden !== true).map(ofPath),
     required('controls', 'no unsafe setting is near these quorums, so nothing shows that the tests can find a bug'),
     ...controls.map((one) =>
       required(

@@ -33,6 +33,7 @@ type Nodes = Readonly<{
   candidate?: (test: FaultTest, unwanted: AbortSignal) => Partial<TrialOutcome> | Promise<Partial<TrialOutcome>>;
   control?: (neighbour: Neighbour, run: number) => Partial<TrialOutcome>;
   path?: PathResult['outcome'];
+  hidesFast?: boolean;
   runsMax?: number;
   usesAllTime?: boolean;
   hasClaims?: boolean;
@@ -48,6 +49,7 @@ async function certified({
   candidate = () => ({}),
   control = () => convicted,
   path = 'agrees',
+  hidesFast = false,
   runsMax = 100,
   usesAllTime = false,
   hasClaims = false,
@@ -58,7 +60,7 @@ async function certified({
   isLate = false,
   beside,
 }: Nodes) {
-  let runs = 0;
+  let [runs, measurements] = [0, 0];
   const tests = faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes });
   const rules = { hasClaims, setting: ruleSetting(setting, true) };
   const begun: string[] = [];
@@ -82,7 +84,11 @@ async function certified({
         ...(neighbour === null ? await candidate(one, unwanted) : control(neighbour, runs)),
       };
     },
-    measure: async () => [{ path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }],
+    measure: async () => {
+      measurements += 1;
+      const fast = { path: 'fast path', outcome: 'unmeasured', sentence: 'no claims', isHidden: true } as const;
+      return [...(hidesFast ? [fast] : []), { path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }];
+    },
     say: () => {},
   });
   const judged = {
@@ -90,12 +96,12 @@ async function certified({
     objection: null,
     change: null,
     isInterrupted: false,
-    passedText: passedText(evidence.controls.map(controlOf)),
+    passedText: passedText(evidence.controls.map(controlOf), evidence.paths),
     trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
   } as const;
-  return { ...answerOf(judged, null), runs, begun, evidence, missing: judged.missing };
+  return { ...answerOf(judged, null), runs, measurements, begun, evidence, missing: judged.missing };
 }
 
 test('correct nodes take each test once', async () => {
@@ -104,6 +110,12 @@ test('correct nodes take each test once', async () => {
     reason: expect.stringContaining('convicted the unsafe 5/3/2 and the unsafe 5/4/1'),
     runs: 8,
   });
+});
+
+test('a hidden fast path is sought once, and the answer says that it was not measured', async () => {
+  const { verdict, reason, measurements } = await certified({ hidesFast: true, usesAllTime: true, runsMax: 30 });
+  expect([verdict, measurements]).toEqual(['valid', 1]);
+  expect(reason).toMatch(/^the tests found nothing wrong, but the fast path was not measured: no claims\./);
 });
 
 test('a time limit from the user is used up', async () => {

@@ -199,7 +199,7 @@ class Gatherer {
   }
 
   #hasPath(wanted: PathResult['outcome']): boolean {
-    return this.#paths.some(({ outcome }) => outcome === wanted);
+    return this.#paths.some(({ outcome, isHidden }) => outcome === wanted && isHidden !== true);
   }
 
   /** The items begin in their order, so each gets the same seed with any number of lanes. */

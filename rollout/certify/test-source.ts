@@ -10,7 +10,7 @@ import type { Proofs } from './proofs.ts';
 export type TestSource = Readonly<{
   about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro'>;
   /** What the tests have shown, if they found nothing wrong and convicted all `controls`. */
-  passedText(controls: readonly Control[]): string;
+  passedText(controls: readonly Control[], paths: Certificate['paths']): string;
   /** The system that plays a failed scene again. Absent: its tests have no scenes. */
   system?: TestedSystem;
   changeMethod: ChangeMethod;

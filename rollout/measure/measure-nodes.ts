@@ -1,6 +1,6 @@
 import type { DefinedRunPlan } from '#definitions';
 import { UsageError } from '#foundation';
-import type { PlannedTest } from '#harness/plan';
+import { type PlannedTest, traitsOf } from '#harness/plan';
 import { openRun, readJson } from '#harness/run';
 import { isSupervised, superviseRun } from '#harness/runner';
 import type { Environment } from '#interfaces';
@@ -9,6 +9,7 @@ import { contradictionText } from './contradiction-text.ts';
 import { type AvailabilityRow, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
 import { claimedPhases, neededPhases } from './needed-phases.ts';
 import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';
+import { hiddenFastRow } from './observe-fast.ts';
 import type { ObservedRow } from './observe-paths.ts';
 import { separatesPhases } from './observe-phases.ts';
 
@@ -22,6 +23,8 @@ type NodesMeasurement = MeasurementContext &
     system: QuorumSystem;
     environment: Environment;
     testWith: (quorums: QuorumSystem) => PlannedTest;
+    /** The row of an earlier measurement to which the fast path was hidden. */
+    hiddenFast?: ObservedRow | undefined;
   }>;
 
 /** Where a measurement stores its runs and reports its progress. */
@@ -48,9 +51,11 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   const rowsOf = (path: QuorumPath, observed: readonly ObservedRow[], survives = survivesOf(path)) =>
     observed.map((row): AvailabilityRow => ({ path, survives, ...row }));
   const rows: AvailabilityRow[] = [];
-  const showsFast = usesFastRounds(system) && (hasLeader || claims !== undefined);
-  for (const predicted of showsFast ? (['progress', 'no progress'] as const) : [])
-    rows.push(...rowsOf('fast', await observe({ quorums, path: 'fast', predicted })));
+  const hiddenFast = request.hiddenFast ?? hiddenFastRow(claims !== undefined, traitsOf(environment.name).isVirtual);
+  for (const predicted of usesFastRounds(system) ? (['progress', 'no progress'] as const) : []) {
+    if (rows.some(({ isHidden }) => isHidden === true)) break;
+    rows.push(...rowsOf('fast', hiddenFast ? [hiddenFast] : await observe({ quorums, path: 'fast', predicted })));
+  }
   const { writes, needsBoth, seen } = await observeWrites(system, hasLeader, observe);
   rows.push(
     ...rowsOf('classic', writes, Math.min(survivesOf('classic'), needsBoth ? survivesOf('leaderChange') : Infinity)),
@@ -58,7 +63,7 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   // Without a leader, phase 1 shows only in writes. Those with both phases have shown it already.
   const showsPhase1 = hasLeader || (separatesPhases(system) && !needsBoth);
   if (showsPhase1) rows.push(...rowsOf('leaderChange', await observe({ quorums, path: 'leaderChange' })));
-  const outcome = outcomeOf(rows);
+  const outcome = outcomeOf(rows.filter(({ isHidden }) => isHidden !== true));
   const isOpen = !separatesPhases(system) && (!hasLeader || claimedPhases(seen)?.isForEach === true);
   const probed = isOpen && outcome === 'agrees' ? await probePhases(request, observe) : [];
   rows.push(
@@ -81,7 +86,7 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
     notes: [
       ...(hasLeader ? [] : [leaderlessNote]),
       ...(showsPhase1 ? [] : [needsBoth ? hiddenNotes.classic : hiddenNotes.phase1]),
-      ...(usesFastRounds(system) ? (showsFast ? fastNotes : [hiddenNotes.fast]) : []),
+      ...(usesFastRounds(system) ? fastNotes : []),
     ],
   };
 }
@@ -94,7 +99,6 @@ const leaderlessNote = 'The definition has no "leader", so all operations went t
 const hiddenNotes = {
   classic: 'The classic quorum was not measured, because writes stop before it is lost.',
   phase1: 'A smaller phase-1 quorum would not have shown, because writes need at least as many nodes for their votes.',
-  fast: 'The fast path was not measured, because only "claims" show it.',
 } as const;
 
 /** `other`: a test with other quorums. */
@@ -161,7 +165,7 @@ async function withAttempts(
   for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
     say(`${path === 'bothPhases' ? 'both phases' : pathWords[path]}${attempt === 1 ? '' : ', second attempt'}`);
     observed = await onNewCluster(request, { observation, seed: test.plan.seed + attempt - 1 }, directories);
-    if (observed.some(({ isViolation }) => isViolation === true)) break;
+    if (observed.some(({ isViolation, isHidden }) => isViolation === true || isHidden === true)) break;
     if (observed.every(({ agrees, predicted }) => agrees === true || (agrees === false && predicted !== 'progress')))
       break;
   }

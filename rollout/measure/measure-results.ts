@@ -36,6 +36,8 @@ export type AvailabilityRow = Readonly<{
   agrees: boolean | null;
   /** Whether `measured` tells of a crash, an alarm or a failed assertion (default: false). */
   isViolation?: boolean;
+  /** Whether these nodes do not show the path, so that no further attempt could measure it (default: false). */
+  isHidden?: boolean;
   /** The writes that succeeded with only a classic quorum, and whether they came to an end. Absent: the nodes had more than that. */
   withoutPhase1?: Readonly<{ writes: number; hasStopped: boolean }>;
   /** From the claims of the whole cluster; absent: there are none. */

@@ -46,6 +46,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
       return await observeFast({
         system: quorums,
         predicted: observation.predicted,
+        hasClaims: claims !== undefined,
         profile,
         observed,
         cluster,

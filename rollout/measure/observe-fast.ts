@@ -2,26 +2,78 @@ import type { ClaimFacts } from '#definitions';
 import type { SteadyLoad } from '#harness/doctor';
 import type { Cluster, SystemProfile } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
-import { livingForFast, type ObservedRow, patience, rowOf } from './observe-paths.ts';
+import { type SeenWrite, seeFastWrite } from './fast-writes.ts';
+import { namesInWords } from './measure-results.ts';
+import { holds, livingForFast, type ObservedRow, patience, rowOf } from './observe-paths.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 
 export type FastObservation = Readonly<{
   system: QuorumSystem;
   predicted: ObservedRow['predicted'];
+  hasClaims: boolean;
   profile: Pick<SystemProfile, 'audit'>;
   observed: ObservedCluster;
-  cluster: Pick<Cluster, 'collect'>;
-  load: Pick<SteadyLoad, 'invoked'>;
+  cluster: Pick<Cluster, 'collect' | 'gate' | 'clock'>;
+  load: Pick<SteadyLoad, 'invoked' | 'isHeld' | 'repeatWrite'>;
   signal: AbortSignal;
 }>;
 
 const writesMin = 30;
+/** Some of them are plain writes, and the nodes have time to open a fast round. */
+const firstWrites = 10;
 
-/**
- * Keeps a smallest fast quorum, or one node fewer. Only the claims of the nodes show in which kind of round a write was chosen, and they have
- * no times. So the fast path was open if more values were chosen on it than operations began before the kill.
- */
-export async function observeFast(observation: FastObservation): Promise<readonly ObservedRow[]> {
+/** Keeps a smallest fast quorum, or one node fewer, and sees from the claims or from the messages whether writes take the fast path. */
+export function observeFast(observation: FastObservation): Promise<readonly ObservedRow[]> {
+  return observation.hasClaims ? observeClaims(observation) : observeMessages(observation);
+}
+
+/** The row of a fast path that is known to be hidden before any node starts; null: it may be seen. */
+export function hiddenFastRow(hasClaims: boolean, isSimulated: boolean): ObservedRow | null {
+  return hasClaims || isSimulated ? null : hidden('on real nodes only "claims" show a fast round');
+}
+
+function hidden(why: string): ObservedRow {
+  return { killed: null, predicted: 'progress', measured: why, agrees: null, isHidden: true };
+}
+
+/** That no write is fast after the kill says something only if one was fast before it. */
+async function observeMessages(observation: FastObservation): Promise<readonly ObservedRow[]> {
+  const { system, predicted, observed, cluster, load, signal } = observation;
+  const { gate, clock } = cluster;
+  const leader = await observed.settledLeader(patience.progressMs);
+  const see = async (): Promise<SeenWrite> => {
+    const leading = observed.hasLeader ? await observed.steadyLeader(patience.progressMs) : null;
+    const proposer = observed.proposers.find((node) => node !== leading);
+    if (gate === undefined || proposer === undefined) return { kind: 'none' };
+    return seeFastWrite({ system, proposer, leader: leading, gate, clock, load, signal }, observed.alive);
+  };
+  await observed.writes(patience.progressMs, firstWrites);
+  const before = await see();
+  if (before.kind !== 'fast')
+    return [hidden('the messages showed no fast write although all nodes were up, and there are no "claims"')];
+  if (predicted === 'no progress' && !holds(system, 'fast', before.voters)) {
+    const measured = `${fastText(before.voters)}, which are no fast quorum`;
+    return [{ killed: null, predicted, measured, agrees: false }];
+  }
+  await observed.keepOnly(livingForFast(system, leader, predicted));
+  const writes = await observed.writes(
+    predicted === 'progress' ? patience.progressMs : patience.noProgressMs,
+    firstWrites,
+  );
+  if (writes.isSeen !== true) return [rowOf(observed, predicted, writes)];
+  const after = await see();
+  if (after.kind === 'unclear')
+    return [hidden(`a write needed ${namesInWords(after.voters)}, and only "claims" show in which kind of round`)];
+  const sentence = after.kind === 'fast' ? fastText(after.voters) : 'writes were fast only before the kill';
+  return [rowOf(observed, predicted, { isSeen: after.kind === 'fast', sentence })];
+}
+
+function fastText(voters: readonly string[]): string {
+  return `a write took one round trip to ${namesInWords(voters)}`;
+}
+
+/** Claims have no times. So the fast path was open if more values were chosen on it than operations began before the kill. */
+async function observeClaims(observation: FastObservation): Promise<readonly ObservedRow[]> {
   const { system, predicted, profile, observed, cluster, load, signal } = observation;
   const leader = await observed.settledLeader(patience.progressMs);
   await observed.keepOnly(livingForFast(system, leader, predicted));
@@ -33,7 +85,7 @@ export async function observeFast(observation: FastObservation): Promise<readonl
   const { facts } = await profile.audit(await cluster.collect(signal), { ops: [], digests: null, alarms: [] });
   const { votes = 0, fastChoices: chosen = 0 } = (facts['claims'] as ClaimFacts | undefined) ?? {};
   if (votes === 0) {
-    const sentence = 'only votes show fast rounds, and none was logged; add or correct "claims" in the definition';
+    const sentence = 'no vote was logged; correct "claims" in the definition';
     return [rowOf(observed, predicted, { isSeen: null, sentence })];
   }
   const sentence = `${chosen} values chosen in fast rounds, ${chosen > before ? 'more' : 'no more'} than the ${before} operations before the kill`;

@@ -97,7 +97,8 @@ test.each([
     const { observed, isFast } = modelOf(used);
     const facts = () => (votes === null ? {} : { claims: { votes, fastChoices: isFast() ? votes / 4 : 0 } });
     const profile = { audit: async () => ({ facts: facts() }) as never };
-    const parts = { observed, profile, cluster: { collect: async () => [] }, load: { invoked: 5 }, signal };
+    const [cluster, load] = [{ collect: async () => [] } as never, { invoked: 5 } as never];
+    const parts = { hasClaims: true, observed, profile, cluster, load, signal };
     const [row] = await observeFast({ system: sized('5/3/3/4'), predicted, ...parts });
     answers.push(row?.agrees);
   }
