@@ -14,7 +14,7 @@ import type { Judgement } from '../judge/judge-run.ts';
 import { isCrash } from '../judge/node-exits.ts';
 import type { LoggedCrash } from '../judge/read-crashes.ts';
 import { type RuleId, ruleOf } from '../judge/rules.ts';
-import { messageWords, stableWords } from '../judge/stable-words.ts';
+import { messageWords, stableWords, withoutHexLetters } from '../judge/stable-words.ts';
 import { findingsOfRule, type RuleResult } from '../judge/verdict-table.ts';
 import { type Violation } from './violation.ts';
 
@@ -23,6 +23,8 @@ export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' 
 /** A judgement with a single violation. */
 export type JudgementPart = Pick<Violation, 'kind' | 'earlierKinds' | 'family' | 'place' | 'isCustom'> &
   Readonly<{ judgement: JudgedViolations }>;
+
+type Kind = Omit<JudgementPart, 'judgement'>;
 
 /** One lost write has each of these names, depending on which operations happen to see it. */
 const ofLostWrites: readonly string[] = [
@@ -65,13 +67,14 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         judgement: inRule('checker', { verdicts: [named] }),
       })),
     ...facts.alarms.flatMap((alarm) => {
-      const words = stableWords(gistOfLine(alarm.message), plan.nodes);
       const keys = exits
         .filter((exit) => isReasonOf(exit, alarm))
         .map(({ crash }) => crashKey(crash, plan.nodes).functions);
       const judgement = inRule('alarm', { alarms: [alarm] });
       return (keys.length === 0 ? [null] : keys).map((functions) => ({
-        ...kindOfReport('alarm', { words, functions }),
+        ...kindOfMessage(alarm.message, (message) =>
+          kindOfReport('alarm', { words: stableWords(gistOfLine(message), plan.nodes), functions }),
+        ),
         ...(alarm.isGeneric === true && { place: functions }),
         judgement,
       }));
@@ -79,11 +82,13 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
     ...exits
       .filter((exit) => !facts.alarms.some((alarm) => isReasonOf(exit, alarm)))
       .map((one) => {
-        const key = crashKey(one.crash, plan.nodes);
         const status = one.exit !== undefined && 'code' in one.exit ? `status ${one.exit.code}` : 'without an exit';
-        const sort = key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash';
+        const plain = kindOfMessage(one.crash.message, (message) => {
+          const key = crashKey({ ...one.crash, message }, plan.nodes);
+          return kindOfReport(key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash', key);
+        });
         return {
-          ...bySanitizer(one.crash, kindOfReport(sort, key), `crash ${oldWords(one.crash) || one.status}`),
+          ...bySanitizer(one.crash, plain, `crash ${oldWords(one.crash) || one.status}`),
           judgement: inRule('crash', { unexpectedExits: [one] }),
         };
       }),
@@ -106,14 +111,13 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
       return logged
         .filter((report) => !exits.some((exit) => isReportOf(exit, report)))
         .map((report) => {
-          const key = crashKey(report, plan.nodes);
-          // A runtime has the same words for many bugs.
+          const plain = kindOfMessage(report.message, (message) => {
+            const key = crashKey({ ...report, message }, plan.nodes);
+            // A runtime has the same words for many bugs.
+            return { ...kindOfReport(one.row, key), place: key.functions };
+          });
           return {
-            ...bySanitizer(
-              report,
-              { ...kindOfReport(one.row, key), place: key.functions },
-              `${one.row} ${oldWords(report)}`,
-            ),
+            ...bySanitizer(report, plain, `${one.row} ${oldWords(report)}`),
             judgement: only([one], { loggedCrashes: [report] }),
           };
         });
@@ -137,7 +141,9 @@ function withRole(part: JudgementPart): JudgementPart {
   } = part;
   const [report] = [...facts.unexpectedExits, ...facts.alarms, ...(facts.loggedCrashes ?? [])];
   const role = report && rolesOf(plan).length > 1 ? roleOfNode(plan, report.node) : undefined;
-  return role === undefined ? part : { ...part, kind: `${role.name}: ${kind}`, earlierKinds: [kind, ...earlierKinds] };
+  if (role === undefined) return part;
+  const inRole = (own: string): string => `${role.name}: ${own}`;
+  return { ...part, kind: inRole(kind), earlierKinds: [kind, ...earlierKinds, ...earlierKinds.map(inRole)] };
 }
 
 type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;
@@ -161,16 +167,23 @@ export function isReportOf({ node, atNs, crash }: CrashedNode, report: LoggedCra
  * The report of a sanitizer has one kind, whether or not it ends the node. `plain`: the kind that the crash has without it.
  * `oldKind`: its kind in the releases that read no stacks.
  */
-function bySanitizer({ sanitizer }: Crash, plain: Omit<JudgementPart, 'judgement'>, oldKind: string): typeof plain {
+function bySanitizer({ sanitizer }: Crash, plain: Kind, oldKind: string): Kind {
   if (sanitizer === undefined) return plain;
   const key = sanitizerKey(sanitizer);
-  return { ...kindOfReport('sanitizer', key), place: key.functions, earlierKinds: [plain.kind, oldKind] };
+  return {
+    ...kindOfReport('sanitizer', key),
+    place: key.functions,
+    earlierKinds: [plain.kind, ...(plain.earlierKinds ?? []), oldKind],
+  };
 }
 
-function kindOfReport(
-  sort: string,
-  { words, functions }: ReturnType<typeof crashKey>,
-): Omit<JudgementPart, 'judgement'> {
+/** Earlier releases took a hexadecimal number such as `e` for a word. Their fingerprints still have to match. */
+function kindOfMessage(message: string, kindOf: (message: string) => Kind): Kind {
+  const [now, before] = [kindOf(withoutHexLetters(message)), kindOf(message)];
+  return now.kind === before.kind ? now : { ...now, earlierKinds: [before.kind] };
+}
+
+function kindOfReport(sort: string, { words, functions }: ReturnType<typeof crashKey>): Kind {
   const kind = `${sort} ${words}`.trimEnd();
   return {
     kind: functions === null ? kind : `${kind} in ${functions}`,
@@ -203,7 +216,7 @@ function messagesOf({ checker, verdict }: NamedVerdict, nodes: readonly string[]
   }));
 }
 
-function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Omit<JudgementPart, 'judgement'> {
+function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Kind {
   if (checker.startsWith('assertion [')) return { kind: checker, family: 'report', place: checker };
   if (code === 'Two leaders') return { kind: code, family: 'leaders' };
   return { kind: ofLostWrites.includes(code) ? 'Lost or stale data' : code, family: 'data' };

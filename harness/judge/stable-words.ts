@@ -16,3 +16,13 @@ export function messageWords(message: string, nodes: readonly string[]): string 
   const values = /(?<!\w)(["']).*?\1|\[[^\]]*\]|\{[^}]*\}|\b(?:null|undefined|true|false|NaN|\w)\b/g;
   return stableWords(message.replaceAll(values, '0'), nodes);
 }
+
+/**
+ * The text with a digit for each hexadecimal number of one letter, as in `the epoch, e, is old`. All other numbers below 170 have a digit.
+ * Only a letter after a comma, a colon or `=` counts, and none in an assertion, whose letters are variables.
+ */
+export function withoutHexLetters(text: string): string {
+  return /assert/i.test(text)
+    ? text
+    : text.replaceAll(/(?<=[,:] |\w=)[a-f](?=[,.;]?$|[,.;] )|(?<=[,:] |\w=)[b-f](?= \w)/g, '0');
+}

@@ -3,6 +3,8 @@ import { type Explanation, type Op, pairOps } from '#checker';
 import type { Fault } from '#interfaces';
 import { describeFault } from '#nemesis';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { fingerprintOf } from '../../failure/fingerprint.ts';
+import { entriesFor } from '../../failure/known-findings.ts';
 import { combinedVerdict } from '../../judge/proofs.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
@@ -300,6 +302,30 @@ test('alarms differ although they begin with the same long name of a logger', ()
   const logger = 'ERROR [sync:follower] org.example.store.server.quorum.log.disk.segment.Writer -';
   const alarms = ['bad checksum', 'a gap in the log'].map((text) => ({ node: 'n1', message: `${logger} ${text}` }));
   expect(kindsIn({ alarms })).toHaveLength(2);
+});
+
+test.each<[string, (message: string) => Story]>([
+  ['alarm', (message) => ({ alarms: [{ node: 'n1', message }] })],
+  ['crash', (message) => ({ unexpectedExits: exitAt(1, message) })],
+])('a hexadecimal number gives no %s another kind, and its earlier fingerprint still matches', (sort, storyOf) => {
+  const withEpoch = (epoch: string): Story => storyOf(`FATAL the epoch, ${epoch}, is older than the log`);
+  const kinds = new Set(['9', 'a', 'e', '1f'].flatMap((epoch) => kindsIn(withEpoch(epoch))));
+  expect([...kinds]).toEqual([`${sort} FATAL the epoch is older than the log`]);
+  const fingerprint = fingerprintOf({ kind: `${sort} FATAL the epoch e is older than the log` }, 'kv');
+  const entries = causeIn(withEpoch('e')).violations.flatMap((one) => entriesFor(one, 'kv', [fingerprint]));
+  expect(entries).toEqual([{ fingerprint, sorts: null }]);
+});
+
+test.each([
+  'error: a peer is gone',
+  'state: dead',
+  'cannot read a, b.txt',
+  'plan b failed',
+  'assertion failed: b, c',
+  'error: e.g. no disk',
+])('the letters in "%s" are words', (message) => {
+  const [violation] = causeIn({ alarms: [{ node: 'n1', message }] }).violations;
+  expect(violation?.kind).toBe(`alarm ${message.match(/\w+/g)?.join(' ')}`);
 });
 
 test('neither a logged alarm nor a wrong answer hides a cluster that hangs', () => {
