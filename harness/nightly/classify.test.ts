@@ -137,6 +137,14 @@ describe('a nightly run', () => {
     expect(night(true)).toMatch(/^UNKNOWN: .*not tested: kill, because of ABC-12\.\n/);
   });
 
+  test('says why it is green without a valid run, if each run had only a known alarm', () => {
+    const alarmed = { ...failed, ...showing({ struck: ['kill'], violations: [violationOfKind('alarm', 'report')] }) };
+    expect(summaryForLog(summarize([alarmed, alarmed], knowing('f')), 'store')).toMatch(
+      /^GREEN: .*\n {2}0 valid, 2 invalid \(2 had only a known alarm or assertion, and passed all other checks\), 0 unknown/,
+    );
+    expect(summaryForLog(summarize([alarmed]), 'store')).toMatch(/^RED: .*\n {2}0 valid, 1 invalid, 0 unknown/);
+  });
+
   test('says on its first line which faults no run had, and that a test has not run since an interruption', () => {
     const short = { ...passed, ...showing({}, [{ subject: 'fault:power', isRequired: false, why: 'no time' }]) };
     expect(summarize([short]).limit).toBe('not tested: power (no time)');

@@ -72,7 +72,7 @@ export function summaryForLog(summary: NightSummary, store: string): string {
   const { verdict, reasons, notes = [], warnings, findings, gone, records } = summary;
   const lines = [
     headline(summary),
-    ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
+    ...[countsText(records, findings), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
     ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
     ...warningLines(warnings),
@@ -123,7 +123,7 @@ export function summaryMarkdown(summary: NightSummary): string {
   const lines = [
     `# ${plain(headline(summary))}`,
     '',
-    `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
+    `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.`,
     ...testedLines(records).flatMap((line) => ['', plain(line)]),
     ...(reasons.length === 0 ? [] : ['', ...reasons.map((reason) => `- ${plain(reason)}`)]),
     ...(summary.warnings === undefined
@@ -167,7 +167,7 @@ export function indexedNight({ startedAt, verdict, reasons, findings, records }:
     what: [...testedSystems(records).keys()].join(', '),
     verdict: nightVerdicts[verdict].kind,
     word: verdict,
-    sentence: records.length === 0 ? reasons.join('; ') : countsText(records),
+    sentence: records.length === 0 ? reasons.join('; ') : countsText(records, findings),
     findings: findings.map(({ state, sentence, first }) => ({
       sentence: `${state}: ${sentence}`,
       page: pageOf(first),
@@ -211,7 +211,7 @@ function nightSection(night: NightSummary, isLatest: boolean): Markup {
   const { startedAt, verdict, reasons, notes = [], findings, gone, records, tookMs } = night;
   const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Repeat'], findings.map(findingRow));
   return markup`<section id="${anchorOf(startedAt)}"><h2>${minuteOf(startedAt)}</h2>
-<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
+<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.</p>
 ${htmlList([...testedLines(records), ...reasons])}
 ${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
 ${gone.length > 0 && markup`<p>Gone since the previous night: ${gone.join(', ')}.</p>`}
@@ -247,11 +247,24 @@ function testedLines(records: readonly NightRecord[]): readonly string[] {
   return Array.from(testedSystems(records), ([name, versions]) => `Tested: ${name}: ${versions}`);
 }
 
-function countsText(records: readonly NightRecord[]): string {
+function countsText(records: readonly NightRecord[], findings: readonly NightlyFailure[]): string {
   const count = (verdict: string): number =>
     records.filter((record) => record.verdict === verdict && record.kind !== 'control').length;
   const controls = records.filter(({ kind }) => kind === 'control');
-  return `${count('valid')} valid, ${count('invalid')} invalid, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter((control) => isDetected(control)).length} of ${controls.length} controls detected`;
+  const alarmed = records.filter((record) => hasOnlyKnownAlarms(record, findings)).length;
+  const note = alarmed === 0 ? '' : ` (${alarmed} had only a known alarm or assertion, and passed all other checks)`;
+  return `${count('valid')} valid, ${count('invalid')} invalid${note}, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter((control) => isDetected(control)).length} of ${controls.length} controls detected`;
+}
+
+/** Such a command is `invalid`, but counts as a pass of its test. */
+function hasOnlyKnownAlarms(record: NightRecord, findings: readonly NightlyFailure[]): boolean {
+  const { passed = 0, failed, inconclusive } = record.shown?.evidence.runs ?? {};
+  const isKnown = ({ fingerprint }: NightRecord): boolean =>
+    findings.some((one) => one.fingerprint === fingerprint && one.state === 'known');
+  const hasPassed = passed > 0 && failed === 0 && inconclusive === 0;
+  return (
+    record.kind !== 'control' && record.verdict === 'invalid' && hasPassed && findingRecords(record).every(isKnown)
+  );
 }
 
 function minuteOf(isoTime: string): string {

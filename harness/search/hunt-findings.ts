@@ -13,6 +13,7 @@ import type { Finding } from './findings.ts';
 import type { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
+import { mutedNames } from './laboratory/edit-plan.ts';
 import { Laboratory } from './laboratory/laboratory.ts';
 import { type SideFailure } from './laboratory/side-failures.ts';
 import type { Attempt } from './search.ts';
@@ -78,8 +79,14 @@ export class HuntFindings implements Disposable {
     return avoided.length === 0 ? {} : { avoided, avoidingRuns: this.#avoidingRuns.size };
   }
 
+  /** A run avoids nothing if it would leave out a fault that still has to take effect. */
   avoiding(one: Combination): Combination {
-    return this.#explainer?.avoiding(one) ?? one;
+    const { combinations, record } = this.#parts;
+    const careful = this.#explainer?.avoiding(one) ?? one;
+    const { avoided, ...whole } = careful;
+    const owed = record.owedFaults;
+    if (avoided === undefined || owed.length === 0 || combinations.refusal(careful) !== null) return careful;
+    return mutedNames(combinations.plan(careful)).some((name) => owed.includes(name)) ? whole : careful;
   }
 
   /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */

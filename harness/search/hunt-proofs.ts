@@ -26,7 +26,7 @@ export type HuntOffer = Readonly<{
   races?: string | undefined;
 }>;
 
-/** After so many `unknown` runs with a fault, a hunt stops preferring it. */
+/** After so many runs that have not shown a fault, a hunt stops preferring it. */
 const triesMax = 3;
 const leaderChange = partSubject('a change of the leader');
 
@@ -35,14 +35,19 @@ export class HuntProofs {
   readonly #offer: HuntOffer;
   /** The faults that exist only because the definition declares them. */
   readonly #declared: readonly string[];
+  /** Those, and the faults that the user has listed in the definition. */
+  readonly #named: readonly string[];
   #evidence: Evidence = noEvidence;
   readonly #injected = new Set<string>();
   /** The number of `unknown` runs in which each fault took effect. */
   readonly #unknownRuns = new Map<string, number>();
+  /** The number of runs that were allowed each fault, and avoided nothing. */
+  readonly #wholeRuns = new Map<string, number>();
 
   constructor(offer: HuntOffer) {
     this.#offer = offer;
     this.#declared = offer.kinds.filter((name) => isDeclared(kindOfWord(name) ?? 'own'));
+    this.#named = [...this.#declared, ...(offer.isBundled === true ? [] : offer.listed)];
   }
 
   add(run: HuntedPlan): void {
@@ -50,6 +55,8 @@ export class HuntProofs {
     for (const name of injected) this.#injected.add(name);
     for (const name of verdict === 'unknown' ? new Set(injected) : [])
       if (proved.includes(faultSubject(name))) this.#unknownRuns.set(name, (this.#unknownRuns.get(name) ?? 0) + 1);
+    for (const name of run.one.avoided === undefined ? new Set(run.one.faults.map((fault) => fault.name)) : [])
+      this.#wholeRuns.set(name, (this.#wholeRuns.get(name) ?? 0) + 1);
     this.#evidence = together([this.#evidence, evidence, this.#ofChoices(run, evidence)]);
   }
 
@@ -63,6 +70,11 @@ export class HuntProofs {
   /** The declared faults that have not taken effect yet. */
   get declared(): readonly string[] {
     return this.#declared.filter((name) => !this.#hasStruck(name));
+  }
+
+  /** The faults that the user has named, and that still have to take effect. No run should leave them out. */
+  get owed(): readonly string[] {
+    return this.#named.filter((name) => !this.#has(effectSubject(name)) && (this.#wholeRuns.get(name) ?? 0) < triesMax);
   }
 
   /** The faults that were injected, and never had an effect. */
@@ -80,14 +92,17 @@ export class HuntProofs {
   /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
-    const { kinds, slow = [], listed, asked, races, isBundled = false } = this.#offer;
+    const { kinds, slow = [], listed, asked, races } = this.#offer;
     const untried = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
     const required = (subject: string, why: string): WantedProof => ({ subject, isRequired: true, why });
     const isForRaces = races !== undefined && races !== 'none';
     // A definition offers faults to hunts in general, so they only have to work. If a known bug is in their way, the answer says so.
-    const mustStrike = [...this.#declared, ...listed].filter((name) => this.#injected.has(name));
+    const named = this.#named;
+    const mustStrike = [
+      ...named.filter((name) => this.#has(turnSubject(name))),
+      ...listed.filter((name) => this.#injected.has(name)),
+    ];
     // The second run has all quick kinds. A hunt that had no time for them has hardly begun.
-    const named = [...this.#declared, ...(isBundled ? [] : listed)];
     const due = kinds.filter((name) => named.includes(name) || !slow.includes(name));
     const wanted = [
       ...proofsOfAsked(asked, untried),

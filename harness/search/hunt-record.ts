@@ -1,4 +1,5 @@
 import type { KnownBug } from '#interfaces';
+import { fingerprintOfSentence } from '../failure/fingerprint.ts';
 import { failureKey } from '../failure/violation.ts';
 
 import { type Finding, Findings } from './findings.ts';
@@ -9,6 +10,7 @@ import { type SideFailure, SideFailures } from './laboratory/side-failures.ts';
 import type { HuntedCases } from './merged-runs.ts';
 import { RuleYields } from './rule-yields.ts';
 import { RunsByKind } from './runs-by-kind.ts';
+import { isNew, type Triaged } from './triage/suspect.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 
 type Offer = HuntOffer & Readonly<{ isSimulated: boolean }>;
@@ -60,6 +62,11 @@ export class HuntRecord {
     return [...(faults.length > 0 ? faults : this.#proofs.retried), ...this.#proofs.declared];
   }
 
+  /** As `owed` of `HuntProofs`. */
+  get owedFaults(): readonly string[] {
+    return this.#proofs.owed;
+  }
+
   /** Whether two runs of one plan have differed. */
   get hasDiffered(): boolean {
     return this.#repeats.different > 0;
@@ -84,13 +91,13 @@ export class HuntRecord {
     const { directory, second } = ended;
     if (directory === null) return [];
     if (second?.difference && this.#repeats.first === null) return [directory, second.directory];
-    return this.isNewFailure(ended) || this.#unknown.isNew(ended) ? [directory] : [];
+    return this.isNewFailure(ended) || this.#unknown.isNew(withoutOldBugs(ended)) ? [directory] : [];
   }
 
   /** Returns the findings that the run has. */
   add(ended: HuntedPlan): readonly Finding[] {
     const { number, freshCount, second, one, injected, tried = nothingTried } = ended;
-    this.#unknown.add(ended);
+    this.#unknown.add(withoutOldBugs(ended));
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
     // A dense run injects only some of the faults that it is allowed.
     for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
@@ -138,4 +145,13 @@ export class HuntRecord {
       ...ending,
     });
   }
+}
+
+/** A run with only old bugs and a complaint makes the hunt `unknown`, so the report names it among those runs. */
+function withoutOldBugs(ended: HuntedPlan): HuntedPlan {
+  const { verdict, evidence } = ended;
+  const violations: readonly Triaged[] = ended.violations ?? [];
+  const sentence = evidence?.complaint ?? null;
+  if (verdict !== 'invalid' || sentence === null || violations.some(isNew)) return ended;
+  return { ...ended, verdict: 'unknown', sentence, kind: fingerprintOfSentence(sentence), fingerprint: null };
 }

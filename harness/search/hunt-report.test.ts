@@ -155,6 +155,50 @@ test('a known bug does not make up for a fault that the user has named, or for a
   expect(reportOf([known])).toMatch(/^UNKNOWN: every run failed with an old bug/);
 });
 
+test('a fault of the definition has to take effect, even if the runs avoid it', () => {
+  const avoiding = [{ ...pause, muted: ['kill', 'compact'] }];
+  expect(reportOf(avoiding, { kinds: ['kill', 'pause'], hasAllRuns: false })).toMatch(/^VALID: .* not tested: kill/);
+  expect(reportOf(avoiding, { listed: ['kill'] })).toMatch(/^UNKNOWN: .* not tested: kill/);
+  expect(reportOf(avoiding, { kinds: ['pause', 'compact'] })).toMatch(/^UNKNOWN: .* not tested: compact/);
+});
+
+test('a fault of the definition is owed until it has taken effect, or three runs have avoided nothing in vain', () => {
+  const owedAfter = (...runs: readonly MadeRun[]): readonly string[] => {
+    const record = new HuntRecord('store', {
+      kinds: ['kill', 'pause'],
+      listed: ['kill'],
+      asked: [],
+      workloads: [],
+      isSimulated: true,
+    });
+    for (const made of runs) {
+      const one = { faults: [{ name: 'kill' }], workload: '', set: [], ...(made.muted && { avoided: [] }) };
+      record.add({
+        verdict: 'valid',
+        kind: 'none',
+        one,
+        evidence: evidenceOfRun(madeRun(made)),
+      } as unknown as HuntedPlan);
+    }
+    return record.owedFaults;
+  };
+  const [idle, muted] = [{ idle: ['kill'] }, { muted: ['kill'] }];
+  expect(owedAfter(muted, idle, muted, idle)).toEqual(['kill']);
+  expect([owedAfter(idle, idle, idle), owedAfter(known)]).toEqual([[], []]);
+});
+
+test('a known bug does not hide a complaint in its run', () => {
+  const stuck = { ...known, findings: [{ ...busy, sentence: 'it answers 500', isComplaint: true }] };
+  expect(reportOf([kill, stuck])).toMatch(/^UNKNOWN: .*it answers 500[^]*^Run 2 ended unknown: it answers 500$/m);
+});
+
+test('a hunt does not call a run with a known alarm valid', () => {
+  const alarmed = { ...kill, violations: [{ ...oldBug, family: 'report' as const }] };
+  expect(reportOf([alarmed, alarmed, pause])).toMatch(
+    /^VALID: no new finding in 3 runs, of which 2 had only an old alarm or assertion;[^]*: 1 valid, 0 unknown, 2 invalid/,
+  );
+});
+
 test('a new finding prints the entry that would list it', () => {
   const report = reportOf([known, pause, { ...pause, violations: [violationOfKind('abort', 'report')] }]);
   expect(report).toMatch(/^INVALID: abort\nNew: +abort\nKnown: +ABC-12: lost\n/);

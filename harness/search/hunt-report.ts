@@ -217,6 +217,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
     verdict: decided.verdict,
     sentence: huntSentence(decided, {
       evidence: rest.shown.evidence,
+      validRuns: counts.valid,
       findings: failures,
       kinds,
       untried: rest.untried.faults,

@@ -7,6 +7,8 @@ import type { Finding } from './findings.ts';
 
 export type SentenceParts = Readonly<{
   evidence: Evidence;
+  /** The number of runs without any violation or doubt. */
+  validRuns: number;
   findings: readonly Finding[];
   /** The kinds of fault that the hunt can draw, and those that no run had. */
   kinds: readonly string[];
@@ -34,7 +36,13 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
     return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
   const doubt = doubtText(decided, evidence);
   const nothing = findings.length > 0 ? 'no new finding' : 'no violation';
-  const none = `${nothing} in ${counted(passed, isOneShortRun ? 'short run' : 'valid run')}`;
+  const alarmed = passed - parts.validRuns;
+  const validRun = isOneShortRun ? 'short run' : 'valid run';
+  const runs =
+    alarmed > 0
+      ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm or assertion`
+      : counted(passed, validRun);
+  const none = `${nothing} in ${runs}`;
   if (doubt !== null) return reason.kind === 'missing' ? `${none}; ${doubt}.` : `${doubt}.`;
   const neverDrawn = untried.map(faultSubject);
   const isUntried = ({ subject, isHindered }: CommandVerdict['missing'][number]): boolean =>

@@ -159,7 +159,8 @@ export async function retest(
       found.set(key, finding);
       if (isExcused(finding)) lab.settle(attempt.directory, true);
     }
-    const outcome = attempt.evidence.complaint === null ? outcomeOf(attempt, wanted) : 'complaint';
+    const hasOnlyComplained = attempt.verdict !== 'invalid' && attempt.evidence.complaint !== null;
+    const outcome = hasOnlyComplained ? 'complaint' : outcomeOf(attempt, wanted);
     if (!isKnown(attempt) && isNewKind(attempt, ofNew, whyOfNew)) lab.settle(attempt.directory, true);
     if (isKnown(attempt) || examples.has(outcome)) lab.settle(attempt.directory, false);
     else examples.set(outcome, attempt);

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { parseFaultSpecs, partsOf } from '#nemesis';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { rowOf } from '../judge/rules.ts';
 import { hinderedIn, noEvidence } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
-import { failingCheck, subjectOfEntry, subjectsOfFault } from './subjects.ts';
+import { failingCheck, isTurnSubject, subjectOfEntry, subjectsOfFault } from './subjects.ts';
 import { type MadeRun, madeRun } from './testing/made-run.ts';
 
 const of = (made: MadeRun) => evidenceOfRun(madeRun({ struck: ['kill@db'], proved: ['check:terms'], ...made }));
@@ -30,10 +31,37 @@ test.each<[string, MadeRun]>([
   ['a crash', { violations: [alarm], facts: { unexpectedExits: [{ node: 'db', status: '', logTail: '' }] } }],
   ['an alarm that ended it', { violations: [alarm], facts: { endedEarlyMs: 10 } }],
 ])('a run with %s shows only that its faults took effect', (_, made) => {
-  const evidence = of({ ...made, hasRoles: true, findings: [stuck] });
-  expect(evidence).toMatchObject({ runs: { failed: 1 }, complaint: null });
+  const evidence = of({ ...made, hasRoles: true });
+  expect(evidence.runs.failed).toBe(1);
   expect(Object.keys(evidence.shown).toSorted()).toEqual(['effect:kill', 'turn:kill']);
   expect(hinderedIn(evidence)).toEqual(['fault:kill', 'fault:kill@db']);
+});
+
+const lost = violationOfKind('lost');
+const crashed = { violations: [alarm], facts: { unexpectedExits: [{ node: 'db', status: '', logTail: '' }] } };
+const ofCheck = { ...stuck, row: rowOf('undecidedChecker') };
+
+test.each<[string, boolean, MadeRun]>([
+  ['wrong data beside a silent node', true, { violations: [lost], findings: [stuck] }],
+  ['wrong data beside a check that throws', true, { violations: [lost], findings: [ofCheck] }],
+  ['a crash beside a check that throws', true, { ...crashed, findings: [ofCheck] }],
+  ['wrong data beside an exit that is no crash', true, { ...crashed, violations: [lost], findings: [stuck] }],
+  [
+    'wrong data beside replicas that differ',
+    false,
+    { violations: [lost], findings: [{ ...stuck, row: rowOf('digestsDiffer') }] },
+  ],
+  ['wrong data beside a busy machine', false, { violations: [lost], findings: [{ ...stuck, isComplaint: false }] }],
+  ['a crash beside a silent node', false, { ...crashed, findings: [stuck] }],
+  ['a stuck cluster', false, { violations: [violationOfKind('stuck', 'stuck')], findings: [stuck, ofCheck] }],
+  ['an early end', false, { violations: [lost], facts: { endedEarlyMs: 10 }, findings: [stuck, ofCheck] }],
+])('a run with %s keeps its complaint: %s', (_, isKept, made) => {
+  expect(of(made)).toMatchObject({ runs: { failed: 1 }, complaint: isKept ? stuck.sentence : null });
+});
+
+test('a muted step has had its turn only if the run has got to it', () => {
+  const turns = Object.keys(of({ muted: ['pause'], late: ['power'] }).shown).filter(isTurnSubject);
+  expect(turns).toEqual(['turn:kill', 'turn:pause']);
 });
 
 test('a run in which a node only reports something counts like any other, also with its complaint', () => {

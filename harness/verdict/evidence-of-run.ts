@@ -2,10 +2,11 @@ import type { Op, VerdictKind } from '#checker';
 import type { AuditFinding } from '#interfaces';
 import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
-import { faultWindows, partsOfWindow } from '../judge/fault-windows.ts';
+import { faultWindows, nemesisEvent, partsOfWindow } from '../judge/fault-windows.ts';
 import { finalChecker } from '../judge/judge-final-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { checkComplains, faultSubject, isOfLongRuns } from '../judge/proofs.ts';
+import { type RuleId, ruleOf } from '../judge/rules.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { hasStoppedNode } from '../judge/stuck-cluster.ts';
 import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
@@ -31,6 +32,9 @@ export type EvidenceSources = Readonly<{
 
 type Doubt = Pick<AuditFinding, 'sentence' | 'isComplaint' | 'demand'>;
 
+/** Wrong data explains these complaints. It is no reason for a node to be silent or to end. */
+const ofWrongData: readonly RuleId[] = ['digestsDiffer', 'missingFinalReads'];
+
 /**
  * What one run has shown. Only a run that has passed shows that the system survives its faults, and that its checks work. A run with a
  * violation has passed too if a node has only reported something and gone on, because then all other checks were made. Pure.
@@ -46,7 +50,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   ];
   const outcome =
     hasViolation && !hasGoneOn(violations, facts) ? 'failed' : doubts.length > 0 ? 'inconclusive' : 'passed';
-  const complaint = outcome === 'inconclusive' ? complaintIn(doubts, facts) : null;
+  const complaint = complaintIn(outcome === 'failed' ? unexplained(unknown, violations, facts) : doubts, facts);
   // A run that was cut short says nothing for or against the system.
   if (outcome === 'inconclusive' && facts.isInterrupted && complaint === null) return noEvidence;
   const faults = faultsOf(sources);
@@ -107,6 +111,24 @@ function outageBesideReport({ outages }: RunFacts): readonly Doubt[] {
   return isStuck ? [{ sentence: 'the system stopped serving its clients', isComplaint: true }] : [];
 }
 
+/**
+ * The doubts of a failed run that its violations do not explain. A known bug must not hide them. A dead node explains nearly all, but
+ * not a complaint of a check, because `eventually` runs only if all nodes are ready.
+ */
+function unexplained(
+  unknown: readonly AuditFinding[],
+  violations: readonly Violation[],
+  facts: RunFacts,
+): readonly Doubt[] {
+  const families = violations.map(({ family }) => family);
+  if (families.length === 0 || families.includes('stuck') || facts.endedEarlyMs !== undefined) return [];
+  const hasCrashed = families.includes('report') && hasStoppedNode(facts);
+  return unknown.filter((one) => {
+    const { id } = ruleOf(one);
+    return hasCrashed ? id === 'undecidedChecker' : !ofWrongData.some((rule) => rule === id);
+  });
+}
+
 /** If the run was cut short before the system could recover, only an exit or a check can be blamed on the system. */
 function complaintIn(doubts: readonly Doubt[], facts: RunFacts): string | null {
   const isOwn = hasStoppedNode(facts) || facts.verdicts.some(({ verdict }) => verdict.code === checkComplains);
@@ -127,7 +149,7 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
   const muted = plan.schedule.filter(({ isMuted }) => isMuted === true);
   const hasHolds = (simulation?.holds?.count ?? 0) > 0;
   return {
-    tried: [...injected, ...muted.flatMap((step) => namesIn(step.plan))],
+    tried: [...injected, ...reachedMuted(ops, plan.schedule).flatMap((step) => namesIn(step.plan))],
     effective: [...effective],
     idle: [...injected].filter((name) => !effective.has(name)),
     hit: [
@@ -151,6 +173,12 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
       ...(hasHolds || struck.length > 0 ? [anyFault] : []),
     ],
   };
+}
+
+/** The muted steps that the run has got to. It would have injected them, and would have had no time for the others either. */
+function reachedMuted(ops: readonly Op[], schedule: readonly FaultStep[]): readonly FaultStep[] {
+  const events = ops.map(nemesisEvent).flatMap((one) => (one?.phase === 'muted' ? one.event : []));
+  return events.flatMap((event) => ('window' in event ? (schedule[event.window] ?? []) : []));
 }
 
 /** Empty: they are only known when the step is performed. */

@@ -23,7 +23,7 @@ export type Evidence = Readonly<{
   shown: Readonly<Record<string, number>>;
   /** The proofs that the runs have found missing themselves, such as a check that saw nothing. */
   wanted: readonly WantedProof[];
-  /** The first sentence with which the system or its check has complained in an inconclusive run; null: none has. */
+  /** The first sentence with which the system or its check has complained, unless a violation of that run explains it; null: none has. */
   complaint: string | null;
   /** Why the first inconclusive run was so; null: there is none. */
   doubt: string | null;

@@ -29,7 +29,7 @@ export function effectSubject(name: string): string {
   return `effect:${name}`;
 }
 
-/** A run had the time to inject the fault, whatever came of it. */
+/** A run had the time to inject the fault, whatever came of it, and even if it left it out. So this says nothing about the system. */
 export function turnSubject(name: string): string {
   return `turn:${name}`;
 }

@@ -9,12 +9,14 @@ import { type CommandVerdict, type CountedFinding, verdictOf } from './verdict-o
 
 const settings = { seed: 20_270_101, numRuns: 400 };
 const faults = fc.subarray(['kill@api', 'kill@db', 'pause@db', 'compact']);
+const stuck = { verdict: 'unknown', sentence: 'stuck', isComplaint: true } as const;
 const trouble = fc.oneof(
   { weight: 12, arbitrary: fc.constant<MadeRun>({}) },
   { weight: 2, arbitrary: fc.constant<MadeRun>({ violations: [violationOfKind('lost')] }) },
   fc.constant<MadeRun>({ violations: [violationOfKind('alarm', 'report')] }),
   fc.constant<MadeRun>({ findings: [{ verdict: 'unknown', sentence: 'a busy machine' }] }),
-  fc.constant<MadeRun>({ findings: [{ verdict: 'unknown', sentence: 'stuck', isComplaint: true }] }),
+  fc.constant<MadeRun>({ findings: [stuck] }),
+  fc.constant<MadeRun>({ findings: [stuck], violations: [violationOfKind('lost')] }),
   fc.constant<MadeRun>({ findings: [{ verdict: 'unknown', sentence: 'blind', subject: 'check:terms' }] }),
 );
 const run = fc
@@ -68,6 +70,16 @@ test('a command that is green with an excuse is green without the runs that the 
     const isGreen = decided(one, [excuse]).verdict === 'valid';
     const without = decided({ runs: rest, wanted }, [excuse]).missing.filter(({ isRequired }) => isRequired);
     expect(isGreen ? without.filter(({ subject }) => !subject.startsWith('effect:')) : []).toEqual([]);
+  });
+  fc.assert(property, settings);
+});
+
+test('muting the steps of a run shows nothing that performing them would not show', () => {
+  const property = fc.property(run, faults, (made, late) => {
+    const { struck = [], idle = [], muted = [] } = made;
+    const shown = (one: MadeRun): readonly string[] => Object.keys(evidenceOfRun(madeRun(one)).shown);
+    const performed = shown({ ...made, struck, idle: [...idle, ...muted], muted: [] });
+    expect(performed).toEqual(expect.arrayContaining([...shown({ ...made, late })]));
   });
   fc.assert(property, settings);
 });

@@ -153,3 +153,8 @@ export function faultText(plan: FaultPlan): string {
   const { text, targets } = describeFault(plan.fault);
   return 'nodes' in plan.fault ? text : `${text} (${targets})`;
 }
+
+/** The names of the faults of the muted steps. */
+export function mutedNames({ schedule }: RunPlan): readonly string[] {
+  return schedule.flatMap((step) => (step.isMuted === true ? namesIn(step.plan) : []));
+}

@@ -6,11 +6,14 @@ import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { EvidenceSources } from '../evidence-of-run.ts';
 
-/** A fault is written as `kill` or `kill@db`. `struck` took effect, `idle` did not, and `muted` were left out. */
+/**
+ * A fault is written as `kill` or `kill@db`. `struck` took effect, `idle` did not, and `muted` were left out.
+ * The run ended before the steps of `late`, which were muted too.
+ */
 export type MadeRun = Partial<
   Readonly<
-    Record<'struck' | 'idle' | 'muted' | 'proved', readonly string[]> & {
-      findings: readonly Omit<AuditFinding, 'row'>[];
+    Record<'struck' | 'idle' | 'muted' | 'late' | 'proved', readonly string[]> & {
+      findings: readonly (Omit<AuditFinding, 'row'> & Partial<AuditFinding>)[];
       violations: readonly Violation[];
       facts: Partial<RunFacts>;
       hasRoles: boolean;
@@ -25,12 +28,18 @@ export function madeRun(made: MadeRun): EvidenceSources {
   const windows = faults.map((fault, at) =>
     goodWindow({ number: at + 1, names: [nameOf(fault)], outcome: at < struck.length ? 'effective' : 'idle' }),
   );
-  const ops = faults.map((fault, window) => {
-    const value = { phase: 'inject', window, fault, target: null };
-    return { process: 'nemesis', type: 'info', f: fault.kind, value, timeNs: window } as Op;
+  const reached = [...faults, ...muted.map(faultOf)];
+  const ops = reached.map((fault, window) => {
+    const event = { phase: 'inject', window, fault, target: null };
+    const own =
+      window < faults.length ? { f: fault.kind, value: event } : { f: 'muted', value: { phase: 'muted', event } };
+    return { process: 'nemesis', type: 'info', ...own, timeNs: window } as Op;
   });
   const nodes = ['api', 'db'];
-  const schedule = muted.map((text) => ({ plan: { on: 'nodes', fault: faultOf(text) }, isMuted: true }));
+  const schedule = [...reached, ...(made.late ?? []).map(faultOf)].map((fault, at) => ({
+    plan: { on: 'nodes', fault, target: null },
+    isMuted: at >= faults.length,
+  }));
   const roles = nodes.map((name) => ({ name, nodes: [name], servesClients: name === 'api' }));
   const all = [...findings, ...violations.map(({ sentence }) => ({ verdict: 'invalid' as const, sentence }))];
   const judgement = {
