@@ -59,7 +59,7 @@ function judgeJournal({ node, records }: JournalClaims, findings: Findings, run:
     if (fault !== null)
       findings.violation({
         ...fault,
-        sentence: `${node}, ${run.isLogged === true ? 'line' : 'record'} ${claim.record}: ${fault.sentence}.`,
+        sentence: `${node}, ${run.isLogged === true ? 'line' : 'record'} ${claim.record}: ${fault.sentence}${run.isLogged === true ? contradictedLine(claim, records) : ''}.`,
         node,
         record: claim.record,
       });
@@ -112,6 +112,18 @@ function faultOf(
     default:
       return assertNever(claim);
   }
+}
+
+/** The last earlier line that the claim contradicts, such as ` (line 3)`. */
+function contradictedLine(claim: JournalClaim, records: readonly JournalClaim[]): string {
+  if (!('round' in claim)) return '';
+  const earlier = records.slice(0, records.indexOf(claim)).findLast((one) => {
+    if (one.kind === 'promise') return one.round > claim.round;
+    if (!('round' in one) || claim.kind === 'promise' || one.instance !== claim.instance) return false;
+    if (one.round !== claim.round) return one.round > claim.round;
+    return one.kind === 'vote' && claim.kind === 'vote' && one.value !== claim.value;
+  });
+  return earlier === undefined ? '' : ` (line ${earlier.record})`;
 }
 
 /** Checks that an acceptor still has its persisted state after a restart. */

@@ -160,12 +160,13 @@ function pickEvidence(picks: ContestedPicks): readonly string[] {
 }
 
 function notJudged(
-  { promises, choices, votersMin }: ClaimFacts,
+  { promises, choices, votersMin, misfit }: ClaimFacts,
   tight: TightKinds & ClaimFacts['decided'],
   isChanged: boolean,
 ): readonly string[] {
   const hasVoters = votersMin.classic !== null || votersMin.fast !== null;
   return [
+    ...(misfit === undefined ? [] : [`Picks and tight events may be missed, because ${misfit}.`]),
     ...(promises === 0 ? ['No promise was logged, so votes were not compared with promises.'] : []),
     ...(hasVoters
       ? []

@@ -1,6 +1,7 @@
-import { type Ballot, countTightEvents, type JournalClaim, type PickClaim, type TimedClaim, VoteIndex } from '#checker';
-import { electionFinder, type LoggedRun } from './claimed-run.ts';
-import { type ContestedPicks, countContestedPicks } from './contested-picks.ts';
+import { type Ballot, countTightEvents, type PickClaim, type TimedClaim, VoteIndex } from '#checker';
+import type { LoggedRun } from './claimed-run.ts';
+import { type ContestedPicks, countContestedPicks, type LoggedPick } from './contested-picks.ts';
+import { type PreparationFinder, preparationFinder } from './preparations.ts';
 
 /** The facts that the claims of a run show. They are `claims` among the facts in `results.json`. */
 export type ClaimFacts = Readonly<{
@@ -20,6 +21,8 @@ export type ClaimFacts = Readonly<{
   leaderChanges: number;
   /** The fewest voters that a choice or an election counted; null: none names its voters. */
   votersMin: Readonly<Record<'phase1' | 'classic' | 'fast', number | null>>;
+  /** Two lines whose rounds do not fit together, as a part of a sentence. Absent: the claims fit. */
+  misfit?: string;
 }>;
 
 type Chosen = Ballot & Readonly<{ instance: number }>;
@@ -39,13 +42,14 @@ export function claimFacts(
   const decidedIn = (kind: string): number =>
     new Set(chosen.filter(({ roundKind }) => roundKind === kind).map(({ instance }) => instance)).size;
   const decidingRounds = new Set(chosen.map(({ round }) => round)).size;
+  const preparationOf = preparationFinder(run);
   const claims = {
     promises: count('promise', 'promise-instance'),
     votes: count('vote'),
     choices: count('chosen') + counted.length,
     decided: { classic: decidedIn('classic'), fast: decidedIn('fast') },
     fastChoices: counted.length === 0 ? decidedIn('fast') : new Set(countedFast.map(({ instance }) => instance)).size,
-    ...phaseCounts(records),
+    ...phaseCounts(votes, preparationOf),
     decidingRounds,
     leaderChanges: Math.max(0, decidingRounds - 1),
     votersMin: {
@@ -53,8 +57,9 @@ export function claimFacts(
       classic: fewestVoters(counted.filter(({ roundKind }) => roundKind === 'classic')),
       fast: fewestVoters(countedFast),
     },
+    ...(run.misfit !== null && { misfit: run.misfit }),
   };
-  const picks = loggedPicks(run, votes);
+  const picks = loggedPicks(votes, preparationOf);
   return {
     claims,
     contestedPicks: countContestedPicks(run, votes, picks),
@@ -63,19 +68,16 @@ export function claimFacts(
 }
 
 /** Promises that no vote has followed do not count, because a proposer without a quorum asks for many. */
-function phaseCounts(records: readonly JournalClaim[]): Pick<ClaimFacts, 'ballots' | 'preparations'> {
-  const [ballots, rounds, promised] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  for (const record of records) {
-    if (record.kind === 'promise') promised.add(`${record.round}`);
-    if (record.kind === 'promise-instance') promised.add(`${record.round} ${record.instance}`);
-    if (record.kind !== 'vote' || record.roundKind === 'fast') continue;
-    ballots.add(`${record.round} ${record.instance}`);
-    rounds.add(`${record.round}`);
+function phaseCounts(votes: VoteIndex, preparationOf: PreparationFinder): Pick<ClaimFacts, 'ballots' | 'preparations'> {
+  const [ballots, preparations] = [new Set<string>(), new Set<string>()];
+  for (const instance of votes.instances) {
+    for (const { round } of votes.ballots(instance).filter(({ roundKind }) => roundKind === 'classic')) {
+      ballots.add(`${round} ${instance}`);
+      const { from, isCommon = false, promisers = [] } = preparationOf({ round, instance }) ?? {};
+      if (promisers.length > 0) preparations.add(isCommon ? `${from}` : `${from} ${instance}`);
+    }
   }
-  return {
-    ballots: ballots.size,
-    preparations: [...promised].filter((one) => ballots.has(one) || rounds.has(one)).length,
-  };
+  return { ballots: ballots.size, preparations: preparations.size };
 }
 
 function fewestVoters(claims: readonly Readonly<{ voters: readonly string[] }>[]): number | null {
@@ -93,28 +95,18 @@ function timedClaims(votes: VoteIndex, chosen: readonly Chosen[], picks: readonl
 }
 
 /**
- * Logs have no picks. A vote in a round shows that its leader picked a value. The reports came from the voters of its election, or else
- * from some of the nodes that promised the round: from all of them, if they are a minimal quorum. Pure.
+ * Logs have no picks. The first vote of an instance after a phase 1 shows that its leader picked a value. The reports came from the voters
+ * of its election, or else from some of the nodes that promised: from all of them, if they are a minimal quorum. A later round recovers
+ * the one before it, from votes that the claims do not name. Pure.
  */
-function loggedPicks({ journals, elections }: LoggedRun, votes: VoteIndex): readonly PickClaim[] {
-  const electionOf = electionFinder(elections);
-  const promised = Map.groupBy(
-    journals.flatMap(({ node, records }) =>
-      records.flatMap((record) => {
-        if (record.kind === 'promise') return { node, key: `${record.round}` };
-        return record.kind === 'promise-instance' ? { node, key: `${record.round} ${record.instance}` } : [];
-      }),
-    ),
-    ({ key }) => key,
-  );
-  const promisers = (key: string): readonly string[] => promised.get(key)?.map(({ node }) => node) ?? [];
-  return [...votes.instances].flatMap((instance) =>
-    [...new Set(votes.ballots(instance).map(({ round }) => round))].map((round): PickClaim => {
-      const reporters = electionOf({ round, instance })?.voters ?? [
-        ...promisers(`${round}`),
-        ...promisers(`${round} ${instance}`),
-      ];
-      return { kind: 'pick', instance, round, reporters };
-    }),
-  );
+function loggedPicks(votes: VoteIndex, preparationOf: PreparationFinder): readonly LoggedPick[] {
+  return [...votes.instances].flatMap((instance) => {
+    const rounds = [...new Set(votes.ballots(instance).map(({ round }) => round))].toSorted((a, b) => a - b);
+    return rounds.flatMap((round, place): readonly LoggedPick[] => {
+      const preparation = preparationOf({ round, instance });
+      if (preparation === undefined || (rounds[place - 1] ?? -1) >= preparation.from) return [];
+      const { from, election, promisers } = preparation;
+      return [{ kind: 'pick', instance, round, reporters: election?.voters ?? promisers, from, election }];
+    });
+  });
 }

@@ -4,6 +4,7 @@ import { type QuorumFamily, type QuorumSystem, quorumFamily } from '#quorums';
 import type { CheckedClaim } from './claim.ts';
 import { ClaimInstances, type ClientUse } from './claim-instances.ts';
 import type { StoredClaim } from './collect-claims.ts';
+import { misfitOf } from './misfit.ts';
 import { Rounds } from './rounds.ts';
 
 /** The claims of a node, in order. `mayLack`: the lines that its output may have lost, apart from those lost at a restart. `isProposer`: it never votes. */
@@ -25,7 +26,7 @@ export type Election = Readonly<{
 
 /**
  * `family`: the sets that are quorums in every setting of the run. `permitted`: those that are quorums in one of them, which a node may
- * count. `ambiguity`: why the order of the rounds is not known; null: it is.
+ * count. `ambiguity`: why the order of the rounds is not known; null: it is. `misfit`: two lines whose rounds do not fit together.
  */
 export type LoggedRun = ClaimedRun &
   Readonly<{
@@ -36,6 +37,7 @@ export type LoggedRun = ClaimedRun &
     instances: Pick<ClaimInstances, 'kind' | 'reason'>;
     elections: readonly Election[];
     ambiguity: string | null;
+    misfit: string | null;
   }>;
 
 const valueLengthMax = 120;
@@ -53,8 +55,9 @@ export function claimedRun(
     ),
   );
   const instances = new ClaimInstances(all, use);
-  const promises = all.filter(({ event }) => event === 'promise');
+  const promises = all.filter((claim) => claim.event === 'promise');
   const hasCommonRounds = promises.some((promise) => instances.numberOf(promise) === undefined);
+  const promised = new Set(promises.map(({ round }) => rounds.numberOf(round)));
   const acceptors = nodes.filter(({ isProposer }) => isProposer !== true).map(({ node }) => node);
   // Choices and elections are optional, so a proposer may log nothing.
   const logs = nodes
@@ -74,9 +77,10 @@ export function claimedRun(
     permitted: inSettings('some'),
     journals: logs.flatMap(({ journals }) => journals),
     traces: logs.map(({ node, state, events }) => ({ node, state, events })),
-    // A leader's election holds for all instances. Without promises, only the claim itself can say that it does not.
-    elections: elections.map(({ instance, following, ...election }) => {
-      const own = hasCommonRounds ? undefined : (instance ?? (promises.length > 0 ? following : undefined));
+    // A leader's first election holds for all instances. Without promises, only the claim itself can say that it does not.
+    elections: elections.map(({ instance, following, isFurther, ...election }) => {
+      const single = instance ?? (promises.length > 0 && !hasCommonRounds ? following : undefined);
+      const own = hasCommonRounds && (!isFurther || promised.has(election.round)) ? undefined : single;
       return { ...election, ...(own !== undefined && { instance: own }) };
     }),
     instanceText: instances.text,
@@ -84,21 +88,21 @@ export function claimedRun(
     areRegisters: instances.kind !== 'log',
     roundText: rounds.text,
     ambiguity: rounds.ambiguity,
+    misfit: rounds.ambiguity === null ? misfitOf(nodes, promised, { rounds, instances }) : null,
     isLogged: true,
     mayBeLost: lostVotes(nodes, instances),
   };
 }
 
-/** Finds the election that let a node propose in a round of an instance. */
-export function electionFinder(
-  elections: readonly Election[],
-): (pick: Readonly<{ round: number; instance: number }>) => Election | undefined {
-  const byPlace = new Map(elections.map((election) => [`${election.round} ${election.instance ?? ''}`, election]));
-  return ({ round, instance }) => byPlace.get(`${round} ${instance}`) ?? byPlace.get(`${round} `);
-}
-
-/** `following`: the instance of the node's next vote or choice in that round. */
-type LoggedElection = Omit<Election, 'instance'> & { instance: number | undefined; following: number | undefined };
+/**
+ * `following`: the instance of the node's next vote or choice in that round. `isFurther`: the node has logged another election since its
+ * last promise, so this one may be the recovery of a collision.
+ */
+type LoggedElection = Omit<Election, 'instance'> & {
+  instance: number | undefined;
+  following: number | undefined;
+  isFurther: boolean;
+};
 
 type Numbering = Readonly<{ rounds: Rounds; instances: ClaimInstances }>;
 
@@ -114,6 +118,7 @@ function logOf({ node, claims, mayLack }: NodeClaims, { rounds, instances }: Num
   // A node may log a claim again when a message is repeated, or when it reads its data after a restart.
   const logged = new Set<string>();
   const latest = new Map<number, LoggedElection>();
+  let lastOfPhase1: 'none' | 'promise' | 'election' = 'none';
   for (const claim of claims) {
     if (claim.event === 'replacement') journals.push({ node, state, records: (records = []) });
     if (!('line' in claim)) continue;
@@ -121,10 +126,20 @@ function logOf({ node, claims, mayLack }: NodeClaims, { rounds, instances }: Num
     const instance = instances.numberOf(claim);
     const elected = latest.get(round);
     if (elected !== undefined && 'value' in claim) elected.following ??= instance;
+    if (claim.event === 'promise') lastOfPhase1 = 'promise';
     if (claim.event === 'election') {
       const { voters, basis } = claim;
       const built = basis !== undefined && { basis: basis === null ? 0 : rounds.numberOf(basis) };
-      const election = { node, round, voters, instance, following: undefined, ...built };
+      const election = {
+        node,
+        round,
+        voters,
+        instance,
+        following: undefined,
+        isFurther: lastOfPhase1 === 'election',
+        ...built,
+      };
+      if (lastOfPhase1 === 'promise') lastOfPhase1 = 'election';
       elections.push(election);
       latest.set(round, election);
     } else if (claim.event === 'choice' && claim.voters !== undefined) {

@@ -14,7 +14,7 @@ const vote = (nodes: string, round: number, value: string, kind = 'classic'): St
 const promise = (nodes: string, round: number): Step => [nodes, { event: 'promise', round }];
 
 /** With N=5 L=3 R=3 F=4. */
-function picksOf(...steps: readonly Step[]): ContestedPicks {
+function factsOf(...steps: readonly Step[]): ReturnType<typeof claimFacts> {
   const nodes = ['1', '2', '3', '4', '5'].map((number) => ({
     node: `n${number}`,
     mayLack: 'nothing' as const,
@@ -23,8 +23,10 @@ function picksOf(...steps: readonly Step[]): ContestedPicks {
       .map(([, claim], line) => ({ ...claim, line }) as CheckedClaim),
   }));
   const run = claimedRun(nodes, [{ kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: 4 }]);
-  return claimFacts(run).contestedPicks;
+  return claimFacts(run);
 }
+
+const picksOf = (...steps: readonly Step[]): ContestedPicks => factsOf(...steps).contestedPicks;
 
 const overwritten = [vote('12', 1, 'old'), promise('345', 2), vote('345', 2, 'new')];
 const pickBy = (nodes: string): readonly Step[] => [promise(nodes, 3), vote(nodes, 3, 'new')];
@@ -71,4 +73,42 @@ test.each<[string, readonly Step[], readonly number[]]>([
 ])('the order of the votes follows from %s', (_, steps, counts) => {
   const { olderFirst, chosenFirst, dissentFirst } = picksOf(...steps);
   expect([olderFirst, chosenFirst, dissentFirst]).toEqual(counts);
+});
+
+const elected = (round: number, more: object = {}): Step => ['1', { ...election[1], round, ...more }];
+const promisedByAll = [...overwritten, promise('12345', 4)];
+const collision = [promise('12345', 4), elected(4), vote('1345', 4, 'new', 'fast'), vote('2', 4, 'old', 'fast')];
+
+test.each<[string, readonly Step[], number]>([
+  ['names the round of its promises', [...promisedByAll, elected(4), vote('123', 5, 'new')], 1],
+  ['names the round of its votes', [...promisedByAll, elected(5), vote('123', 5, 'new')], 1],
+  ['is not logged', [...overwritten, promise('123', 4), vote('123', 5, 'new')], 1],
+  ['ends at the next promise', [...promisedByAll, elected(4), promise('12345', 6), vote('123', 7, 'new')], 0],
+  ['has a reporter that learns later', [...promisedByAll, elected(4), learned, vote('123', 5, 'new')], 1],
+  ['has a reporter that knew', [...overwritten, learned, promise('123', 4), elected(4), vote('123', 5, 'new')], 0],
+  ['does not name the reporters of a recovery', [...collision, vote('123', 5, 'new')], 0],
+  ['is that of a recovery', [...collision, elected(5, { instance: 1 }), vote('123', 5, 'new')], 1],
+  ['recovers another instance', [...collision, elected(5, { instance: 2 }), vote('123', 5, 'new')], 0],
+])('an election that %s', (_, steps, count) => {
+  const { contestedPicks, claims } = factsOf(...steps);
+  expect([contestedPicks.ofRounds + contestedPicks.splitVotes, claims.misfit]).toEqual([count, undefined]);
+});
+
+test('a promise prepares the votes of the next round', () => {
+  expect(factsOf(promise('123', 4), vote('123', 5, 'new')).claims).toMatchObject({ ballots: 1, preparations: 1 });
+});
+
+test.each<[readonly Step[], string]>([
+  [
+    [promise('123', 8), elected(4), vote('123', 9, 'new')],
+    'the elections of n1 count rounds in another way than its promises: line 2 has {"event":"promise","round":8}, but line 3 has {"event":"election","round":4,',
+  ],
+  [
+    [promise('123', 4), vote('123', 9, 'new'), promise('123', 5)],
+    'the votes of n1 count rounds in another way than its promises: line 3 has {"event":"vote","instance":1,"round":9,"value":"…","kind":"classic"}, but line 4 has {"event":"promise","round":5}',
+  ],
+])('claims that do not fit show two lines, and no pick (%#)', (steps, misfit) => {
+  const { claims, contestedPicks } = factsOf(...overwritten, ...steps);
+  expect(claims.misfit).toContain(misfit);
+  expect(contestedPicks.ofRounds).toBe(0);
 });

@@ -1,7 +1,8 @@
 import type { Ballot, PickClaim, VoteIndex } from '#checker';
 import { counted } from '#foundation';
 import { nodeSetSize } from '#quorums';
-import { electionFinder, type LoggedRun } from './claimed-run.ts';
+import type { LoggedRun } from './claimed-run.ts';
+import type { Preparation } from './preparations.ts';
 
 /** The picks in which a wrong rule would have overwritten a chosen value. They are `contestedPicks` among the facts in `results.json`. */
 export type ContestedPicks = Readonly<{
@@ -31,6 +32,9 @@ export const noContestedPicks: ContestedPicks = {
 
 export const pickKinds: readonly (keyof ContestedPicks)[] = Object.keys(noContestedPicks) as (keyof ContestedPicks)[];
 
+/** A pick, and the phase 1 that its reports came from. */
+export type LoggedPick = PickClaim & Pick<Preparation, 'from' | 'election'>;
+
 /** A ballot, and the reporters whose last vote it has. */
 type Report = Readonly<{ ballot: Ballot; by: number }>;
 
@@ -39,11 +43,10 @@ type Report = Readonly<{ ballot: Ballot; by: number }>;
  * exactly, or if one of them had learned the result, because then the leader may not have looked at the votes. The
  * proposer of a register always looks at them. Pure.
  */
-export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: readonly PickClaim[]): ContestedPicks {
+export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: readonly LoggedPick[]): ContestedPicks {
   const counts = { ...noContestedPicks };
   if (votes.unread !== 0 || run.ambiguity !== null) return counts;
   const everybody = votes.nodes.setOf(run.nodes);
-  const electionOf = electionFinder(run.elections);
   const { areRegisters = false } = run;
   const leaders = leadersOf(run);
   for (const pick of picks) {
@@ -53,7 +56,7 @@ export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: rea
     const rivals = reports.filter(({ ballot }) => ballot.value !== chosen);
     const newest = reports.find(({ ballot }) => ballot.value === chosen);
     if (newest === undefined || rivals.length === 0) continue;
-    const election = electionOf(pick);
+    const { election } = pick;
     const isExact = election !== undefined || isMinimal(reporters, reporters, (set) => run.family.isPhase1(set));
     if (!isExact || (!areRegisters && pick.reporters.some((node) => knowsResult(run, node, pick)))) continue;
     const older = rivals.filter(({ ballot }) => ballot.round < newest.ballot.round);
@@ -123,7 +126,7 @@ function reportsOf(value: string, reports: readonly Report[]): number {
 }
 
 /** Whether the node has logged a choice for the instance before it promised the round. */
-function knowsResult({ journals, traces }: LoggedRun, node: string, { instance, round }: PickClaim): boolean {
+function knowsResult({ journals, traces }: LoggedRun, node: string, { instance, round, from }: LoggedPick): boolean {
   const events = traces.find((trace) => trace.node === node)?.events ?? [];
   if (events.some((event) => event.kind === 'decided' && event.instance === instance && event.round < round))
     return true;
@@ -132,7 +135,10 @@ function knowsResult({ journals, traces }: LoggedRun, node: string, { instance, 
   // Without a leader, other instances have rounds with the same number.
   const joined = records.findIndex(
     (record) =>
-      'round' in record && record.round === round && (record.kind === 'promise' || record.instance === instance),
+      'round' in record &&
+      from <= record.round &&
+      record.round <= round &&
+      (record.kind === 'promise' || record.instance === instance),
   );
   return learned !== -1 && (joined === -1 || learned < joined);
 }

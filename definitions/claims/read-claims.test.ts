@@ -71,7 +71,7 @@ test.each([
   expect(await checked(...logs(vote(lower), promise(higher)))).toMatch(/^valid/);
   const result = await checked(...logs(promise(higher), vote(lower)));
   expect(result).toMatch(/^invalid: a, line 2: voted a for instance 0 in round /);
-  expect(result).toContain(words);
+  expect(result).toContain(`${words} (line 1).`);
 });
 
 test('names that may be ordered in two ways accuse nobody', async () => {

@@ -87,7 +87,10 @@ async function certified({
     measure: async () => {
       measurements += 1;
       const fast = { path: 'fast path', outcome: 'unmeasured', sentence: 'no claims', isHidden: true } as const;
-      return [...(hidesFast ? [fast] : []), { path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }];
+      return [
+        ...(hidesFast ? [fast] : []),
+        { path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' },
+      ];
     },
     say: () => {},
   });
@@ -150,6 +153,15 @@ test.each([
 });
 
 const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1, olderFirst: 1, chosenFirst: 1, dissentFirst: 1 };
+
+test.each([
+  [null, undefined, 'tested; let the nodes log their elections, or give a longer --time-limit'],
+  [3, undefined, 'tested; give a longer --time-limit'],
+  [3, 'line 2 has A, but line 3 has B', 'tested; in a run, line 2 has A, but line 3 has B. Let all claims'],
+])('the advice for missing picks follows the claims (%s, %s)', async (phase1, misfit, advice) => {
+  const claims = { votersMin: { phase1, classic: null, fast: null }, ...(misfit !== undefined && { misfit }) };
+  expect((await certified({ candidate: () => ({ claims }), hasClaims: true })).reason).toContain(advice);
+});
 
 test.each([
   ['ofRounds', /no contested pick between votes of different rounds, /],

@@ -1,4 +1,4 @@
-import { type ContestedPicks, firstViolation } from '#definitions';
+import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import { evidenceOfRun } from '#harness/verdict';
 import type { NamedVerdict } from '#interfaces';
@@ -14,6 +14,7 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     hasLeaderChange: boolean;
     /** Absent: the run has no claims. */
     picks?: ContestedPicks;
+    claims?: Pick<ClaimFacts, 'votersMin' | 'misfit'>;
     /** Absent: it played no scenes, or its history got no verdict. */
     staging?: Staging;
     /** Absent: it played no simulated scenes. */
@@ -29,13 +30,18 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
   const ended = { command, ...verdictOfResult(result), hasLeaderChange: new Set(leaders).size > 1 };
   if (result.kind !== 'run') return { ...ended, hasServed: false, conflict: null, twoChosen: null };
   const { facts, directory } = result.results;
-  const { tight, contestedPicks: picks } = facts as Partial<Pick<Trial, 'tight'> & { contestedPicks: ContestedPicks }>;
+  const {
+    tight,
+    contestedPicks: picks,
+    claims,
+  } = facts as Partial<Pick<Trial, 'tight'> & { contestedPicks: ContestedPicks; claims: ClaimFacts }>;
   return {
     ...ended,
     ...complaintOf(result),
     directory,
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
     ...(picks !== undefined && { picks }),
+    ...(claims !== undefined && { claims }),
     hasServed: facts.ops.ok > 0,
     ...safetyViolations(facts.verdicts),
   };

@@ -31,7 +31,15 @@ export function missingPicks(wanted: readonly PickKind[], runs: readonly TrialOu
     return 'with these quorums no contested pick can be staged, so the rule for picking a value was not tested; let a person decide';
   const kind = wanted.find((one) => seen[one] === 0);
   if (kind === undefined) return null;
-  return `the votes show no contested pick between ${situations[kind]}, so the rule for picking a value was not tested; let the nodes log their promises and elections, or give a longer --time-limit`;
+  return `the votes show no contested pick between ${situations[kind]}, so the rule for picking a value was not tested; ${remedyFor(runs)}`;
+}
+
+function remedyFor(runs: readonly TrialOutcome[]): string {
+  const unfit = runs.find(({ claims }) => claims?.misfit !== undefined);
+  if (unfit !== undefined)
+    return `in ${unfit.directory ?? 'a run'}, ${unfit.claims?.misfit}. Let all claims count rounds in the same way`;
+  const hasElections = runs.some(({ claims }) => typeof claims?.votersMin.phase1 === 'number');
+  return `${hasElections ? '' : 'let the nodes log their elections, or '}give a longer --time-limit`;
 }
 
 /**

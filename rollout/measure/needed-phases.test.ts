@@ -19,3 +19,11 @@ test.each([
 ])('%j and %j show %s', (writes, claims, needs) => {
   expect(neededPhases([{ ...claims }, { ...writes }]).needs).toBe(needs);
 });
+
+test.each([
+  [{}, 'no claims show their promises'],
+  [{ prepared: { ballots: 2, preparations: 1 } }, 'their claims show only 2 proposals in classic rounds'],
+  [{ prepared: { ballots: 9, preparations: 0 } }, 'no promise in their claims covers one of their 9 proposals'],
+])('%j leaves the phases unknown, because %s', (row, why) => {
+  expect(neededPhases([row]).sentence).toContain(why);
+});

@@ -23,7 +23,7 @@ export function neededPhases(rows: readonly Seen[]): FoundPhases {
   });
   if (writes === undefined) {
     if (claims === null)
-      return unknown('the nodes could not be left with only a classic quorum, and no claims show their promises');
+      return unknown(`the nodes could not be left with only a classic quorum, and ${whyNoPhases(rows)}`);
     return found(claims.isForEach ? 'both' : 'phase2');
   }
   if (writes === 0) {
@@ -33,6 +33,15 @@ export function neededPhases(rows: readonly Seen[]): FoundPhases {
   if (hasStopped === true) return found('window', `without a phase-1 quorum, writes stopped after ${writes}`);
   const seen = `${counted(writes, 'write')} succeeded without a phase-1 quorum`;
   return found(claims?.isForEach === true ? 'window' : 'phase2', seen);
+}
+
+function whyNoPhases(rows: readonly Seen[]): string {
+  const ballots = rows.flatMap(({ prepared }) => prepared?.ballots ?? []);
+  if (ballots.length === 0) return 'no claims show their promises';
+  const most = Math.max(...ballots);
+  return most < ballotsMin
+    ? `their claims show only ${counted(most, 'proposal')} in classic rounds`
+    : `no promise in their claims covers one of their ${most} proposals`;
 }
 
 const conclusions: Readonly<Record<NeededPhases, string>> = {
