@@ -25,4 +25,3 @@ export {
 export { observeCluster } from './measure/observe-cluster.ts';
 export { planMeasurement } from './measure/plan-measurement.ts';
 export type { RolloutTools } from './rollout-tools.ts';
-export { paxosRules } from './rules/paxos-rules.ts';

@@ -33,7 +33,7 @@ const mistakes: readonly Mistake[] = [
 const stores: readonly Omit<Play, 'count' | 'mistake'>[] = [
   { protocol: 'register', setting: '5/4/2', hasCas: false, transport: 'udp' },
   { protocol: 'register', setting: '3/2/2', frontNodes: 2 },
-  { protocol: 'log', setting: '3/2/2', hasCas: false },
+  { protocol: 'log', setting: '3/2/2', hasCas: false, seed: 2 },
 ];
 
 for (const store of stores) {
@@ -55,6 +55,7 @@ test.each<readonly [Protocol, string, Mistake]>([
   ['register', '3/2/2', 'keeps the old round when it votes for the same value'],
   ['fast', '5/3/3/4', 'picks any value of a fast round'],
   ['fast', '5/3/3/4', 'votes twice in a fast round'],
+  ['fast', '5/3/3/4', 'votes again in a fast round after a restart'],
   ['fast', '5/3/3/4', 'is one fast vote short'],
   ['fast', '5/3/3/4', 'is one vote short'],
   ['fast', '5/3/3/4', 'forgets promises'],
@@ -95,12 +96,12 @@ test.each([
   ['fast', '5/3/3/4', 'olderInMajority'],
   ['fast', '5/3/3/4', 'splitVotes'],
 ] as const)('the claims of a correct %s store with %s pass, and show %s', async (protocol, setting, kind) => {
-  const { verdict, claims } = await playScenes({ protocol, setting, mistake: null, count: 100 });
+  const { verdict, nodes: models } = await playScenes({ protocol, setting, mistake: null, count: 100 });
   // Some stores log no elections.
   for (const events of [/./, /promise|vote|choice/]) {
-    const nodes = [...claims].map(([node, own]) => ({
+    const nodes = [...models].map(([node, { claims }]) => ({
       node,
-      claims: own.map((claim, line) => checkedClaim(claim, line)).filter(({ event }) => events.test(event)),
+      claims: claims.map((claim, line) => checkedClaim(claim, line)).filter(({ event }) => events.test(event)),
       mayLack: 'nothing' as const,
     }));
     const run = claimedRun(nodes, [{ kind: 'cardinality', ...parseSetting(setting) }]);

@@ -147,8 +147,10 @@ async function observeCluster(
   const isDecided = (): boolean =>
     (plan.when !== undefined || violations?.seen.aborted === true) && reports !== null && isConvicted(cluster, reports);
 
-  // The nemesis of a dense run asks the nodes of a definition for their roles anyway, and each question costs as much as an operation.
-  const overhears = plan.when !== undefined && reports !== null && traitsOf(plan.environment).isVirtual;
+  // Dense runs and scenes ask the nodes of a definition for their roles anyway, and each question costs as much as an operation.
+  const asksAnyway =
+    plan.when !== undefined || plan.schedule.some((step) => step.plan.on === 'quorums' && step.plan.scenes?.isAimed);
+  const overhears = asksAnyway && reports !== null && traitsOf(plan.environment).isVirtual;
   if (overhears) reports.onStatus = (report) => watch.overhear(report);
   let looks = 0;
   const roles = { look: () => (overhears && looks++ % looksPerQuestion > 0 ? undefined : watch.look()) };

@@ -7,7 +7,9 @@ export type WrittenSceneStep = Optional<
   Record<(typeof verbs)[number] | 'via', string> & { waves: readonly (string | WrittenWave)[]; stops: boolean }
 >;
 
-type WrittenWave = Optional<Record<'to' | (typeof waveLists)[number], string> & { twice: boolean }>;
+type WrittenWave = Optional<
+  Record<'to' | (typeof waveLists)[number], string> & Record<(typeof waveFlags)[number], boolean>
+>;
 
 export type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | undefined };
 
@@ -16,6 +18,7 @@ export type SceneCast = Readonly<{ nodes: readonly string[]; clientNodes: readon
 
 const verbs = ['read', 'write', 'cas', 'lead', 'resume', 'kill', 'power', 'cut-off', 'alone'] as const;
 const waveLists = ['unheard', 'late', 'failing'] as const;
+const waveFlags = ['twice', 'overtakes'] as const;
 const nobody = 'nobody';
 
 const wave = is.fields({
@@ -23,6 +26,7 @@ const wave = is.fields({
   unheard: is.optional(is.text, 'These nodes get the messages too, but their answers are held.'),
   late: is.optional(is.text, 'The earlier messages between the sender and these nodes arrive first.'),
   twice: is.optional(is.flag, 'Each datagram arrives twice.'),
+  overtakes: is.optional(is.flag, 'With a leader: the datagrams of this step pass, and older ones stay held.'),
   failing: is.optional(is.text, 'These nodes of `to` lose their power as soon as they have answered.'),
 });
 
@@ -80,7 +84,10 @@ export function writtenSceneStep(step: SceneStep): WrittenSceneStep {
   const text = (nodes: readonly string[]): string => nodes.filter((other) => other !== node).join(' ') || nobody;
   const waves = step.waves.map((one): string | WrittenWave => {
     const lists = waveLists.flatMap((key) => (one[key] === undefined ? [] : [[key, text(one[key])]]));
-    const details = { ...Object.fromEntries(lists), ...(one.twice === true && { twice: true }) };
+    const details = Object.fromEntries([
+      ...lists,
+      ...waveFlags.flatMap((key) => (one[key] === true ? [[key, true]] : [])),
+    ]);
     return Object.keys(details).length === 0 ? text(one.to) : { to: text(one.to), ...details };
   });
   return { [request]: node, via, waves, stops };
@@ -93,7 +100,7 @@ export function oneNode(text: string, among: readonly string[]): string {
   return node;
 }
 
-function readWave({ to, unheard, late, failing, twice }: WrittenWave, others: readonly string[]): Wave {
+function readWave({ to, unheard, late, failing, twice, overtakes }: WrittenWave, others: readonly string[]): Wave {
   const asked = namedNodes(to, others);
   return {
     to: asked,
@@ -101,6 +108,7 @@ function readWave({ to, unheard, late, failing, twice }: WrittenWave, others: re
     ...(late !== undefined && { late: namedNodes(late, others) }),
     ...(failing !== undefined && { failing: namedNodes(failing, asked) }),
     ...(twice === true && { twice }),
+    ...(overtakes === true && { overtakes }),
   };
 }
 

@@ -8,7 +8,7 @@ import {
   usualQuorumVariants,
 } from '../quorum/quorum-variant.ts';
 import { plannedScenes } from '../quorum/variant-scenes.ts';
-import type { SceneDraws } from '../scenes/scene-series.ts';
+import type { SceneDraws } from '../scenes/scene.ts';
 import type { FaultSource } from './fault-type.ts';
 import { variantsOf } from './target-deck.ts';
 
@@ -55,7 +55,14 @@ export const quorum: FaultSource<QuorumPlan> = {
           // Only the tight partitions are left, and the report must not name more than that.
           if (lacksGate)
             return { ...plan, choice: { variant: scenes.isFast === true ? 'tight-fast' : 'tight-classic' } };
-          return { ...plan, scenes: { seed: random.int(0, 2 ** 30), ...scenes } };
+          return {
+            ...plan,
+            scenes: {
+              seed: random.int(0, 2 ** 30),
+              ...scenes,
+              ...(plan.choice.variant === 'scenes' && { isAimed: true }),
+            },
+          };
         },
       }),
     };

@@ -1,11 +1,11 @@
-import type { SceneDraws } from '../scenes/scene-series.ts';
+import type { SceneDraws } from '../scenes/scene.ts';
 import type { NodeTraits } from './quorum-moment.ts';
 import type { QuorumChoice, QuorumVariant } from './quorum-variant.ts';
 
-type SceneKind = Required<Pick<SceneDraws, 'troubles'>> & Pick<SceneDraws, 'isFast'>;
+type VariantScenes = Required<Pick<SceneDraws, 'troubles'>> & Pick<SceneDraws, 'isFast'>;
 
 /** The scenes that a variant stands for if the nodes have no leader. The other variants are the same with and without one. */
-export const variantScenes: Readonly<Partial<Record<QuorumVariant, SceneKind>>> = {
+export const variantScenes: Readonly<Partial<Record<QuorumVariant, VariantScenes>>> = {
   'tight-classic': { troubles: ['none'], isFast: false },
   'tight-fast': { troubles: ['none'], isFast: true },
   'contested-classic': { troubles: ['none'], isFast: false },

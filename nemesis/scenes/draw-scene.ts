@@ -3,8 +3,8 @@ import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { type Act, drawPlot } from './draw-plot.ts';
 import { joined, minimalQuorum, preferredOrder, type TurnQuorums } from './draw-quorums.ts';
-import type { Scene, SceneRequest, SceneStep, Turn, Wave } from './scene.ts';
-import { scenePolicy as policy, type Trouble } from './scene-policy.ts';
+import type { Scene, SceneStep, Turn, Wave } from './scene.ts';
+import { type Plot, scenePolicy as policy, type SceneRequest, type Trouble } from './scene-policy.ts';
 
 export type SceneSetting = Readonly<{
   quorums: NamedQuorums;
@@ -15,6 +15,8 @@ export type SceneSetting = Readonly<{
   ending: 'kill' | 'power';
   /** Whether the votes are meant for a fast round. */
   isFast: boolean;
+  /** Absent: it is drawn. */
+  plot?: Plot;
   /** The round trips that recent requests have made before their last one, which brings the votes. */
   tripsSeen: readonly number[];
 }>;

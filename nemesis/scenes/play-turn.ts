@@ -69,8 +69,11 @@ type WaveParts = TurnParts & Readonly<{ senders: readonly string[]; count: numbe
 async function playWave(wave: Wave, parts: WaveParts): Promise<Omit<PlayedWave, 'trip'>> {
   const { stage, senders, count, isOver } = parts;
   const { gate, hopMs } = stage;
-  const { to, unheard = [], late = [], twice = false, failing = [] } = wave;
-  const own = { after: parts.keepsOrder ? 0 : parts.after, repeat: twice ? ('twice' as const) : undefined };
+  const { to, unheard = [], late = [], twice = false, overtakes = false, failing = [] } = wave;
+  const own = {
+    after: parts.keepsOrder && !overtakes ? 0 : parts.after,
+    repeat: twice ? ('twice' as const) : undefined,
+  };
   const reaches = (node: string): boolean => gate.pass({ from: senders, to: [node], ...own }).messages > 0;
   // A message to the node that has just answered may be only a receipt.
   const goesOnAfter = async (answering: readonly string[]): Promise<boolean> => {

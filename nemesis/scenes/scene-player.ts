@@ -1,15 +1,8 @@
 import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { playTurn, sendersOf } from './play-turn.ts';
-import {
-  type PlayedScene,
-  type PlayedStep,
-  type Scene,
-  type SceneRequest,
-  type SceneStep,
-  swappedScene,
-  type Turn,
-} from './scene.ts';
+import { type PlayedScene, type PlayedStep, type Scene, type SceneStep, swappedScene, type Turn } from './scene.ts';
+import type { SceneRequest } from './scene-policy.ts';
 import type { SceneStage, SentRequest } from './scene-stage.ts';
 
 /** `winner`: the node that was elected in place of the one of the turn. */

@@ -1,5 +1,3 @@
-import type { SceneRequest } from './scene.ts';
-
 /**
  * What goes wrong in a scene besides its held messages. Each scene has one kind, because one trouble often hides another.
  *
@@ -27,7 +25,28 @@ export type Trouble =
  * - `revived`: a write stops halfway, and so does a rival that has missed it. A read finds only the write, and the next one finds both.
  * - `any`: up to five requests in any order, for the mistakes that nobody has thought of.
  */
-type Plot = 'contested' | 'successive' | 'overtaken' | 'unfinished' | 'revived' | 'any';
+export type Plot = 'contested' | 'successive' | 'overtaken' | 'unfinished' | 'revived' | 'any';
+
+/** The plots for nodes with a leader and a log. log-plots.ts describes them. */
+export type LogPlot =
+  | 'fast'
+  | 'collision'
+  | 'silent-voters'
+  | 'hole'
+  | 'classic'
+  | 'old-votes'
+  | 'restarted-leader'
+  | 'old-promises'
+  | 'adoption'
+  | 'recovery'
+  | 'read-behind-hole'
+  | 'opening'
+  | 'deposed'
+  | 'two-candidates'
+  | 'retry';
+
+/** A `cas` expects the last value that a client has seen. If the store has no cas, it is a read. */
+export type SceneRequest = 'read' | 'write' | 'cas';
 
 type ByPath<Value> = Readonly<Record<'classic' | 'fast', Value>>;
 
@@ -80,6 +99,13 @@ type ScenePolicy = Readonly<{
   leaderBegins: number;
   /** An old leader gets a request before it knows of the new one. */
   deposedLeaderActs: number;
+  /** One of so many scenes without a trouble is played once more, with a restart between any two steps. */
+  anywhereEvery: number;
+  /** A restart between any two steps hits the nodes that the next turn asks. Otherwise it hits any one that had a part. */
+  restartsAsked: number;
+  /** A run spends scenes on a rule until so many have tested it. One that was spent on it in vain counts as this much. */
+  scenesForRule: number;
+  sceneInVain: number;
 }>;
 
 export const scenePolicy: ScenePolicy = {
@@ -139,4 +165,84 @@ export const scenePolicy: ScenePolicy = {
   keepsLeader: { atFirst: 3 / 4, later: 1 / 4 },
   leaderBegins: 3 / 4,
   deposedLeaderActs: 1 / 4,
+  anywhereEvery: 4,
+  restartsAsked: 2 / 3,
+  scenesForRule: 6,
+  sceneInVain: 1 / 3,
+};
+
+/** The same for the plots of nodes with a leader and a log. */
+type LogPolicy = Readonly<{
+  /** In each round of scenes, a plot is played once with each of its `troubles`. `isFast`: it needs fast rounds. */
+  plots: Readonly<Record<LogPlot, Readonly<{ troubles: readonly Trouble[]; isFast?: boolean }>>>;
+  /** One of so many freely drawn scenes of a round is played beside them, for the mistakes that nobody has thought of. */
+  freeEvery: number;
+  firstWrite: number;
+  /** The requests of a rival before the write, and after it. Only a read shows a node that answers from its old state. */
+  rivalRequests: readonly SceneRequest[];
+  lateRequests: readonly SceneRequest[];
+  /** In a fast round: the leader gets no proposal of the write, or it counts the votes for a follower. */
+  leaderMisses: number;
+  throughLeader: number;
+  /** The rival proposes before the write, and the writer then hears the votes for it. A restart may lose such an early proposal. */
+  rivalFirst: Readonly<{ calm: number; withRestart: number }>;
+  hearsDissent: number;
+  /** In a collision, all nodes but a classic quorum vote for the rival. Otherwise just enough do to stop a fast quorum. */
+  mostLosers: number;
+  /** The write behind a hole is the leader's. In some stores no other node would learn that it is chosen. */
+  leaderBehindHole: number;
+  /** Where every phase-1 quorum would find the request of another node, the proposer leaves the hole itself, by a restart. */
+  holeByRestart: number;
+  /** The old votes are of a classic round, which costs a further election if there are fast ones. They come before the new leader. */
+  classicLoser: number;
+  oldLeaderFirst: number;
+  /** A node with such a vote then votes for the write. The nodes that keep theirs restart too, and so miss the result. */
+  loserVotesAgain: number;
+  losersRestart: number;
+  /** The witnesses are told the result, include its learner, may be elected themselves, and answer last. */
+  witnessesLearn: number;
+  learnerIsWitness: number;
+  witnessLeads: number;
+  witnessLast: number;
+}>;
+
+const anyTrouble = ['none', 'witnesses-restart', 'power-at-answer'] as const;
+
+export const logPolicy: LogPolicy = {
+  plots: {
+    fast: { troubles: [...anyTrouble, 'none', 'none', 'witnesses-restart', 'witnesses-restart', 'repeats', 'repeats'], isFast: true },
+    collision: { troubles: ['none', 'none', 'witnesses-restart', 'witnesses-restart'], isFast: true },
+    'silent-voters': { troubles: ['none'], isFast: true },
+    opening: { troubles: ['none'], isFast: true },
+    recovery: { troubles: ['none', 'none', 'none', 'witnesses-restart'], isFast: true },
+    'read-behind-hole': { troubles: ['none', 'none'], isFast: true },
+    hole: { troubles: ['none', 'none', 'none', 'none'] },
+    classic: { troubles: [...anyTrouble, 'repeats'] },
+    'old-votes': { troubles: ['none', 'none', 'witnesses-restart', 'witnesses-restart'] },
+    'restarted-leader': { troubles: ['proposer-restarts'] },
+    'old-promises': { troubles: ['late-messages', 'late-messages'] },
+    adoption: { troubles: ['none'] },
+    deposed: { troubles: [...anyTrouble, 'witnesses-restart'] },
+    'two-candidates': { troubles: ['none', 'none', 'witnesses-restart'] },
+    retry: { troubles: ['late-messages'] },
+  },
+  freeEvery: 3,
+  firstWrite: 1 / 4,
+  rivalRequests: ['read', 'cas', 'cas', 'write'],
+  lateRequests: ['read', 'read', 'cas'],
+  leaderMisses: 1 / 3,
+  throughLeader: 1 / 2,
+  rivalFirst: { calm: 2 / 3, withRestart: 1 / 5 },
+  hearsDissent: 1 / 2,
+  mostLosers: 1 / 2,
+  leaderBehindHole: 1 / 2,
+  holeByRestart: 4 / 5,
+  classicLoser: 1 / 3,
+  oldLeaderFirst: 2 / 3,
+  loserVotesAgain: 1 / 3,
+  losersRestart: 1 / 4,
+  witnessesLearn: 1 / 5,
+  learnerIsWitness: 1 / 6,
+  witnessLeads: 1 / 3,
+  witnessLast: 2 / 3,
 };

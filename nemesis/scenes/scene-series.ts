@@ -1,27 +1,13 @@
 import { counted, seededRng } from '#foundation';
-import type { ProbeResult, Rng } from '#interfaces';
+import type { ProbeResult } from '#interfaces';
 import { Deck } from '../deck.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
-import { drawScene } from './draw-scene.ts';
-import { type PlayedScene, type Scene, swappedScene } from './scene.ts';
+import { testedRules } from '../rules/tested-rules.ts';
+import { type PlayedScene, type SceneDraws, swappedScene } from './scene.ts';
+import { SceneBudget } from './scene-budget.ts';
+import { drawSceneOfKind, narrowedKind, sceneKinds, troublesOf } from './scene-kinds.ts';
 import { ScenePlayer } from './scene-player.ts';
-import { scenePolicy, type Trouble } from './scene-policy.ts';
 import { type SceneParts, SceneStage } from './scene-stage.ts';
-
-/** The scenes of one window. Plain data. */
-export type SceneDraws = Readonly<{
-  seed: number;
-  count: number;
-  /** The harshest way in which a node may end. Null: the nodes keep no data, and are not restarted. */
-  ending: 'kill' | 'power' | null;
-  /** The troubles that are drawn, and whether all scenes or none aim at fast rounds. Absent: as the policy says. */
-  troubles?: readonly Trouble[];
-  isFast?: boolean;
-  /** These are played by turns, in place of drawn ones. */
-  listed?: readonly Scene[];
-  /** Whether further scenes follow one with a wrong answer (default: false). */
-  goesOn?: boolean;
-}>;
 
 /** `isDecided`: the run is invalid already. */
 export type SeriesParts = SceneParts &
@@ -41,6 +27,9 @@ export class SceneSeries {
   readonly #stage: SceneStage;
   readonly #player: ScenePlayer;
   readonly #tripsSeen: number[] = [];
+  /** It goes on from window to window. */
+  #budget: SceneBudget | null = null;
+  #hasDatagrams = false;
 
   constructor(parts: SeriesParts) {
     this.#parts = parts;
@@ -50,9 +39,13 @@ export class SceneSeries {
 
   /** Plays the scenes of a window. They took effect if a node has gone on after the answers that a wave let through. */
   async play(draws: SceneDraws, record: (played: PlayedScene) => void): Promise<ProbeResult> {
-    const { clients, hasLeader, isDecided } = this.#parts;
+    const { clients, quorums, hasLeader, isDecided } = this.#parts;
     const rng = seededRng(draws.seed);
     const troubles = new Deck(troublesOf(draws), rng.fork('troubles'));
+    const budget =
+      draws.isAimed === true
+        ? (this.#budget ??= new SceneBudget(sceneKinds(draws, this.#parts), rng.fork('kinds')))
+        : null;
     let [count, steered] = [0, 0];
     const endMs = this.#parts.isRealTime === true ? this.#stage.nowMs + realWindowMsMax : Infinity;
     try {
@@ -61,12 +54,15 @@ export class SceneSeries {
       for (; count < draws.count && !this.isOver && this.#stage.nowMs < endMs; count += 1) {
         const leader = hasLeader ? await this.#player.leader() : null;
         if (hasLeader && leader === null) break;
+        const kind = budget === null ? { trouble: troubles.deal() } : narrowedKind(budget.next(), draws, quorums, rng);
         const scene =
-          draws.listed?.[count % draws.listed.length] ?? this.#draw(draws, { leader, trouble: troubles.deal() }, rng);
+          draws.listed?.[count % draws.listed.length] ??
+          drawSceneOfKind(kind, draws, { quorums, leader, tripsSeen: this.#tripsSeen }, rng);
         const played = await this.#player.play(
           leader === null ? scene : swappedScene(scene, scene.leader ?? leader, leader),
         );
         this.#learn(played);
+        budget?.note(kind, testedRules(played, quorums, this.#hasDatagrams));
         if (played.steps.some(({ waves = [] }) => waves.some(({ heard, goesOn }) => goesOn && heard.length > 0)))
           steered += 1;
         this.isOver = (played.isViolated && draws.goesOn !== true) || isDecided();
@@ -79,16 +75,8 @@ export class SceneSeries {
     return { effective: steered > 0, healed: true, evidence };
   }
 
-  #draw(draws: SceneDraws, given: Readonly<{ leader: string | null; trouble: Trouble }>, rng: Rng): Scene {
-    const { quorums } = this.#parts;
-    const ending = draws.ending === 'power' && rng.fraction() < scenePolicy.power ? 'power' : 'kill';
-    const isFast =
-      quorums.has('fast') &&
-      (draws.isFast ?? (given.trouble !== 'proposer-restarts' && rng.fraction() < scenePolicy.fast));
-    return drawScene({ ...given, quorums, ending, isFast, tripsSeen: this.#tripsSeen }, rng);
-  }
-
   #learn({ scene, steps }: PlayedScene): void {
+    this.#hasDatagrams ||= steps.some(({ waves = [] }) => waves.some(({ copies }) => copies !== undefined));
     for (const [place, step] of scene.steps.entries()) {
       const last = steps[place]?.outcome === 'ok' ? steps[place].waves?.at(-1) : undefined;
       if (
@@ -101,13 +89,4 @@ export class SceneSeries {
       if (this.#tripsSeen.push(last.trip) > tripSamples) this.#tripsSeen.shift();
     }
   }
-}
-
-function troublesOf({ troubles, ending }: SceneDraws): readonly Trouble[] {
-  const isPossible = (trouble: Trouble): boolean =>
-    trouble === 'power-at-answer' ? ending === 'power' : ending !== null || !trouble.includes('restart');
-  const all = Object.keys(scenePolicy.troubles) as readonly Trouble[];
-  return (troubles ?? all)
-    .filter(isPossible)
-    .flatMap((trouble) => Array<Trouble>(scenePolicy.troubles[trouble]).fill(trouble));
 }

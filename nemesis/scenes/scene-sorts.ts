@@ -1,6 +1,5 @@
-import type { Scene } from './scene.ts';
+import type { Scene, SceneDraws } from './scene.ts';
 import { scenePolicy, type Trouble } from './scene-policy.ts';
-import type { SceneDraws } from './scene-series.ts';
 
 /** The `triggerSorts` of a scene. Held messages are like a partition, and late or repeated ones like a bad link. */
 export function sceneSorts({ steps }: Scene): readonly string[] {

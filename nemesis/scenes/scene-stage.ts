@@ -1,5 +1,6 @@
 import type { Cluster, MessageGate } from '#interfaces';
-import type { PlayedStep, SceneRequest } from './scene.ts';
+import type { PlayedStep } from './scene.ts';
+import type { SceneRequest } from './scene-policy.ts';
 
 /** A request of a scene. Its outcome changes when the client gets its answer. */
 export type SentRequest = Readonly<{ outcome: PlayedStep['outcome']; tookMs: number }>;

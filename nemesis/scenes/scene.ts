@@ -1,11 +1,27 @@
+import type { SceneRequest, Trouble } from './scene-policy.ts';
+
 /**
  * A few operations on a fresh key, and the way of their messages. Plain data. `leader`: the node that leads at its beginning; if another
  * one does, the two swap their parts. Absent: the nodes have no leader.
  */
 export type Scene = Readonly<{ leader?: string; steps: readonly SceneStep[] }>;
 
-/** A `cas` expects the last value that a client has seen. If the store has no cas, it is a read. */
-export type SceneRequest = 'read' | 'write' | 'cas';
+/** The scenes of one window. Plain data. */
+export type SceneDraws = Readonly<{
+  seed: number;
+  count: number;
+  /** The harshest way in which a node may end. Null: the nodes keep no data, and are not restarted. */
+  ending: 'kill' | 'power' | null;
+  /** The troubles that are drawn, and whether all scenes or none aim at fast rounds. Absent: as the policy says. */
+  troubles?: readonly Trouble[];
+  isFast?: boolean;
+  /** Whether scenes are spent on the rules with the least evidence. The plans of earlier releases lack it, and replay with their own draws. */
+  isAimed?: boolean;
+  /** These are played by turns, in place of drawn ones. */
+  listed?: readonly Scene[];
+  /** Whether further scenes follow one with a wrong answer (default: false). */
+  goesOn?: boolean;
+}>;
 
 /**
  * - `free`: all held messages arrive, and each of the nodes gets the request while nothing is held.
@@ -42,6 +58,8 @@ export type Wave = Readonly<{
   late?: readonly string[];
   /** Whether each datagram arrives twice (default: false). */
   twice?: boolean;
+  /** Whether the datagrams of the turn pass while older ones stay held. Without a leader they always do (default: false). */
+  overtakes?: boolean;
   /** These nodes of `to` lose their power as soon as they have answered, once in a turn. */
   failing?: readonly string[];
 }>;

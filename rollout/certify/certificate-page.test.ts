@@ -100,8 +100,8 @@ test('pictures of gains and losses come before the table', () => {
 
 test('each rule has its count, or the reason why it was not tested', () => {
   const rules = [
-    { id: 'a', words: 'One rule.', scenes: { sim: 7 }, notTested: null },
-    { id: 'b', words: 'Another.', scenes: {}, notTested: 'no fast rounds' },
+    { id: 'a', words: 'One rule.', scenes: { sim: 7 }, notTested: null, applies: true },
+    { id: 'b', words: 'Another.', scenes: {}, notTested: 'no fast rounds', applies: true },
   ];
   const page = certificatePage({ ...certificate, rules }, { verdict: 'valid', words: '', reason: '' });
   expect(page).toMatch(/1 of the 2 rules.*One rule.*7 in the simulator.*Another.*not tested.*no fast rounds/s);

@@ -15,7 +15,7 @@ import {
   todayOf,
   witnessText,
 } from '#quorums/report';
-import { rulesLines } from '../rules/rules-text.ts';
+import { rulesLines, weakRulesSentence } from '../rules/rules-text.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
@@ -136,7 +136,7 @@ export async function certify({
     changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
     notCovered: [...notSpecified(options), ...tests.notCovered],
   };
-  const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(tests.controls, tests.paths) }, lost);
+  const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(certificate) }, lost);
   const page = join(directory, 'certificate.html');
   writeFileSync(page, certificatePage(certificate, answer));
   writeJson(join(directory, 'certificate.json'), { ...certificate, answer });
@@ -149,12 +149,14 @@ export async function certify({
 export function certifiedText({ certificate, answer, page }: Certified): string {
   const { counterexample, contestedPicks, denseHunt, trials, phases } = certificate;
   const failed = trials.find(({ verdict }) => verdict === 'invalid');
+  const listsRules = trials.length > 0 && failed === undefined && certificate.rules.length > 0;
   const evidence = [
+    ...(listsRules ? [weakRulesSentence(certificate.rules)] : []),
     ...convictingSceneLines(certificate.scene),
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
     ...(denseHunt?.lines.slice(0, 2) ?? []),
     ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
-    ...(trials.length === 0 || failed !== undefined ? [] : rulesLines(certificate.rules)),
+    ...(listsRules ? rulesLines(certificate.rules) : []),
     ...counterexample.map((line) => `  ${line}`),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
   ];

@@ -12,8 +12,9 @@ import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
+import { testedRulesSentence } from '../rules/rules-text.ts';
 import { ruleCounts } from '../rules/staged-rules.ts';
-import type { Control, PathResult } from './certificate.ts';
+import type { Certificate } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
@@ -69,14 +70,14 @@ export async function definitionTests(
 }
 
 /** What the tests of a definition have shown, if they found nothing wrong. */
-export function passedText(controls: readonly Control[], paths: readonly PathResult[]): string {
+export function passedText({ controls, paths, rules }: Pick<Certificate, 'controls' | 'paths' | 'rules'>): string {
   const convicted = new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what));
   const hidden = paths.find(({ isHidden }) => isHidden === true);
   const found =
     hidden === undefined
-      ? 'your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they'
-      : `the tests found nothing wrong, but the ${hidden.path} was not measured: ${hidden.sentence}. On the same code the tests`;
-  return `${found} convicted ${convicted}`;
+      ? 'your nodes behaved like these quorums, and the tests found nothing wrong'
+      : `the tests found nothing wrong, but the ${hidden.path} was not measured: ${hidden.sentence}`;
+  return `${found}. ${testedRulesSentence(rules)} On the same code the tests convicted ${convicted}`;
 }
 
 function obstacleOf({ quorums, claims }: SystemDefinition, { requireContestedPick }: CertifyOptions): string | null {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
-import { paxosRules } from '../rules/paxos-rules.ts';
+import { paxosRules } from '#nemesis';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { answerOf, type PathResult } from './certificate.ts';
 import { passedText } from './definition-tests.ts';
@@ -99,7 +99,7 @@ async function certified({
     objection: null,
     change: null,
     isInterrupted: false,
-    passedText: passedText(evidence.controls.map(controlOf), evidence.paths),
+    passedText: passedText({ controls: evidence.controls.map(controlOf), paths: evidence.paths, rules: [] }),
     trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
@@ -294,7 +294,7 @@ test('scenes come first, replace the scripted tests and try the controls, alike 
   expect([verdict, begun.join()]).toEqual([
     'valid',
     expect.stringMatching(
-      /^(quorum:scenes \d+,){6}quorum:crash 3,partition\S+ 3,kill@all 6(,control quorum:scenes 3){2}$/,
+      /^(quorum:scenes \d+,){4}quorum:crash 3,partition\S+ 3,kill@all 6(,control quorum:scenes 3){2}$/,
     ),
   ]);
   expect((await certified({ playsScenes: true, lanes: 8 })).begun).toEqual(begun);

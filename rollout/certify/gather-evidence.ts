@@ -1,7 +1,7 @@
 import type { PathResult } from './certificate.ts';
 import { controlOf, type Evidence, type EvidenceRules, missingEvidence, missingScenes, nameOf } from './evidence.ts';
 import { controlTest, type FaultTest, scenesControl, scenesTest } from './fault-tests.ts';
-import { firstSceneRuns, laterSceneRuns } from './scene-runs.ts';
+import { firstSceneRuns, laterSceneRuns, repeatedSceneWindows } from './scene-runs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { missingOrders, type PickKind, picksOf } from './wanted-picks.ts';
@@ -98,7 +98,7 @@ class Gatherer {
     const share = gathering.setting.hasLeader ? budgetShare.withLeader : 1;
     const postponed: number[] = [];
     await this.#inLanes(firstSceneRuns, play);
-    await this.#inLanes(runsAfter(scenes?.runs ?? [], share), async (windows) =>
+    await this.#inLanes(this.#runsAfter(scenes?.runs ?? [], share), async (windows) =>
       gathering.isLate() ? void postponed.push(windows) : play(windows),
     );
     if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
@@ -121,7 +121,7 @@ class Gatherer {
       this.#take(this.#beside, { ...rest, hasServed: false, hasLeaderChange: false });
     };
     await this.#inLanes(firstSceneRuns, play);
-    await this.#inLanes(runsAfter(this.#beside.runs, budgetShare.beside), play);
+    await this.#inLanes(this.#runsAfter(this.#beside.runs, budgetShare.beside), play);
     if (!this.#isOver()) this.#gathering.afterScenes();
   }
 
@@ -144,7 +144,8 @@ class Gatherer {
         (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null),
     );
     for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);
-    await this.#inLanes(due, (one) => this.#run(one, one === this.#scenes ? scenesControl.windows : one.test.windows));
+    const sceneWindows = repeatedSceneWindows[gathering.setting.hasLeader ? 'withLeader' : 'withoutLeader'];
+    await this.#inLanes(due, (one) => this.#run(one, one === this.#scenes ? sceneWindows : one.test.windows));
     const hasRun = this.#tests.flatMap(({ runs }) => runs).length > all.length;
     if (this.#isOver() || (due.length > 0 && !hasRun)) return false;
     if (gathering.setting.hasLeader && !someRun(this.#evidence, 'hasLeaderChange'))
@@ -190,6 +191,12 @@ class Gatherer {
     return !this.#hasPath('contradicted');
   }
 
+  /** The windows of the runs of scenes that follow the first ones. If none of those was valid, more of the same would not help. */
+  #runsAfter(first: readonly TrialOutcome[], share: number): readonly number[] {
+    const costs = first.flatMap(({ verdict, cost }) => (verdict === 'valid' ? (cost ?? []) : []));
+    return hasValid(first) ? laterSceneRuns(costs, share, this.#gathering.setting.hasLeader) : [];
+  }
+
   #testOf(neighbour: Neighbour): FaultTest {
     if (this.#scenes !== undefined) return scenesControl;
     return controlTest(
@@ -210,12 +217,6 @@ class Gatherer {
     };
     await Promise.all(Array.from({ length: this.#gathering.lanes }, lane));
   }
-}
-
-/** The windows of the runs of scenes that follow the first ones. If none of those was valid, more of the same would not help. */
-function runsAfter(first: readonly TrialOutcome[], share: number): readonly number[] {
-  const costs = first.flatMap(({ verdict, cost }) => (verdict === 'valid' ? (cost ?? []) : []));
-  return hasValid(first) ? laterSceneRuns(costs, share) : [];
 }
 
 function isOnlyByVotes({ conflict, twoChosen }: TrialOutcome): boolean {

@@ -14,18 +14,26 @@ export type SceneCost = Readonly<Record<'start' | 'work', number>>;
 
 /** A window on real nodes lasts half a minute. */
 const realRuns = [3, 3];
-/** Each run pays for a start, but runs can share the cores. Their number does not depend on the machine. */
-const runsMax = 4;
+/**
+ * Each run pays for a start, but runs can share the cores. Their number does not depend on the machine. A run spends scenes on single rules
+ * only after it has played each kind once, and with a leader that takes three windows.
+ */
+const runsMax = { withLeader: 2, withoutLeader: 4 } as const;
+/** The windows of a run that is repeated because there is time left, or too little evidence. */
+export const repeatedSceneWindows = { withLeader: 6, withoutLeader: 3 } as const;
 /** The start of a node takes time in proportion to the memory that it fills. An interpreter fills about one step. */
 const nodeStart = { least: 500, perStep: 6500 } as const;
 
 /** The windows of each run after the first ones, which had these costs; none: they were not simulated. `share`: of the budget. Pure. */
-export function laterSceneRuns(costs: readonly SceneCost[], share: number): readonly number[] {
+export function laterSceneRuns(costs: readonly SceneCost[], share: number, hasLeader = false): readonly number[] {
   const [first] = costs;
   if (first === undefined) return realRuns;
   const windowCost = costs.reduce((sum, { work }) => sum + work, 0) / costs.length;
   const left = share * sceneBudgetStarts * first.start - firstSceneRuns.length * (first.start + windowCost);
-  const runs = Math.max(0, Math.min(runsMax, Math.round(left / (first.start + windowCost))));
+  const runs = Math.max(
+    0,
+    Math.min(runsMax[hasLeader ? 'withLeader' : 'withoutLeader'], Math.round(left / (first.start + windowCost))),
+  );
   const windows = Math.max(runs, Math.round((left - runs * first.start) / windowCost));
   return Array.from({ length: runs }, (_, run) => Math.ceil((windows - run) / runs));
 }

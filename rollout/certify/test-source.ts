@@ -2,7 +2,7 @@ import type { TestedSystem } from '#harness/plan';
 import type { QuorumSystem } from '#quorums';
 import type { Circumstances } from '#quorums/report';
 import type { FoundPhases } from '../measure/needed-phases.ts';
-import type { Certificate, Control } from './certificate.ts';
+import type { Certificate } from './certificate.ts';
 import type { ChangeMethod } from './change-over.ts';
 import type { Proofs } from './proofs.ts';
 
@@ -10,7 +10,7 @@ import type { Proofs } from './proofs.ts';
 export type TestSource = Readonly<{
   about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro'>;
   /** What the tests have shown, if they found nothing wrong and convicted all `controls`. */
-  passedText(controls: readonly Control[], paths: Certificate['paths']): string;
+  passedText(tested: Pick<Certificate, 'controls' | 'paths' | 'rules'>): string;
   /** The system that plays a failed scene again. Absent: its tests have no scenes. */
   system?: TestedSystem;
   changeMethod: ChangeMethod;

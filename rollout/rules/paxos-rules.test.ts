@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { paxosRules } from './paxos-rules.ts';
+import { paxosRules } from '#nemesis';
 import { stagingOf } from './staged-rules.ts';
 import { playedScene, ruleSetting } from './testing/played-scene.ts';
 
@@ -24,6 +24,14 @@ const cases: Readonly<Record<string, readonly [scene: string, text: string, repl
   'vote-survives-power': ['write 1 ok 23+ 23+; power 3; read 5 ok 43+ 43+', 'power', 'kill'],
   'sync-before-answer': ['write 1 ok 23+ 23!3+; read 5 ok 43+ 43+', '!3', '!2'],
   'one-fast-vote': ['write 1 open 2; write 5 ok 432+; read 5 ok 43+ 43+', 'open 2', 'open 5'],
+  'fast-vote-survives-restart': ['write 5 ok 432+; kill 2; write 1 open 2/; read 1 ok 23+ 23+', 'kill 2', 'kill 4'],
+  'report-behind-hole': ['read 2 open 3/; write 3 open 145; lead 2 ok 45+; read 2 ok 45+', 'open 145', 'open 14'],
+  'recover-behind-hole': [
+    'read 2 open 3/; write 3 open 145; lead 1 ok 45+; read 1 ok 45+',
+    'lead 1 ok 45',
+    'lead 1 ok 25',
+  ],
+  'apply-in-order': ['write 2 ok 345+; read 3 open 145; read 4 ok 15+', 'open 145', 'open 125'],
   'unique-rounds': ['write 1 open 23+ 2; read 5 ok 43+ 43+', 'read 5', 'read 2'],
   'round-survives-kill': ['write 1 open 23+ 2; kill 1; write 1 ok 43+ 43+; read 5 ok 43+ 43+', '23+ 2', '23+ /'],
   'round-survives-power': ['write 1 open 23+ 2; power 1; write 1 ok 43+ 43+; read 5 ok 43+ 43+', 'power', 'kill'],
@@ -55,8 +63,8 @@ test.each(paxosRules)('$id counts only if its situation was seen and a read succ
   const isCounted = (one: string): boolean =>
     rulesOf(
       one,
-      needs.includes('fast rounds') ? '5/3/3/4' : '5/3/3',
-      needs.includes('leader') ? 'n1' : undefined,
+      needs.includes('fast rounds') || needs.includes('holes') ? '5/3/3/4' : '5/3/3',
+      needs.includes('leader') || needs.includes('holes') ? 'n1' : undefined,
     ).includes(id);
   const unread = scene.replace(/(.*read \d) ok/, '$1 failed');
   expect([scene, scene.replace(text, replacement), unread].map(isCounted)).toEqual([true, false, false]);
@@ -75,6 +83,28 @@ test('with a leader, the promises are those of the election', () => {
   const scene = 'write 1 open 2; lead 5 ok 43+; write 5 ok 43+; lead 2 ok 13+; read 2 ok 13+';
   expect(rulesOf(scene, '5/3/3', 'n1')).toContain('highest-round');
   expect(rulesOf(scene.replace('lead 2 ok', 'lead 2 failed'), '5/3/3', 'n1')).not.toContain('highest-round');
+});
+
+test.each([
+  ['keep-promise', 'lead 5 ok 43+; read 5 open /; write 1 failed 23; read 5 ok 43+', 'failed 23', 'failed 2'],
+  [
+    'old-answers',
+    'lead 5 open 43/; lead 2 ok 13+; write 2 ok 13+; lead 5 ok 43+; read 5 ok 43+',
+    'open 43/',
+    'open 4/',
+  ],
+  ['repeated-answers', 'write 2 open 34 34; read 1 ok 345+', '34 34', '34 345'],
+  ['fast-pick', 'write 2 ok 134+; read 5 open 34/; lead 5 ok 34+; read 5 ok 34+', 'read 5 open 34/', 'read 5 open /'],
+  // A rival that hears a voter may learn the write from it.
+  [
+    'vote-survives-kill',
+    'write 2 ok 134+; kill 34; read 5 open 34/; lead 5 ok 34+; read 5 ok 34+',
+    'open 34/',
+    'open 34',
+  ],
+])('with a leader, %s has a further situation', (id, scene, text, replacement) => {
+  expect(rulesOf(scene, '5/3/3/4', 'n1')).toContain(id);
+  expect(rulesOf(scene.replace(text, replacement), '5/3/3/4', 'n1')).not.toContain(id);
 });
 
 test('a request that a follower only passes to its leader is not of a fast round', () => {

@@ -1,4 +1,4 @@
-import type { NamedQuorums } from '#nemesis';
+import type { NamedQuorums, RuleNeed } from '#nemesis';
 import type { PickKind } from '../certify/wanted-picks.ts';
 
 /** The nodes under test. `picks`: the kinds of contested picks that their quorums allow. */
@@ -13,21 +13,10 @@ export type RuleSetting = Readonly<{
 /** `isSimulated`: some scenes ran in the simulator. `repeats`: whether answers could arrive twice; null: it was not tried. */
 export type RuleCircumstances = RuleSetting & Readonly<{ isSimulated: boolean; repeats: boolean | null }>;
 
-export type RuleNeed =
-  | 'fast rounds'
-  | 'leader'
-  | 'data'
-  | 'power'
-  | 'datagrams'
-  | 'overtaking'
-  | 'two promises'
-  | 'two votes'
-  | 'three answers'
-  | 'least overlap'
-  | 'votes of two rounds'
-  | 'split votes';
-
 const notTheseQuorums = 'these quorums cannot show it';
+
+/** Without one of these, a rule does not apply to the nodes. Without another need it applies, but scenes cannot test it. */
+export const needsToApply: readonly RuleNeed[] = ['fast rounds', 'leader', 'data'];
 
 /** Why a need of a rule is not met; null: it is. Pure. */
 export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): string | null {
@@ -50,7 +39,12 @@ export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): str
         isSimulated ? 'TCP repeats and reorders nothing' : 'no message was repeated or reordered here',
       );
     case 'overtaking':
-      return unless(!hasLeader, 'scenes keep the messages of a leader in order');
+      return unless(!hasLeader, 'scenes can see it only without a leader');
+    case 'holes':
+      if (!hasLeader) return 'scenes leave holes only under a leader';
+      return quorums.has('fast') ? null : unmetNeed('datagrams', circumstances);
+    case 'hole in a quorum':
+      return unless(hasRoomForHole(circumstances));
     case 'two promises':
       return unless(needs(2, 'leader-change'));
     case 'two votes':
@@ -73,6 +67,12 @@ function someQuorums(quorums: NamedQuorums, path: Path): readonly (readonly stri
   return quorums.nodes
     .map((node) => quorums.smallestWith(path, node, quorums.nodes) ?? [])
     .filter(({ length }) => length > 0);
+}
+
+/** One node has a vote in the hole. In a fast round two have, unless the proposer restarts. */
+function hasRoomForHole({ quorums, keepsData }: RuleSetting): boolean {
+  const missed = quorums.has('fast') && !keepsData ? 2 : 1;
+  return someQuorums(quorums, 'leader-change').some(({ length }) => length + missed <= quorums.nodes.length);
 }
 
 function hasSingleWitness(quorums: NamedQuorums, voters: readonly string[]): boolean {

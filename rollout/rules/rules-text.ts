@@ -1,17 +1,36 @@
 import { traitsOf } from '#harness/plan';
-import type { RuleCount } from './staged-rules.ts';
+import { type RuleCount, scenesOfRule } from './staged-rules.ts';
 
 /** The rules for the terminal, one in each line. */
 export function rulesLines(rules: readonly RuleCount[]): readonly string[] {
-  if (rules.length === 0) return [];
   const width = Math.max(...rules.map(({ words }) => words.length));
   const result = (rule: RuleCount): string =>
     rule.notTested === null ? stagedText(rule) : `not tested: ${rule.notTested}`;
-  return [rulesSentence(rules), ...rules.map((rule) => `  ${rule.words.padEnd(width)}  ${result(rule)}`)];
+  return ['Scenes for each rule of Paxos:', ...rules.map((rule) => `  ${rule.words.padEnd(width)}  ${result(rule)}`)];
 }
 
-export function rulesSentence(rules: readonly RuleCount[]): string {
-  return `Scenes have tested ${rules.filter(({ notTested }) => notTested === null).length} of the ${rules.length} rules of Paxos.`;
+/** For example `Scenes have tested 27 of the 28 rules of Paxos that apply.`. */
+export function testedRulesSentence(rules: readonly RuleCount[]): string {
+  const applying = rules.filter(({ applies }) => applies);
+  return `Scenes have tested ${applying.filter(({ notTested }) => notTested === null).length} of the ${applying.length} rules of Paxos that apply.`;
+}
+
+/** Names the rules that apply, and were not tested or only thinly. */
+export function weakRulesSentence(rules: readonly RuleCount[]): string {
+  const untested = Map.groupBy(
+    rules.filter(({ applies, notTested }) => applies && notTested !== null),
+    ({ notTested }) => notTested,
+  );
+  const reasons = Array.from(untested, ([why, own]) => `${own.map(({ id }) => id).join(', ')} (${why})`);
+  const thin = rules.flatMap(({ id, scenes }) => {
+    const count = Object.values(scenes).reduce((sum, one) => sum + one, 0);
+    return count > 0 && count < scenesOfRule ? `${id} (${count})` : [];
+  });
+  const sentences = [
+    ...(reasons.length > 0 ? [`Rules not tested: ${reasons.join('; ')}.`] : []),
+    ...(thin.length > 0 ? [`Rules with fewer than ${scenesOfRule} scenes: ${thin.join(', ')}.`] : []),
+  ];
+  return sentences.join(' ') || `Each of these rules had at least ${scenesOfRule} scenes.`;
 }
 
 /** For example `3 as processes, 40 in the simulator`. */

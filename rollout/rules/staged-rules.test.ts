@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rulesLines } from './rules-text.ts';
+import { rulesLines, testedRulesSentence, weakRulesSentence } from './rules-text.ts';
 import { ruleCounts, type Staging, stagingOf, whyTooLittle } from './staged-rules.ts';
 import { playedScene, ruleSetting } from './testing/played-scene.ts';
 
@@ -17,6 +17,16 @@ function staged(count: number, environment = 'sim', scene = tight): Staging {
 test('a rule is listed with its scenes in each environment', () => {
   const lines = rulesLines(ruleCounts([staged(2, 'process'), staged(3), staged(4)], setting, { playsScenes: true }));
   expect(lines).toContainEqual(expect.stringMatching(/whole phase-1 quorum\. +2 as processes, 7 in the simulator$/));
+});
+
+test('the first lines count the rules that apply, and name those with little or no evidence', () => {
+  const rules = ruleCounts([staged(9), staged(10, 'sim', playedScene('write 1 ok; read 2 ok'))], setting, {
+    playsScenes: true,
+  });
+  expect(testedRulesSentence(rules)).toBe('Scenes have tested 6 of the 23 rules of Paxos that apply.');
+  const sentence = weakRulesSentence(rules);
+  expect(sentence).toMatch(/^Rules not tested: keep-promise, .* Rules with fewer than 10 scenes: report-votes \(9\), /);
+  expect(sentence).not.toMatch(/fast-pick|deposed-leader|read-quorum/);
 });
 
 test.each([

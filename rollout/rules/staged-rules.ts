@@ -1,9 +1,7 @@
 import { counted } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import type { NamedQuorums, PlayedScene } from '#nemesis';
-import { type PaxosRule, paxosRules } from './paxos-rules.ts';
-import { type RuleSetting, unmetNeed } from './rule-needs.ts';
-import { seenAttempts } from './seen-attempts.ts';
+import { type NamedQuorums, type PaxosRule, type PlayedScene, paxosRules, testedRules } from '#nemesis';
+import { needsToApply, type RuleSetting, unmetNeed } from './rule-needs.ts';
 
 /** What the scenes of one run have staged. */
 export type Staging = Readonly<{
@@ -16,15 +14,22 @@ export type Staging = Readonly<{
   repeats: boolean | null;
 }>;
 
-/** `scenes`: how many have tested the rule, by environment. `notTested`: why none has; null: some have. */
+/** `scenes`: how many have tested the rule, by environment. `notTested`: why none has; null: some have. `applies`: to such nodes. */
 export type RuleCount = Readonly<{
   id: string;
   words: string;
   scenes: Readonly<Record<string, number>>;
   notTested: string | null;
+  applies: boolean;
 }>;
 
-/** A certificate needs so many scenes that staged a rule, and this share of the rules that scenes can stage. Unusual stores reach few. */
+/** A rule with fewer scenes is only thinly tested. */
+export const scenesOfRule = 10;
+
+/**
+ * A certificate needs at least this many scenes that have tested some rule. They also have to test this share of the rules that scenes can
+ * test on these nodes. The share is small, because scenes are seen to reach few rules on an unusual store.
+ */
 const enough = { scenes: 10, ruleShare: 1 / 5 } as const;
 
 /** Tells from what was seen of each scene which rules it has tested. Pure. */
@@ -37,16 +42,7 @@ export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums,
     )
     .filter(({ heard }) => heard.length > 0);
   const repeats = doubled.length === 0 ? null : doubled.some(({ copies }) => copies !== undefined);
-  const scenes = played.map((one) => {
-    const hasLeader = one.scene.leader !== undefined;
-    const around = { quorums, hasLeader, isOrdered: hasLeader || repeats !== true };
-    const attempts = seenAttempts(one, quorums);
-    return paxosRules
-      .filter(({ isStaged }) =>
-        attempts.some((first, place) => isStaged([first, ...attempts.slice(place + 1)], around)),
-      )
-      .map(({ id }) => id);
-  });
+  const scenes = played.map((one) => testedRules(one, quorums, repeats === true));
   return { environment, scenes, hasRegisters: played.every(({ key }) => key !== null), repeats };
 }
 
@@ -64,12 +60,13 @@ export function ruleCounts(
       for (const ids of own) if (ids.includes(id)) scenes[where] = (scenes[where] ?? 0) + 1;
     const why =
       obstacleOf(rule, stagings, setting) ?? (stagings.length === 0 ? withoutScenes : 'no scene was seen to reach it');
-    return { id, words, scenes, notTested: Object.keys(scenes).length > 0 ? null : why };
+    const isTested = Object.keys(scenes).length > 0;
+    return { id, words, scenes, notTested: isTested ? null : why, applies: isTested || appliesTo(rule, setting) };
   });
 }
 
 export function untestedRules(notTested: string): readonly RuleCount[] {
-  return paxosRules.map(({ id, words }) => ({ id, words, scenes: {}, notTested }));
+  return paxosRules.map(({ id, words }) => ({ id, words, scenes: {}, notTested, applies: true }));
 }
 
 /** Why the scenes have staged too little of what they could; null: it is enough. Pure. */
@@ -83,6 +80,11 @@ export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting)
   const staged = new Set(all.flat());
   if (staged.size >= Math.floor(possible.length * enough.ruleShare)) return null;
   return `the scenes tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;
+}
+
+function appliesTo({ needs }: PaxosRule, setting: RuleSetting): boolean {
+  const circumstances = { ...setting, isSimulated: false, repeats: null };
+  return needs.every((need) => !needsToApply.includes(need) || unmetNeed(need, circumstances) === null);
 }
 
 function obstacleOf({ needs }: PaxosRule, stagings: readonly Staging[], setting: RuleSetting): string | null {

@@ -22,7 +22,7 @@ import { runSeconds, runsWithin } from './runs-within.ts';
 /** The tests of `quorum certify` on the built-in node. */
 export const builtInTests: TestSource = {
   about: { takesQuorums: true, isBuiltIn: true, controlsIntro: 'The same random clusters with a deliberate bug:' },
-  passedText: (controls) => `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`,
+  passedText: ({ controls }) => `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`,
   changeMethod: 'log',
   obstacle: null,
   defaultTimeLimit: '20m',

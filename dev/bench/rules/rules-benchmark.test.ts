@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { paxosRules } from '#rollout';
+import { paxosRules } from '#nemesis';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import { type BrokenStore, brokenStores } from './broken-stores.ts';
 import { parseRulesOptions, rulesSummary } from './rules-benchmark.ts';

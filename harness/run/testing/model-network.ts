@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { seededRng } from '#foundation';
+import { invariant, seededRng } from '#foundation';
 import type { ActiveFault, Clock, Fault, FaultInjector, Rng } from '#interfaces';
 import { HeldMessages } from '#nemesis';
 
@@ -10,14 +10,16 @@ export type Transport = 'tcp' | 'udp';
 export class ModelNetwork implements FaultInjector, Pick<Clock, 'nowNs' | 'sleep'> {
   readonly gate: HeldMessages = new HeldMessages(() => {});
   readonly rng: Rng;
-  /** Is told each node that has lost its memory. */
-  onKill: (node: string) => void = () => {};
+  /** Is told each node that has lost its memory, and how. */
+  onKill: (node: string, ending: 'kill' | 'power') => void = () => {};
   /** Is called after each event, and before time passes. */
   onEvent: () => void = () => {};
   readonly #transport: Transport;
   readonly #events: { atMs: number; run: () => void }[] = [];
   readonly #connections = new Map<string, object>();
   readonly #lives = new Map<string, number>();
+  /** The events that wait for each paused node. */
+  readonly #paused = new Map<string, (() => void)[]>();
   #nowMs = 0;
   /** Whether a sleep has ended, so that its caller has to go on before more time passes. */
   #hasWoken = false;
@@ -61,10 +63,10 @@ export class ModelNetwork implements FaultInjector, Pick<Clock, 'nowNs' | 'sleep
     this.#events.splice(this.#events.findLastIndex((event) => event.atMs <= atMs) + 1, 0, { atMs, run });
   }
 
-  /** Runs `run` on a node, unless that is killed first. */
+  /** Runs `run` on a node, unless that is killed first. A paused node runs it when it wakes. */
   timer(node: string, delayMs: number, run: () => void): void {
     const life = this.#lives.get(node);
-    this.after(delayMs, () => life === this.#lives.get(node) && run());
+    this.after(delayMs, () => life === this.#lives.get(node) && (this.#paused.get(node)?.push(run) ?? run()));
   }
 
   send(from: string, to: string, arrive: () => void): void {
@@ -79,13 +81,22 @@ export class ModelNetwork implements FaultInjector, Pick<Clock, 'nowNs' | 'sleep
 
   /** A node that is killed starts again at once. */
   async inject(fault: Fault): Promise<ActiveFault> {
-    for (const node of fault.kind === 'kill' ? fault.nodes : []) {
-      this.#lives.set(node, (this.#lives.get(node) ?? 0) + 1);
-      this.onKill(node);
+    const probe = async () => ({ effective: true, healed: false, evidence: '' });
+    if (fault.kind === 'pause') {
+      for (const node of fault.nodes) this.#paused.set(node, []);
+      return { fault, probe, heal: () => this.healAll() };
     }
-    const probe = async () => ({ effective: fault.kind === 'kill', healed: false, evidence: '' });
+    invariant(fault.kind === 'kill' || fault.kind === 'power', 'scenes inject no other faults', { fault });
+    for (const node of fault.nodes) {
+      this.#lives.set(node, (this.#lives.get(node) ?? 0) + 1);
+      this.onKill(node, fault.kind);
+    }
     return { fault, probe, heal: async () => {} };
   }
 
-  async healAll(): Promise<void> {}
+  async healAll(): Promise<void> {
+    const waiting = [...this.#paused.values()].flat();
+    this.#paused.clear();
+    for (const run of waiting) run();
+  }
 }

@@ -14,6 +14,7 @@ export type Mistake =
   | 'lowers its promise'
   | 'keeps the old round when it votes for the same value'
   | 'votes twice in a fast round'
+  | 'votes again in a fast round after a restart'
   | 'counts a promise as a vote'
   | 'tries a write again'
   | 'votes below a promise'
@@ -51,6 +52,8 @@ export class ModelNode {
   readonly #prepared = new Map<string, Readonly<{ round: number; cells: readonly Cell[] }>>();
   readonly #counters = new Map<string, number>();
   readonly #state = new Map<unknown, unknown>();
+  /** The cells that it has voted in before its last restart. */
+  #restored = new Set<Cell>();
   #appliedCount = 0;
   #queue: (() => void)[] = [];
   #onAnswer: ((answer: Answer) => void) | null = null;
@@ -62,6 +65,7 @@ export class ModelNode {
   restart(): void {
     [this.#queue, this.#onAnswer] = [[], null];
     this.#prepared.clear();
+    this.#restored = new Set(this.#cells.values());
     if (this.#makes('forgets its rounds')) this.#counters.clear();
     for (const [name, cell] of this.#cells) {
       if (this.#makes('forgets promises')) this.#cells.set(name, { ...cell, promised: Math.max(0, cell.voted) });
@@ -216,7 +220,7 @@ export class ModelNode {
     const chosen = this.#chosen.get(names[0] ?? '');
     const allows = (cell: Cell): boolean => {
       if (kind === 'accept' && round === 0 && cell.voted >= 0)
-        return cell.promised === 0 && (cell.value === value || this.#makes('votes twice in a fast round'));
+        return cell.promised === 0 && (cell.value === value || this.#votesAgain(cell));
       if (kind === 'prepare' && this.#makes('lowers its promise')) return true;
       if (kind === 'accept' && this.#makes('votes below a promise')) return true;
       const isLax = kind === 'accept' && this.#makes('compares with its vote, not its promise');
@@ -240,6 +244,11 @@ export class ModelNode {
     return { from: this.#name, question, isOk, cells, chosen };
   }
 
+  #votesAgain(cell: Cell): boolean {
+    const hasForgotten = this.#restored.has(cell) && this.#makes('votes again in a fast round after a restart');
+    return hasForgotten || this.#makes('votes twice in a fast round');
+  }
+
   #send(to: string, deliver: (node: ModelNode) => unknown): void {
     const node = this.#nodes.get(to);
     if (node !== undefined) this.#network.send(this.#name, to, () => deliver(node));
@@ -251,7 +260,7 @@ export class ModelNode {
 }
 
 /** The value of a register after an operation, and the answer. */
-function applied({ f, value }: PlannedOp, old: unknown): readonly [unknown, Completion] {
+export function applied({ f, value }: PlannedOp, old: unknown): readonly [unknown, Completion] {
   if (f === 'read') return [old, { kind: 'ok', value: old }];
   const [from, to] = Array.isArray(value) ? value : [old, value];
   return from === old ? [to, { kind: 'ok', value }] : [old, { kind: 'rejected', error: 'another value' }];

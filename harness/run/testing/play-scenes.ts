@@ -1,43 +1,66 @@
 import { checkHistory, type Op } from '#checker';
 import type { Cluster, Completion, Generator, PlannedOp } from '#interfaces';
-import { type NemesisEvent, type PlayedScene, performSchedule } from '#nemesis';
+import { type NemesisEvent, type PlayedScene, performSchedule, type SceneDraws } from '#nemesis';
 import { cardinalityFamily, parseSetting, withFrontNodes } from '#quorums';
 import { SceneRequests } from '#workloads';
 import { ModelNetwork, type Transport } from './model-network.ts';
-import { type Mistake, ModelNode, type Protocol } from './model-paxos.ts';
+import { type Mistake, ModelNode, type ModelSetting, type Protocol } from './model-paxos.ts';
 
 /** `count`: of the scenes, which end at a wrong answer unless it `goesOn`. `frontNodes`: how many nodes only propose (default: none). */
-export type Play = Readonly<{
+type Staged = Readonly<{
   count: number;
   goesOn?: boolean;
-  protocol: Protocol;
   setting: string;
-  mistake: Mistake | null;
   transport?: Transport;
   hasCas?: boolean;
   frontNodes?: number;
   seed?: number;
+  /** Further settings of the window. */
+  draws?: Partial<SceneDraws>;
 }>;
+
+export type Play = Staged & Readonly<{ protocol: Protocol; mistake: Mistake | null }>;
+
+/** `leads` absent: its store has no leader. */
+export type Model = Readonly<{
+  leads?: boolean;
+  restart(ending: 'kill' | 'power'): void;
+  perform(op: PlannedOp, answer: (completion: Completion) => void): void;
+}>;
+
+/** The parts of a cluster that each of its nodes gets. `nodes` is filled later. */
+export type ModelParts<Node> = Pick<ModelSetting, 'acceptors' | 'sizes'> &
+  Readonly<{ network: ModelNetwork; nodes: ReadonlyMap<string, Node> }>;
+
+type Played<Node> = Readonly<{ verdict: string; scenes: readonly PlayedScene[]; nodes: ReadonlyMap<string, Node> }>;
 
 const noOps: Generator = { next: () => ({ kind: 'pending', untilNs: null, generator: noOps }), update: () => noOps };
 
-/** Plays drawn scenes on model nodes. `verdict`: on what the clients saw. */
-export async function playScenes(
-  play: Play,
-): Promise<
-  Readonly<{ verdict: string; scenes: readonly PlayedScene[]; claims: ReadonlyMap<string, readonly object[]> }>
-> {
-  const { count, goesOn = false, protocol, mistake, transport = 'tcp', hasCas = true, frontNodes = 0, seed = 1 } = play;
+/** Plays drawn scenes on model nodes without a leader. */
+export function playScenes({ protocol, mistake, ...staged }: Play): Promise<Played<ModelNode>> {
+  return playOn<ModelNode>(
+    (name, { network, nodes, ...rest }) => new ModelNode(name, { ...rest, protocol, mistake }, network, nodes),
+    staged,
+  );
+}
+
+/** Plays drawn scenes on the nodes that `make` makes. `verdict`: on what the clients saw. */
+export async function playOn<Node extends Model>(
+  make: (name: string, parts: ModelParts<Node>) => Node,
+  play: Staged,
+): Promise<Played<Node>> {
+  const { count, goesOn = false, transport = 'tcp', hasCas = true, frontNodes = 0, seed = 1 } = play;
   const sizes = parseSetting(play.setting);
   const named = (letter: string, length: number) => Array.from({ length }, (_, place) => `${letter}${place + 1}`);
   const acceptors = named('n', sizes.nodes);
   const nodes = [...named('p', frontNodes), ...acceptors];
   const quorums = withFrontNodes(cardinalityFamily(sizes), frontNodes);
   const network = new ModelNetwork(transport, seed);
-  const models = new Map<string, ModelNode>();
-  const setting = { protocol, acceptors, mistake, sizes: { ...sizes, fast: sizes.fast ?? 0 } };
-  for (const node of nodes) models.set(node, new ModelNode(node, setting, network, models));
-  network.onKill = (node) => models.get(node)?.restart();
+  const models = new Map<string, Node>();
+  const parts = { acceptors, sizes: { ...sizes, fast: sizes.fast ?? 0 }, network, nodes: models };
+  for (const node of nodes) models.set(node, make(node, parts));
+  network.onKill = (node, ending) => models.get(node)?.restart(ending);
+  const isLeaderless = [...models.values()].every(({ leads }) => leads === undefined);
 
   const clients = new SceneRequests({ register: { hasCas }, homeOf: () => '', wake: () => {} });
   const generator = clients.around(noOps);
@@ -58,22 +81,23 @@ export async function playScenes(
     };
     record(op, 'invoke', op.value);
     network.timer(node, 3, () => models.get(node)?.perform(op, (answer) => network.after(3, () => end(answer))));
-    network.after(2000, () => end({ kind: 'indefinite', error: 'timeout', sent: true }));
+    network.after(isLeaderless ? 2000 : 5000, () => end({ kind: 'indefinite', error: 'timeout', sent: true }));
   };
   network.onEvent = () => {
     for (let next = generator.next(context()); next.kind === 'op'; next = generator.next(context())) begin(next.op);
   };
 
   const scenes: PlayedScene[] = [];
-  const draws = { seed, count, ending: 'kill', goesOn } as const;
+  const draws = { seed, count, ending: isLeaderless ? 'kill' : 'power', goesOn, isAimed: true, ...play.draws } as const;
   const plan = {
     on: 'quorums',
     choice: { variant: 'scenes' },
     order: nodes,
-    isLeaderless: true,
+    isLeaderless,
     scenes: draws,
   } as const;
-  const cluster = { nodes, clock: network, faults: network, gate: network.gate, unexpectedExits: () => [] };
+  const status = async (node: string) => ({ leads: models.get(node)?.leads });
+  const cluster = { nodes, clock: network, faults: network, gate: network.gate, status, unexpectedExits: () => [] };
   await network.during(() =>
     performSchedule({
       schedule: [{ atMs: 0, healAfterMs: 0, plan }],
@@ -91,5 +115,5 @@ export async function playScenes(
     }),
   );
   const { kind: verdict } = checkHistory(ops, { model: 'register', nilReads: 'value' });
-  return { verdict, scenes, claims: new Map([...models].map(([node, { claims }]) => [node, claims])) };
+  return { verdict, scenes, nodes: models };
 }

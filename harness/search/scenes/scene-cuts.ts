@@ -4,7 +4,7 @@ import type { Scene, SceneStep, Wave } from '#nemesis';
 /** One way to make a scene simpler. It gets each step with its place in the original, so any cuts can be combined. Null: the step goes. */
 export type Cut = (step: SceneStep, place: number) => SceneStep | null;
 
-const troubles = ['late', 'twice', 'failing', 'unheard'] as const;
+const troubles = ['late', 'twice', 'overtakes', 'failing', 'unheard'] as const;
 
 /** `milder`: those that decide the sort of the trigger. `coarse`: whole steps go. `fine`: a part of one does. Pure. */
 export function sceneCuts({ leader, steps }: Scene): Readonly<Record<'milder' | 'coarse' | 'fine', readonly Cut[]>> {

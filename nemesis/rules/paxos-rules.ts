@@ -1,159 +1,204 @@
-import type { RuleNeed } from './rule-needs.ts';
+import * as inLog from './log-situations.ts';
 import * as seen from './situations.ts';
 
-/** `needs`: without these, no scene can test it. */
-export type PaxosRule = Readonly<{ id: string; words: string; isStaged: seen.Situation; needs: readonly RuleNeed[] }>;
+export type RuleNeed =
+  | 'fast rounds'
+  | 'leader'
+  | 'data'
+  | 'power'
+  | 'datagrams'
+  | 'overtaking'
+  | 'holes'
+  | 'hole in a quorum'
+  | 'two promises'
+  | 'two votes'
+  | 'three answers'
+  | 'least overlap'
+  | 'votes of two rounds'
+  | 'split votes';
+
+/** `situations`: a scene tests the rule if it has one of them. `needs`: without these, no scene can test it. */
+export type PaxosRule = Readonly<{
+  id: string;
+  words: string;
+  situations: readonly seen.Situation[];
+  needs: readonly RuleNeed[];
+}>;
 
 /** The rules on which the safety of Fast Flexible Paxos rests: of acceptors, proposers, learners and reads. docs/paxos-rules.md lists them. */
 export const paxosRules: readonly PaxosRule[] = [
   {
     id: 'keep-promise',
     words: 'An acceptor never votes below a round that it has promised.',
-    isStaged: seen.lateProposal,
+    situations: [seen.lateProposal, inLog.proposalOfOldLeader],
     needs: ['two votes'],
   },
   {
     id: 'vote-is-promise',
     words: 'An acceptor treats its vote as a promise of that round.',
-    isStaged: seen.lateProposalToVoter,
-    needs: ['two votes', 'overtaking', 'datagrams'],
+    situations: [seen.lateProposalToVoter],
+    needs: ['two votes', 'datagrams', 'overtaking'],
   },
   {
     id: 'report-votes',
     words: 'An acceptor reports its last vote with each promise.',
-    isStaged: seen.unawareProposer,
+    situations: [seen.unawareProposer],
     needs: ['two promises'],
   },
   {
     id: 'promise-survives-kill',
     words: 'An acceptor keeps its promises when it is killed.',
-    isStaged: seen.lostPromise('restarted'),
+    situations: [seen.lostPromise('restarted')],
     needs: ['data', 'two promises'],
   },
   {
     id: 'promise-survives-power',
     words: 'An acceptor keeps its promises when the power fails.',
-    isStaged: seen.lostPromise('powerless'),
+    situations: [seen.lostPromise('powerless')],
     needs: ['data', 'two promises', 'power'],
   },
   {
     id: 'vote-survives-kill',
     words: 'An acceptor keeps its votes when it is killed.',
-    isStaged: seen.lostVote('restarted'),
+    situations: [seen.lostVote('restarted')],
     needs: ['data'],
   },
   {
     id: 'vote-survives-power',
     words: 'An acceptor keeps its votes when the power fails.',
-    isStaged: seen.lostVote('powerless'),
+    situations: [seen.lostVote('powerless')],
     needs: ['data', 'power'],
   },
   {
     id: 'sync-before-answer',
     words: 'An acceptor syncs its disk before it answers.',
-    isStaged: seen.powerAtAnswer,
+    situations: [seen.powerAtAnswer],
     needs: ['data', 'two votes', 'power'],
   },
   {
     id: 'one-fast-vote',
     words: 'An acceptor votes for only one value in a fast round.',
-    isStaged: seen.secondFastProposal,
+    situations: [seen.secondFastProposal, inLog.lateFastProposal(false)],
     needs: ['fast rounds'],
+  },
+  {
+    id: 'fast-vote-survives-restart',
+    words: 'An acceptor gives no second fast vote after a restart.',
+    situations: [inLog.lateFastProposal(true)],
+    needs: ['fast rounds', 'data', 'split votes'],
+  },
+  {
+    id: 'report-behind-hole',
+    words: 'An acceptor also reports the votes behind a hole in its log.',
+    situations: [inLog.voteBehindHole],
+    needs: ['holes', 'two votes', 'two promises'],
   },
   {
     id: 'unique-rounds',
     words: 'Two proposers never use the same round.',
-    isStaged: seen.unawareRivals,
+    situations: [seen.unawareRivals],
     needs: ['two promises'],
   },
   {
     id: 'round-survives-kill',
     words: 'A proposer uses no round again after it was killed.',
-    isStaged: seen.lostRound('restarted'),
+    situations: [seen.lostRound('restarted')],
     needs: ['data', 'two votes'],
   },
   {
     id: 'round-survives-power',
     words: 'A proposer uses no round again after a power failure.',
-    isStaged: seen.lostRound('powerless'),
+    situations: [seen.lostRound('powerless')],
     needs: ['data', 'two votes', 'power'],
   },
   {
     id: 'phase1-quorum',
     words: 'A proposer waits for the promises of a whole phase-1 quorum.',
-    isStaged: seen.lastPromiseMatters,
+    situations: [seen.lastPromiseMatters],
     needs: ['two promises', 'least overlap'],
   },
   {
     id: 'adopt-value',
     words: 'A proposer takes over the value that the promises report.',
-    isStaged: seen.unawareProposer,
+    situations: [seen.unawareProposer],
     needs: ['two promises'],
   },
   {
     id: 'highest-round',
     words: 'A proposer picks the value of the highest reported round.',
-    isStaged: seen.votesOfTwoRounds,
+    situations: [seen.votesOfTwoRounds],
     needs: ['votes of two rounds'],
   },
   {
     id: 'fast-pick',
     words: 'A proposer picks the value that a fast round may have chosen.',
-    isStaged: seen.splitVotes,
+    situations: [seen.splitVotes, inLog.lateSplitVotes],
     needs: ['fast rounds', 'split votes'],
+  },
+  {
+    id: 'recover-behind-hole',
+    words: 'A new leader also recovers the instances behind a hole.',
+    situations: [inLog.holeInQuorum],
+    needs: ['holes', 'two votes', 'two promises', 'hole in a quorum'],
   },
   {
     id: 'old-answers',
     words: 'An answer counts only for its own round and request.',
-    isStaged: seen.oldAnswers,
+    situations: [seen.oldAnswers, inLog.oldPromises],
     needs: [],
   },
   {
     id: 'repeated-answers',
     words: 'An answer that arrives twice counts once.',
-    isStaged: seen.repeatedAnswer,
+    situations: [seen.repeatedAnswer, inLog.repeatedFastVote],
     needs: ['three answers', 'datagrams'],
   },
   {
     id: 'classic-quorum',
     words: 'A learner waits for the votes of a whole classic quorum.',
-    isStaged: seen.lastVoteMatters,
+    situations: [seen.lastVoteMatters],
     needs: ['two votes', 'least overlap'],
   },
   {
     id: 'fast-quorum',
     words: 'In a fast round, a learner waits for a whole fast quorum.',
-    isStaged: seen.classicQuorumInFastRound,
+    situations: [seen.classicQuorumInFastRound],
     needs: ['fast rounds', 'split votes'],
   },
   {
     id: 'apply-chosen',
     words: 'A node applies the chosen value, and not its own vote.',
-    isStaged: seen.loserIsRead,
+    situations: [seen.loserIsRead],
     needs: ['two votes'],
+  },
+  {
+    id: 'apply-in-order',
+    words: 'A node applies nothing behind a hole in its log.',
+    situations: [inLog.readBehindHole],
+    needs: ['fast rounds', 'holes', 'split votes'],
   },
   {
     id: 'apply-once',
     words: 'A write that is tried again applies only once.',
-    isStaged: seen.retriedWrite,
+    situations: [seen.retriedWrite],
     needs: ['two votes'],
   },
   {
     id: 'read-quorum',
     words: 'A read asks a quorum, and not only its own node.',
-    isStaged: seen.unawareReader,
+    situations: [seen.unawareReader],
     needs: ['two promises'],
   },
   {
     id: 'write-back',
     words: 'A read gets an unfinished write chosen before it returns it.',
-    isStaged: seen.unfinishedWriteIsRead,
+    situations: [seen.unfinishedWriteIsRead],
     needs: ['two votes'],
   },
   {
     id: 'deposed-leader',
     words: 'A deposed leader answers no read from its old state.',
-    isStaged: seen.deposedLeader,
+    situations: [seen.deposedLeader],
     needs: ['leader', 'two votes'],
   },
 ];

@@ -1,14 +1,17 @@
 /** The situations in which a node that breaks a rule of Paxos can do harm. All are pure, and false in doubt. */
-import type { NamedQuorums } from '#nemesis';
+import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import { areAll, common, except, meets, type Nodes } from './node-lists.ts';
 import { type Attempt, isMinimal } from './seen-attempts.ts';
 
 /** `isOrdered`: no message can overtake an earlier one between the same two nodes. */
 export type Surroundings = Readonly<{ quorums: NamedQuorums; hasLeader: boolean; isOrdered: boolean }>;
 
-/** Whether the situation begins with the first of these attempts. The others follow it. */
-export type Situation = (attempts: readonly [Attempt, ...Attempt[]], around: Surroundings) => boolean;
+/** An attempt, and those that follow it. */
+export type Story = readonly [Attempt, ...Attempt[]];
 
-type Nodes = readonly string[];
+/** Whether the situation begins with the first of these attempts. */
+export type Situation = (attempts: Story, around: Surroundings) => boolean;
+
 type Loss = 'restarted' | 'powerless';
 
 /** A proposer that was overtaken asks for the vote of a node that has promised the higher round. */
@@ -40,8 +43,11 @@ export function lostVote(loss: Loss): Situation {
 }
 
 /** Those nodes lose their power just after their vote. */
-export const powerAtAnswer: Situation = ([write, next]) =>
-  areAll(witnessesOf(write, next), write.waves.at(-1)?.failed ?? []);
+export const powerAtAnswer: Situation = ([write, next], { hasLeader }) =>
+  areAll(
+    witnessesOf(write, next),
+    (hasLeader ? write.waves : write.waves.slice(-1)).flatMap(({ failed = [] }) => failed),
+  );
 
 /** A proposer restarts after others have got its proposal, and then proposes another value. */
 export function lostRound(loss: Loss): Situation {
@@ -80,12 +86,12 @@ export const votesOfTwoRounds: Situation = ([old, newer, next], around) =>
   isOvertaken(old, newer) && areDifferent(old, newer, around) && hearsLoser(old.voters, newer, next, around);
 
 /** A node begins a round without having heard of the round of another one, and both ask the same acceptor. */
-export const unawareRivals: Situation = ([one, next]) =>
+export const unawareRivals: Situation = ([one, next], { hasLeader }) =>
   next?.resumes === null &&
   next.promisers.length > 0 &&
   !meets(next.senders, one.told) &&
   meets(one.promisers, next.promisers) &&
-  [one, next].some(({ request }) => request === 'write');
+  (hasLeader || [one, next].some(({ request }) => request === 'write'));
 
 /** A proposer has begun another request when it gets the answers that were held back in its last one. */
 export const oldAnswers: Situation = ([one, ...later]) => {
@@ -113,8 +119,8 @@ export const retriedWrite: Situation = ([write, read, ...later], around) => {
 
 /** A node that has voted for a write that lost answers a read. */
 export const loserIsRead: Situation = ([old, newer], around) =>
-  old.request === 'write' &&
   isOvertaken(old, newer) &&
+  (old.request === 'write' || (around.hasLeader && newer.request === 'write')) &&
   !meets(old.voters, newer.asked) &&
   meets(acceptors(old.voters, around), newer.readers);
 
@@ -226,21 +232,4 @@ function findsOpenWrite(write: Attempt, read: Attempt | undefined, around: Surro
 
 function acceptors(nodes: Nodes, { quorums }: Surroundings): Nodes {
   return nodes.filter((node) => quorums.isAcceptor(node));
-}
-
-/** Whether there are some, and all of them are among the others. */
-function areAll(some: Nodes, others: Nodes): boolean {
-  return some.length > 0 && except(some, others).length === 0;
-}
-
-function meets(some: Nodes, others: Nodes): boolean {
-  return common(some, others).length > 0;
-}
-
-function common(some: Nodes, others: Nodes): Nodes {
-  return some.filter((node) => others.includes(node));
-}
-
-function except(some: Nodes, others: Nodes): Nodes {
-  return some.filter((node) => !others.includes(node));
 }

@@ -1,9 +1,6 @@
-import type { NamedQuorums, PlayedScene } from '#nemesis';
-
-type Nodes = readonly string[];
-type Step = PlayedScene['steps'][number];
-type Wave = NonNullable<Step['waves']>[number];
-type Turn = Extract<PlayedScene['scene']['steps'][number], { kind: 'turn' }>;
+import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import type { PlayedScene, PlayedStep as Step, Turn, PlayedWave as Wave } from '../scenes/scene.ts';
+import { common, except, type Nodes } from './node-lists.ts';
 
 /** What was seen of a request in one turn, and of the election before it. Each list of nodes begins with those of the proposer. */
 export type Attempt = Readonly<{
@@ -18,6 +15,8 @@ export type Attempt = Readonly<{
   hasLed: boolean;
   /** The phase-1 quorum that it got, in the order of the answers. Empty: none was seen. */
   promisers: Nodes;
+  /** Those of them whose answers to an earlier election of the node were still held. */
+  latePromisers: Nodes;
   /** The nodes that were asked for a vote; after a success, those that it has waited for. Empty: none was seen. */
   voters: Nodes;
   /** Whether its round was seen to be a fast one. */
@@ -25,7 +24,7 @@ export type Attempt = Readonly<{
   /** All nodes that may have heard from it, and all from which it may have heard. */
   told: Nodes;
   asked: Nodes;
-  /** The nodes that may know its value: those of `told`, unless they were only asked for a promise. */
+  /** The nodes that may know its value: those that its turn has reached, unless they were only asked for a promise. */
   knowing: Nodes;
   /** The nodes that have restarted since the attempt before it, and those of them that lost their power. */
   restarted: Nodes;
@@ -45,6 +44,7 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
   const attempts: Attempt[] = [];
   let leaders: Nodes = leader === undefined ? [] : [leader];
   let since = nothingSince;
+  const heldPromises = new Map<string, Nodes>();
   for (const [place, seen] of played.steps.entries()) {
     const step = steps[place];
     // Free messages tell everybody everything.
@@ -59,18 +59,21 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
     const { node } = step;
     const { outcome, waves = [] } = seen;
     const { told, asked } = contacts(step, seen);
-    const toldBefore = since.told;
     since = { ...since, told: union(since.told, told), asked: union(since.asked, asked) };
     if (step.request === 'lead') {
+      const latePromisers = common(asked, heldPromises.get(node) ?? []);
+      heldPromises.set(node, outcome === 'ok' ? [] : except(told, asked));
       if (outcome !== 'ok') continue;
       leaders = [...leaders, node];
-      since = { ...since, promisers: isMinimal(quorums, 'leader-change', asked) ? asked : [] };
+      since = { ...since, latePromisers, promisers: isMinimal(quorums, 'leader-change', asked) ? asked : [] };
       continue;
     }
     const own = attempts.findLast((one) => one.node === node);
     const resumes = step.request === 'resume' && own?.outcome === 'open' ? own : null;
     const request = step.request === 'resume' ? resumes?.request : step.request;
-    if (request === undefined) continue; // its contacts count for the next attempt
+    if (own !== undefined && step.request === 'resume' && resumes === null)
+      attempts[attempts.indexOf(own)] = { ...own, knowing: union(own.knowing, told) };
+    if (request === undefined) continue; // its contacts count for the next attempt too
     const phases =
       resumes !== null
         ? noPhases
@@ -82,7 +85,7 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
             };
     const [senders, hasLed, readers] = [sendersOf(step), leaders.includes(node), readersFrom(played, place)];
     const hasPromises = leader === undefined && phases.promisers.length > 0;
-    const knowing = union(toldBefore, hasPromises ? toldAfterPromises(step, seen, quorums) : told);
+    const knowing = hasPromises ? toldAfterPromises(step, seen, quorums) : told;
     attempts.push({ ...since, ...phases, knowing, node, senders, request, outcome, resumes, hasLed, waves, readers });
     since = nothingSince;
   }
@@ -92,8 +95,9 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
 type Phases = Pick<Attempt, 'promisers' | 'voters' | 'isFast'>;
 
 const noPhases: Phases = { promisers: [], voters: [], isFast: false };
-const nothingSince: Pick<Attempt, 'promisers' | 'told' | 'asked' | 'restarted' | 'powerless'> = {
+const nothingSince: Pick<Attempt, 'promisers' | 'latePromisers' | 'told' | 'asked' | 'restarted' | 'powerless'> = {
   promisers: [],
+  latePromisers: [],
   told: [],
   asked: [],
   restarted: [],
@@ -140,9 +144,9 @@ function phasesUnderLeader(
   const { told, asked } = contacts(turn, seen);
   const [first] = waves;
   if (outcome === 'ok') {
-    // It has waited for a fast quorum, although it had a classic one.
+    // It has waited for a fast quorum, although it had a classic one, and for nothing after it. A heartbeat may have split the wave.
     const isFast =
-      waves.length === 1 &&
+      waves.slice(0, -1).every(({ heard }) => !heard.includes(asked.at(-1) ?? '')) &&
       seen.hasTalked !== true &&
       isMinimal(quorums, 'fast', asked) &&
       quorums.hold('classic', asked.slice(0, -1));
