@@ -1,7 +1,7 @@
 import { assertNever } from '#foundation';
 import type { Verdict } from '../verdict.ts';
 import type { ClaimedRun, JournalClaim, JournalClaims, VoteClaim } from './claim-events.ts';
-import { Findings } from './findings.ts';
+import { type ClaimViolation, Findings } from './findings.ts';
 import { journalGaps, journalWord } from './gaps.ts';
 import { instanceText } from './instance-text.ts';
 import { roundText } from './round-text.ts';
@@ -52,9 +52,13 @@ type RoundName = (round: number) => string;
 /** An acceptor's promises and votes, from the journal records read so far. Round 0 means none. */
 type Memory = { promised: number; readonly raised: Map<number, number>; readonly votes: Map<number, VoteClaim> };
 
-function judgeJournal({ node, records }: JournalClaims, findings: Findings, run: ClaimedRun): void {
-  const memory: Memory = { promised: 0, raised: new Map(), votes: new Map() };
-  for (const claim of records) {
+function judgeJournal({ node, records, restarts = [] }: JournalClaims, findings: Findings, run: ClaimedRun): void {
+  const memory = emptyMemory();
+  const starts = new Set(restarts);
+  // A fault that this memory does not show contradicts only what the node did before its last restart.
+  let sinceRestart: Memory | null = null;
+  for (const [place, claim] of records.entries()) {
+    if (starts.has(place)) sinceRestart = emptyMemory();
     const fault = faultOf(claim, memory, run);
     if (fault !== null)
       findings.violation({
@@ -62,16 +66,18 @@ function judgeJournal({ node, records }: JournalClaims, findings: Findings, run:
         sentence: `${node}, ${run.isLogged === true ? 'line' : 'record'} ${claim.record}: ${fault.sentence}${run.isLogged === true ? contradictedLine(claim, records) : ''}.`,
         node,
         record: claim.record,
+        ...(sinceRestart !== null && faultOf(claim, sinceRestart, run) === null && { isAfterRestart: true }),
       });
     remember(claim, memory);
+    if (sinceRestart !== null) remember(claim, sinceRestart);
   }
 }
 
-function faultOf(
-  claim: JournalClaim,
-  memory: Memory,
-  run: ClaimedRun,
-): Readonly<{ sentence: string; instance?: number }> | null {
+function emptyMemory(): Memory {
+  return { promised: 0, raised: new Map(), votes: new Map() };
+}
+
+function faultOf(claim: JournalClaim, memory: Memory, run: ClaimedRun): ClaimViolation | null {
   const nameOf: RoundName = (round) => roundText(run, round);
   switch (claim.kind) {
     case 'chosen':
@@ -80,7 +86,7 @@ function faultOf(
       return faultOfStart(claim, memory, nameOf);
     case 'promise':
       if (claim.round >= memory.promised) return null;
-      return { sentence: `promised ${nameOf(claim.round)}, after ${nameOf(memory.promised)}` };
+      return { sentence: `promised ${nameOf(claim.round)}, after ${nameOf(memory.promised)}`, breach: 'lower-promise' };
     case 'promise-instance': {
       const { instance, round } = claim;
       const taken = roundTaken(instance, memory);
@@ -88,6 +94,7 @@ function faultOf(
         ? null
         : {
             sentence: `in instance ${instanceText(run, instance)} it promised ${nameOf(round)}, after ${nameOf(taken)}`,
+            breach: 'lower-promise',
             instance,
           };
     }
@@ -98,6 +105,7 @@ function faultOf(
         if (last.value === value) return null;
         return {
           sentence: `voted ${value} for instance ${instanceText(run, instance)} in ${nameOf(round)}, where it had voted ${last.value}`,
+          breach: claim.roundKind === 'fast' ? 'second-fast-vote' : 'divided-classic-round',
           instance,
         };
       }
@@ -106,6 +114,7 @@ function faultOf(
       const why = `it had ${taken === last?.round ? 'voted in' : 'promised'} ${nameOf(taken)}`;
       return {
         sentence: `voted ${value} for instance ${instanceText(run, instance)} in ${nameOf(round)}, although ${why}`,
+        breach: taken === last?.round ? 'vote-below-vote' : 'vote-below-promise',
         instance,
       };
     }

@@ -1,6 +1,6 @@
 import type { Verdict } from '../verdict.ts';
 import type { ClaimedRun } from './claim-events.ts';
-import { Findings, listed } from './findings.ts';
+import { type Breach, Findings, listed } from './findings.ts';
 import { journalGaps, journalWord } from './gaps.ts';
 import { instanceText } from './instance-text.ts';
 import { roundText } from './round-text.ts';
@@ -39,11 +39,11 @@ export function checkAgreement(run: ClaimedRun): Verdict {
       const firsts = inOrder.filter((ballot) => inOrder.find(({ value }) => value === ballot.value) === ballot);
       const [one, other, ...more] = firsts.map((ballot) => describe(ballot, votes, run));
       const sentence = `Instance ${name}: two values are chosen: ${one}; ${other}.${more.map((text) => ` So is ${text}.`).join('')}`;
-      findings.violation({ sentence, code: 'two-chosen', instance });
+      findings.violation({ sentence, code: 'two-chosen', instance, ...wrongPick(firsts, ballots) });
     }
     for (const [one, other] of dividedRounds(ballots)) {
       const sentence = `Instance ${name}: two values in one classic round: ${describe(one, votes, run)}; ${describe(other, votes, run)}.`;
-      findings.violation({ sentence, instance });
+      findings.violation({ sentence, breach: 'divided-classic-round', instance });
     }
     if (votes.unread !== 0 && run.areRegisters !== true) {
       const possible = ballots.filter((ballot) => votes.isQuorum(ballot, ballot.voters | votes.unread));
@@ -57,6 +57,15 @@ export function checkAgreement(run: ClaimedRun): Verdict {
   return findings.verdict([
     `In ${votes.instanceCount} instances the ${journalWord(run)}s of ${listed(run.nodes, run.nodes.length)} show at most one ${run.areRegisters === true ? 'value in each classic round' : 'chosen value'}; ${chosenCount} of them have a chosen value.`,
   ]);
+}
+
+/** Where the second chosen value came from. Empty: it is of the same round, so nobody has picked it. */
+function wrongPick([first, second]: readonly Ballot[], ballots: readonly Ballot[]): Readonly<{ breach?: Breach }> {
+  if (first === undefined || second === undefined || first.round === second.round) return {};
+  const earlier = ballots.filter(({ round, value }) => value === second.value && round <= first.round);
+  if (earlier.length === 0) return { breach: 'picked-new-value' };
+  if (earlier.every(({ round }) => round < first.round)) return { breach: 'picked-lower-round' };
+  return first.roundKind === 'fast' ? { breach: 'picked-fast-loser' } : {};
 }
 
 /** Pairs of ballots of one classic round. */

@@ -37,6 +37,8 @@ export type JournalClaims = Readonly<{
   records: readonly JournalClaim[];
   /** Further votes that the node has cast, at an unknown place among its records. */
   implied?: readonly VoteClaim[];
+  /** For each restart of the node, the number of `records` before it (default: none). */
+  restarts?: readonly number[];
 }>;
 
 /** A node's trace, in the order of the file. Its tail may be lost in a crash without being `damaged`. */

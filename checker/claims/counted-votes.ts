@@ -1,10 +1,10 @@
 import type { Verdict } from '../verdict.ts';
 import type { ClaimedRun, DecidedClaim } from './claim-events.ts';
-import { Findings, listed } from './findings.ts';
+import { type Breach, Findings, listed } from './findings.ts';
 import { journalGaps, journalWord, traceGaps } from './gaps.ts';
 import { instanceText } from './instance-text.ts';
 import { roundText } from './round-text.ts';
-import { VoteIndex } from './vote-index.ts';
+import { type Ballot, VoteIndex } from './vote-index.ts';
 
 /**
  * Compares the learners' claims with the voters' journals. Each vote that a learner counted must be in its voter's journal,
@@ -95,6 +95,7 @@ function judgeCount(
     const names = counted === 0 ? 'nobody' : listed(votes.nodes.namesOf(counted), 31);
     findings.violation({
       sentence: `${decision}, and counted ${names}, which is not a quorum.`,
+      breach: `too-few-${roundKind}-votes`,
       instance,
       node: learner,
     });
@@ -131,6 +132,7 @@ function compare(
     findings.violation({
       sentence: `Instance ${instanceText(run, instance)}: ${first.node} knows ${first.value} to be chosen, ${node} knows ${value}.`,
       code: 'conflict',
+      breach: 'different-choices',
       instance,
       node,
     });
@@ -153,6 +155,7 @@ function judgeBacking(
     if (chosen !== 'no') continue;
     findings.violation({
       sentence: `Instance ${instanceText(run, instance)}: ${node} knows ${value} to be chosen, but no quorum of ${journalWord(run)}s voted for it in one round.`,
+      breach: shortfallOf(votes.ballots(instance).filter((ballot) => ballot.value === value)),
       instance,
       node,
     });
@@ -163,4 +166,11 @@ function judgeBacking(
       ? `The logs show no quorum for the chosen value in instances ${listed(open)}. ${lostAdvice}`
       : `The quorum behind the value depends on unread journals in instances ${listed(open)}.`,
   );
+}
+
+/** A choice need not name its round. Only if its value has votes in one kind of round, that tells which quorum it lacks. */
+function shortfallOf([first, ...others]: readonly Ballot[]): Breach {
+  if (first === undefined || others.some(({ roundKind }) => roundKind !== first.roundKind))
+    return 'choice-without-quorum';
+  return `too-few-${first.roundKind}-votes`;
 }

@@ -4,6 +4,22 @@ import type { Verdict } from '../verdict.ts';
 /** Further violations are only counted, because they repeat the first few. */
 const spelledOutMax = 20;
 
+/** What a node has done wrong. A pick is wrong if a later round has another value than the chosen one, and it is named after that value. */
+export type Breach =
+  | 'lower-promise'
+  | 'vote-below-promise'
+  | 'vote-below-vote'
+  | 'second-fast-vote'
+  | 'divided-classic-round'
+  | 'too-few-promises'
+  | 'too-few-classic-votes'
+  | 'too-few-fast-votes'
+  | 'choice-without-quorum'
+  | 'different-choices'
+  | 'picked-new-value'
+  | 'picked-lower-round'
+  | 'picked-fast-loser';
+
 /**
  * One violation: a message, and its details as JSON. The `code` `two-chosen`: two values have the votes of a quorum. `conflict`: nodes have
  * learned or executed different values.
@@ -11,6 +27,10 @@ const spelledOutMax = 20;
 export type ClaimViolation = Readonly<{
   sentence: string;
   code?: 'two-chosen' | 'conflict';
+  /** Absent: it shows only a consequence. */
+  breach?: Breach;
+  /** Whether the node has restarted since the promise or the vote that it contradicts (default: false). */
+  isAfterRestart?: boolean;
   instance?: number;
   node?: string;
   record?: number;

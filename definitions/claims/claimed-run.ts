@@ -114,13 +114,16 @@ function logOf({ node, claims, mayLack }: NodeClaims, { rounds, instances }: Num
   const state = isDamaged ? 'damaged' : claims.some((claim) => 'line' in claim) ? 'complete' : 'missing';
   const [events, elections, implied]: [TraceClaim[], LoggedElection[], VoteClaim[]] = [[], [], []];
   let records: JournalClaim[] = [];
-  const journals: JournalClaims[] = [{ node, state, records, implied }];
+  let restarts: number[] = [];
+  const journals: JournalClaims[] = [{ node, state, records, implied, restarts }];
   // A node may log a claim again when a message is repeated, or when it reads its data after a restart.
   const logged = new Set<string>();
   const latest = new Map<number, LoggedElection>();
   let lastOfPhase1: 'none' | 'promise' | 'election' = 'none';
   for (const claim of claims) {
-    if (claim.event === 'replacement') journals.push({ node, state, records: (records = []) });
+    if (claim.event === 'replacement')
+      journals.push({ node, state, records: (records = []), restarts: (restarts = []) });
+    if (claim.event === 'restart') restarts.push(records.length);
     if (!('line' in claim)) continue;
     const round = claim.round === undefined ? 0 : rounds.numberOf(claim.round);
     const instance = instances.numberOf(claim);

@@ -51,6 +51,7 @@ function electionVerdict({ nodes, permitted, elections, roundText }: LoggedRun):
     const counted = voters.length === 0 ? 'nobody' : listed(voters, nodes.length);
     findings.violation({
       sentence: `${node} began to lead ${roundText(round)} with the promises of ${counted}, which is not a quorum.`,
+      breach: 'too-few-promises',
       node,
     });
   }

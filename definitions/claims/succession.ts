@@ -23,6 +23,7 @@ export function successionVerdicts(run: LoggedRun): readonly NamedVerdict[] {
     findings.violation({
       sentence: `Instance ${instanceText(instance)}: ${node} built ${roundText(round)} on ${picked}, although ${roundText(skipped.round)} had chosen ${skipped.value}.`,
       code: 'two-chosen',
+      breach: basis === 0 ? 'picked-new-value' : 'picked-lower-round',
       instance,
       node,
     });
