@@ -16,7 +16,7 @@ export type {
   VoteClaim,
 } from './claims/claim-events.ts';
 export { checkCountedVotes } from './claims/counted-votes.ts';
-export { type Breach, type ClaimViolation, claimViolations, Findings, listed } from './claims/findings.ts';
+export { type Breach, claimViolations, Findings, listed } from './claims/findings.ts';
 export { countTightEvents, type PickClaim, type TimedClaim } from './claims/tight-events.ts';
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Ballot, NodeBits, VoteIndex } from './claims/vote-index.ts';

@@ -1,3 +1,4 @@
+export { type Breach, claimViolations } from '#checker';
 export { loadSetUp, plannedSetUp, type SetUpOptions, setUpOptions, workOfSetUp } from './antithesis/set-up-system.ts';
 export { type CheckedClaims, checkRunClaims } from './audit/check-run-claims.ts';
 export { logPattern } from './audit/log-pattern.ts';

@@ -20,7 +20,7 @@ export { replayedSimulationText, replaySimulation } from './replay-simulation.ts
 export { replayUntil, stoppedReplayText } from './replay-until.ts';
 export { type ChangedSystem, retest, retestedText, usualSeeds } from './retest.ts';
 export { failedAssertions } from './retest-demands.ts';
-export { explainScene } from './scenes/explain-scene.ts';
+export { explainScene, storedScene } from './scenes/explain-scene.ts';
 export { shrinkPlan, shrunkPlanText } from './shrink-plan.ts';
 export type { BaselineSystem } from './triage/baseline.ts';
 export { findingsOfRun } from './triage/findings-of-run.ts';

@@ -5,6 +5,7 @@ import { stagedText, testedRulesSentence, weakRulesSentence } from '../rules/rul
 import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
+import { failedRulesSection } from './failed-rules.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
 
@@ -23,6 +24,7 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
+${failedRulesSection(certificate.failedRules)}
 ${convictingSceneSection(certificate.scene)}
 ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
 ${comparisonSection(certificate)}

@@ -3,10 +3,12 @@ import type { HuntedSystem } from '#harness/search';
 import { verdictOf } from '#harness/verdict';
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
+import type { NamedRule } from '../rules/named-rules.ts';
 import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
 import { type Change, changeObjection } from './change-over.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
+import { failedRulesSuffix } from './failed-rules.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
 
@@ -75,6 +77,8 @@ export type Certificate = Readonly<{
   trials: readonly Trial[];
   /** Null or absent: no test has failed in a scene. */
   scene?: ConvictingScene | null;
+  /** The rules of Paxos behind the first failed test. Empty: none can be named. Null or absent: no test on a definition has failed. */
+  failedRules?: readonly NamedRule[] | null;
   controls: readonly Control[];
   measured: readonly AnswerTime[];
   /** Empty for the built-in node. */
@@ -120,7 +124,7 @@ export type Answer = Readonly<{
 }>;
 
 /** `passedText`: the reason if nothing speaks against the change. */
-type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'change' | 'isInterrupted'> &
+type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'failedRules' | 'change' | 'isInterrupted'> &
   Readonly<{ proofs: Proofs; passedText: string }>;
 
 const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: 'NOT ENOUGH EVIDENCE' } as const;
@@ -132,12 +136,13 @@ const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: '
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
+  const rules = failedRulesSuffix(certificate.failedRules);
   const objections = [
     ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
     ...(ofChange?.verdict === 'invalid' ? [ofChange.reason] : []),
     ...(lostText === null ? [] : [lostText]),
     ...trials.flatMap(({ what, verdict, sentence }) =>
-      verdict === 'invalid' ? `a test failed (${what}): ${sentence.replace(/\.$/, '')}` : [],
+      verdict === 'invalid' ? `a test failed (${what}): ${sentence.replace(/\.$/, '')}${rules}` : [],
     ),
   ];
   const wanted = [

@@ -21,6 +21,7 @@ import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
 import { convictingScene, convictingSceneLines } from './convicting-scene.ts';
+import { failedRules, failedRulesLines } from './failed-rules.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
 import type { Tested, TestSource } from './test-source.ts';
@@ -128,6 +129,8 @@ export async function certify({
     rules: source.hasLeader === undefined ? [] : untestedRules('no tests ran'),
     ...tests,
     scene,
+    failedRules:
+      source.system === undefined ? null : await failedRules(tests.trials, { candidate, reduced: scene, say }),
     delaysFrom: options.latency ?? null,
     environment,
     isInterrupted: signal.aborted,
@@ -152,6 +155,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   const listsRules = trials.length > 0 && failed === undefined && certificate.rules.length > 0;
   const evidence = [
     ...(listsRules ? [weakRulesSentence(certificate.rules)] : []),
+    ...failedRulesLines(certificate.failedRules),
     ...convictingSceneLines(certificate.scene),
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
     ...(denseHunt?.lines.slice(0, 2) ?? []),

@@ -1,0 +1,90 @@
+import { existsSync } from 'node:fs';
+import { type Content, counted, htmlList, markup, OperatingError, visibleText } from '#foundation';
+import { labelled, type RunResults } from '#harness/report';
+import { readJson, readPlan, runFiles } from '#harness/run';
+import { storedFailure, storedScene } from '#harness/search';
+import { NamedQuorums } from '#nemesis';
+import { type QuorumSystem, quorumFamily } from '#quorums';
+import { type NamedRule, namedRules } from '../rules/named-rules.ts';
+import type { Trial } from './certificate.ts';
+import type { ConvictingScene } from './convicting-scene.ts';
+
+/** `reduced` null: the scene was not reduced, so the one of the run counts. */
+type RulesRequest = Readonly<{ candidate: QuorumSystem; reduced: ConvictingScene | null; say: (line: string) => void }>;
+
+const shownMax = 3;
+const noRule = 'No rule of Paxos can be named, because neither a scene nor claims point to one.';
+const onlySuspects = 'These rules are only suspects. The mistake may be elsewhere.';
+
+/** The rules of Paxos behind the first failed test. Null: no test has failed. */
+export async function failedRules(
+  trials: readonly Trial[],
+  { candidate, reduced, say }: RulesRequest,
+): Promise<readonly NamedRule[] | null> {
+  const failed = trials.find(({ verdict }) => verdict === 'invalid');
+  if (failed === undefined) return null;
+  if (failed.directory === undefined || !existsSync(failed.directory)) return [];
+  try {
+    const files = runFiles(failed.directory);
+    const plan = readPlan(files);
+    const violation = await storedFailure(files);
+    const shown = reduced?.explanation.scene?.shown ?? (violation && (await storedScene({ files, plan }, violation)));
+    return namedRules({
+      verdicts: (readJson(files.results) as RunResults).facts.verdicts,
+      scene: shown?.played ?? null,
+      isReduced: reduced !== null && reduced.explanation.enough !== null,
+      quorums: new NamedQuorums(plan.nodes, quorumFamily(candidate)),
+      environment: plan.environment,
+    });
+  } catch (error) {
+    // The answer is known already, and must not get lost.
+    if (!(error instanceof OperatingError)) throw error;
+    say(`naming the rules: ${error.message}`);
+    return [];
+  }
+}
+
+/** For the first line, such as `. Broken rule: keep-promise. Suspected rule: promise-survives-power`. Empty: there is none. */
+export function failedRulesSuffix(rules: readonly NamedRule[] | null = null): string {
+  return Object.entries(grouped(rules?.slice(0, shownMax) ?? []))
+    .filter(([, own]) => own.length > 0)
+    .map(([label, own]) => `. ${label} ${own.length === 1 ? 'rule' : 'rules'}: ${own.map(({ id }) => id).join(', ')}`)
+    .join('');
+}
+
+export function failedRulesLines(rules: readonly NamedRule[] | null = null): readonly string[] {
+  if (rules === null) return [];
+  if (rules.length === 0) return [noRule];
+  const shown = rules.slice(0, shownMax);
+  const { Broken, Suspected } = grouped(shown);
+  const linesOf = (rule: NamedRule): readonly string[] => {
+    const [reason] = rule.reasons;
+    const isRepeated = shown[shown.indexOf(rule) - 1]?.reasons[0] === reason;
+    return [`${rule.id}: ${rule.words}`, `  ${isRepeated ? 'The reason is the same.' : reason}`];
+  };
+  const more = rules.length - shown.length;
+  return [
+    ...labelled({ label: 'Broken', lines: Broken.flatMap(linesOf) }),
+    ...labelled({
+      label: 'Suspected',
+      lines: Suspected.length === 0 ? [] : [onlySuspects, ...Suspected.flatMap(linesOf)],
+    }),
+    ...(more === 0 ? [] : labelled({ label: 'More', lines: [`The page names ${counted(more, 'further rule')}.`] })),
+  ].map((line) => visibleText(line));
+}
+
+export function failedRulesSection(rules: readonly NamedRule[] | null = null): Content {
+  if (rules === null) return null;
+  const { Broken, Suspected } = grouped(rules);
+  const list = (own: readonly NamedRule[]): Content =>
+    htmlList(
+      own.map(({ id, words, reasons }) => markup`<strong>${words}</strong> (<code>${id}</code>) ${reasons.join(' ')}`),
+    );
+  return markup`${Broken.length > 0 && markup`<h2>Broken rules</h2>${list(Broken)}`}
+${Suspected.length > 0 && markup`<h2>Suspected rules</h2><p>${onlySuspects} The most specific one comes first.</p>${list(Suspected)}`}
+${rules.length === 0 && markup`<p>${noRule}</p>`}`;
+}
+
+function grouped(rules: readonly NamedRule[]): Readonly<Record<'Broken' | 'Suspected', readonly NamedRule[]>> {
+  return { Broken: rules.filter(({ isBroken }) => isBroken), Suspected: rules.filter(({ isBroken }) => !isBroken) };
+}
