@@ -1,8 +1,6 @@
 import type { NamedVerdict } from '#interfaces';
-import type { NamedQuorums, PlayedScene } from '#nemesis';
+import { type NamedQuorums, type PaxosRule, type PlayedScene, paxosRules, type RuleNeed } from '#nemesis';
 import { claimedBreaches } from './claimed-breaches.ts';
-import { type PaxosRule, paxosRules } from './paxos-rules.ts';
-import type { RuleNeed } from './rule-needs.ts';
 import { type SignKind, sceneSigns } from './scene-signs.ts';
 import { stagingOf } from './staged-rules.ts';
 
@@ -22,7 +20,7 @@ const strengths = ['broken', 'breach', 'misconduct', 'trouble', 'indirect', 'rac
 
 type Mention = Readonly<{ id: string; strength: (typeof strengths)[number]; reason: string }>;
 
-const raceNeeds: readonly RuleNeed[] = ['fast rounds', 'leader', 'overtaking', 'votes of two rounds'];
+const raceNeeds: readonly RuleNeed[] = ['fast rounds', 'holes', 'leader', 'overtaking', 'votes of two rounds'];
 
 /** The rules that the claims of a failed run show to be broken, and then the suspects, the most specific first. Pure. */
 export function namedRules(run: FailedRun): readonly NamedRule[] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paxosRules } from './paxos-rules.ts';
+import { paxosRules } from '#nemesis';
 import { sceneSigns } from './scene-signs.ts';
 import { playedScene, ruleSetting } from './testing/played-scene.ts';
 
@@ -51,6 +51,9 @@ test.each<Case>([
   ['promise-survives-power', '5/3/3', 'lead 5 ok 43+; power 3; write 1 ok 23+', 'power 3', 'power 2'],
   ['keep-promise', '5/3/3', 'lead 5 ok 43+; write 1 ok 23+', 'write 1', 'write 5'],
   ['highest-round', '5/3/3/4', 'write 1 ok 23 23+; read 5 ok 43 43+', '23 23+', '234+'],
+  ['fast-vote-survives-restart', '5/3/3/4', 'write 2 ok 134+; kill 3; read 5 open 3/', 'open 3/', 'open 4/'],
+  ['recover-behind-hole', '5/3/3/4', 'read 2 open 3/; write 3 open 145; lead 1 ok 45+', 'open 3/', 'open 34/'],
+  ['apply-in-order', '5/3/3/4', 'write 2 ok 345+; read 3 ok 145+', 'ok 145', 'ok 125'],
 ])('with a leader, %s is the first suspect only if the scene has its sign', (...row) => {
   expect(isFirst(row, 'n1')).toEqual([true, false]);
 });

@@ -39,8 +39,14 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
       someTurn((turn, play) => turn.hasLed && readsAlone(turn, play)),
     ],
     [['read-quorum'], 'a node answers a read without hearing a quorum', someTurn(readsAlone)],
+    [['apply-in-order'], 'a voter of a write answers a read without being told the result', somePair(readsBehindHole)],
   ],
   trouble: [
+    [
+      ['fast-vote-survives-restart'],
+      'a voter of a fast round restarts, and then gets another value of that round',
+      somePair(reachesRestartedVoter),
+    ],
     [
       ['sync-before-answer', 'vote-survives-power', 'promise-survives-power'],
       'a node loses its power just after its answer',
@@ -48,6 +54,11 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
     ],
     ...restartRows('power', 'loses its power'),
     ...restartRows('kill', 'is killed'),
+    [
+      ['recover-behind-hole', 'report-behind-hole'],
+      'a write gets its votes behind a request that these voters have missed',
+      somePair(liesBehindHole),
+    ],
     [['repeated-answers'], 'answers arrive twice', someTurn(hasCopies)],
     [
       ['old-answers'],
@@ -197,6 +208,24 @@ function readsOpenWrite(write: SeenTurn, read: SeenTurn, { turns, lastRequest }:
   const isReplaced = turns.some((turn) => write.place < turn.place && turn.place < read.place && isWritten(turn));
   const isRead = read.request === 'read' && read.outcome === 'ok' && lastRequest > read.place;
   return isChange(write.request) && write.outcome !== 'ok' && isRead && !isReplaced;
+}
+
+function reachesRestartedVoter(write: SeenTurn, rival: SeenTurn, play: FailedPlay): boolean {
+  const isVoter = ({ node, place }: Restart): boolean =>
+    write.place < place && place < rival.place && write.told.includes(node) && rival.told.includes(node);
+  return missesFastWrite(write, { ...rival, isResumed: false }, play) && play.restarts.some(isVoter);
+}
+
+function liesBehindHole(first: SeenTurn, write: SeenTurn, play: FailedPlay): boolean {
+  const isAwareAlone = write.asked.every((node) => first.told.includes(node) === (node === write.node));
+  const isWaiting = isChange(write.request) && write.outcome === 'open' && play.quorums.hold('classic', write.asked);
+  return play.hasLeader && first.outcome === 'open' && isAwareAlone && isWaiting && !isElectedBetween(first, write, play);
+}
+
+function readsBehindHole(write: SeenTurn, read: SeenTurn, play: FailedPlay): boolean {
+  const isUntold = write.told.includes(read.node) && !read.asked.includes(write.node) && read.waves.length === 1;
+  const hasRead = read.request === 'read' && read.outcome === 'ok' && play.quorums.hold('fast', read.asked);
+  return play.hasLeader && isWritten(write) && isUntold && hasRead && !isElectedBetween(write, read, play);
 }
 
 function areRivals(one: SeenTurn, next: SeenTurn): boolean {
