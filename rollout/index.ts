@@ -14,13 +14,15 @@ export { definitionTests } from './certify/definition-tests.ts';
 export { plainProofs } from './certify/proofs.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
 export { complaintOf } from './certify/trial-outcome.ts';
-export type { MeasurementContext } from './measure/measure-nodes.ts';
+export { builtInHabits } from './measure/crash-figures.ts';
+export { type MeasurementContext, measureCrashes } from './measure/measure-nodes.ts';
 export {
   type AvailabilityRow,
   type MeasureResults,
   measuredText,
   namesInWords,
   outcomeOf,
+  rowText,
 } from './measure/measure-results.ts';
 export { observeCluster } from './measure/observe-cluster.ts';
 export { planMeasurement } from './measure/plan-measurement.ts';

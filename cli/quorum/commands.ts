@@ -240,7 +240,10 @@ const certifyHelp: HelpPage = {
 const measureHelp: HelpPage = {
   rare: [...allSizes, '--image', '--today'],
   notes: [sizesNote],
-  details: ['For each path, it kills as many nodes as the path survives, and then one more.'],
+  details: [
+    'For each path, it kills as many nodes as the path survives, and then one more.',
+    'With --system, it also tries writes after each number of crashes, with and without the leader.',
+  ],
   statuses: '0 as predicted, 1 not as predicted, 2 a path could not be measured, 254 wrong usage or unsafe quorums',
   moreExamples: ['quorum measure --nodes 5 --phase1 3 --classic 3 --fast 4 --environment process'],
   example: ['quorum measure 5/4/2 --system examples/systems/flexible-paxos.yaml'],

@@ -11,7 +11,6 @@ import type { RunWorkload } from '../run/workloads.ts';
 /** `invoked`: operations that began in a span of time; `written`: the writes among them that succeeded. */
 export type LoadCounts = Readonly<{ invoked: number; written: number }>;
 
-const ratePerSecond = 50;
 const opTimeoutMs = 2000;
 const heldNs = 50e6;
 /** No client of the load has this number. */
@@ -29,8 +28,12 @@ export class SteadyLoad implements AsyncDisposable {
   target: string | null = null;
   /** Whether no new operation begins. */
   isHeld = false;
+  /** Each of these nodes gets an operation whenever one is due, so that they collide. It overrides `target`. */
+  together: readonly string[] = [];
+  /** Those of them that have not got theirs yet. */
+  #waiting: readonly string[] = [];
 
-  constructor(plan: RunPlan, workload: RunWorkload, cluster: Cluster) {
+  constructor(plan: RunPlan, workload: RunWorkload, cluster: Cluster, ratePerSecond: number = 50) {
     const { clock } = cluster;
     const rng = seededRng(plan.seed).fork('steady load');
     const places = new Map<Op['process'], number>();
@@ -70,11 +73,13 @@ export class SteadyLoad implements AsyncDisposable {
     return {
       next: (context) => {
         if (this.isHeld) return { kind: 'pending', untilNs: context.nowNs + heldNs, generator: this.#directed(source) };
-        const next = source.next(context);
+        const next = source.next(this.#waiting.length > 0 ? { ...context, isBurst: true } : context);
         if (next.kind === 'done') return next;
         const generator = this.#directed(next.generator);
-        if (next.kind === 'pending' || this.target === null) return { ...next, generator };
-        return { kind: 'op', op: { ...next.op, node: this.target }, generator };
+        if (next.kind === 'pending') return { ...next, generator };
+        const [node = this.target, ...others] = this.#waiting.length > 0 ? this.#waiting : this.together;
+        this.#waiting = others;
+        return node === null ? { ...next, generator } : { kind: 'op', op: { ...next.op, node }, generator };
       },
       update: (event, context) => this.#directed(source.update(event, context)),
     };

@@ -210,7 +210,10 @@ const anyTrouble = ['none', 'witnesses-restart', 'power-at-answer'] as const;
 
 export const logPolicy: LogPolicy = {
   plots: {
-    fast: { troubles: [...anyTrouble, 'none', 'none', 'witnesses-restart', 'witnesses-restart', 'repeats', 'repeats'], isFast: true },
+    fast: {
+      troubles: [...anyTrouble, 'none', 'none', 'witnesses-restart', 'witnesses-restart', 'repeats', 'repeats'],
+      isFast: true,
+    },
     collision: { troubles: ['none', 'none', 'witnesses-restart', 'witnesses-restart'], isFast: true },
     'silent-voters': { troubles: ['none'], isFast: true },
     opening: { troubles: ['none'], isFast: true },

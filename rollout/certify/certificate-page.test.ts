@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
+import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
+import { comparedCrashes } from './crashes-text.ts';
+import { sizes } from './testing/sizes.ts';
 import { picksSentence } from './wanted-picks.ts';
 
 const today: QuorumSystem = { kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: null };
@@ -19,6 +22,7 @@ const certificate: Certificate = {
   safety: 'safe',
   objection: null,
   comparison: comparison(today, candidate, usualCircumstances),
+  crashes: { today: {}, candidate: {}, loss: null },
   proof: { today: [], candidate: [] },
   counterexample: [],
   zones: null,
@@ -67,6 +71,15 @@ test('the first lines of the page say that no contested pick could be seen', () 
   expect(page.split('</header>')[0]).toContain('No contested pick could be seen');
 });
 
+test('the page begins with a loss of crashes, and shows no figure of a path that writes cannot use', () => {
+  const [was, will] = [2, 1].map((crashes) => ({ writes: { promised: 2, measured: crashes } }));
+  const crashes = comparedCrashes(was ?? {}, will ?? {}, false);
+  const page = certificatePage({ ...certificate, crashes }, { verdict: 'valid', words: '', reason: '' });
+  expect(page.split('</header>')[0]).toContain('Writes survive fewer crashes after this change: 1 instead of 2');
+  expect(page).toContain('<td>writes, whichever nodes crash</td><td>2</td><td>2</td><td>2</td><td>1</td>');
+  expect(page).not.toContain(': crashes survived');
+});
+
 test('the page shows predicted and measured latencies side by side, and why they differ', () => {
   const slow = { ...facts, mediansMs: [61] };
   expect(answerTimeRows([answerTime(facts), answerTime(slow)])).toEqual([
@@ -92,10 +105,15 @@ test.each([
 
 test('pictures of gains and losses come before the table', () => {
   const flexible = comparison(today, { ...today, phase1: 4, classic: 2 }, usualCircumstances);
-  const page = certificatePage({ ...certificate, comparison: flexible }, { verdict: 'valid', words: '', reason: '' });
+  const figuresOf = (setting: string) => crashFigures(sizes(setting), builtInHabits, []);
+  const crashes = comparedCrashes(figuresOf('5/3/3'), figuresOf('5/4/2'), false);
+  const page = certificatePage(
+    { ...certificate, comparison: flexible, crashes },
+    { verdict: 'valid', words: '', reason: '' },
+  );
   const [picture = ''] = page.slice(page.indexOf('<svg'), page.indexOf('<table')).split('</svg>');
-  expect(picture).toContain('Crashes survived. writes: today 2, new 1; writes if the leader lives: today 2, new 3');
-  expect(picture).toMatch(/>writes<.*\n.*▼ loss[^]*>writes if the leader lives<.*\n.*▲ gain/);
+  expect(picture).toContain('Crashes survived. writes, whichever nodes crash: today 2, calculated, new 1, calculated;');
+  expect(picture).toMatch(/>writes, whichever nodes crash<.*\n.*▼ loss[^]*>writes if the leader lives<.*\n.*▲ gain/);
 });
 
 test('each rule has its count, or the reason why it was not tested', () => {

@@ -5,6 +5,7 @@ import { stagedText, testedRulesSentence, weakRulesSentence } from '../rules/rul
 import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
+import { crashesTable } from './crashes-text.ts';
 import { failedRulesSection } from './failed-rules.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
@@ -16,11 +17,12 @@ const rareFraction = 0.05;
 /** The self-contained page to attach to a change request. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
-  const { proof, counterexample, contestedPicks } = certificate;
+  const { proof, counterexample, contestedPicks, crashes } = certificate;
   const failed = trials.find((trial) => trial.verdict === 'invalid');
   return htmlPage(
     { title: `${today} → ${candidate}`, style: styleOf('certificate', 'explained') },
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
+${crashes.loss === null || counterexample.length > 0 ? '' : markup`<p><strong>${crashes.loss}</strong></p>`}
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
@@ -54,22 +56,24 @@ ${list([...trials, ...controls].map((one) => one.command))}`,
 }
 
 /** Both settings side by side; the better value of each row is named. */
-function comparisonSection({ comparison, candidate, today, measured, phases }: Certificate): Content {
-  const rows = comparison.rows
-    .filter(({ isShown }) => isShown)
-    .map(({ name, texts, better }): readonly Cell[] => [
-      name,
-      ...texts,
-      better === 'A' ? 'today' : better === 'B' ? 'new' : '',
-    ]);
+function comparisonSection({ comparison, crashes, candidate, today, measured, phases }: Certificate): Content {
+  // The crashes have a table of their own, with the measurements.
+  const others = comparison.rows.filter(({ name, isShown }) => isShown && !name.includes('crashes survived'));
+  const rows = others.map(({ name, texts, better }): readonly Cell[] => [
+    name,
+    ...texts,
+    better === 'A' ? 'today' : better === 'B' ? 'new' : '',
+  ]);
   const inShort = [
-    ...gainsAndLosses(comparison.a.price, comparison.b.price),
+    ...gainsAndLosses(comparison.a.price, comparison.b.price, crashes),
     ...measuredSentences({ measured, today, candidate }),
   ];
   return markup`<h2>What you gain and lose</h2>
 ${phases === null ? '' : markup`<p>${phases.sentences.join(' ')}</p>`}
-${gainsSvg(comparison)}
+${gainsSvg(comparison, crashes)}
 ${htmlList(inShort)}
+${table(crashesTable(crashes), '')}
+<p class="faint">Promised: calculated from the quorums. Measured: nodes of a healthy cluster were killed at once. The next table is calculated.</p>
 ${table([['', `Today: ${today}`, `New: ${candidate}`, 'Better'], ...rows], '')}
 ${pathNotes(comparison.b.price, phases?.hasLeader ?? true).map((note) => markup`<p class="faint">${note}</p>`)}`;
 }
@@ -119,7 +123,7 @@ function rulesSection({ rules }: Certificate): Content {
 function pathsSection({ paths }: Certificate): Content {
   if (paths.length === 0) return null;
   return markup`<h2>Do the nodes use these quorums?</h2>
-<p>Each path has to make progress with as many crashes as it should survive, and none with one more.</p>
+<p>The nodes have to make progress while they have the quorums for it, and none without a quorum. Each result holds for the crashes beside it.</p>
 ${table([['Path', 'Result', ''], ...paths.map(({ path, outcome, sentence }) => [path, outcome, sentence])], '')}`;
 }
 

@@ -8,6 +8,7 @@ import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
 import { type Change, changeObjection } from './change-over.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
+import type { ComparedCrashes } from './crashes-text.ts';
 import { failedRulesSuffix } from './failed-rules.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
@@ -72,7 +73,9 @@ export type Certificate = Readonly<{
   proof: Readonly<Record<'today' | 'candidate', readonly string[]>>;
   /** Quorums that share no node, and the command that breaks them, as lines; empty unless the candidate is unsafe. */
   counterexample: readonly string[];
+  /** Calculated from the quorums. */
   comparison: Comparison;
+  crashes: ComparedCrashes;
   zones: ZonesKept | null;
   trials: readonly Trial[];
   /** Null or absent: no test has failed in a scene. */

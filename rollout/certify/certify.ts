@@ -15,12 +15,14 @@ import {
   todayOf,
   witnessText,
 } from '#quorums/report';
+import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { rulesLines, weakRulesSentence } from '../rules/rules-text.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
 import { convictingScene, convictingSceneLines } from './convicting-scene.ts';
+import { comparedCrashes, crashesLines } from './crashes-text.ts';
 import { failedRules, failedRulesLines } from './failed-rules.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
@@ -84,12 +86,14 @@ export async function certify({
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const {
     foundPhases = null,
+    crashRows = { today: [], candidate: [] },
     proofs,
     ...tests
   } = untested === null && environment !== null
     ? await source.perform({
         candidate,
         today,
+        isTodayAssumed,
         testsChange: !isTodayAssumed && change?.sideBySide === 'safe',
         environment,
         delays: circumstances.delays,
@@ -103,6 +107,7 @@ export async function certify({
       })
     : noTests(untested ?? '', source);
   const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
+  const habits = phases ?? builtInHabits;
   const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
   const leftMs = timeLimitMs - nowMs();
   const system = options.explain === false ? undefined : source.system;
@@ -122,6 +127,11 @@ export async function certify({
     },
     counterexample: counterexampleIn(report, file),
     comparison: comparison(today, candidate, { ...circumstances, ...(phases !== null && { protocol: phases }) }),
+    crashes: comparedCrashes(
+      crashFigures(today, habits, crashRows.today),
+      crashFigures(candidate, habits, crashRows.candidate),
+      isTodayAssumed,
+    ),
     phases,
     zones: report.zones,
     contestedPicks: null,
@@ -150,16 +160,18 @@ export async function certify({
 
 /** The answer with its reason and the path of the page, as text. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, contestedPicks, denseHunt, trials, phases } = certificate;
+  const { counterexample, contestedPicks, denseHunt, trials, phases, crashes } = certificate;
   const failed = trials.find(({ verdict }) => verdict === 'invalid');
   const listsRules = trials.length > 0 && failed === undefined && certificate.rules.length > 0;
   const evidence = [
     ...(listsRules ? [weakRulesSentence(certificate.rules)] : []),
+    ...(crashes.loss === null || counterexample.length > 0 ? [] : [crashes.loss]),
     ...failedRulesLines(certificate.failedRules),
     ...convictingSceneLines(certificate.scene),
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
     ...(denseHunt?.lines.slice(0, 2) ?? []),
     ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
+    ...(failed === undefined ? crashesLines(crashes) : []),
     ...(listsRules ? rulesLines(certificate.rules) : []),
     ...counterexample.map((line) => `  ${line}`),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),

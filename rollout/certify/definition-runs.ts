@@ -7,8 +7,8 @@ import { resultOfCommand } from '#harness/subcommand';
 import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
-import { measureNodes } from '../measure/measure-nodes.ts';
-import { namesInWords, outcomeOf, pathWords } from '../measure/measure-results.ts';
+import { measureCrashes, measureNodes } from '../measure/measure-nodes.ts';
+import { type AvailabilityRow, outcomeOf, pathWords, rowText } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { ObservedRow } from '../measure/observe-paths.ts';
 import { stagingOf } from '../rules/staged-rules.ts';
@@ -26,6 +26,8 @@ import type { Neighbour } from './unsafe-neighbours.ts';
 /** The time of a run beyond its workload. The first half of it is kept free at the end, for a late run to heal and clean up. */
 const aroundRunMs = 30_000;
 const measurementMinMs = 45_000;
+/** Today's quorums are measured if the remaining time is this many times as long as the measurement of the new ones. */
+const spareTimeFactor = 3;
 /** Values of `--rate`; null: the default. In a simulation operations cost more time than waiting does. */
 const realRates = { usual: null, underLoad: 'max' } as const;
 const simulatedRates = { usual: '20', underLoad: '100' } as const;
@@ -36,6 +38,8 @@ export class DefinitionRuns {
   hasFailedPower = false;
   /** Null: no measurement has agreed with the quorums. */
   phases: FoundPhases | null = null;
+  /** What the most complete measurement of each setting has seen. */
+  readonly rows: Record<'today' | 'candidate', readonly AvailabilityRow[]> = { today: [], candidate: [] };
   readonly hunts: DenseHunts;
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
@@ -144,10 +148,14 @@ export class DefinitionRuns {
     };
   }
 
-  /** Measures whether the nodes use the quorums of the candidate. Null: there is no time for it. */
-  async measure(): Promise<readonly PathResult[] | null> {
-    const { candidate, store, startedAt, signal, say } = this.#request;
-    if (this.#leftMs() < measurementMinMs) return null;
+  /**
+   * Measures whether the nodes use the quorums of the candidate, and then the crashes that they survive with those of `today`. Null: there
+   * is no time for it.
+   */
+  async measure(today: QuorumSystem | null): Promise<readonly PathResult[] | null> {
+    const { candidate, say } = this.#request;
+    const leftBeforeMs = this.#leftMs();
+    if (leftBeforeMs < measurementMinMs) return null;
     const seed = this.#nextSeed('others');
     const [, , ...options] = runArguments(this.#target, candidate);
     // `quorum measure` takes the quorums as its argument.
@@ -158,37 +166,54 @@ export class DefinitionRuns {
       '--seed',
       seed,
     ]);
-    const { rows, phases } = await measureNodes({
-      test: planOf(this.#target, candidate, { nemesis: 'none', seed }),
+    const results = await measureNodes({
+      ...this.#measurementOf(candidate, seed),
       hiddenFast: this.#hiddenFast,
+      earlierRows: this.rows.candidate,
       testWith: (quorums) => planOf(this.#target, quorums, { nemesis: 'none', seed }),
-      system: candidate,
-      environment: this.#environment,
-      storeDirectory: store,
-      startedAt,
-      signal: AbortSignal.any([signal, AbortSignal.timeout(Math.round(this.#leftMs() - aroundRunMs / 2))]),
       say: (line) => say(`measuring with nodes down: ${line}`),
     });
+    const { rows, phases, outcome: whole } = results;
+    if (whole !== 'unmeasured' || agreeing(rows) >= agreeing(this.rows.candidate)) this.rows.candidate = rows;
     if (phases !== undefined && (phases.needs !== null || this.phases === null)) this.phases = phases;
     this.#hiddenFast = rows.find(({ isHidden }) => isHidden === true);
+    // The answer does not depend on today's figures, so they must not take the time of the remaining tests.
+    const hasTime = this.#leftMs() > aroundRunMs + spareTimeFactor * (leftBeforeMs - this.#leftMs());
+    if (today !== null && this.rows.today.length === 0 && whole !== 'contradicted' && hasTime) {
+      const sayToday = (line: string): void => say(`measuring today's quorums: ${line}`);
+      const measurement = { ...this.#measurementOf(today, seed), say: sayToday };
+      this.rows.today = await measureCrashes(measurement, {
+        hasLeader: this.#target.hasLeader,
+        needs: this.phases?.needs ?? null,
+      });
+    }
     return [...new Set(rows.map(({ path }) => path))].map((path) => {
       const own = rows.filter((row) => row.path === path);
       const outcome = outcomeOf(own);
       const shown = own.filter(({ agrees }) => outcome === 'agrees' || agrees !== true);
-      const sentences = shown.map(({ killed, predicted, measured }) =>
-        killed === null ? measured : `without ${namesInWords(killed)}, ${predicted} was predicted: ${measured}`,
-      );
       const violated = own.find(({ isViolation }) => isViolation === true);
       const contradicted = own.find(({ agrees }) => agrees === false);
       return {
         ...(contradicted !== undefined && { seen: contradictionText(contradicted, candidate) }),
         ...(outcome === 'unmeasured' && own.some(({ isHidden }) => isHidden === true) && { isHidden: true }),
         ...(violated !== undefined && { violation: { sentence: violated.measured, command } }),
-        path: path === 'leaderChange' ? pathWords[path] : `${pathWords[path]} path`,
+        path: path === 'fast' || path === 'classic' ? `${path} path` : pathWords[path],
         outcome,
-        sentence: sentences.join('; '),
+        sentence: shown.map(rowText).join('; '),
       };
     });
+  }
+
+  #measurementOf(system: QuorumSystem, seed: string): Omit<Parameters<typeof measureCrashes>[0], 'say'> {
+    const { store, startedAt, signal } = this.#request;
+    return {
+      test: planOf(this.#target, system, { nemesis: 'none', seed }),
+      system,
+      environment: this.#environment,
+      storeDirectory: store,
+      startedAt,
+      signal: AbortSignal.any([signal, AbortSignal.timeout(Math.round(this.#leftMs() - aroundRunMs / 2))]),
+    };
   }
 
   /** The faults of a test that these quorums and this machine allow. */
@@ -214,4 +239,8 @@ export class DefinitionRuns {
   #nextSeed(of: 'scenes' | 'others'): string {
     return String(this.#target.firstSeed + this.#seedsUsed[of]++);
   }
+}
+
+function agreeing(rows: readonly AvailabilityRow[]): number {
+  return rows.filter(({ agrees }) => agrees === true).length;
 }

@@ -7,11 +7,13 @@ import {
   systemOf,
   unpassable,
 } from '#definitions';
-import { askedSeed, invariant } from '#foundation';
+import { askedSeed, invariant, UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
-import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { examineQuorums, type QuorumSystem, usesFastRounds } from '#quorums';
+import { rowText } from '../measure/measure-results.ts';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
+import { separatesPhases } from '../measure/observe-phases.ts';
 import { testedRulesSentence } from '../rules/rules-text.ts';
 import { ruleCounts } from '../rules/staged-rules.ts';
 import type { Certificate } from './certificate.ts';
@@ -87,16 +89,25 @@ function obstacleOf({ quorums, claims }: SystemDefinition, { requireContestedPic
   return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
 }
 
+/** Whether the quorums are safe, and a run can be planned with them. */
+function runsWith(target: RunTarget, quorums: QuorumSystem): boolean {
+  try {
+    planOf(target, quorums, { nemesis: 'none' });
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+  return examineQuorums(quorums).safety === 'safe';
+}
+
 async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
   const { candidate, today, environment } = request;
   const can = capabilitiesOf(definition, environment);
-  const ofToday = request.testsChange ? unpassable(today, target.tested.name, definition) : null;
+  const ofToday = request.isTodayAssumed ? null : unpassable(today, target.tested.name, definition);
+  const isSame = quorumsArgument(today) === quorumsArgument(candidate);
+  const measuresToday = !request.isTodayAssumed && ofToday === null && !isSame && runsWith(target, today);
   const testsChange =
-    request.testsChange &&
-    ofToday === null &&
-    can.has('quorum-change') &&
-    can.has('persistence') &&
-    quorumsArgument(today) !== quorumsArgument(candidate);
+    request.testsChange && ofToday === null && can.has('quorum-change') && can.has('persistence') && !isSame;
   if (testsChange) planOf(target, today, { nemesis: 'none' });
   const runs = await DefinitionRuns.open(target, request);
   const hasClaims = definition.claims !== undefined;
@@ -132,7 +143,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     ...(simulated !== null && { runBeside: simulated.run.bind(simulated) }),
     isLate: () => request.nowMs() > request.timeLimitMs * scenesFirstShare,
     afterScenes: () => runs.beginHunt(),
-    measure: () => runs.measure(),
+    measure: () => runs.measure(measuresToday ? today : null),
     say: request.say,
   });
   const ofStoppedHunt = await hunts.stop();
@@ -142,6 +153,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     rules: ruleCounts(stagingsOf(evidence), setting, { playsScenes }),
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
+    crashRows: isSame ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
     trials: [
       ...trialsOf([...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }]),
       ...evidence.paths.flatMap(({ path, violation }): Tested['trials'] =>
@@ -188,8 +200,14 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
               ? 'The change itself: it is tested if --today names other quorums and the definition has "changeQuorums" and keeps data.'
               : `The change itself: the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}.`,
           ]),
+      ...runs.rows.today
+        .filter(({ agrees }) => agrees !== true)
+        .map((row) => `Today's quorums, which the answer does not judge: ${rowText(row)}.`),
       ...(usesFastRounds(candidate)
-        ? ['The recovery of collisions with nodes down: it was computed, not measured.']
+        ? ['The worst collision with nodes down: writes came at the same moments, but their votes were not steered.']
+        : []),
+      ...(usesFastRounds(candidate) && separatesPhases(candidate)
+        ? ['Writes with only a classic quorum, in a cluster that has left its fast round before the crashes.']
         : []),
       'Answer times: they were computed, not measured.',
       'The load of your clients, and faults that last longer than the tests.',

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
+import { crashFigures } from '../measure/crash-figures.ts';
+import { comparedCrashes } from './crashes-text.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 
 const today: QuorumSystem = { kind: 'cardinality', nodes: 7, phase1: 4, classic: 4, fast: null };
@@ -15,22 +17,24 @@ function sentences(candidate: QuorumSystem, ms: number | null = null): readonly 
     clients: null,
   };
   const { a, b } = comparison(today, candidate, { ...usualCircumstances, ...(ms !== null && { delays }) });
-  return gainsAndLosses(a.price, b.price);
+  const figuresOf = (system: QuorumSystem) => crashFigures(system, { hasLeader: true, needs: 'phase2' }, []);
+  return gainsAndLosses(a.price, b.price, comparedCrashes(figuresOf(today), figuresOf(candidate), false));
 }
 
 test('fast rounds are faster with uniform delays, but survive fewer crashes', () => {
   expect(sentences({ ...today, fast: 6 }, 10)).toEqual([
     "Faster: with your delays, a write takes 20 ms on the fast path, and 40 ms on today's classic path.",
-    "The fast path survives 1 crash, today's classic path 3 crashes.",
+    'Without collisions, the fast path survives 1 crash.',
   ]);
 });
 
-test('without delays only message delays are counted, and a less tolerant leader change is reported', () => {
+test('without delays only message delays are counted, and a small classic quorum behind a fast round is no gain', () => {
   expect(sentences({ ...today, phase1: 5, classic: 3, fast: 5 })).toEqual([
     "Probably faster: a write waits for 2 message delays on the fast path, and for 4 on today's classic path. Use --latency to get times.",
-    "The fast path survives 2 crashes, today's classic path 3 crashes.",
-    "The classic path, which is the fallback, survives 4 crashes, today's classic path 3 crashes.",
-    "A leader change survives 2 crashes, today's 3 crashes.",
+    'Whichever nodes crash, writes survive 2 crashes, and 3 today.',
+    'If the leader lives, writes survive 2 crashes, and 3 today.',
+    'Without collisions, the fast path survives 2 crashes.',
+    'A leader change survives 2 crashes, and 3 today.',
   ]);
 });
 

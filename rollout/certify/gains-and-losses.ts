@@ -1,30 +1,20 @@
 import type { Comparison } from '#quorums/report';
+import { type FigureName, figureNames } from '../measure/crash-figures.ts';
+import { bestKnown, type ComparedCrashes } from './crashes-text.ts';
 
 type Price = Comparison['a']['price'];
 type PathPrice = NonNullable<Price['paths']['classic']>;
 
-/**
- * Describes how the change affects writes and fault tolerance. Uses the fast path if there is one, otherwise the classic
- * path.
- */
-export function gainsAndLosses(today: Price, candidate: Price): readonly string[] {
+/** Describes how the change affects the time of a write, on the fast path if there is one, and the crashes that are survived. */
+export function gainsAndLosses(today: Price, candidate: Price, crashes: ComparedCrashes): readonly string[] {
   const old = writePath(today);
   const next = writePath(candidate);
   if (old === null || next === null) return [];
-  const oldName = `today's ${old.name}`;
-  const oldLeader = today.paths.leaderChange;
-  const nextLeader = candidate.paths.leaderChange;
   return [
-    speedSentence(old.price, next.price, { old: oldName, next: `the ${next.name}` }),
-    ...crashSentence(old.price, next.price, { old: oldName, next: `The ${next.name}` }),
-    ...(next.name === 'fast path' && candidate.paths.classic !== null
-      ? crashSentence(old.price, candidate.paths.classic, {
-          old: oldName,
-          next: 'The classic path, which is the fallback,',
-        })
-      : []),
-    ...(oldLeader !== null && nextLeader !== null
-      ? crashSentence(oldLeader, nextLeader, { old: "today's", next: 'A leader change' })
+    speedSentence(old.price, next.price, { old: `today's ${old.name}`, next: `the ${next.name}` }),
+    ...figureNames(crashes.candidate).flatMap((name) => crashSentence(name, crashes)),
+    ...(old.price.survivesAnyZone === true && next.price.survivesAnyZone === false
+      ? [`The loss of one zone can stop the ${next.name}, unlike today's ${old.name}.`]
       : []),
   ];
 }
@@ -49,18 +39,20 @@ function speedSentence(old: PathPrice, next: PathPrice, names: Names): string {
   return `${word}: a write waits for ${after} message delays on ${names.next}, and for ${before} on ${names.old}. Use --latency to get times.`;
 }
 
-/** Empty if the paths are equally robust. */
-function crashSentence(old: PathPrice, next: PathPrice, names: Names): readonly string[] {
-  const was = old.crashesSurvived;
-  const will = next.crashesSurvived;
-  const losesZone = old.survivesAnyZone === true && next.survivesAnyZone === false;
-  if (was === null || will === null || (was === will && !losesZone)) return [];
-  const zone = losesZone ? `. The loss of one zone can stop it, unlike ${names.old}` : '';
-  return [`${names.next} survives ${crashes(will)}, ${names.old} ${crashes(was)}${zone}.`];
-}
+const subjects: Readonly<Record<FigureName, string>> = {
+  writes: 'Whichever nodes crash, writes survive',
+  leaderAlive: 'If the leader lives, writes survive',
+  fast: 'Without collisions, the fast path survives',
+  leaderChange: 'A leader change survives',
+};
 
-function crashes(count: number): string {
-  return count === 1 ? '1 crash' : `${count} crashes`;
+/** Empty if the figure does not change. */
+function crashSentence(name: FigureName, { today, candidate }: ComparedCrashes): readonly string[] {
+  const [was, will] = [today[name], candidate[name]].map((figure) => figure && bestKnown(figure));
+  if (will === undefined || was === will) return [];
+  return [
+    `${subjects[name]} ${will === 1 ? '1 crash' : `${will} crashes`}${was === undefined ? '' : `, and ${was} today`}.`,
+  ];
 }
 
 function rounded(ms: number): string {

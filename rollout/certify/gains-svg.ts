@@ -1,5 +1,7 @@
 import { type Content, type Markup, markup } from '#foundation';
 import type { Comparison } from '#quorums/report';
+import { type CrashFigure, figureNames, figureWords } from '../measure/crash-figures.ts';
+import { bestKnown, type ComparedCrashes } from './crashes-text.ts';
 
 type Row = Comparison['rows'][number];
 type Panel = Readonly<{ title: string; hint: string; rows: readonly Row[]; isCount: boolean }>;
@@ -7,14 +9,14 @@ type Panel = Readonly<{ title: string; hint: string; rows: readonly Row[]; isCou
 const layout = { width: 380, top: 48, row: 62, barX: 48, barWidth: 200, barHeight: 13 } as const;
 
 /** Pictures of what a change gains and loses: for each path, a bar for today above a bar for the new quorums. Pure. */
-export function gainsSvg({ rows, a, b }: Comparison): Markup {
+export function gainsSvg({ rows, a, b }: Comparison, crashes: ComparedCrashes): Markup {
   const rowsOf = (measure: string): readonly Row[] =>
     rows.flatMap((row) => {
       const [path = '', name] = row.name.split(': ');
       return row.isShown && name === measure ? [{ ...row, name: path }] : [];
     });
   const panels: readonly Panel[] = [
-    { title: 'Crashes survived', hint: 'more is better', rows: rowsOf('crashes survived'), isCount: true },
+    { title: 'Crashes survived', hint: 'more is better', rows: crashRows(crashes), isCount: true },
     { title: 'Median time in ms', hint: 'less is better', rows: rowsOf('median ms'), isCount: false },
     {
       title: 'Waiting for a quorum',
@@ -26,6 +28,23 @@ export function gainsSvg({ rows, a, b }: Comparison): Markup {
   ];
   const pictures = panels.filter((panel) => panel.rows.length > 0).map(panelSvg);
   return markup`<div class="gains">${pictures}</div>`;
+}
+
+function crashRows({ today, candidate }: ComparedCrashes): readonly Row[] {
+  const textOf = (figure: CrashFigure | undefined): string =>
+    figure === undefined ? '-' : `${bestKnown(figure)}, ${figure.measured === null ? 'calculated' : 'measured'}`;
+  return figureNames(today, candidate).map((name): Row => {
+    const [a = null, b = null] = [today[name], candidate[name]].map((figure) => figure && bestKnown(figure));
+    const better = a === null || b === null ? null : ((['A', 'same', 'B'] as const)[Math.sign(b - a) + 1] ?? null);
+    return {
+      name: figureWords[name],
+      a,
+      b,
+      texts: [textOf(today[name]), textOf(candidate[name])],
+      better,
+      isShown: true,
+    };
+  });
 }
 
 /** The delays of a write on the best path of each setting. Empty if they are the same. */
@@ -77,11 +96,10 @@ function rowSvg(row: Row, { rows, isCount }: Panel): Content {
   ];
 }
 
-function changeOf({ a, b, better }: Row): Readonly<{ word: string; colour: string }> {
+function changeOf({ a, better }: Row): Readonly<{ word: string; colour: string }> {
   if (better === 'B') return { word: '▲ gain', colour: 'var(--good)' };
   if (better === 'A') return { word: '▼ loss', colour: 'var(--bad)' };
   if (better === 'same') return { word: 'same', colour: 'var(--faint)' };
-  if (a !== null && b !== null) return { word: '', colour: 'var(--faint)' };
   return { word: a === null ? 'only new' : 'only today', colour: 'var(--ok)' };
 }
 

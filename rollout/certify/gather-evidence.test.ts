@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { paxosRules } from '#nemesis';
+import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { answerOf, type PathResult } from './certificate.ts';
 import { passedText } from './definition-tests.ts';

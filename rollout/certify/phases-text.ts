@@ -1,4 +1,4 @@
-import { crashTolerance, majority, nodeNames, type QuorumSystem } from '#quorums';
+import { majority, nodeNames, type QuorumSystem, writesSurvive } from '#quorums';
 import type { Protocol } from '#quorums/report';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 
@@ -25,11 +25,7 @@ function lossToMajorities(candidate: QuorumSystem): readonly string[] {
   const [own, usual] = [
     candidate,
     { kind: 'cardinality', ...majority(nodeNames(candidate).length), fast: null } as const,
-  ].map((system) => {
-    const { classic, leaderChange, fast } = crashTolerance(system);
-    if (classic === null || leaderChange === null) return null;
-    return Math.max(fast?.survived ?? 0, Math.min(classic.survived, leaderChange.survived));
-  });
+  ].map((system) => writesSurvive(system).leaderCrashed?.survived);
   if (typeof own !== 'number' || typeof usual !== 'number' || own >= usual) return [];
   return [
     `So writes are less available with these quorums than with majorities: they survive ${own === 1 ? '1 crash' : `${own} crashes`} instead of ${usual}.`,

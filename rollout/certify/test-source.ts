@@ -1,6 +1,7 @@
 import type { TestedSystem } from '#harness/plan';
 import type { QuorumSystem } from '#quorums';
 import type { Circumstances } from '#quorums/report';
+import type { AvailabilityRow } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { Certificate } from './certificate.ts';
 import type { ChangeMethod } from './change-over.ts';
@@ -29,6 +30,8 @@ export type TestSource = Readonly<{
 export type TestsRequest = Readonly<{
   candidate: QuorumSystem;
   today: QuorumSystem;
+  /** Whether the user did not name today's quorums. */
+  isTodayAssumed: boolean;
   /** Whether the user named today's quorums, and they may run beside the new ones. */
   testsChange: boolean;
   environment: string;
@@ -49,4 +52,9 @@ export type Tested = Pick<
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
   Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules'>> &
-  Readonly<{ proofs: Proofs; foundPhases?: FoundPhases | null }>;
+  Readonly<{
+    proofs: Proofs;
+    foundPhases?: FoundPhases | null;
+    /** What was measured with nodes down. */
+    crashRows?: Readonly<Record<'today' | 'candidate', readonly AvailabilityRow[]>>;
+  }>;

@@ -1,5 +1,5 @@
 import { nodeNames, type QuorumPath, type QuorumSystem } from '#quorums';
-import { type AvailabilityRow, namesInWords } from './measure-results.ts';
+import { type AvailabilityRow, isWritePath, namesInWords } from './measure-results.ts';
 
 const words: Readonly<Record<QuorumPath, Readonly<Record<'missing' | 'unexpected' | 'quorum', string>>>> = {
   classic: { missing: 'writes stopped', unexpected: 'writes went on', quorum: 'classic' },
@@ -18,12 +18,19 @@ export function contradictionText(
   if (killed === null) return measured;
   const nodes = nodeNames(system);
   const living = nodes.filter((node) => !killed.includes(node));
+  const [some, all] = [living, nodes].map(({ length }) => numberWords[length] ?? length);
+  if (isWritePath(path)) {
+    const nodesLeft = system.kind === 'cardinality' ? `${some} of ${all} nodes` : namesInWords(living);
+    const who = `${nodesLeft} ${path === 'leaderAlive' ? 'and a living leader' : 'after the leader had crashed'}`;
+    return predicted === 'progress'
+      ? `writes stopped with ${who}, although they have the quorums for that`
+      : `writes went on with ${who}, although they lack a quorum for that`;
+  }
   const { missing, unexpected, quorum } = words[path];
   const seen = predicted === 'progress' ? missing : unexpected;
   if (system.kind !== 'cardinality')
     return `${seen} with ${namesInWords(living)}, although they have ${predicted === 'progress' ? 'a' : 'no'} ${quorum} quorum`;
   const size =
     { classic: `R is ${system.classic}`, 'phase-1': `L is ${system.phase1}` }[quorum] ?? `F is ${system.fast}`;
-  const [some, all] = [living, nodes].map(({ length }) => numberWords[length] ?? length);
   return `${seen} with ${some} of ${all} nodes, although ${size}`;
 }

@@ -4,9 +4,18 @@ import { type PlannedTest, traitsOf } from '#harness/plan';
 import { openRun, readJson } from '#harness/run';
 import { isSupervised, superviseRun } from '#harness/runner';
 import type { Environment } from '#interfaces';
-import { crashTolerance, nodeNames, type QuorumPath, type QuorumSystem, systemJson, usesFastRounds } from '#quorums';
+import {
+  crashTolerance,
+  nodeNames,
+  type QuorumPath,
+  type QuorumSystem,
+  systemJson,
+  usesFastRounds,
+  writesSurvive,
+} from '#quorums';
 import { contradictionText } from './contradiction-text.ts';
-import { type AvailabilityRow, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
+import { crashesOf, crashFigures, type NodeHabits } from './crash-figures.ts';
+import { type AvailabilityRow, isWritePath, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
 import { claimedPhases, neededPhases } from './needed-phases.ts';
 import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';
 import { hiddenFastRow } from './observe-fast.ts';
@@ -25,6 +34,8 @@ type NodesMeasurement = MeasurementContext &
     testWith: (quorums: QuorumSystem) => PlannedTest;
     /** The row of an earlier measurement to which the fast path was hidden. */
     hiddenFast?: ObservedRow | undefined;
+    /** The rows of an earlier measurement. Its crash trials are not repeated if they all agreed. */
+    earlierRows?: readonly AvailabilityRow[];
   }>;
 
 /** Where a measurement stores its runs and reports its progress. */
@@ -57,8 +68,9 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
     rows.push(...rowsOf('fast', hiddenFast ? [hiddenFast] : await observe({ quorums, path: 'fast', predicted })));
   }
   const { writes, needsBoth, seen } = await observeWrites(system, hasLeader, observe);
+  const keepsPhase1 = needsBoth || usesFastRounds(system);
   rows.push(
-    ...rowsOf('classic', writes, Math.min(survivesOf('classic'), needsBoth ? survivesOf('leaderChange') : Infinity)),
+    ...rowsOf('classic', writes, Math.min(survivesOf('classic'), keepsPhase1 ? survivesOf('leaderChange') : Infinity)),
   );
   // Without a leader, phase 1 shows only in writes. Those with both phases have shown it already.
   const showsPhase1 = hasLeader || (separatesPhases(system) && !needsBoth);
@@ -72,6 +84,10 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
       probed.filter(({ isViolation }) => isViolation === true),
     ),
   );
+  const phases = neededPhases([...probed, ...seen]);
+  const habits = { hasLeader, needs: outcome === 'contradicted' ? null : phases.needs };
+  const hasWorked = rows.some(({ killed }) => killed !== null) && !rows.some(({ isViolation }) => isViolation === true);
+  if (hasWorked) rows.push(...(await measureCrashes(request, habits, directories)));
   return {
     version: 1,
     system: quorums,
@@ -81,7 +97,8 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
     rows,
     zones: null,
     directories,
-    ...(outcome !== 'contradicted' && { phases: neededPhases([...probed, ...seen]) }),
+    ...(outcome !== 'contradicted' && { phases }),
+    crashes: crashFigures(system, habits, rows),
     contradictions: rows.filter(({ agrees }) => agrees === false).map((row) => contradictionText(row, system)),
     notes: [
       ...(hasLeader ? [] : [leaderlessNote]),
@@ -91,9 +108,38 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   };
 }
 
+/** Tries each number of crashes, with a living leader and with a crashed one. `directories` gets those of the clusters. */
+export async function measureCrashes(
+  request: Omit<NodesMeasurement, 'testWith'>,
+  { hasLeader, needs }: NodeHabits,
+  directories: string[] = [],
+): Promise<readonly AvailabilityRow[]> {
+  const { system, earlierRows = [] } = request;
+  const earlier = earlierRows.filter(({ path }) => isWritePath(path));
+  if (outcomeOf(earlier) === 'agrees') return earlier;
+  const repeatsPhase1 = needs !== 'phase2';
+  const promised = writesSurvive(system, { repeatsPhase1: needs === null ? !hasLeader : repeatsPhase1 });
+  const rows: AvailabilityRow[] = [];
+  // Elections come first, because they show how long the nodes may take. A proposer that repeats phase 1 is no leader.
+  for (const path of hasLeader || !repeatsPhase1 ? writePaths : writePaths.slice(0, 1)) {
+    for (let crashes = 1; crashes < nodeNames(system).length; ) {
+      const slowestMs = Math.max(0, ...rows.map(({ resumedAfterMs = 0 }) => resumedAfterMs));
+      const trial = { quorums: systemJson(system), path, crashes, hasLeader, repeatsPhase1, slowestMs };
+      const observed = await withAttempts(request, trial, directories);
+      rows.push(...observed.map((row) => ({ path, survives: promised[path]?.survived ?? 0, ...row })));
+      const last = observed.at(-1);
+      if (last === undefined || observed.some(({ agrees }) => agrees !== true)) break;
+      crashes = crashesOf(last, system) + 1;
+    }
+  }
+  return rows;
+}
+
+const writePaths = ['leaderCrashed', 'leaderAlive'] as const;
+
 const fastNotes = [
   'The classic path kept a phase-1 quorum too, because a leader needs one to leave a fast round.',
-  'Collision recovery was not measured: that needs control over single messages.',
+  'Writes came to all living nodes at the same moments. The worst collision was not staged: that needs control over single messages.',
 ];
 const leaderlessNote = 'The definition has no "leader", so all operations went to one living node, as their proposer.';
 const hiddenNotes = {
@@ -155,15 +201,17 @@ async function probePhases({ system, testWith }: NodesMeasurement, observe: Obse
 }
 
 async function withAttempts(
-  request: NodesMeasurement,
+  request: Omit<NodesMeasurement, 'testWith'>,
   observation: Observation,
   directories: string[],
 ): Promise<readonly ObservedRow[]> {
   const { test, signal, say } = request;
   const { path } = observation;
+  const name = path === 'bothPhases' ? 'both phases' : pathWords[path];
+  const down = 'crashes' in observation ? `, ${observation.crashes} down` : '';
   let observed: readonly ObservedRow[] = [unmeasured('interrupted')];
   for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
-    say(`${path === 'bothPhases' ? 'both phases' : pathWords[path]}${attempt === 1 ? '' : ', second attempt'}`);
+    say(`${name}${down}${attempt === 1 ? '' : ', second attempt'}`);
     observed = await onNewCluster(request, { observation, seed: test.plan.seed + attempt - 1 }, directories);
     if (observed.some(({ isViolation, isHidden }) => isViolation === true || isHidden === true)) break;
     if (observed.every(({ agrees, predicted }) => agrees === true || (agrees === false && predicted !== 'progress')))
@@ -173,7 +221,7 @@ async function withAttempts(
 }
 
 async function onNewCluster(
-  { test, environment, storeDirectory, startedAt, signal: stop }: NodesMeasurement,
+  { test, environment, storeDirectory, startedAt, signal: stop }: Omit<NodesMeasurement, 'testWith'>,
   changes: Pick<ObservationPlan, 'observation' | 'seed'>,
   directories: string[],
 ): Promise<readonly ObservedRow[]> {

@@ -2,6 +2,7 @@ import type { ClaimFacts } from '#definitions';
 import { textTable } from '#foundation';
 import type { QuorumPath } from '#quorums';
 import { lostText, type ZonesKept, zonesText } from '#quorums/report';
+import { type CrashFigures, figureRows } from './crash-figures.ts';
 import type { FoundPhases } from './needed-phases.ts';
 
 /** The output of `quorum measure --json`. */
@@ -18,20 +19,30 @@ export type MeasureResults = Readonly<{
   directories: readonly string[];
   /** Absent for the built-in node, which needs only phase 2. */
   phases?: FoundPhases;
+  /** The crashes that the quorums promise and that the rows show. Absent for the built-in node. */
+  crashes?: CrashFigures;
   /** What the rows that differ from their predictions have shown. Absent for the built-in node. */
   contradictions?: readonly string[];
   /** Limits of this measurement, as sentences. */
   notes?: readonly string[];
 }>;
 
+/** Writes on any path, after nodes of a healthy cluster have crashed. */
+export type WritePath = 'leaderAlive' | 'leaderCrashed';
+
 /** The predicted and the measured progress of a path without the killed nodes. */
 export type AvailabilityRow = Readonly<{
-  path: QuorumPath;
+  path: QuorumPath | WritePath;
   survives: number;
   /** Null: the measurement failed before the kill. */
   killed: readonly string[] | null;
-  predicted: 'progress' | 'no progress';
+  /** `either`: the quorums promise no progress, but allow it. Only for a `WritePath`. */
+  predicted: 'progress' | 'no progress' | 'either';
   measured: string;
+  /** Absent: it is not known, or the system is the built-in node. */
+  hasProgress?: boolean;
+  /** The time until the first write after the kill. Only for a `WritePath`. */
+  resumedAfterMs?: number;
   /** Null: the path could not be measured. */
   agrees: boolean | null;
   /** Whether `measured` tells of a crash, an alarm or a failed assertion (default: false). */
@@ -59,11 +70,16 @@ export function measuredText({
   outcome,
   zones,
   phases,
+  crashes,
   contradictions = [],
   notes = [],
 }: MeasureResults): string {
   const found = [...contradictions.map((seen) => `Seen: ${seen}.`), ...(phases === undefined ? [] : [phases.sentence])];
-  return `${[...comparisonTable(rows), sentences[outcome], ...found, ...notes, ...zoneLines(zones)].join('\n')}\n`;
+  const figures =
+    crashes === undefined
+      ? []
+      : [...textTable([['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)]), ''];
+  return `${[...figures, ...comparisonTable(rows), sentences[outcome], ...found, ...notes, ...zoneLines(zones)].join('\n')}\n`;
 }
 
 /** The rows as a text table with a heading. */
@@ -82,9 +98,15 @@ export function comparisonTable(rows: readonly AvailabilityRow[]): readonly stri
       killed === null ? '-' : namesInWords(killed),
       predicted,
       measured,
-      answers.get(agrees) ?? '?',
+      predicted === 'either' && agrees === true ? '-' : (answers.get(agrees) ?? '?'),
     ]),
   ]);
+}
+
+/** A row as a part of a sentence. */
+export function rowText({ killed, predicted, measured }: AvailabilityRow): string {
+  if (killed === null) return measured;
+  return `without ${namesInWords(killed)}, ${predicted === 'either' ? 'nothing' : predicted} was predicted: ${measured}`;
 }
 
 /** The names as text, for example `n1, n2`; `nobody` for an empty list. */
@@ -92,12 +114,18 @@ export function namesInWords(names: readonly string[]): string {
   return names.length === 0 ? 'nobody' : names.join(', ');
 }
 
-export const pathWords: Readonly<Record<QuorumPath, string>> = {
+export const pathWords: Readonly<Record<AvailabilityRow['path'], string>> = {
+  leaderAlive: 'writes, leader alive',
+  leaderCrashed: 'writes, leader crashed',
   fast: 'fast',
   classic: 'classic',
   leaderChange: 'leader change',
   collisionRecovery: 'collision recovery',
 };
+
+export function isWritePath(path: string): path is WritePath {
+  return path === 'leaderAlive' || path === 'leaderCrashed';
+}
 
 function zoneLines(zones: ZonesKept | null): readonly string[] {
   if (zones === null) return [];

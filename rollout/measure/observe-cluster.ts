@@ -6,6 +6,7 @@ import type { PlannedTest, RunPlan } from '#harness/plan';
 import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
 import type { Cluster, Environment } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
+import { type CrashTrial, observeCrashes } from './observe-crashes.ts';
 import { observeFast } from './observe-fast.ts';
 import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';
 import { observeBothPhases } from './observe-phases.ts';
@@ -16,6 +17,7 @@ export type Observation = Readonly<{ quorums: object }> &
   (
     | Readonly<{ path: 'fast'; predicted: ObservedRow['predicted'] }>
     | Readonly<{ path: 'classic' | 'leaderChange' | 'bothPhases' }>
+    | CrashTrial
   );
 
 export type ObservationPlan = RunPlan & Readonly<{ observation: Observation }>;
@@ -23,6 +25,8 @@ export type ObservationPlan = RunPlan & Readonly<{ observation: Observation }>;
 export type ClusterObservation = PlannedTest & Readonly<{ environment: Environment; stop: AbortSignal }>;
 
 const opsPerKey = 40;
+/** In a crash trial, each living node gets this many operations a second. */
+const trialRatePerSecond = 10;
 
 /** The file of a run with the rows of its observation. */
 export function rowsFile({ files }: StoredRun): string {
@@ -33,15 +37,23 @@ export function rowsFile({ files }: StoredRun): string {
 export async function observeCluster(run: StoredRun, execution: ClusterObservation): Promise<void> {
   const { plan, system, profile, environment, stop: signal } = execution;
   const { observation } = plan as ObservationPlan;
-  const { hasLeader, claims } = (plan as DefinedRunPlan).system;
+  // A crash trial needs no definition, so it also suits the built-in node.
+  const { hasLeader, claims } =
+    'crashes' in observation ? { ...observation, claims: undefined } : (plan as DefinedRunPlan).system;
   const { directory } = run.files;
   const quorums = parseQuorumSystem(observation.quorums);
   const workload = await workloadOfRun(plan, profile);
   const observe = async (cluster: Cluster): Promise<readonly ObservedRow[]> => {
     // A proposer that runs phase 1 once for each key has to meet new keys.
     const loaded = hasLeader ? plan : { ...plan, register: { ...plan.register, opsPerKey } };
-    await using load = new SteadyLoad(loaded, workload, cluster);
+    await using load = new SteadyLoad(
+      loaded,
+      workload,
+      cluster,
+      'crashes' in observation ? trialRatePerSecond : undefined,
+    );
     const observed = new ObservedCluster(cluster, load, signal, hasLeader);
+    if ('crashes' in observation) return await observeCrashes(quorums, observed, observation);
     if (observation.path === 'fast')
       return await observeFast({
         system: quorums,

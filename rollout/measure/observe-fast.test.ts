@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#interfaces';
-import { HeldMessages } from '../../nemesis/scenes/held-messages.ts';
+import { HeldMessages } from '#nemesis';
 import { sizes } from '../certify/testing/sizes.ts';
 import { observeFast } from './observe-fast.ts';
 import { ObservedCluster } from './observed-cluster.ts';

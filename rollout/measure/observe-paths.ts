@@ -94,7 +94,8 @@ export function rowOf(
     killed,
     predicted,
     measured: sentence,
-    agrees: isSeen === null ? null : isSeen === (predicted === 'progress'),
+    agrees: isSeen === null ? null : predicted === 'either' || isSeen === (predicted === 'progress'),
+    ...(isSeen !== null && { hasProgress: isSeen }),
   };
 }
 

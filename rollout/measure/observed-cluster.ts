@@ -11,7 +11,8 @@ export type WaitResult = Readonly<{ isSeen: boolean | null; afterMs: number; sen
 /** What a long wait saw. `isSeen` is true only if the writes never stopped. */
 export type LastingWrites = WaitResult & Readonly<{ writes: number; hasStopped: boolean }>;
 
-type ObservedLoad = Pick<SteadyLoad, 'countFromNow' | 'lastError'> & Partial<Pick<SteadyLoad, 'target' | 'isHeld'>>;
+type ObservedLoad = Pick<SteadyLoad, 'countFromNow' | 'lastError'> &
+  Partial<Pick<SteadyLoad, 'target' | 'isHeld' | 'together'>>;
 
 /** With the reads between them, these writes use up several hundred prepared instances. */
 const lastingWritesMin = 150;
@@ -59,6 +60,11 @@ export class ObservedCluster {
 
   #directClients(): void {
     if (!this.hasLeader) this.#load.target = this.#proposer ?? null;
+  }
+
+  /** From now on, all nodes that take clients and live now get their operations at the same moments. */
+  letOperationsCollide(): void {
+    this.#load.together = this.proposers;
   }
 
   /** The living acceptors. */
@@ -154,11 +160,11 @@ export class ObservedCluster {
     return fault;
   }
 
-  /** Counts the writes that begin from now on, until there are many, or until none has succeeded for `stallMs`. */
-  async lastingWrites(stallMs: number): Promise<LastingWrites> {
+  /** Counts the writes that begin from now on, until there are `wanted`, or until none has succeeded for `stallMs`. */
+  async lastingWrites(stallMs: number, wanted: number = lastingWritesMin): Promise<LastingWrites> {
     const counts = this.#load.countFromNow(this.#alive);
     let [writes, afterMs, hasStopped] = [0, 0, false];
-    while (writes < lastingWritesMin && !hasStopped) {
+    while (writes < wanted && !hasStopped) {
       const before = writes;
       afterMs += await this.#wait(stallMs, () => counts().written > before);
       writes = counts().written;

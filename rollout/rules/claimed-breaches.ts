@@ -30,7 +30,11 @@ const wrongChoice = ['classic-quorum', 'fast-quorum', 'apply-chosen'];
 const meanings: Readonly<Record<Breach, Meaning>> = {
   'vote-below-promise': { words: 'a vote below a promise', broken: 'keep-promise', lost: lostPromise },
   'vote-below-vote': { words: 'a vote below an earlier vote', broken: 'vote-is-promise', lost: lostVote },
-  'second-fast-vote': { words: 'two votes of a node in one fast round', broken: 'one-fast-vote', lost: ['fast-vote-survives-restart', ...lostVote] },
+  'second-fast-vote': {
+    words: 'two votes of a node in one fast round',
+    broken: 'one-fast-vote',
+    lost: ['fast-vote-survives-restart', ...lostVote],
+  },
   'too-few-promises': { words: 'an election with too few promises', broken: 'phase1-quorum' },
   'too-few-classic-votes': { words: 'a choice with too few classic votes', broken: 'classic-quorum' },
   'too-few-fast-votes': { words: 'a choice with too few fast votes', broken: 'fast-quorum' },

@@ -219,7 +219,9 @@ function reachesRestartedVoter(write: SeenTurn, rival: SeenTurn, play: FailedPla
 function liesBehindHole(first: SeenTurn, write: SeenTurn, play: FailedPlay): boolean {
   const isAwareAlone = write.asked.every((node) => first.told.includes(node) === (node === write.node));
   const isWaiting = isChange(write.request) && write.outcome === 'open' && play.quorums.hold('classic', write.asked);
-  return play.hasLeader && first.outcome === 'open' && isAwareAlone && isWaiting && !isElectedBetween(first, write, play);
+  return (
+    play.hasLeader && first.outcome === 'open' && isAwareAlone && isWaiting && !isElectedBetween(first, write, play)
+  );
 }
 
 function readsBehindHole(write: SeenTurn, read: SeenTurn, play: FailedPlay): boolean {

@@ -9,6 +9,7 @@ import {
   commandText,
   complaintOf,
   plainProofs,
+  rowText,
   type Tested,
   type TestSource,
   type TestsRequest,
@@ -18,6 +19,7 @@ import { type PaxosFacts } from '../audit/paxos-facts.ts';
 import { paxosSimulation } from '../simulated/paxos-simulation.ts';
 import { type AnswerTimesRequest, measureAnswerTimes } from './measure-answer-times.ts';
 import { runSeconds, runsWithin } from './runs-within.ts';
+import { simulatedCrashes } from './simulated-crashes.ts';
 
 /** The tests of `quorum certify` on the built-in node. */
 export const builtInTests: TestSource = {
@@ -36,8 +38,8 @@ export const builtInTests: TestSource = {
       paths: [],
       missing: [],
       nodes:
-        "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them.",
-      notCovered: notCovered(request, tests.measured),
+        "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them. The survived crashes were measured in the simulator.",
+      notCovered: notCovered(request, tests),
     };
   },
 };
@@ -47,8 +49,8 @@ type CertifiedTests = Omit<TestsRequest, 'environment'> & Pick<AnswerTimesReques
 const controlSeeds = 100;
 /** Broken protocols that are hunted with the quorums of the candidate. */
 const brokenProtocols = ['amnesia', 'unsynced-vote', 'forgetful-promise', 'early-answer'] as const;
-/** The share of the time for real nodes (they also have a minimum time), and the share of the remainder for the negative controls. */
-const shares = { realNodes: 0.4, controls: 0.4 } as const;
+/** The share of the time for real nodes (they also have a minimum time), and the shares of the remainder for the controls and the crashes. */
+const shares = { realNodes: 0.4, controls: 0.4, crashes: 0.2 } as const;
 /** The time that a hunt needs to start and to end. */
 const aroundHuntMs = 25_000;
 /** The overhead of a run beyond its workload, on a busy machine. */
@@ -60,8 +62,10 @@ const endOfRunShare = 0.5;
 /** The time for one cluster that measures answer times (simulated, or real on a busy machine), and the time to remove it. */
 const measurementMs = { simulated: 2_000, real: 25_000, removal: 15_000 } as const;
 
+type Performed = Required<Pick<Tested, 'trials' | 'controls' | 'measured' | 'crashRows'>>;
+
 /** Tests the candidate and the negative controls on the built-in node until the time is up. */
-async function performTests(request: CertifiedTests): Promise<Pick<Tested, 'trials' | 'controls' | 'measured'>> {
+async function performTests(request: CertifiedTests): Promise<Performed> {
   const { candidate, timeLimitMs, nowMs, signal, say } = request;
   const endMs = nowMs() + timeLimitMs;
   const leftMs = (): number => (signal.aborted ? 0 : endMs - nowMs());
@@ -78,6 +82,7 @@ async function performTests(request: CertifiedTests): Promise<Pick<Tested, 'tria
     say(`deliberate bug: ${what}`);
     controls.push(await control(request, what, flags, eachMs));
   }
+  const crashRows = await crashesWithin(request, Math.min(simulatedMs * shares.crashes, (leftMs() - realNodesMs) / 2));
   if (leftMs() > realNodesMs) {
     say('random clusters in the simulator');
     trials.push(await hunted(request, (leftMs() - realNodesMs) / 1000));
@@ -92,13 +97,23 @@ async function performTests(request: CertifiedTests): Promise<Pick<Tested, 'tria
   const measured = await answerTimes(request, leftMs);
   const others = await runsWithin({ leftMs, aroundMs, run });
   const runs = first.length === 0 ? [notRun(request)] : [...first, ...again, ...others];
-  return { trials: [...trials, ...runs], controls, measured };
+  return { trials: [...trials, ...runs], controls, measured, crashRows };
 }
 
-function notCovered({ environment, delays }: TestsRequest, measured: Tested['measured']): readonly string[] {
+async function crashesWithin(request: CertifiedTests, timeLimitMs: number): Promise<Performed['crashRows']> {
+  if (timeLimitMs < 1) return { today: [], candidate: [] };
+  const signal = AbortSignal.any([request.signal, AbortSignal.timeout(Math.round(timeLimitMs))]);
+  const context = { storeDirectory: request.store, startedAt: request.startedAt, signal, say: request.say };
+  const candidate = await simulatedCrashes(request.candidate, context);
+  return { candidate, today: await simulatedCrashes(request.today, context) };
+}
+
+function notCovered({ environment, delays }: TestsRequest, { measured, crashRows }: Performed): readonly string[] {
+  const open = Object.values(crashRows).flatMap((rows) => rows.filter(({ agrees }) => agrees !== true).map(rowText));
   return [
     'Your own implementation: declare its quorums in its definition, and give that with --system.',
     ...(measured.length === 0 ? ['Answer times: there was no time to measure them, or the nodes did not start.'] : []),
+    ...[...new Set(open)].map((text) => `Some numbers of crashes: ${text}.`),
     ...(traitsOf(environment).isVirtual ? ['Real nodes: all nodes in the tests were simulated.'] : []),
     ...(delays === null
       ? []

@@ -1,4 +1,4 @@
-import { systemJson, systemText } from '#quorums';
+import { systemJson, systemText, usesFastRounds } from '#quorums';
 import type { ZonesKept } from '#quorums/report';
 import type { MeasureResults } from '#rollout';
 import { compareWithPrediction } from './compare-with-prediction.ts';
@@ -20,5 +20,9 @@ export async function measureQuorums(request: AvailabilityRequest, zones: ZonesK
     rows,
     zones,
     directories,
+    ...(usesFastRounds(system) && { notes: [classicNote] }),
   };
 }
+
+const classicNote =
+  'The classic path was measured without fast rounds. Writes may survive fewer crashes from an open fast round: "quorum check" says how many.';

@@ -1,0 +1,28 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { builtInHabits } from '#rollout';
+import { sizes } from '../../../rollout/certify/testing/sizes.ts';
+import { crashFigures } from '../../../rollout/measure/crash-figures.ts';
+import { simulatedCrashes } from './simulated-crashes.ts';
+
+test.each([
+  ['5/4/2/4', 1, 2],
+  ['5/3/3/4', 2, 2],
+  ['5/5/1/3', 0, 0],
+  ['5/4/2', 1, 3],
+])(
+  'with %s, the writes of the built-in node survive %i crashes, and %i while its leader lives',
+  async (setting, any, alive) => {
+    const storeDirectory = mkdtempSync(join(tmpdir(), 'crashes-'));
+    onTestFinished(() => rmSync(storeDirectory, { recursive: true, force: true }));
+    const context = { storeDirectory, startedAt: 'now', signal: new AbortController().signal, say: () => {} };
+    const rows = await simulatedCrashes(sizes(setting), context);
+    expect(rows.filter(({ agrees }) => agrees !== true)).toEqual([]);
+    expect(crashFigures(sizes(setting), builtInHabits, rows)).toMatchObject({
+      writes: { promised: any, measured: any },
+      leaderAlive: { promised: alive, measured: alive },
+    });
+  },
+);

@@ -1,0 +1,82 @@
+import { crashTolerance, nodeNames, type QuorumSystem, writesSurvive } from '#quorums';
+import type { NeededPhases } from '#quorums/report';
+import type { AvailabilityRow } from './measure-results.ts';
+
+/** What may survive crashes, in the order of the tables. */
+export const figureWords = {
+  writes: 'writes, whichever nodes crash',
+  leaderAlive: 'writes if the leader lives',
+  fast: 'fast path, without collisions',
+  leaderChange: 'leader change',
+} as const;
+
+export type FigureName = keyof typeof figureWords;
+
+/** Numbers of survived crashes. `promised` is calculated from the quorums. `measured` null: it was not measured. */
+export type CrashFigure = Readonly<{ promised: number; measured: number | null }>;
+
+/** A figure is absent if these nodes or quorums do not have it, or if it is too expensive to calculate. */
+export type CrashFigures = Readonly<Partial<Record<FigureName, CrashFigure>>>;
+
+/** `needs` null: it is not known. `isRevised`: the nodes are known to recover from as few reports as settle a collision. */
+export type NodeHabits = Readonly<{ hasLeader: boolean; needs: NeededPhases | null; isRevised?: boolean }>;
+
+export const builtInHabits: NodeHabits = { hasLeader: true, needs: 'phase2', isRevised: true };
+
+/** The crashes that the quorums promise to survive, and those that `rows` show. Pure. */
+export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: readonly AvailabilityRow[]): CrashFigures {
+  const { hasLeader, needs, isRevised = false } = habits;
+  const repeatsPhase1 = needs === null ? !hasLeader : needs !== 'phase2';
+  const writes = writesSurvive(system, { repeatsPhase1 });
+  const paths = crashTolerance(system);
+  const isBySize = system.kind === 'cardinality';
+  // The trials may miss the worst nodes or the worst collision, so they count only up to `most`.
+  const measured = (path: AvailabilityRow['path'], most = Infinity): number | null => {
+    const own = rows.filter((row) => row.path === path);
+    const seen = survivedIn(own, system);
+    return seen === null || own.some(({ agrees }) => agrees === false) ? seen : Math.min(seen, most);
+  };
+  const crashed = measured('leaderCrashed', writes.leaderCrashed?.survived);
+  const alive = measured('leaderAlive', writes[isBySize ? 'leaderAliveRevised' : 'leaderAlive']?.survived);
+  const hasAlive = hasLeader || !repeatsPhase1;
+  const worse = crashed === null || alive === null ? null : Math.min(crashed, alive);
+  const figures = [
+    ['writes', writes.leaderCrashed, hasAlive ? worse : crashed],
+    ['leaderAlive', hasAlive ? writes[isRevised ? 'leaderAliveRevised' : 'leaderAlive'] : null, alive],
+    // Their rows keep a smallest quorum. That is the worst case only if all nodes count alike.
+    ['fast', paths.fast, isBySize ? measured('fast') : null],
+    ['leaderChange', hasLeader ? paths.leaderChange : null, isBySize ? measured('leaderChange') : null],
+  ] as const;
+  return Object.fromEntries(
+    figures.flatMap(([name, promise, seen]) =>
+      promise === null ? [] : [[name, { promised: promise.survived, measured: seen }]],
+    ),
+  );
+}
+
+/** The number of crashes with progress, if one more had none. Null: the rows do not show both. */
+function survivedIn(rows: readonly AvailabilityRow[], system: QuorumSystem): number | null {
+  const crashesWith = (hasProgress: boolean): readonly number[] =>
+    rows.flatMap((row) => (row.hasProgress === hasProgress ? crashesOf(row, system) : []));
+  const survived = Math.min(nodeNames(system).length, ...crashesWith(false)) - 1;
+  if (survived === 0) return crashesWith(false).length > 0 ? 0 : null;
+  return crashesWith(true).includes(survived) ? survived : null;
+}
+
+/** The number of killed acceptors. */
+export function crashesOf({ killed }: Pick<AvailabilityRow, 'killed'>, system: QuorumSystem): number {
+  return nodeNames(system).filter((node) => killed?.includes(node)).length;
+}
+
+/** The cells of a table with the promise and the measurement of each setting, without a heading. */
+export function figureRows(...settings: readonly CrashFigures[]): readonly (readonly string[])[] {
+  const cellsOf = (figure: CrashFigure | undefined): readonly string[] =>
+    figure === undefined ? ['-', '-'] : [String(figure.promised), String(figure.measured ?? 'not measured')];
+  return figureNames(...settings).map((name) => [figureWords[name], ...settings.flatMap((one) => cellsOf(one[name]))]);
+}
+
+/** The figures that one of the settings has. */
+export function figureNames(...settings: readonly CrashFigures[]): readonly FigureName[] {
+  const names = ['writes', 'leaderAlive', 'fast', 'leaderChange'] as const;
+  return names.filter((name) => settings.some((one) => name in one));
+}
