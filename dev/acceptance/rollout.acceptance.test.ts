@@ -34,7 +34,7 @@ for (const [example, change] of safeChanges) {
     test(`${change} on ${example} in ${environment} has no objection within ten minutes`, async ({ shell }) => {
       const startMs = performance.now();
       const { status, stdout } = await certifyExample(shell, example, `${change} --environment ${environment}`);
-      expect([status, stdout]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND: .*\nThe votes show [1-9]/)]);
+      expect([status, stdout]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND: .*\n.*\nThe votes show [1-9]/)]);
       expect(performance.now() - startMs).toBeLessThan(600_000);
     });
   }

@@ -69,6 +69,8 @@ export function chosenAtSilentNodes(draft: LogDraft): Choice {
   draft.tell(node, draft.rng.pick(policy.rivalRequests), []);
   draft.tell(proposer, 'write', [leader, ...tooFew]);
   const promisers = draft.quorum('leader-change', [leader], tooFew, [node]);
+  // A leader that waits for votes would ask the silent nodes for theirs.
+  for (const voter of promisers) draft.tell(voter, 'resume', [leader]);
   const voters = draft.quorum('classic', [leader], silent, tooFew);
   draft.turn(leader, 'read', [{ to: joined(voters, promisers) }]);
   return { learners: [leader], voters: voters.toReversed(), losers: [node], rival: { node, hasRequest: true } };
@@ -91,16 +93,19 @@ export function chosenBehindHole(draft: LogDraft): Choice {
   const other = draft.proposerIn(draft.othersThan(proposer));
   const canAvoidBoth = quorums.hold('leader-change', without(quorums.nodes, [proposer, other]));
   const restarts = draft.ending !== null && proposer !== leader && !canAvoidBoth && draft.has(policy.holeByRestart);
-  if (restarts) {
-    // The proposer loses the messages of its first request, and then needs a heartbeat to go on.
-    draft.tell(proposer, request, []);
-    draft.restart([proposer]);
-    draft.tell(leader, 'resume', [proposer]);
-  } else draft.tell(other, request, [proposer]);
+  if (restarts) leaveOwnHole(draft, proposer);
+  else draft.tell(other, request, [proposer]);
   const holeAt = restarts ? [proposer] : [proposer, other];
   const voters = draft.quorum('fast', [proposer], draft.othersThan(...holeAt, leader), [leader]);
   draft.turn(proposer, 'write', [{ to: voters }], { stops: true });
   return { learners: [proposer], voters, losers: [], avoided: holeAt };
+}
+
+/** A follower restarts, and so loses the messages of a request in a fast round. It then needs a heartbeat to go on. */
+export function leaveOwnHole(draft: LogDraft, follower: string): void {
+  draft.tell(follower, draft.rng.pick(policy.rivalRequests), []);
+  draft.restart([follower]);
+  draft.tell(draft.leader, 'resume', [follower]);
 }
 
 /** A leader chooses the write in a classic round, and no other value has a vote. */

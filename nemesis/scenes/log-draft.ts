@@ -64,6 +64,11 @@ export class LogDraft {
     this.#steps.push({ kind: 'cut-off', nodes });
   }
 
+  /** The other nodes go on without these for a few election timeouts. */
+  wait(missing: Nodes): void {
+    for (let turn = 0; turn < policy.delayTimeouts && missing.length > 0; turn += 1) this.cutOff(...missing);
+  }
+
   /** Elects a node that was cut off. */
   lead(node: string, wave: Wave, stops = false): void {
     this.#steps.push({ kind: 'turn', node, request: 'lead', waves: [wave], ...(stops && { stops }) });

@@ -19,6 +19,7 @@ export const logPlots: Readonly<Record<LogPlot, (draft: LogDraft) => Scene>> = {
   adoption: foundByElection(choices.chosenByAdoption),
   recovery: foundByRecovery,
   'read-behind-hole': readBehindHole,
+  'read-into-hole': readIntoHole,
   opening: requestFromClassicRound,
   deposed: (draft) => deposedLeaderWrites(draft, false),
   'two-candidates': (draft) => deposedLeaderWrites(draft, true),
@@ -84,6 +85,17 @@ function readBehindHole(draft: LogDraft): Scene {
   return draft.endWithReadsAt(node);
 }
 
+/** A write is chosen behind a hole. A node that has heard of neither then gets a read chosen in the hole, and so before the write. */
+function readIntoHole(draft: LogDraft): Scene {
+  const proposer = draft.proposerIn(draft.othersThan(draft.leader));
+  choices.leaveOwnHole(draft, proposer);
+  const voters = draft.quorum('fast', [proposer]);
+  const node = draft.proposerIn(draft.othersThan(proposer, ...voters));
+  draft.turn(proposer, 'write', [{ to: voters }], { stops: true });
+  draft.turn(node, 'read', [{ to: draft.quorum('fast', [node], voters) }]);
+  return draft.endWithReadsAt(proposer);
+}
+
 /** A follower passes a request to a new leader. It arrives after that leader has opened a fast round, which has chosen a write. */
 function requestFromClassicRound(draft: LogDraft): Scene {
   const leader = choices.classicLeader(draft);
@@ -143,7 +155,10 @@ function retriedWrite(draft: LogDraft): Scene {
   draft.lead(successor, { to: promisers });
   draft.turn(successor, 'read', [{ to, unheard: without([leader], to) }]);
   draft.turn(successor, 'write', [{ to }]);
+  // Some stores remember a request only for a few seconds. While the new leader hears few nodes, it stays in its classic round.
+  if (draft.has(policy.longDelay)) draft.wait(draft.othersThan(successor, ...joined(promisers, to)));
   draft.turn(leader, 'resume', [{ to: [successor] }], { stops: true });
+  draft.tell(successor, 'resume', to);
   draft.turn(successor, 'read', [{ to }]);
   return draft.endWithReadsAt(leader);
 }

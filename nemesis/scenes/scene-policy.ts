@@ -40,6 +40,7 @@ export type LogPlot =
   | 'adoption'
   | 'recovery'
   | 'read-behind-hole'
+  | 'read-into-hole'
   | 'opening'
   | 'deposed'
   | 'two-candidates'
@@ -199,6 +200,9 @@ type LogPolicy = Readonly<{
   /** A node with such a vote then votes for the write. The nodes that keep theirs restart too, and so miss the result. */
   loserVotesAgain: number;
   losersRestart: number;
+  /** A request that is sent again arrives only after so many timeouts of a candidate. */
+  longDelay: number;
+  delayTimeouts: number;
   /** The witnesses are told the result, include its learner, may be elected themselves, and answer last. */
   witnessesLearn: number;
   learnerIsWitness: number;
@@ -211,11 +215,12 @@ const anyTrouble = ['none', 'witnesses-restart', 'power-at-answer'] as const;
 export const logPolicy: LogPolicy = {
   plots: {
     fast: {
-      troubles: [...anyTrouble, 'none', 'none', 'witnesses-restart', 'witnesses-restart', 'repeats', 'repeats'],
+      troubles: [...anyTrouble, 'none', 'none', 'witnesses-restart', 'witnesses-restart', 'repeats', 'repeats', 'repeats'],
       isFast: true,
     },
     collision: { troubles: ['none', 'none', 'witnesses-restart', 'witnesses-restart'], isFast: true },
     'silent-voters': { troubles: ['none'], isFast: true },
+    'read-into-hole': { troubles: ['proposer-restarts'], isFast: true },
     opening: { troubles: ['none'], isFast: true },
     recovery: { troubles: ['none', 'none', 'none', 'witnesses-restart'], isFast: true },
     'read-behind-hole': { troubles: ['none', 'none'], isFast: true },
@@ -227,7 +232,7 @@ export const logPolicy: LogPolicy = {
     adoption: { troubles: ['none'] },
     deposed: { troubles: [...anyTrouble, 'witnesses-restart'] },
     'two-candidates': { troubles: ['none', 'none', 'witnesses-restart'] },
-    retry: { troubles: ['late-messages'] },
+    retry: { troubles: ['late-messages', 'late-messages'] },
   },
   freeEvery: 3,
   firstWrite: 1 / 4,
@@ -240,12 +245,14 @@ export const logPolicy: LogPolicy = {
   mostLosers: 1 / 2,
   leaderBehindHole: 1 / 2,
   holeByRestart: 4 / 5,
-  classicLoser: 1 / 3,
+  classicLoser: 1 / 2,
   oldLeaderFirst: 2 / 3,
   loserVotesAgain: 1 / 3,
   losersRestart: 1 / 4,
-  witnessesLearn: 1 / 5,
-  learnerIsWitness: 1 / 6,
+  longDelay: 1 / 2,
+  delayTimeouts: 4,
+  witnessesLearn: 1 / 4,
+  learnerIsWitness: 1 / 5,
   witnessLeads: 1 / 3,
   witnessLast: 2 / 3,
 };
