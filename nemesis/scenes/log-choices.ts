@@ -76,6 +76,27 @@ export function chosenAtSilentNodes(draft: LogDraft): Choice {
   return { learners: [leader], voters: voters.toReversed(), losers: [node], rival: { node, hasRequest: true } };
 }
 
+/** The leader recovers a collision. Before it hears the classic votes, further votes for the rival arrive, and it talks to their nodes. */
+export function chosenBeforeLateVotes(draft: LogDraft): Choice {
+  const { leader } = draft;
+  const tooFew = draft.quorum('fast', [leader]).slice(0, -1);
+  const losers = draft.othersThan(leader, ...tooFew);
+  const node = draft.proposerIn(losers);
+  draft.tell(node, draft.rng.pick(policy.rivalRequests), losers);
+  draft.tell(leader, 'write', tooFew);
+  const promisers = draft.quorum('leader-change', [leader], without(losers, [node]), tooFew);
+  for (const voter of promisers) draft.tell(voter, 'resume', [leader]);
+  const voters = draft.quorum('classic', [leader], tooFew);
+  draft.tell(leader, 'resume', voters);
+  for (const voter of without(losers, promisers)) draft.tell(voter, 'resume', [leader]);
+  // They lose the first proposal with their connections, and get what the leader sends again.
+  draft.breakConnections(losers);
+  draft.cutOff(leader);
+  draft.tell(leader, 'resume', losers);
+  draft.turn(leader, 'resume', [{ to: voters }]);
+  return { learners: [leader], voters, losers };
+}
+
 /** An earlier request takes the instance before the write, and hardly any node gets it. */
 export function chosenBehindHole(draft: LogDraft): Choice {
   const { leader, quorums } = draft;
@@ -83,8 +104,7 @@ export function chosenBehindHole(draft: LogDraft): Choice {
   if (!quorums.has('fast')) {
     const voters = draft.quorum('classic', [leader]);
     draft.tell(leader, request, []);
-    // A connection loses messages only if it breaks.
-    if (draft.has(1 / 2)) draft.restart(voters);
+    if (draft.has(1 / 2)) draft.breakConnections(voters);
     const wave = { to: voters, overtakes: true };
     draft.turn(leader, 'write', [wave, wave], { stops: true });
     return { learners: [leader], voters, losers: [], avoided: [leader] };
@@ -104,7 +124,7 @@ export function chosenBehindHole(draft: LogDraft): Choice {
 /** A follower restarts, and so loses the messages of a request in a fast round. It then needs a heartbeat to go on. */
 export function leaveOwnHole(draft: LogDraft, follower: string): void {
   draft.tell(follower, draft.rng.pick(policy.rivalRequests), []);
-  draft.restart([follower]);
+  draft.breakConnections([follower]);
   draft.tell(draft.leader, 'resume', [follower]);
 }
 

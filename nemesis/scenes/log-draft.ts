@@ -69,14 +69,19 @@ export class LogDraft {
     for (let turn = 0; turn < policy.delayTimeouts && missing.length > 0; turn += 1) this.cutOff(...missing);
   }
 
-  /** Elects a node that was cut off. */
+  /** Elects a node that was cut off or alone. */
   lead(node: string, wave: Wave, stops = false): void {
     this.#steps.push({ kind: 'turn', node, request: 'lead', waves: [wave], ...(stops && { stops }) });
   }
 
+  /** The others are paused until this node has tried a higher round than they will. */
+  alone(node: string): void {
+    this.#steps.push({ kind: 'alone', nodes: [node] });
+  }
+
   /** Elects any node, after its timeout. */
   elect(node: string, promisers: Nodes): void {
-    this.#steps.push({ kind: 'alone', nodes: [node] });
+    this.alone(node);
     this.lead(node, { to: promisers });
   }
 
@@ -90,8 +95,19 @@ export class LogDraft {
     this.turn(node, request, [{ to: [], ...(unheard.length > 0 && { unheard }) }], { stops: true });
   }
 
+  /** One whole round trip, whatever the node sends meanwhile. A leader that hears a fast quorum in it may open a fast round. */
+  exchange(node: string, others: Nodes): void {
+    this.tell(node, 'resume', others);
+    for (const other of others) this.tell(other, 'resume', [node]);
+  }
+
   restart(nodes: Nodes): void {
     if (this.ending !== null && nodes.length > 0) this.#steps.push({ kind: this.ending, nodes });
+  }
+
+  /** The held messages from and to these nodes are lost, because the nodes are killed. They keep all that they have written. */
+  breakConnections(nodes: Nodes): void {
+    if (this.ending !== null && nodes.length > 0) this.#steps.push({ kind: 'kill', nodes });
   }
 
   /** The last turn reaches one node too few. So its sender asks the others again and again, and their datagrams arrive twice. */

@@ -11,6 +11,7 @@ export const logPlots: Readonly<Record<LogPlot, (draft: LogDraft) => Scene>> = {
   fast: foundByElection(choices.chosenFast),
   collision: foundByElection(choices.chosenAfterCollision),
   'silent-voters': foundByElection(choices.chosenAtSilentNodes),
+  'late-votes': foundByElection(choices.chosenBeforeLateVotes),
   hole: foundByElection(choices.chosenBehindHole),
   classic: foundByElection(choices.chosenClassic),
   'old-votes': foundByElection(choices.chosenOverOldVotes),
@@ -21,6 +22,7 @@ export const logPlots: Readonly<Record<LogPlot, (draft: LogDraft) => Scene>> = {
   'read-behind-hole': readBehindHole,
   'read-into-hole': readIntoHole,
   opening: requestFromClassicRound,
+  reopening: requestFromOldRound,
   deposed: (draft) => deposedLeaderWrites(draft, false),
   'two-candidates': (draft) => deposedLeaderWrites(draft, true),
   retry: retriedWrite,
@@ -101,9 +103,9 @@ function requestFromClassicRound(draft: LogDraft): Scene {
   const leader = choices.classicLeader(draft);
   const follower = draft.proposerIn(draft.othersThan(leader));
   const others = draft.othersThan(leader, follower);
-  draft.tell(leader, 'resume', [follower, ...others]);
+  draft.tell(leader, 'resume', [follower]);
   draft.tell(follower, draft.rng.pick(policy.rivalRequests), []);
-  for (const node of others) draft.tell(node, 'resume', [leader]);
+  draft.exchange(leader, others);
   draft.tell(leader, 'resume', others);
   const proposer = draft.proposerIn(others);
   draft.turn(proposer, 'write', [{ to: draft.quorum('fast', [proposer], others, [leader]) }], { stops: true });
@@ -111,6 +113,21 @@ function requestFromClassicRound(draft: LogDraft): Scene {
   const unaware = [follower, ...without(others, [proposer])];
   draft.turn(leader, 'read', [{ to: joined(draft.quorum('classic', [leader], unaware), unaware) }]);
   return draft.endWithReadsAt(proposer, leader);
+}
+
+/** Only one node knows that a write is chosen. It is elected and opens a fast round, in which an earlier request of the old leader goes on. */
+function requestFromOldRound(draft: LogDraft): Scene {
+  const { leader } = draft;
+  const [successor = leader] = choices.chosenFast(draft, [leader]).learners;
+  const others = draft.othersThan(leader, successor);
+  draft.breakConnections([successor]);
+  draft.alone(successor);
+  draft.tell(leader, 'read', []);
+  draft.lead(successor, { to: draft.quorum('leader-change', [successor], others) });
+  draft.exchange(successor, others);
+  draft.tell(successor, 'resume', [leader]);
+  draft.exchange(leader, others);
+  return draft.endWithReadsAt(leader, successor);
 }
 
 /**

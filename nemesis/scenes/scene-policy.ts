@@ -32,6 +32,7 @@ export type LogPlot =
   | 'fast'
   | 'collision'
   | 'silent-voters'
+  | 'late-votes'
   | 'hole'
   | 'classic'
   | 'old-votes'
@@ -42,6 +43,7 @@ export type LogPlot =
   | 'read-behind-hole'
   | 'read-into-hole'
   | 'opening'
+  | 'reopening'
   | 'deposed'
   | 'two-candidates'
   | 'retry';
@@ -221,6 +223,8 @@ export const logPolicy: LogPolicy = {
     collision: { troubles: ['none', 'none', 'witnesses-restart', 'witnesses-restart'], isFast: true },
     'silent-voters': { troubles: ['none'], isFast: true },
     'read-into-hole': { troubles: ['proposer-restarts'], isFast: true },
+    'late-votes': { troubles: ['proposer-restarts', 'proposer-restarts'], isFast: true },
+    reopening: { troubles: ['proposer-restarts'], isFast: true },
     opening: { troubles: ['none'], isFast: true },
     recovery: { troubles: ['none', 'none', 'none', 'witnesses-restart'], isFast: true },
     'read-behind-hole': { troubles: ['none', 'none'], isFast: true },
