@@ -52,7 +52,8 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
     throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
   const { via, waves, stops } = written;
   const isFault = verb === 'kill' || verb === 'power' || verb === 'cut-off' || verb === 'alone';
-  const nodes = namedNodes(written[verb], isFault ? cast.nodes : cast.clientNodes);
+  const possible = isFault || verb === 'resume' ? cast.nodes : cast.clientNodes;
+  const nodes = namedNodes(written[verb], possible);
   if (nodes.length === 0) throw new UsageError(`"${verb}" needs a node; name one.`);
   if (!cast.hasLeader && (verb === 'lead' || via !== undefined))
     throw new UsageError('"lead" and "via" need a definition with "leader".');
@@ -65,7 +66,7 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
       return { kind: 'free', nodes, request: verb };
     throw new UsageError('"lead", "resume", "via" and "stops" need "waves"; add them.');
   }
-  const node = oneNode(nodes.join(' '), cast.clientNodes);
+  const node = oneNode(nodes.join(' '), possible);
   const others = cast.nodes.filter((other) => other !== node);
   return {
     kind: 'turn',

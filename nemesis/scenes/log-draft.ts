@@ -55,8 +55,11 @@ export class LogDraft {
 
   /** The nodes that `senders` need for a quorum. They come from the `preferred` lists as far as possible, and in their order. */
   quorum(path: 'leader-change' | 'classic' | 'fast', senders: Nodes, ...preferred: readonly Nodes[]): Nodes {
-    const order = joined(...preferred, this.othersThan()).filter((node) => this.quorums.isAcceptor(node));
-    return minimalQuorum(this.quorums, path, { senders, order });
+    const { quorums } = this;
+    const order = joined(...preferred, this.othersThan()).filter((node) => quorums.isAcceptor(node));
+    // Where proposers do not vote, a quorum needs one of them, even before the plot has chosen it.
+    const proposers = quorums.nodes.filter((node) => !quorums.isAcceptor(node));
+    return minimalQuorum(quorums, path, { senders: joined(senders, proposers), order });
   }
 
   /** The nodes become candidates, and their messages wait. So they can win within a moment, while the old leader still thinks that it leads. */
@@ -86,7 +89,9 @@ export class LogDraft {
   }
 
   turn(node: string, request: Turn['request'], waves: readonly Wave[], more: Pick<Turn, 'via' | 'stops'> = {}): void {
-    this.#steps.push({ kind: 'turn', node, request, waves, ...more });
+    // With few proposers, one node has several parts.
+    const toOthers = waves.map((wave) => ({ ...wave, to: without(wave.to, [node]) }));
+    this.#steps.push({ kind: 'turn', node, request, waves: toOthers, ...more });
   }
 
   /** The messages of a node reach these nodes at once, and it hears no answer. */

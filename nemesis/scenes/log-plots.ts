@@ -49,7 +49,14 @@ function foundByElection(choose: (draft: LogDraft) => choices.Choice): (typeof l
     const witnesses = quorum.filter((node) => voters.includes(node) || learners.includes(node));
     const learned = joined(learners, disturb(draft, choice, witnesses));
     const candidates = draft.rng.shuffled(without(quorum, draft.has(policy.witnessLeads) ? learners : witnesses));
-    const node = successor ?? draft.proposerIn(without(joined(candidates, quorum), draft.leaders), candidates, order);
+    const node =
+      successor ??
+      draft.proposerIn(
+        without(joined(candidates, quorum), draft.leaders),
+        candidates,
+        without(order, draft.leaders),
+        order,
+      );
     const promisers = draft.quorum('leader-change', [node], quorum);
     draft.elect(node, draft.has(policy.witnessLast) ? promisers : draft.rng.shuffled(promisers));
     // A node that knows the choice may answer a proposal with it, and so repair the harm.
@@ -170,7 +177,7 @@ function retriedWrite(draft: LogDraft): Scene {
   draft.cutOff(successor);
   draft.tell(leader, 'write', promisers.slice(0, 1));
   draft.lead(successor, { to: promisers });
-  draft.turn(successor, 'read', [{ to, unheard: without([leader], to) }]);
+  draft.turn(successor, 'read', [{ to, unheard: without([leader], [successor, ...to]) }]);
   draft.turn(successor, 'write', [{ to }]);
   // Some stores remember a request only for a few seconds. While the new leader hears few nodes, it stays in its classic round.
   if (draft.has(policy.longDelay)) draft.wait(draft.othersThan(successor, ...joined(promisers, to)));
