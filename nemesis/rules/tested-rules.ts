@@ -18,6 +18,20 @@ export function testedRules(played: PlayedScene, quorums: NamedQuorums, hasDatag
     .map(({ id }) => id);
 }
 
+/** With fewer scenes, it may be chance that no write was fast. */
+const scenesForFastWrite = 15;
+
+/**
+ * Whether nodes with a leader never waited for a fast quorum where a classic one is smaller. Then their open requests may only look like
+ * those of a fast round, as when a follower sends its request to all nodes. Pure.
+ */
+export function lacksFastWrites(scenes: readonly PlayedScene[], quorums: NamedQuorums): boolean {
+  const led = scenes.filter(({ scene }) => scene.leader !== undefined);
+  if (led.length < scenesForFastWrite || !quorums.has('fast')) return false;
+  if (!quorums.hold('classic', quorums.smallest('fast', quorums.nodes, quorums.nodes).slice(0, -1))) return false;
+  return !led.some((one) => seenAttempts(one, quorums).some(({ isFast, outcome }) => isFast && outcome === 'ok'));
+}
+
 /**
  * A rival that has missed a successful write, and hears nothing when it proposes after it, cannot spread that write. So the next request
  * finds what it would find without the rival. Empty: there is no such rival among the first attempts.

@@ -62,3 +62,12 @@ test('scenes without registers count for no rule, and are not held against the n
 test('real nodes without scenes are referred to the simulator', () => {
   expect(ruleCounts([], setting, { playsScenes: false })[0]?.notTested).toContain('only the simulator tests it');
 });
+
+test('with a leader, the rules of fast rounds count only in a run that has a fast write', () => {
+  const { quorums } = ruleSetting('5/3/3/4', true);
+  const spread = playedScene('write 2 open 13/; write 5 open 34/; lead 3 ok 24+; read 3 ok 24+', 'n1');
+  const rulesBeside = (other: string): readonly string[] | undefined =>
+    stagingOf([spread, ...Array.from({ length: 19 }, () => playedScene(other, 'n1'))], quorums, 'sim').scenes[0];
+  expect(rulesBeside('write 2 ok 345+; read 1 ok 23+')).toContain('one-fast-vote');
+  expect(rulesBeside('write 1 ok 23+; read 1 ok 23+')).not.toContain('one-fast-vote');
+});

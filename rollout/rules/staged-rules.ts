@@ -1,6 +1,13 @@
 import { counted } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { type NamedQuorums, type PaxosRule, type PlayedScene, paxosRules, testedRules } from '#nemesis';
+import {
+  lacksFastWrites,
+  type NamedQuorums,
+  type PaxosRule,
+  type PlayedScene,
+  paxosRules,
+  testedRules,
+} from '#nemesis';
 import { needsToApply, type RuleSetting, unmetNeed } from './rule-needs.ts';
 
 /** What the scenes of one run have staged. */
@@ -32,6 +39,11 @@ export const scenesOfRule = 10;
  */
 const enough = { scenes: 10, ruleShare: 1 / 5 } as const;
 
+/** If the quorums have fast rounds, scenes also leave their holes in those. */
+const ofFastRounds = paxosRules.flatMap(({ id, needs }) =>
+  needs.includes('fast rounds') || needs.includes('holes') ? id : [],
+);
+
 /** Tells from what was seen of each scene which rules it has tested. Pure. */
 export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums, environment: string): Staging {
   const doubled = played
@@ -42,7 +54,10 @@ export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums,
     )
     .filter(({ heard }) => heard.length > 0);
   const repeats = doubled.length === 0 ? null : doubled.some(({ copies }) => copies !== undefined);
-  const scenes = played.map((one) => testedRules(one, quorums, repeats === true));
+  const doubtful = lacksFastWrites(played, quorums) ? ofFastRounds : [];
+  const scenes = played.map((one) =>
+    testedRules(one, quorums, repeats === true).filter((id) => !doubtful.includes(id)),
+  );
   return { environment, scenes, hasRegisters: played.every(({ key }) => key !== null), repeats };
 }
 
