@@ -74,6 +74,8 @@ test.each([
   ['a classic round needs only the leader', '5/5/1/3', [direct(3), classic(1)], 'true true'],
   ['a fast round takes too few votes', '5/3/3/4', [direct(3)], 'true false'],
   ['a fast round takes too many votes', '5/3/3/4', [toLeader(5), classic(3)], 'false true'],
+  ['a collision may stop a fast quorum that is no phase-1 quorum', '5/5/1/3', [direct(4)], 'hidden true'],
+  ['such a round takes too few votes', '5/5/3/4', [direct(3)], 'false false'],
   ['too few votes may have been recovered', '5/4/2/4', [toLeader(3)], 'hidden hidden'],
   ['no round is fast', '5/3/3/4', [classic(3)], 'hidden hidden'],
   ['a classic round waits for a fast quorum', '5/3/3/4', [broadcast(4)], 'hidden hidden'],

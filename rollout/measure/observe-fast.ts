@@ -36,6 +36,13 @@ function hidden(why: string): ObservedRow {
   return { killed: null, predicted: 'progress', measured: why, agrees: null, isHidden: true };
 }
 
+const blockedRow = hidden('a smallest fast quorum is no phase-1 quorum, so a collision may have stopped its writes');
+
+/** Whether correct nodes may miss the predicted progress, because they cannot recover a collision. */
+function mayBlockOn({ system, predicted }: FastObservation, living: readonly string[]): boolean {
+  return predicted === 'progress' && !holds(system, 'leaderChange', living);
+}
+
 /** That no write is fast after the kill says something only if one was fast before it. */
 async function observeMessages(observation: FastObservation): Promise<readonly ObservedRow[]> {
   const { system, predicted, observed, cluster, load, signal } = observation;
@@ -51,17 +58,20 @@ async function observeMessages(observation: FastObservation): Promise<readonly O
   const before = await see();
   if (before.kind !== 'fast')
     return [hidden('the messages showed no fast write although all nodes were up, and there are no "claims"')];
-  if (predicted === 'no progress' && !holds(system, 'fast', before.voters)) {
+  const living = livingForFast(system, leader, predicted);
+  const mayBlock = mayBlockOn(observation, living);
+  if ((predicted === 'no progress' || mayBlock) && !holds(system, 'fast', before.voters)) {
     const measured = `${fastText(before.voters)}, which are no fast quorum`;
-    return [{ killed: null, predicted, measured, agrees: false }];
+    return [{ killed: null, predicted: 'no progress', measured, agrees: false }];
   }
-  await observed.keepOnly(livingForFast(system, leader, predicted));
+  await observed.keepOnly(living);
   const writes = await observed.writes(
     predicted === 'progress' ? patience.progressMs : patience.noProgressMs,
     firstWrites,
   );
-  if (writes.isSeen !== true) return [rowOf(observed, predicted, writes)];
+  if (writes.isSeen !== true) return [mayBlock ? blockedRow : rowOf(observed, predicted, writes)];
   const after = await see();
+  if (after.kind === 'none' && mayBlock) return [blockedRow];
   if (after.kind === 'unclear')
     return [hidden(`a write needed ${namesInWords(after.voters)}, and only "claims" show in which kind of round`)];
   const sentence = after.kind === 'fast' ? fastText(after.voters) : 'writes were fast only before the kill';
@@ -90,5 +100,6 @@ async function observeClaims(observation: FastObservation): Promise<readonly Obs
   }
   const sentence = `${chosen} values chosen in fast rounds, ${chosen > before ? 'more' : 'no more'} than the ${before} operations before the kill`;
   const isUnclear = predicted === 'progress' && chosen > 0 && chosen <= before;
+  if (isUnclear && mayBlockOn(observation, observed.alive)) return [blockedRow];
   return [rowOf(observed, predicted, { isSeen: isUnclear ? null : chosen > before, sentence })];
 }
