@@ -1,4 +1,4 @@
-import { crashTolerance, nodeNames, type QuorumSystem, writesSurvive } from '#quorums';
+import { type CrashTolerance, crashTolerance, nodeNames, type QuorumSystem, writesSurvive } from '#quorums';
 import type { NeededPhases } from '#quorums/report';
 import type { AvailabilityRow } from './measure-results.ts';
 
@@ -30,22 +30,28 @@ export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: rea
   const writes = writesSurvive(system, { repeatsPhase1 });
   const paths = crashTolerance(system);
   const isBySize = system.kind === 'cardinality';
-  // The trials may miss the worst nodes or the worst collision, so they count only up to `most`.
-  const measured = (path: AvailabilityRow['path'], most = Infinity): number | null => {
-    const own = rows.filter((row) => row.path === path);
-    const seen = survivedIn(own, system);
-    return seen === null || own.some(({ agrees }) => agrees === false) ? seen : Math.min(seen, most);
-  };
-  const crashed = measured('leaderCrashed', writes.leaderCrashed?.survived);
-  const alive = measured('leaderAlive', writes[isBySize ? 'leaderAliveRevised' : 'leaderAlive']?.survived);
+  const seenOn = (path: AvailabilityRow['path']): number | null =>
+    survivedIn(
+      rows.filter((row) => row.path === path),
+      system,
+    );
+  const isContradicted = rows.some(({ predicted, agrees }) => predicted === 'no progress' && agrees === false);
+  // Trials that survive more than the worst case allows have missed that case, unless the nodes use smaller quorums.
+  const unlessAbove = (seen: number | null, most: CrashTolerance | null): number | null =>
+    isContradicted || (seen ?? 0) <= (most?.survived ?? Infinity) ? seen : null;
+  const [crashed, alive] = [seenOn('leaderCrashed'), seenOn('leaderAlive')];
   const hasAlive = hasLeader || !repeatsPhase1;
   const worse = crashed === null || alive === null ? null : Math.min(crashed, alive);
   const figures = [
-    ['writes', writes.leaderCrashed, hasAlive ? worse : crashed],
-    ['leaderAlive', hasAlive ? writes[isRevised ? 'leaderAliveRevised' : 'leaderAlive'] : null, alive],
+    ['writes', writes.leaderCrashed, unlessAbove(hasAlive ? worse : crashed, writes.leaderCrashed)],
+    [
+      'leaderAlive',
+      hasAlive ? writes[isRevised ? 'leaderAliveRevised' : 'leaderAlive'] : null,
+      unlessAbove(alive, writes[isBySize ? 'leaderAliveRevised' : 'leaderAlive']),
+    ],
     // Their rows keep a smallest quorum. That is the worst case only if all nodes count alike.
-    ['fast', paths.fast, isBySize ? measured('fast') : null],
-    ['leaderChange', hasLeader ? paths.leaderChange : null, isBySize ? measured('leaderChange') : null],
+    ['fast', paths.fast, isBySize ? seenOn('fast') : null],
+    ['leaderChange', hasLeader ? paths.leaderChange : null, isBySize ? seenOn('leaderChange') : null],
   ] as const;
   return Object.fromEntries(
     figures.flatMap(([name, promise, seen]) =>

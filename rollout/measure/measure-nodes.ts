@@ -15,6 +15,7 @@ import {
 } from '#quorums';
 import { contradictionText } from './contradiction-text.ts';
 import { crashesOf, crashFigures, type NodeHabits } from './crash-figures.ts';
+import { isSettled } from './is-settled.ts';
 import { type AvailabilityRow, isWritePath, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
 import { claimedPhases, neededPhases } from './needed-phases.ts';
 import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';
@@ -47,7 +48,6 @@ export type MeasurementContext = Readonly<{
   say: (line: string) => void;
 }>;
 
-/** Progress that is missing is sought again on a new cluster, because a leader can lose its leadership on a busy machine. */
 const attemptsMax = 2;
 
 /** Measures from outside whether the nodes of a definition use their quorums, and which of them an operation needs. @throws UsageError */
@@ -209,13 +209,12 @@ async function withAttempts(
   const { path } = observation;
   const name = path === 'bothPhases' ? 'both phases' : pathWords[path];
   const down = 'crashes' in observation ? `, ${observation.crashes} down` : '';
+  const isExact = 'crashes' in observation && traitsOf(request.environment.name).isVirtual;
   let observed: readonly ObservedRow[] = [unmeasured('interrupted')];
   for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
     say(`${name}${down}${attempt === 1 ? '' : ', second attempt'}`);
     observed = await onNewCluster(request, { observation, seed: test.plan.seed + attempt - 1 }, directories);
-    if (observed.some(({ isViolation, isHidden }) => isViolation === true || isHidden === true)) break;
-    if (observed.every(({ agrees, predicted }) => agrees === true || (agrees === false && predicted !== 'progress')))
-      break;
+    if (isSettled(observed, { isExact })) break;
   }
   return observed;
 }

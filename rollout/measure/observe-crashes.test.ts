@@ -85,11 +85,13 @@ test.each([
   expect(await measured(declared, used)).toMatchObject({ agrees: false, figures });
 });
 
-test('nodes that need fewer reports agree, but only up to what the worst collision allows', async () => {
+test('trials that survive more than the worst collision allows agree, but give no figure', async () => {
   const { rows } = await measured('5/4/2/4', '5/2/2/4');
   const alive = rows.filter(({ path }) => path === 'leaderAlive');
   expect(alive.map(({ agrees, hasProgress }) => agrees && hasProgress)).toEqual([true, true, true, false]);
-  expect(crashFigures(sizes('5/4/2/4'), habits, alive).leaderAlive).toEqual({ promised: 1, measured: 2 });
+  expect(crashFigures(sizes('5/4/2/4'), habits, alive).leaderAlive).toEqual({ promised: 1, measured: null });
+  const revised = (await measured('5/4/2/4', '5/3/2/4')).rows.filter(({ path }) => path === 'leaderAlive');
+  expect(crashFigures(sizes('5/4/2/4'), habits, revised).leaderAlive).toEqual({ promised: 1, measured: 2 });
 });
 
 test('a figure is not measured if its number or the next one was not tried', async () => {
