@@ -4,7 +4,11 @@ import type { SceneStep, Wave } from '#nemesis';
 import * as is from '../yaml/schema-values.ts';
 
 export type WrittenSceneStep = Optional<
-  Record<(typeof verbs)[number] | 'via', string> & { waves: readonly (string | WrittenWave)[]; stops: boolean }
+  Record<(typeof verbs)[number] | 'via', string> & {
+    waves: readonly (string | WrittenWave)[];
+    stops: boolean;
+    tears: boolean;
+  }
 >;
 
 type WrittenWave = Optional<
@@ -40,6 +44,7 @@ export const sceneStepSchema: is.Schema<WrittenSceneStep> = is.fields({
   power: is.optional(is.text, 'The nodes that lose their power and start again.'),
   'cut-off': is.optional(is.text, 'The nodes that are cut off until they send something, as a candidate does.'),
   alone: is.optional(is.text, 'The nodes that run while all others are paused.'),
+  tears: is.optional(is.flag, 'With `power`: no message is held, and any part of the unsynced writes may survive.'),
   via: is.optional(is.text, 'The leader through which the request goes.'),
   waves: is.optional(is.items(is.either(is.text, wave), 1), 'Whom each round trip reaches, such as `[n2 n3, nobody]`.'),
   stops: is.optional(is.flag, 'The step ends after its last wave, and leaves the request open.'),
@@ -50,7 +55,8 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
   const [verb, ...more] = verbs.filter((one) => written[one] !== undefined);
   if (verb === undefined || more.length > 0)
     throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
-  const { via, waves, stops } = written;
+  const { via, waves, stops, tears } = written;
+  if (tears !== undefined && verb !== 'power') throw new UsageError('only "power" takes "tears"; remove it.');
   const isFault = verb === 'kill' || verb === 'power' || verb === 'cut-off' || verb === 'alone';
   const possible = isFault || verb === 'resume' ? cast.nodes : cast.clientNodes;
   const nodes = namedNodes(written[verb], possible);
@@ -58,7 +64,7 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
   if (!cast.hasLeader && (verb === 'lead' || via !== undefined))
     throw new UsageError('"lead" and "via" need a definition with "leader".');
   if (isFault) {
-    if ((waves ?? via ?? stops) === undefined) return { kind: verb, nodes };
+    if ((waves ?? via ?? stops) === undefined) return { kind: verb, nodes, ...(tears === true && { tears }) };
     throw new UsageError(`"${verb}" takes no other key; remove them.`);
   }
   if (waves === undefined) {
@@ -80,6 +86,7 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
 
 /** The form that `readSceneStep` reads. Pure. */
 export function writtenSceneStep(step: SceneStep): WrittenSceneStep {
+  if (step.kind === 'power' && step.tears === true) return { power: step.nodes.join(' '), tears: true };
   if (step.kind !== 'turn') return { [step.kind === 'free' ? step.request : step.kind]: step.nodes.join(' ') };
   const { node, request, via, stops } = step;
   const text = (nodes: readonly string[]): string => nodes.filter((other) => other !== node).join(' ') || nobody;

@@ -49,6 +49,7 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
     const step = steps[place];
     // Free messages tell everybody everything.
     if (step === undefined || (step.kind === 'free' && attempts.length > 0)) break;
+    if (step.kind === 'free') since = nothingSince;
     if (step.kind === 'alone') leaders = [];
     if ((step.kind === 'kill' || step.kind === 'power') && seen.outcome === 'ok') {
       const powerless = union(since.powerless, step.kind === 'power' ? step.nodes : []);

@@ -21,7 +21,11 @@ export class LogDraft {
   constructor(setting: Pick<LogDraft, 'quorums' | 'leader' | 'ending' | 'trouble'>, rng: Rng) {
     ({ quorums: this.quorums, leader: this.leader, ending: this.ending, trouble: this.trouble } = setting);
     this.rng = rng;
-    if (this.has(policy.firstWrite)) this.#steps.push({ kind: 'free', nodes: [this.leader], request: 'write' });
+    const write: SceneStep = { kind: 'free', nodes: [this.leader], request: 'write' };
+    // A node that does not cut off a torn record loses all later ones at its next restart.
+    if (this.trouble === 'witnesses-restart' && this.ending === 'power' && this.has(policy.tornFirst))
+      this.#steps.push(write, { kind: 'power', nodes: this.othersThan(this.leader), tears: true }, write);
+    else if (this.has(policy.firstWrite)) this.#steps.push(write);
   }
 
   /** Ends the scene with reads while no message is held. Replicas that have applied different commands show only if each is asked. */

@@ -89,7 +89,8 @@ export class ScenePlayer {
         return this.#leaveAlone(step.nodes);
       case 'kill':
       case 'power':
-        this.#hold([]);
+        if (step.kind === 'power' && step.tears === true) await this.#open();
+        else this.#hold([]);
         return outcomeOf(await this.#stage.restart(step.kind, step.nodes));
     }
   }

@@ -181,6 +181,8 @@ type LogPolicy = Readonly<{
   /** One of so many freely drawn scenes of a round is played beside them, for the mistakes that nobody has thought of. */
   freeEvery: number;
   firstWrite: number;
+  /** A scene whose witnesses restart begins with a power failure of all followers, which may tear their last records. */
+  tornFirst: number;
   /** The requests of a rival before the write, and after it. Only a read shows a node that answers from its old state. */
   rivalRequests: readonly SceneRequest[];
   lateRequests: readonly SceneRequest[];
@@ -217,7 +219,16 @@ const anyTrouble = ['none', 'witnesses-restart', 'power-at-answer'] as const;
 export const logPolicy: LogPolicy = {
   plots: {
     fast: {
-      troubles: [...anyTrouble, 'none', 'none', 'witnesses-restart', 'witnesses-restart', 'repeats', 'repeats', 'repeats'],
+      troubles: [
+        ...anyTrouble,
+        'none',
+        'none',
+        'witnesses-restart',
+        'witnesses-restart',
+        'repeats',
+        'repeats',
+        'repeats',
+      ],
       isFast: true,
     },
     collision: { troubles: ['none', 'none', 'witnesses-restart', 'witnesses-restart'], isFast: true },
@@ -240,6 +251,7 @@ export const logPolicy: LogPolicy = {
   },
   freeEvery: 3,
   firstWrite: 1 / 4,
+  tornFirst: 1 / 6,
   rivalRequests: ['read', 'cas', 'cas', 'write'],
   lateRequests: ['read', 'read', 'cas'],
   leaderMisses: 1 / 3,

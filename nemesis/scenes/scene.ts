@@ -25,14 +25,15 @@ export type SceneDraws = Readonly<{
 
 /**
  * - `free`: all held messages arrive, and each of the nodes gets the request while nothing is held.
- * - `kill`, `power`: the nodes end, and start again at once.
+ * - `kill`, `power`: the nodes end, and start again at once. A power failure that `tears` comes while no message is held, and may keep
+ *   any part of the unsynced writes. Otherwise it keeps none.
  * - `cut-off`: the others go on without these nodes, until those send something, as a candidate does.
  * - `alone`: all other nodes are paused, so that these try ever higher rounds.
  */
 export type SceneStep =
   | Turn
   | Readonly<{ kind: 'free'; nodes: readonly string[]; request: SceneRequest }>
-  | Readonly<{ kind: 'kill' | 'power' | 'cut-off' | 'alone'; nodes: readonly string[] }>;
+  | Readonly<{ kind: 'kill' | 'power' | 'cut-off' | 'alone'; nodes: readonly string[]; tears?: boolean }>;
 
 /** One node talks to the others, wave by wave. All other messages are held. */
 export type Turn = Readonly<{

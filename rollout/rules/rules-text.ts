@@ -30,7 +30,7 @@ export function weakRulesSentence(rules: readonly RuleCount[]): string {
     ...(reasons.length > 0 ? [`Rules not tested: ${reasons.join('; ')}.`] : []),
     ...(thin.length > 0 ? [`Rules with fewer than ${scenesOfRule} scenes: ${thin.join(', ')}.`] : []),
   ];
-  return sentences.join(' ') || `Each of these rules had at least ${scenesOfRule} scenes.`;
+  return sentences.join(' ') || `Each rule that applies had at least ${scenesOfRule} scenes.`;
 }
 
 /** For example `3 as processes, 40 in the simulator`. */

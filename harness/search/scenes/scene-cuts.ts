@@ -18,7 +18,7 @@ export function sceneCuts({ leader, steps }: Scene): Readonly<Record<'milder' | 
   return {
     milder: [
       ...calmer,
-      (step) => (step.kind === 'power' ? { ...step, kind: 'kill' } : step),
+      (step) => (step.kind === 'power' ? { kind: 'kill', nodes: step.nodes } : step),
       (step) => (step.kind === 'power' || step.kind === 'kill' ? null : step),
     ],
     coarse: [...(leader === undefined ? [] : actCuts(steps)), ...steps.map((_, place) => only(place, () => null))],
