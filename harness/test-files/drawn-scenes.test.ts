@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { NamedQuorums } from '#nemesis';
+import { drawSceneOfKind, NamedQuorums, sceneKinds } from '#nemesis';
 import { nodeNames, type QuorumSystem, quorumFamily, withFrontNodes } from '#quorums';
-import { drawSceneOfKind, sceneKinds } from '../../nemesis/scenes/scene-kinds.ts';
 import { sizes } from '../../rollout/certify/testing/sizes.ts';
 import { readSceneStep, writtenSceneStep } from './written-scene.ts';
 

@@ -23,7 +23,8 @@ export class LogDraft {
     this.rng = rng;
     const write: SceneStep = { kind: 'free', nodes: [this.leader], request: 'write' };
     // A node that does not cut off a torn record loses all later ones at its next restart.
-    if (this.trouble === 'witnesses-restart' && this.ending === 'power' && this.has(policy.tornFirst))
+    const mayTear = this.trouble === 'witnesses-restart' && this.ending === 'power' && this.quorums.nodes.length > 1;
+    if (mayTear && this.has(policy.tornFirst))
       this.#steps.push(write, { kind: 'power', nodes: this.othersThan(this.leader), tears: true }, write);
     else if (this.has(policy.firstWrite)) this.#steps.push(write);
   }

@@ -170,8 +170,8 @@ export const scenePolicy: ScenePolicy = {
   deposedLeaderActs: 1 / 4,
   anywhereEvery: 4,
   restartsAsked: 2 / 3,
-  scenesForRule: 6,
-  sceneInVain: 1 / 3,
+  scenesForRule: 7,
+  sceneInVain: 1 / 6,
 };
 
 /** The same for the plots of nodes with a leader and a log. */
