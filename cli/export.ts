@@ -6,8 +6,8 @@ import { askedWorkers, durationMs, orElse, refuseWithoutFolder, UsageError } fro
 import { moveEarlyToSimulate } from '#harness/environments';
 import { exportedText, exportRun } from '#harness/export';
 import { exitStatus } from '#harness/judge';
+import type { RepeatableRun } from '#harness/lab';
 import { runFiles } from '#harness/run';
-import type { RepeatableRun } from '#harness/search';
 import { exportedTestText, exportTest } from '#harness/test-files';
 import { loadSystem, readRun, repeatableRun } from '#systems';
 import { type HelpPage, withHelp } from './help-page.ts';

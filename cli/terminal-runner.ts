@@ -1,8 +1,8 @@
 import { keepFailingRun } from '#harness/environments';
+import { withOwnersFiles } from '#harness/lab';
 import { RunProgress } from '#harness/report';
 import type { RunEvent } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
-import { withOwnersFiles } from '#harness/search';
 import { isWorker, sendVersion } from '#harness/subcommand';
 import { CommandGuard } from './guard/command-guard.ts';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { DefinedRunPlan } from '#definitions';
-import { likelyCombinations } from '#harness/search';
+import { likelyCombinations } from '#harness/hunt';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
 

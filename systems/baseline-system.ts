@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { type DefinedRunPlan, type LoadedDefinition, launchOf, sharedLaunch, withChecksOf } from '#definitions';
 import { UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
-import type { BaselineSystem } from '#harness/search';
+import type { BaselineSystem } from '#harness/triage';
 import { loadDefinition } from './load-definition.ts';
 import { loadSystem, systemNamed } from './load-system.ts';
 

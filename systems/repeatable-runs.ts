@@ -2,9 +2,9 @@
 
 import type { DefinedRunPlan } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
+import type { RepeatableRun } from '#harness/lab';
 import { type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
 import { isSupervised } from '#harness/runner';
-import type { RepeatableRun } from '#harness/search';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { HuntedSystem } from '#harness/search';
+import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-coverage-'));

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { StoppedReplay } from '../../harness/replay/replay-until.ts';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
-import type { StoppedReplay } from '../../harness/search/replay-until.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 const call = (...words: readonly string[]): Promise<Ended> => startBallotproof(...words).ended;

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
 import { shellQuoted } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
-import type { HuntedSystem } from '../../harness/search/hunt-report.ts';
+import type { HuntedSystem } from '../../harness/hunt/report/hunt-report.ts';
 import { slowVariants } from '../testing/slow-variants.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { HuntedSystem } from '#harness/search';
+import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');

@@ -2,21 +2,15 @@ import { type Command, Option } from 'commander';
 import { definitionOptions, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, visibleText, wholeNumber } from '#foundation';
 import { expectedFinding, knownBugs, withEntry } from '#harness/failure';
+import { type FixedOptions, type HuntContext, huntedSystemText, huntSystem, likelyCombinations } from '#harness/hunt';
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
-import {
-  type BaselineSystem,
-  type FixedOptions,
-  type HuntContext,
-  huntedSystemText,
-  huntSystem,
-  likelyCombinations,
-} from '#harness/search';
 import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
 import { writeSceneTest } from '#harness/test-files';
+import type { BaselineSystem } from '#harness/triage';
 import { baselineSystem, knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';

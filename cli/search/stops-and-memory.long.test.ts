@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
-import type { HuntedSystem } from '#harness/search';
+import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const server = shellQuoted(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'));

@@ -3,24 +3,20 @@ import type { findRun } from '#cluster-node/system';
 import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
-import { otherArchitecture, refuseOtherArchitecture, writeJson } from '#harness/run';
+import { type RepeatableRun, storedFailure } from '#harness/lab';
 import {
-  findAgain,
-  foundAgainText,
   messageLines,
-  type RepeatableRun,
   replayedPlanText,
   replayedSimulationText,
   replayMessages,
   replayPlan,
   replaySimulation,
   replayUntil,
-  shrinkPlan,
-  shrunkPlanText,
   stoppedReplayText,
-  storedFailure,
-  usualFindingTries,
-} from '#harness/search';
+} from '#harness/replay';
+import { findAgain, foundAgainText, usualFindingTries } from '#harness/retest';
+import { otherArchitecture, refuseOtherArchitecture, writeJson } from '#harness/run';
+import { shrinkPlan, shrunkPlanText } from '#harness/shrink';
 import { writeSceneTest } from '#harness/test-files';
 import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';

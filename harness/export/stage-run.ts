@@ -1,6 +1,7 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileTextOrNull, packageRoot, type Secrets, shellQuoted, UsageError } from '#foundation';
+import { type RepeatableRun } from '../lab/repeatable-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { type DefinitionPaths, definitionPlace } from '../run/definition-place.ts';
@@ -8,7 +9,6 @@ import { credential } from '../run/keep-scripts.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
-import { type RepeatableRun } from '../search/laboratory/repeatable-run.ts';
 import { cleanedRecord } from './cleaned-record.ts';
 import { archived, type Cleaners, cleanersFor } from './cleaners.ts';
 import { copyRun } from './copy-run.ts';

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { counted, decodedText, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import { workerLines } from '../hunt/report/hunt-text.ts';
 import {
   beforeNight,
   finishNight,
@@ -12,7 +13,6 @@ import {
 import { type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
 import { NightFiles } from '../nightly/night-files.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { workerLines } from '../search/hunt-text.ts';
 import { commandWords } from '../subcommand/command-words.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterAccess } from './kubectl.ts';

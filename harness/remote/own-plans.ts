@@ -3,14 +3,14 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { isObject, orElse } from '#foundation';
 import { type FaultChoice, parseEpisodes, printFault } from '#nemesis';
+import { avoidedSchema } from '../explain/avoidance.ts';
+import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
+import type { Combination } from '../hunt/runs/combination.ts';
+import { placeSchema } from '../hunt/runs/run-statistics.ts';
 import { usualEnvironment } from '../plan/environment-traits.ts';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
-import type { Combination } from '../search/combination.ts';
-import { Combinations, type FixedOptions } from '../search/combinations.ts';
-import { avoidedSchema } from '../search/explain/avoidance.ts';
-import { placeSchema } from '../search/memory/run-statistics.ts';
 
 /** The run that a command makes with the seed and the draws in a worker's plan. It may throw if there is none. */
 export type Planner = (asked: RunPlan) => Promise<PlannedTest | undefined>;

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
+import type { WorkerCounts } from '../hunt/report/hunt-report.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import type { WorkerCounts } from '../search/hunt-report.ts';
 import { ClusterImages } from './cluster-images.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterAccess, Kubectl } from './kubectl.ts';

@@ -2,8 +2,8 @@
 import { counted } from '#foundation';
 import { isSameViolation, type Violation } from '../failure/violation.ts';
 import { faultSubject } from '../judge/proofs.ts';
-import { type RunReach, reachProofs, reachShown } from '../search/reach/reach.ts';
-import type { Rate } from '../search/triage/failure-rates.ts';
+import { type RunReach, reachProofs, reachShown } from '../retest/reach/reach.ts';
+import type { Rate } from '../triage/failure-rates.ts';
 import {
   anyFault,
   type CommandEvidence,

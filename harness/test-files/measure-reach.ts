@@ -1,8 +1,8 @@
 import { inOrder, type Job, OperatingError, StoreFull, visibleText } from '#foundation';
-import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
-import { attemptText } from '../search/laboratory/tally.ts';
-import type { Reach } from '../search/reach/reach.ts';
-import { type FailingReach, recordedReach } from '../search/reach/recorded-reach.ts';
+import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
+import { attemptText } from '../lab/tally.ts';
+import type { Reach } from '../retest/reach/reach.ts';
+import { type FailingReach, recordedReach } from '../retest/reach/recorded-reach.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { isRecorded, neededRuns } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';

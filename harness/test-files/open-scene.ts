@@ -1,8 +1,8 @@
 import { seededRng } from '#foundation';
 import { clientNodes, type Scene, sceneSorts } from '#nemesis';
+import { equalNodes, recastScenes, scenePlan } from '../explain/scenes/scene-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
-import { equalNodes, recastScenes, scenePlan } from '../search/scenes/scene-plan.ts';
 import type { YamlValue } from '../yaml/yaml-value.ts';
 import { at } from './located.ts';
 import type { OpenTestFile } from './open-test-file.ts';

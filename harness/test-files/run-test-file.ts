@@ -3,11 +3,11 @@ import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from
 import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import type { Violation } from '../failure/violation.ts';
+import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
+import { attemptText } from '../lab/tally.ts';
+import { rebuiltPlaces } from '../retest/reach/written-place.ts';
+import { countedFindings, entryLines, isExcused, retestFindings } from '../retest/retest-findings.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
-import { Laboratory, type LaboratoryContext } from '../search/laboratory/laboratory.ts';
-import { attemptText } from '../search/laboratory/tally.ts';
-import { rebuiltPlaces } from '../search/reach/written-place.ts';
-import { countedFindings, entryLines, isExcused, retestFindings } from '../search/retest-findings.ts';
 import {
   anyFault,
   type CommandEvidence,

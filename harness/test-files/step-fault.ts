@@ -19,7 +19,7 @@ import {
 } from '#nemesis';
 import { planFaults } from '../plan/plan-faults.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
-import { readPlace } from '../search/reach/written-place.ts';
+import { readPlace } from '../retest/reach/written-place.ts';
 import { type Aim, aimOf, type Cast, isName, linksOf, nodeOf, nodesOf, shapes, wordsOf } from './targets.ts';
 import type { WrittenStep } from './test-file.ts';
 

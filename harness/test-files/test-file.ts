@@ -1,8 +1,8 @@
 /** The keys of a test file. People commit these files, so a key keeps its meaning and its default in later releases. */
 
 import { durationMs, UsageError } from '#foundation';
-import type { Reach } from '../search/reach/reach.ts';
-import type { Rate } from '../search/triage/failure-rates.ts';
+import type { Reach } from '../retest/reach/reach.ts';
+import type { Rate } from '../triage/failure-rates.ts';
 import { keyName } from '../yaml/schema-problems.ts';
 import * as is from '../yaml/schema-values.ts';
 import { type Optional, sceneStepSchema, type WrittenSceneStep } from './written-scene.ts';

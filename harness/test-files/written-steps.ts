@@ -12,9 +12,9 @@ import {
   placeRuleOf,
   roleOfNode,
 } from '#nemesis';
+import { isChosen } from '../lab/repeated-steps.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { isChosen } from '../search/laboratory/repeated-steps.ts';
-import { writtenPlace } from '../search/reach/written-place.ts';
+import { writtenPlace } from '../retest/reach/written-place.ts';
 import { type Aim, aimOf, isName, linksText, positionOf, shapeOf, wordsFor, wordsOf } from './targets.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
 

@@ -1,5 +1,5 @@
 import type { ContestedPicks } from '#definitions';
-import type { HuntedSystem } from '#harness/search';
+import type { HuntedSystem } from '#harness/hunt';
 import { verdictOf } from '#harness/verdict';
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';

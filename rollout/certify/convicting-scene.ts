@@ -1,11 +1,12 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type Content, markup, OperatingError, shellQuoted, visibleText } from '#foundation';
+import { explainScene } from '#harness/explain';
+import { sideFailureLines, storedFailure } from '#harness/lab';
 import type { TestedSystem } from '#harness/plan';
 import { type Explained, explainedLines, explainedList, sceneSvg } from '#harness/report';
 import { readPlan, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
-import { explainScene, sideFailureLines, storedFailure } from '#harness/search';
 import { writeSceneTest } from '#harness/test-files';
 import type { Trial } from './certificate.ts';
 

@@ -1,11 +1,11 @@
 import { addAbortListener } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
+import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/hunt';
 import { traitsOf } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
-import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
 import { isTurnSubject, noEvidence, together } from '#harness/verdict';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { type Content, counted, htmlList, markup, OperatingError, visibleText } from '#foundation';
+import { storedScene } from '#harness/explain';
+import { storedFailure } from '#harness/lab';
 import { labelled, type RunResults } from '#harness/report';
 import { readJson, readPlan, runFiles } from '#harness/run';
-import { storedFailure, storedScene } from '#harness/search';
 import { NamedQuorums } from '#nemesis';
 import { type QuorumSystem, quorumFamily } from '#quorums';
 import { type NamedRule, namedRules } from '../rules/named-rules.ts';

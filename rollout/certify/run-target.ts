@@ -1,8 +1,8 @@
 import { quorumsArgument } from '#definitions';
 import { invariant } from '#foundation';
+import type { FixedOptions } from '#harness/hunt';
 import { environmentNames, type PlannedTest, type RunRequest, type TestedSystem, traitsOf } from '#harness/plan';
 import { planTests } from '#harness/runner';
-import type { FixedOptions } from '#harness/search';
 import { NamedQuorums } from '#nemesis';
 import { examineQuorums, type QuorumSystem } from '#quorums';
 import type { CertifyOptions } from './certify.ts';

@@ -1,0 +1,31 @@
+import { accessSync, constants, existsSync } from 'node:fs';
+import { orElse, visibleText } from '#foundation';
+import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
+import type { SideFailures } from '../lab/side-failures.ts';
+import { type Explained, explainedLines, readExplained, runLines } from '../report/explained.ts';
+import { runFiles } from '../run/run-store.ts';
+import { type ExplainRequest, explainFailure } from './explain-failure.ts';
+
+/** The explanation of a simulated run: the stored one, if that is complete and its result is still there. Null: the run names no violation. */
+export async function explainStored(
+  run: RepeatableRun,
+  place: Pick<ExplainRequest, 'runner' | 'store' | 'workers' | 'deadline'>,
+  aside: SideFailures,
+): Promise<Readonly<{ explained: Explained; isNew: boolean }> | null> {
+  const stored = readExplained(run.files);
+  const result = stored?.directories.result ?? null;
+  if (stored?.gap === null && result !== null && existsSync(runFiles(result).results))
+    return { explained: stored, isNew: false };
+  const violations = await storedViolations(run.files);
+  const violation = violations.find(({ kind }) => kind === stored?.kind) ?? violations[0];
+  if (violation === undefined) return null;
+  place.runner.say('experiments look for the trigger');
+  const isOwnPage = orElse(() => accessSync(run.files.directory, constants.W_OK) === undefined, false);
+  const ignored = violations.slice(0, violations.indexOf(violation));
+  const remedy = 'Raise --time-limit to make them all.';
+  const { explained, others } = await explainFailure(run, { ...place, violation, ignored, isOwnPage, remedy });
+  for (const other of others) aside.add(other);
+  if (explained.scene === undefined)
+    for (const line of [...explainedLines(explained), ...runLines(explained)]) place.runner.say(visibleText(line));
+  return { explained, isNew: true };
+}

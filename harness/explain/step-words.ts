@@ -1,0 +1,104 @@
+import type { NodesInRoles, WindowFault } from '#interfaces';
+import {
+  answeredText,
+  cueTexts,
+  type FaultPlan,
+  type FaultStep,
+  faultOnLeader,
+  leaderNodes,
+  parseExchange,
+  peersOf,
+  placeRuleOf,
+  placeText,
+  rolesOf,
+} from '#nemesis';
+import { isChosen } from '../lab/repeated-steps.ts';
+import { faultPhrase, type NodeWords } from '../report/cause/fault-phrase.ts';
+import type { BegunStep } from './begun-steps.ts';
+import { performedSteps, type Round } from './fresh-plans.ts';
+import { and, NodeNames } from './node-names.ts';
+import type { StruckCall } from './struck-call.ts';
+import { asHappened } from './without-cues.ts';
+
+/** A step of one run, with its true nodes. `struck`: the call to the disk at which it ended its node, or just after which it did. */
+export function triggerWords(
+  { fault, leader, window }: BegunStep,
+  struck: StruckCall | null,
+  cluster: NodesInRoles,
+): string {
+  const { shown: call = null, earlier = null } = struck ?? {};
+  const since = earlier === null ? '' : `, ${Math.ceil(earlier.agoMs)} ms after its ${placeText(earlier.shown)}`;
+  const who: NodeWords = (nodes) => and(nodes.map((node) => (node === leader ? `${node} (the leader)` : node)));
+  const isRefused = window.outcome === 'idle' && ['action', 'remove-member', 'replace-member'].includes(fault.kind);
+  const refusal = isRefused ? `, although its request failed (${window.evidence})` : '';
+  if ('rules' in fault) {
+    const rules = call === null ? fault.rules : fault.rules.map((rule) => ({ ...rule, place: call }));
+    return `${faultPhrase({ ...fault, rules }, who)}${since}`;
+  }
+  const moment = call === null ? window.cue : `after its ${placeText(call)}`;
+  return `${faultPhrase(fault, who, rolesOf(cluster).length > 1)}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
+}
+
+/** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. */
+export function roundWords(round: Round, cluster: NodesInRoles): readonly string[] {
+  const planned = round.live.toSorted((one, other) => one - other);
+  const words = plannedWords(performedSteps(asHappened(round)), cluster);
+  return round.live.map((index) => words[planned.indexOf(index)] ?? '');
+}
+
+/** With words such as "the leader" in place of the nodes, because those differ from run to run. */
+function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): readonly string[] {
+  const hasRoles = rolesOf(cluster).length > 1;
+  let names = new NodeNames(cluster, null);
+  const unaimed = new NodeNames(cluster, null);
+  return steps.flatMap((step) => {
+    const { plan, aim, cue, isMuted } = step;
+    const [standIn = ''] = plan.on === 'leader' ? leaderNodes(cluster, plan.role) : [step.standIn ?? cluster.nodes[0]];
+    const isNewLeader = cue?.on === 'leader-change';
+    const isOnLeader = aim === 'leader' || plan.on === 'leader' || (aim === 'cue' && isNewLeader);
+    const aimed = isOnLeader
+      ? { standIn, noun: isNewLeader ? 'the new leader' : 'the leader', clause: '' }
+      : cue && isMuted !== true
+        ? { standIn, noun: 'a node', clause: ` that has just ${eventWords(cue)}` }
+        : null;
+    const own = isOnLeader || aim === 'cue' ? new NodeNames(cluster, aimed) : aim === 'same' ? names : unaimed;
+    if (aim !== undefined) names = own;
+    if (isMuted === true) return [];
+    const fault = withNodes(plan, cluster);
+    if (fault === null) return 'a fault along the quorums';
+    const isAnywhere = placeRuleOf(fault) !== null && 'nodes' in fault && fault.nodes.length > 1;
+    // The only node of a role is called by its name, which does not tell the event.
+    const tellsEvent = aim === 'cue' && (!hasRoles || peersOf(cluster, standIn).length > 1);
+    const waits = cue !== undefined && !tellsEvent && cue.on !== 'write' && !(isNewLeader && isOnLeader);
+    const who: NodeWords = isAnywhere
+      ? (some) => anyOf(some, cluster)
+      : hasRoles && isChosen(step, cluster)
+        ? and
+        : own.words;
+    const phrase = faultPhrase(fault, who, hasRoles);
+    const exchange = waits && cue.on === 'answer' ? parseExchange(cue.text ?? '') : null;
+    if (exchange !== null) return `${phrase}, just after ${answeredText(exchange)}`;
+    return waits
+      ? `${phrase}, just after ${anyOf(cue.at === undefined ? (cue.among ?? []) : [cue.at], cluster)} ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`
+      : phrase;
+  });
+}
+
+/** The words for whichever of these nodes comes first. */
+function anyOf(some: readonly string[], cluster: NodesInRoles): string {
+  const [role, ...others] = rolesOf(cluster).filter(({ nodes }) => nodes.some((node) => some.includes(node)));
+  if (role === undefined || others.length > 0 || rolesOf(cluster).length === 1) return 'a node';
+  return role.nodes.length === 1 ? and(role.nodes) : `a node of ${role.name}`;
+}
+
+function eventWords({ on, text }: NonNullable<FaultStep['cue']>): string {
+  const perfect = cueTexts[on].replace(/^began/, 'begun').replace(/^wrote/, 'written');
+  return text === undefined ? perfect : `${perfect} "${text}"`;
+}
+
+function withNodes(plan: FaultPlan, cluster: NodesInRoles): WindowFault | null {
+  const faultOf = (part: Extract<FaultPlan, { on: 'nodes' | 'leader' }>) =>
+    part.on === 'nodes' ? part.fault : faultOnLeader(part, cluster.nodes, leaderNodes(cluster, part.role)[0] ?? '');
+  if (plan.on === 'quorums') return null;
+  return plan.on === 'overlap' ? { kind: 'overlap', faults: plan.parts.map(faultOf) } : faultOf(plan);
+}

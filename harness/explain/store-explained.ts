@@ -1,0 +1,66 @@
+import { renameSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { pairOps } from '#checker';
+import { writeFoundPlan } from '../lab/found-plan.ts';
+import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import { rawCapture } from '../replay/replay-messages.ts';
+import { type Explained, writeExplained } from '../report/explained.ts';
+import { messagesOf } from '../report/messages/messages.ts';
+import { readCapture } from '../report/messages/read-capture.ts';
+import { type Row, timelineOf } from '../report/messages/timeline.ts';
+import { twinsOf, withoutSharedHold } from '../report/messages/twins.ts';
+import { runRecords } from '../report/run-records.ts';
+import { writeIndex } from '../report/store-index.ts';
+import { type RunResults, writeReport } from '../report/write-report.ts';
+import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+
+/** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */
+type Stored = Readonly<{
+  explained: Explained;
+  difference: string | null;
+  isOwnPage: boolean;
+  /** Further experiments that are kept, and so need their pages (default: none). */
+  others?: readonly (string | null)[];
+}>;
+
+/** Puts an explanation into the failing runs that it names, and writes their reports again. The failing twin also gets its messages. */
+export async function storeExplained(
+  { files: original, plan, open }: Pick<RepeatableRun, 'files' | 'plan' | 'open'>,
+  { explained, difference, isOwnPage, others = [] }: Stored,
+): Promise<void> {
+  const { failingTwin, passingTwin, result } = explained.directories;
+  const [failing, passing] = [failingTwin, passingTwin].map((directory) =>
+    directory === null ? null : runFiles(directory),
+  );
+  // Messages may hold secrets, so only "replay --messages" writes those.
+  const showsMessages = Object.keys((await open(plan)).system.secrets ?? {}).length === 0;
+  if (showsMessages && failing && passing && difference !== null) {
+    const [own, all] = [await timelineIn(failing), await timelineIn(passing)];
+    const other = explained.trigger?.window === 0 ? withoutSharedHold(all, own, explained.trigger.atMs) : all;
+    const { symptoms } = readJson(failing.results) as RunResults;
+    const signMs = symptoms?.find(({ kind }) => kind === explained.kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
+    writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes: plan.nodes }));
+  }
+  if (showsMessages && failing) renameSync(rawCapture(failing), failing.messages.capture);
+  for (const files of [failing, passing]) if (files) rmSync(rawCapture(files), { force: true });
+  const explaining = [failingTwin, result, isOwnPage ? original.directory : null];
+  for (const directory of new Set([passingTwin, ...others, ...explaining])) {
+    if (directory === null) continue;
+    const files = runFiles(directory);
+    if (explaining.includes(directory)) {
+      writeExplained(files, explained);
+      writeFoundPlan(files, { files: original, plan });
+    }
+    const judged = readJson(files.results) as RunResults;
+    await writeReport({ files, profile: (await open(judged.plan)).profile }, judged, judged.commit);
+    // An index lists only the runs that have a page.
+    if (directory !== original.directory) writeIndex(dirname(dirname(directory)));
+  }
+}
+
+async function timelineIn(files: RunFiles): Promise<readonly Row[]> {
+  const { ops, blamed, logs } = await runRecords(files, readJson(files.results) as RunResults);
+  const capture = await readCapture(rawCapture(files));
+  const operations = pairOps(ops);
+  return timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+}

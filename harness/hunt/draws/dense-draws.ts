@@ -1,0 +1,199 @@
+/**
+ * A dense run has dozens of overlapping faults. The hunt draws its kinds of fault, its load and the delay of its links anew for each run,
+ * because a bug that one mix hides may show in another. All its times follow from the pace that the system has shown so far, and its
+ * length from what the runs before it have cost.
+ */
+import { seededRng } from '#foundation';
+import type { Rng } from '#interfaces';
+import {
+  type EpisodeEntry,
+  type FaultChoice,
+  faultName,
+  faultTraits,
+  firstStartName,
+  policy,
+  printFault,
+  type SurvivedFault,
+  singleName,
+} from '#nemesis';
+import type { RunCost } from '../../lab/run-cost.ts';
+import { chooseEpisodes } from '../memory/choose-episodes.ts';
+import type { HuntMemory } from '../memory/hunt-memory.ts';
+import type { Combination } from '../runs/combination.ts';
+import type { PerformedFaults } from '../runs/performed-faults.ts';
+import { type Combinations, choicesOf } from './combinations.ts';
+
+const { pace, cost, kinds, clients, mix } = policy;
+
+/** Draws the dense runs of a hunt. */
+export class DenseDraws {
+  readonly #combinations: Combinations;
+  readonly #memory: HuntMemory;
+  #guessMs: number = pace.firstGuessMs;
+  /** What the dense runs have cost after their starts, and their simulated time in intervals, summed over their nodes. */
+  readonly #spent = { runs: 0, cost: 0, nodeIntervals: 0 };
+  #nodeStartCost = 0;
+  #count = 0;
+  #firstStarts = 0;
+  /** The numbers of nodes that the runs take in turn; none: the definition or the user has fixed it. */
+  sizes: readonly number[];
+
+  constructor(combinations: Combinations, sizes: readonly number[], memory: HuntMemory) {
+    this.#combinations = combinations;
+    this.#memory = memory;
+    this.sizes = sizes;
+  }
+
+  /** The time that the system needs to replace a leader. */
+  get intervalMs(): number {
+    const sorted = this.#memory.failoversMs.toSorted((one, other) => one - other);
+    const ms = sorted[Math.floor(sorted.length * pace.quantile)] ?? this.#guessMs;
+    return within(Number(ms.toPrecision(2)), pace.limitsMs);
+  }
+
+  get #hasLearned(): boolean {
+    return this.#spent.runs > 0 || this.#memory.failoversMs.length > 0;
+  }
+
+  /** Takes the end of a dense run. The memory learns the rest. */
+  learn({ failoversMs, workCost, nodeStartCost, nodeIntervals }: RunCost & Pick<PerformedFaults, 'failoversMs'>): void {
+    if (failoversMs.length > 0 && failoversMs.every((ms) => ms === null)) this.#guessMs *= pace.slowdown;
+    this.#spent.runs += 1;
+    this.#nodeStartCost = nodeStartCost;
+    this.#spent.cost += workCost;
+    this.#spent.nodeIntervals += nodeIntervals;
+  }
+
+  /** Adds the episodes that the memory asks for to a run whose faults are settled. The `untried` kinds come first, once each. */
+  withEpisodes(one: Combination, untried: readonly string[]): Combination {
+    const { fixed, givenFaults } = this.#combinations;
+    const { when = 'any', nemesis, nodes = one.nodes } = fixed;
+    if (when !== 'any' || fixed.episodes !== undefined || !this.#hasLearned) return one;
+    const fitting = (one.timeLimitMs ?? 0) / one.intervalMs / mix.episodeLength.usual;
+    const singles = [...new Set(one.faults.map(({ name }) => name))].filter((name) => untried.includes(name));
+    const chosen = chooseEpisodes(this.#memory, {
+      names: givenFaults?.map(faultName) ?? one.faults.map(({ name }) => name),
+      entries: nemesis?.split(',').map((entry) => entry.trim()) ?? one.faults.map(printFault),
+      count: Math.min(mix.episodesMax.listed, Math.ceil(fitting)),
+      restartWeight: Math.min(1, cost.cheapNodeStart / this.#nodeStartCost),
+      isAlone: Number(nodes) === 1,
+      rng: seededRng(one.seed).fork('episodes'),
+    });
+    const others = [...singles.map((name) => ({ name: singleName(name) })), ...chosen];
+    const episodes = this.#withAnswers(one, others);
+    return this.#combinations.refusal({ ...one, episodes }) === null ? this.#withFirstStart({ ...one, episodes }) : one;
+  }
+
+  /** Puts faults at answers evenly between the other episodes, beginning with one of them. */
+  #withAnswers(one: Combination, others: readonly EpisodeEntry[]): readonly EpisodeEntry[] {
+    // Only the outcome and the roles decide whether a plan allows such an episode, and not the words at the end of its name.
+    const allowed = new Map<string, boolean>();
+    const isAllowed = (whole: string): boolean => {
+      const name = whole.replace(/[^:]*$/, '');
+      if (!allowed.has(name)) allowed.set(name, this.#combinations.refusal({ ...one, episodes: [{ name }] }) === null);
+      return allowed.get(name) === true;
+    };
+    const names = this.#memory.exchanges.choose({
+      isAllowed,
+      others: others.length,
+      rng: seededRng(one.seed).fork('answers'),
+    });
+    const before = (index: number): number => Math.ceil((index * names.length) / others.length);
+    return others.flatMap((other, index) => [
+      ...names.slice(before(index), before(index + 1)).map((name) => ({ name })),
+      other,
+    ]);
+  }
+
+  /**
+   * Adds crashes in the first start if they are due. A run whose faults do not allow them leaves them to the next one. In a system of several
+   * roles they would mostly test the database that it uses, and not how the roles work together.
+   */
+  #withFirstStart(one: Combination): Combination {
+    const { runs, laterChange } = policy.firstStart;
+    if (this.#memory.isOfStack) return one;
+    if (!this.#combinations.strikesFirstStart || this.#count < runs.first + this.#firstStarts * runs.every) return one;
+    const change = seededRng(one.seed)
+      .fork('first start')
+      .int(...laterChange);
+    const name = this.#firstStarts === 0 ? firstStartName : `${firstStartName}:${change}`;
+    const wanted = { ...one, episodes: [{ name }, ...(one.episodes ?? [])] };
+    if (this.#combinations.refusal(wanted) !== null) return one;
+    this.#firstStarts += 1;
+    return wanted;
+  }
+
+  /** It has the seed, the workload and the settings of `own`, and it keeps all `untried` kinds. The options of the user may not allow it. */
+  draw(own: Combination, untried: readonly string[]): Combination {
+    const { seed, workload, set } = own;
+    const rng = seededRng(seed).fork('dense');
+    const all = this.#combinations.faults(own).filter(isDense);
+    // The first run only measures the pace, and partitions are enough for that.
+    const isKept = ({ name }: SurvivedFault): boolean =>
+      this.#hasLearned
+        ? untried.includes(name) ||
+          rng.fraction() < (kinds.essential.some((one) => one === name) ? kinds.essentialKeptShare : kinds.keptShare)
+        : name === 'partition';
+    const kept = all.filter(isKept);
+    const hasPower = all.some(({ name }) => name === 'power');
+    const faults = (kept.length === 0 ? all : kept)
+      .flatMap(choicesOf)
+      .flatMap((fault) => (hasPower ? withPower(fault) : fault));
+    return { seed, workload, set, faults, isDense: true, ...this.#timesAndLoad(rng) };
+  }
+
+  #timesAndLoad(rng: Rng): Pick<Combination, 'intervalMs'> & Partial<Combination> {
+    const { intervalMs } = this;
+    const isBusy = this.#spent.runs > 1 && rng.fraction() < clients.busy.share;
+    const linkDelay = rng.pick<number>(this.#hasLearned ? clients.linkDelays : [0]);
+    const nodes = this.sizes[this.#count++ % this.sizes.length];
+    const length = this.#length(nodes ?? this.#combinations.usualNodes) * (isBusy ? clients.busy.lengthFactor : 1);
+    return {
+      sort: isBusy ? 'busy' : 'dense',
+      intervalMs,
+      timeLimitMs: wholeSeconds(length * intervalMs),
+      ...(nodes !== undefined && { nodes }),
+      linkDelayMs: Math.min(clients.linkDelayMsMax, Math.round(intervalMs * linkDelay)),
+      ...(!this.#combinations.keepsLoad && {
+        rate: Number(
+          (((isBusy ? clients.busy.opsPerInterval : rng.pick(clients.opsPerInterval)) * 1000) / intervalMs).toPrecision(
+            2,
+          ),
+        ),
+        clientsPerNode: rng.pick(clients.perNode),
+        opTimeoutMs: rng.pick(clients.timeouts) * intervalMs,
+      }),
+    };
+  }
+
+  /** The intervals that the next run can afford. */
+  #length(nodes: number): number {
+    const { first, unmeasured, limits } = cost.length;
+    const { cost: spent, nodeIntervals } = this.#spent;
+    if (spent <= 0) return this.#hasLearned ? unmeasured : first;
+    const [least, most] = cost.ofRun.timesItsStart;
+    const start = cost.start + nodes * this.#nodeStartCost;
+    const budget = within(spent * cost.ofRun.share, [least * start, most * start]);
+    const affordable = within((budget / spent) * (nodeIntervals / nodes), limits);
+    return this.#memory.isOfStack ? Math.min(affordable, cost.growthOfStack * this.#spent.runs) : affordable;
+  }
+}
+
+function within(value: number, [least, most]: readonly [number, number]): number {
+  return Math.min(most, Math.max(least, value));
+}
+
+/** Whether a kind of fault can be part of a dense run. The others are slow, and need a window of their own. */
+export function isDense({ kind }: SurvivedFault): boolean {
+  return faultTraits(kind).isDense === true;
+}
+
+/** Rounds a time up, so that a command line shows a whole number of seconds. */
+export function wholeSeconds(ms: number): number {
+  return Math.ceil(ms / 1000) * 1000;
+}
+
+/** A system that survives power failures also survives one at any system call. */
+function withPower(fault: FaultChoice): readonly FaultChoice[] {
+  return fault.name === 'crash' && fault.variant === undefined ? [fault, { ...fault, losesPower: true }] : [fault];
+}

@@ -1,0 +1,262 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type Avoided, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
+import { type Confirmation, type ConfirmRequest, confirmFailure } from '../explain/confirm-failure.ts';
+import type { Experiments } from '../explain/experiments.ts';
+import {
+  discardOthers,
+  type ExplainedFailure,
+  explainFailure,
+  type FailingRun,
+  openExperiments,
+} from '../explain/explain-failure.ts';
+import { storedScene } from '../explain/scenes/explain-scene.ts';
+import { exactNeeds, fingerprintToList } from '../failure/known-findings.ts';
+import { saysLittle, type Violation } from '../failure/violation.ts';
+import { removeRun } from '../lab/remove-run.ts';
+import type { Attempt } from '../lab/search.ts';
+import { type SideFailure } from '../lab/side-failures.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import { explainedLines } from '../report/explained.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
+import type { TestRunner } from '../runner/test-runner.ts';
+import { isNew, type Triaged } from '../triage/suspect.ts';
+import type { MemoryFolders } from './hunt-learning.ts';
+import { keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
+import { type Finding, type Sighting } from './report/findings.ts';
+import type { HuntRecord } from './report/hunt-record.ts';
+import type { Combination } from './runs/combination.ts';
+import type { HuntedPlan } from './runs/hunt-runs.ts';
+
+export type ExplainerParts = Readonly<{
+  system: TestedSystem;
+  record: HuntRecord;
+  runner: TestRunner;
+  store: string;
+  workers: number;
+  deadline: AbortSignal;
+  timeLimitMs: number | null;
+  /** The fingerprints that a suite lists as known. */
+  known: readonly string[];
+  /** The name under which the memory keeps the findings of the baseline; null: there is none. */
+  baselineName: string | null;
+  /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
+  takeOther: (other: SideFailure) => boolean;
+  memory: MemoryFolders | undefined;
+  say: (line: string) => void;
+}>;
+
+/** `goesOn`: whether the hunt does. `isOwnPage`: whether the report of the run is about this finding. */
+type Circumstances = Readonly<Record<'goesOn' | 'isOwnPage', boolean>>;
+
+/** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
+const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
+const explanationsMax = 3;
+/** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
+const checkingEvery = 8;
+/** A finding that comes in so many of so many runs is avoided more widely. */
+const frequent = { times: 3, runs: 6 } as const;
+
+/** Explains the findings of a simulated hunt, and tells the later runs which steps to avoid. */
+export class HuntExplainer implements Disposable {
+  readonly #parts: ExplainerParts;
+  readonly #startMs = performance.now();
+  /** By the first kind of a finding. */
+  readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
+  readonly #returnsWithHolds = new Map<Finding, number>();
+  readonly #tries = new Map<Finding, number>();
+  /** The experiments that were made to confirm a failure, by the directory of its run. */
+  readonly #begun = new Map<string, Experiments>();
+  #spentMs = 0;
+  /** The runs since the first trigger is known. */
+  #drawn = 0;
+
+  constructor(parts: ExplainerParts) {
+    const { system, memory, known, baselineName, say } = parts;
+    this.#parts = parts;
+    const from = memory?.from ?? null;
+    for (const trigger of from === null ? [] : readKnownTriggers(from, system.name)) {
+      if (!trigger.fingerprints.some((fingerprint) => known.includes(fingerprint) || fingerprint === baselineName))
+        continue;
+      if (trigger.avoided.length === 0) continue;
+      // The first run avoids nothing, because a short hunt would otherwise never try these faults.
+      this.#drawn = -1;
+      this.#avoided.set(trigger.kind, trigger);
+      say(`most runs avoid the trigger of a known finding: ${trigger.sentence}`);
+    }
+  }
+
+  /** The sentences of the findings whose triggers most runs avoid. */
+  get avoidedFindings(): readonly string[] {
+    return [...this.#avoided].flatMap(([kind, { sentence }]) => {
+      // Several races may have one kind.
+      const races = this.#parts.record.findings.all.filter(
+        ({ violation, explanations }) => violation.kind === kind && explanations.some(({ racing }) => racing),
+      );
+      return [...new Set([sentence, ...races.map(({ violation }) => violation.sentence)])];
+    });
+  }
+
+  /** Call it when the run is drawn, so that it does not depend on when other runs end. */
+  avoiding({ avoided: _earlier, ...one }: Combination): Combination {
+    const avoided = [...this.#avoided.values()].flatMap((finding) => finding.avoided);
+    return avoided.length === 0 || ++this.#drawn % checkingEvery === 0 ? one : { ...one, avoided };
+  }
+
+  /** Begins the explanation of a run that will end the hunt. Null: that has not confirmed its first violation. */
+  async confirm(
+    { directory, violations: [violation] = [] }: Attempt,
+    request: ConfirmRequest,
+  ): Promise<Confirmation | null> {
+    if (directory === null || violation === undefined) return null;
+    const run = this.#failingRun(directory);
+    if ((await storedScene(run, violation)) !== null) return null;
+    const experiments = await openExperiments(run, { ...this.#parts, violation, ignored: [] });
+    this.#begun.set(directory, experiments);
+    return confirmFailure(experiments, request);
+  }
+
+  [Symbol.dispose](): void {
+    for (const experiments of this.#begun.values()) experiments[Symbol.dispose]();
+  }
+
+  /** Explains the findings of a run that are new, or that came although their trigger was avoided. `goesOn`: whether the hunt will. */
+  async explain(run: HuntedPlan, findings: readonly Finding[], goesOn: boolean): Promise<void> {
+    // Experiments prove nothing about a system that does not repeat.
+    if (run.directory === null || run.second?.difference) return;
+    for (const finding of findings) {
+      const violation: Triaged | undefined = run.violations?.find(({ kind }) => finding.kinds.has(kind));
+      if (violation === undefined) continue;
+      const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.violation.kind);
+      const tries = this.#tries.get(finding) ?? 0;
+      const isKnown = tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind);
+      const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
+      const isWanted = (finding.first === run || hasReturned) && !isKnown && tries < explanationsMax;
+      const isOwnPage = violation.kind === run.kind && finding.first === run;
+      // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
+      const mayBeOther =
+        saysLittle(violation) && (run.hasHolds === true || finding.explanations.some(({ racing }) => racing));
+      const mayExplain = isWanted && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
+      const failure =
+        violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
+      if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
+      if (violation.standing?.is === 'baseline' && goesOn)
+        this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
+      const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
+      if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
+      if (hasReturned && !hasLearned && run.hasHolds === true) this.#widenRace(finding);
+    }
+  }
+
+  async #explain(
+    run: HuntedPlan,
+    finding: Finding,
+    { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Violation }>,
+  ): Promise<ExplainedFailure | null> {
+    const { record, runner, store, workers, deadline, say } = this.#parts;
+    if (run.directory === null) return null;
+    const begun = this.#begun.get(run.directory);
+    const isOver = runner.stop.aborted || deadline.aborted;
+    if (isOver && begun === undefined) return null;
+    const tries = this.#tries.get(finding) ?? 0;
+    this.#tries.set(finding, tries + 1);
+    say(`${tries === 0 ? 'found' : 'found again, although its trigger was avoided'}: ${violation.sentence}`);
+    if (finding.first === run) say(`  ${run.directory}`);
+    if (!isOver) say('  experiments now look for its trigger; Ctrl-C ends with what is known');
+    const startMs = performance.now();
+    const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(Math.ceil(this.#leftMs(0)))] : [];
+    const failure = await explainFailure(this.#failingRun(run.directory), {
+      violation,
+      runner,
+      store,
+      workers,
+      isOwnPage,
+      begun,
+      deadline: AbortSignal.any([deadline, ...share]),
+      ignored: record.findings.unavoidable,
+      knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
+      // Of an old finding the hunt needs only the trigger, to avoid it.
+      ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
+    });
+    this.#spentMs += performance.now() - startMs;
+    discardOthers(failure, this.#parts.takeOther, runner.say);
+    return failure;
+  }
+
+  #failingRun(directory: string): FailingRun {
+    const files = runFiles(directory);
+    return { files, plan: readPlan(files), open: async (plan) => this.#parts.system.open(plan) };
+  }
+
+  #learn(
+    counted: Finding,
+    { explained, avoided, seen, others }: ExplainedFailure,
+    { goesOn, isOwnPage, ...sighting }: Circumstances & Sighting,
+  ): void {
+    const { record, runner, say } = this.#parts;
+    const finding = record.findings.separate(counted, explained, sighting);
+    const owner = record.findings.explain(finding, explained, seen);
+    if (!owner.explanations.includes(explained) && !isOwnPage)
+      for (const directory of new Set(Object.values(explained.directories)))
+        if (others.every((other) => other.directory !== directory)) removeRun(directory, runner.say);
+    const lines =
+      owner === finding ? explainedLines(explained) : [`it is the same finding as: ${owner.violation.sentence}`];
+    if (goesOn) for (const line of lines) say(`  ${line}`);
+    if (avoided !== null && (owner === finding || owner.explanations.includes(explained)))
+      this.#avoid(owner, [avoided], goesOn);
+  }
+
+  #widen(finding: Finding, { number }: HuntedPlan): void {
+    const recent = finding.runs.filter((run) => run > number - frequent.runs);
+    const { avoided = [] } = this.#avoided.get(finding.violation.kind) ?? {};
+    // Each return of an old finding costs experiments, and they tell nothing new.
+    if (recent.length >= frequent.times || !isNew(finding.violation))
+      this.#avoid(finding, avoided.filter((one) => !isRace(one)).map(widened), true);
+  }
+
+  /** Runs without holds find no other race either, so even an old race has to come back several times. */
+  #widenRace(finding: Finding): void {
+    const returns = (this.#returnsWithHolds.get(finding) ?? 0) + 1;
+    this.#returnsWithHolds.set(finding, returns);
+    const { racing } = finding.explanations.find((one) => one.racing) ?? {};
+    if (racing !== undefined && returns >= frequent.times) this.#avoid(finding, [widened(avoidedRace(racing))], true);
+  }
+
+  #avoid(finding: Finding, more: readonly Avoided[], goesOn: boolean): void {
+    const { say } = this.#parts;
+    const { kind, sentence } = finding.violation;
+    const earlier = this.#avoided.get(kind)?.avoided ?? [];
+    const avoided = [...earlier, ...more.filter((one) => !earlier.some((other) => isDeepStrictEqual(one, other)))];
+    if (avoided.length === earlier.length) return;
+    this.#remember(finding, avoided);
+    if (!goesOn) return;
+    // Another bug may need the same faults, and the first runs are short. So already the second run from now avoids nothing.
+    if (this.#avoided.size === 0 && isNew(finding.violation)) this.#drawn = checkingEvery - 2;
+    this.#avoided.set(kind, { sentence, avoided });
+    say('  most further runs avoid this trigger, so that it hides no other bug');
+  }
+
+  #remember({ violation, explanations }: Finding, ofKind: readonly Avoided[]): void {
+    // A later hunt that knows this finding must still look for other races with the same violation.
+    const avoided = ofKind.filter(
+      (one) => !isRace(one) || explanations.some(({ racing }) => racing && isDeepStrictEqual(racing, one.racing)),
+    );
+    const { system, memory, baselineName } = this.#parts;
+    const { kind, sentence, standing } = violation;
+    const names = [
+      fingerprintToList(violation, system.name, exactNeeds(explanations[0])),
+      standing?.knownAs,
+      standing?.is === 'baseline' ? baselineName : null,
+    ];
+    const fingerprints = names.flatMap((name) => name ?? []);
+    if (memory !== undefined) keepKnownTrigger(memory.folder, system.name, { kind, sentence, fingerprints, avoided });
+  }
+
+  /** `tries`: the explanations that a finding has had. Without a time limit, each finding gets its first one. */
+  #leftMs(tries: number): number {
+    const { timeLimitMs } = this.#parts;
+    if (timeLimitMs === null && tries === 0) return Number.POSITIVE_INFINITY;
+    const wholeMs = tries === 0 && timeLimitMs !== null ? timeLimitMs : performance.now() - this.#startMs;
+    return Math.max(0, wholeMs * (tries === 0 ? timeShares.all : timeShares.further) - this.#spentMs);
+  }
+}

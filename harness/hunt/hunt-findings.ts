@@ -1,0 +1,151 @@
+/** What a hunt does with its failing runs: it finds out what is new in them, explains them, and decides whether to go on. */
+
+import type { Change } from '../coverage/index.ts';
+import { isRace } from '../explain/avoidance.ts';
+import type { Confirmation, ConfirmRequest } from '../explain/confirm-failure.ts';
+import { hasTrigger } from '../failure/known-findings.ts';
+import { mutedNames } from '../lab/edit-plan.ts';
+import { Laboratory } from '../lab/laboratory.ts';
+import type { Attempt } from '../lab/search.ts';
+import { type SideFailure } from '../lab/side-failures.ts';
+import { type RunPlan } from '../plan/run-plan.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import { type PlannedTest } from '../plan/tested-system.ts';
+import { Baseline } from '../triage/baseline.ts';
+import { isNew } from '../triage/suspect.ts';
+import { Triage } from '../triage/triage.ts';
+import { HuntExplainer } from './hunt-explainer.ts';
+import type { HuntContext, OpenedHunt } from './hunt-system.ts';
+import type { Finding } from './report/findings.ts';
+import type { HuntRecord } from './report/hunt-record.ts';
+import type { HuntedSystem } from './report/hunt-report.ts';
+import type { Combination } from './runs/combination.ts';
+import type { HuntedPlan } from './runs/hunt-runs.ts';
+
+/** `leftMs`: the time until `deadline`. */
+export type HuntFindingsParts = Omit<HuntContext, 'known'> &
+  Readonly<{ known: readonly string[] }> &
+  Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
+  Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
+  Readonly<Record<'say' | 'log', (line: string) => void>>;
+
+/** If experiments have to decide whether a failure is new, no run begins in this last share of the time. */
+const decidingShare = 1 / 5;
+
+export class HuntFindings implements Disposable {
+  readonly #parts: HuntFindingsParts;
+  readonly #baseline: Baseline | null;
+  /** Null: every violation is new. */
+  readonly #triage: Triage | null;
+  readonly #explainer: HuntExplainer | null;
+  /** The numbers of the runs that have left out a step. */
+  readonly #avoidingRuns = new Set<number>();
+  /** The run that has ended the hunt. It is explained when the others have stopped. */
+  #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
+
+  /** @throws UsageError if the baseline cannot run */
+  static async open(parts: HuntFindingsParts, change: Change | null): Promise<HuntFindings> {
+    const { baseline: old, combinations, say } = parts;
+    if (old === undefined) return new HuntFindings(parts, null, null);
+    say(`findings are compared with the baseline ${old.title}`);
+    const baseline = new Baseline({ ...parts, system: old });
+    const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)), change);
+    return new HuntFindings(parts, baseline, name);
+  }
+
+  private constructor(parts: HuntFindingsParts, baseline: Baseline | null, baselineName: string | null) {
+    const { system, memory, known } = parts;
+    const explains = parts.isSimulated && parts.explains === true;
+    const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
+    this.#parts = parts;
+    this.#baseline = baseline;
+    this.#triage =
+      baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline });
+    const takeOther = (other: SideFailure): boolean => this.setAside(other);
+    this.#explainer = explains ? new HuntExplainer({ ...parts, memory, known, baselineName, takeOther }) : null;
+  }
+
+  get goesOn(): boolean {
+    return this.#last === null;
+  }
+
+  get hasTimeForRun(): boolean {
+    const { leftMs, timeLimitMs, known } = this.#parts;
+    const needsExperiments = this.#baseline !== null || known.some(hasTrigger);
+    return !needsExperiments || leftMs() > (timeLimitMs ?? 0) * decidingShare;
+  }
+
+  get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidingRuns'> {
+    const avoided = this.#explainer?.avoidedFindings ?? [];
+    return avoided.length === 0 ? {} : { avoided, avoidingRuns: this.#avoidingRuns.size };
+  }
+
+  /** A run avoids nothing if it would leave out a fault that still has to take effect. */
+  avoiding(one: Combination): Combination {
+    const { combinations, record } = this.#parts;
+    const careful = this.#explainer?.avoiding(one) ?? one;
+    const { avoided, ...whole } = careful;
+    const owed = record.owedFaults;
+    if (avoided === undefined || owed.length === 0 || combinations.refusal(careful) !== null) return careful;
+    return mutedNames(combinations.plan(careful)).some((name) => owed.includes(name)) ? whole : careful;
+  }
+
+  /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */
+  setAside(failure: SideFailure): boolean {
+    return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
+  }
+
+  /** Confirms a failure by the beginning of its explanation. Null: it needs a second run. */
+  async confirm(ended: Attempt, request: ConfirmRequest): Promise<Confirmation | null> {
+    const { continues = false, record } = this.#parts;
+    // If the hunt may go on, it is not known yet which violation gets an explanation.
+    if (continues || this.#triage !== null || record.hasDiffered) return null;
+    return (await this.#explainer?.confirm(ended, request)) ?? null;
+  }
+
+  [Symbol.dispose](): void {
+    this.#explainer?.[Symbol.dispose]();
+  }
+
+  /** The run, in which each violation has its standing. */
+  async triaged(run: HuntedPlan): Promise<HuntedPlan> {
+    const { directory, violations = [] } = run;
+    if (this.#triage === null || directory === null || violations.length === 0) return run;
+    return { ...run, violations: await this.#triage.sort({ directory, violations }) };
+  }
+
+  /** Takes the findings of a run that the record has counted. */
+  async follow(run: HuntedPlan, findings: readonly Finding[]): Promise<void> {
+    const { continues = false, expects, record } = this.#parts;
+    const { races = 'none' } = this.#parts.combinations.fixed;
+    const isForRaces = races !== 'none' || (run.hasHolds ?? run.one.holdsThreads) === true;
+    const avoidsRace = isForRaces && run.one.avoided?.some(isRace) === true;
+    if (avoidsRace || (run.muted ?? []).length > 0) this.#avoidingRuns.add(run.number);
+    const ends = ({ violation }: Finding): boolean =>
+      isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
+    if (!continues && findings.some(ends)) this.#last ??= { run, findings };
+    else await this.#explainer?.explain(run, findings, true);
+    for (const { violation, explanations } of findings)
+      if (violation.standing?.is === 'baseline') this.#baseline?.learn(explanations[0]?.needs ?? []);
+    // If the program does not repeat, the second run of a plan may have had another bug.
+    for (const failure of run.second?.difference ? (run.aside ?? []) : []) this.#triage?.addStray(failure);
+    // An experiment is a run of the tested program too, so its other violations count.
+    const stray = await this.#triage?.nextStray();
+    if (!stray) return;
+    const { reproduce: _reproduce, ...ofHunt } = run;
+    const other = { ...ofHunt, ...stray, kind: '' };
+    await this.follow(other, record.findings.add(other));
+  }
+
+  /** Explains the finding that has ended the hunt. The others of its run only get the explanations that were already made. */
+  async finish(): Promise<void> {
+    if (this.#last === null) return;
+    const { run, findings } = this.#last;
+    const explained = findings.filter(
+      ({ violation }, at) => (at === 0 && isNew(violation)) || violation.failure !== undefined,
+    );
+    await this.#explainer?.explain(run, explained, false);
+    // The hunt may have ended at the known finding that it expected. What it has set aside must not pass for known too.
+    if (!findings.some(({ violation }) => isNew(violation))) await this.follow(run, []);
+  }
+}

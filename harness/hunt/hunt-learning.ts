@@ -1,0 +1,119 @@
+import { counted } from '#foundation';
+import type { ReachedPlace } from '#interfaces';
+import { type Coverage, type CoverageReport, reachedIn } from '../coverage/index.ts';
+import { readPlaces } from '../run/reached-places.ts';
+import { type RunFiles, runFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readPlan } from '../run/stored-run.ts';
+import type { RunChoices } from './memory/change-runs.ts';
+import { betweenRoles } from './memory/exchange-table.ts';
+import { HuntMemory } from './memory/hunt-memory.ts';
+import { MemoryFile } from './memory/memory-file.ts';
+import { type MemoryReport, memoryReport } from './memory/memory-report.ts';
+import { statisticsOf } from './memory/statistics-of-run.ts';
+import type { Reach } from './report/page/timeline.ts';
+import type { PlanAttempt } from './runs/hunt-runs.ts';
+import { type RunStatistics, statisticsSchema } from './runs/run-statistics.ts';
+
+/** `folder`: where the hunt adds what it learns. `from`: the folder with the memory that it begins with; null: it starts afresh. */
+export type MemoryFolders = Readonly<{ folder: string; from: string | null }>;
+
+/** What a part of a hunt tells the whole after each run. `coverage`: saved. `code`: its report. */
+export type WorkerUpdate = Readonly<{
+  statistics: RunStatistics | null;
+  coverage: unknown;
+  code: CoverageReport | null;
+}>;
+
+/** Feeds the memory of one hunt, from its own runs or from those of workers, and keeps it in the store. */
+export class HuntLearning implements Disposable {
+  readonly memory: HuntMemory = new HuntMemory();
+  readonly #file: MemoryFile | null;
+  readonly #earlierRuns: number;
+  #workersCoverage: CoverageReport | null = null;
+
+  /** `place` undefined: it learns only the pace and the pairs, and keeps nothing. */
+  constructor(system: string, place: MemoryFolders | undefined, say: (line: string) => void) {
+    this.#file = place === undefined ? null : new MemoryFile(place.folder, system, this.memory);
+    const start = place === undefined || place.from === null ? null : new MemoryFile(place.from, system, this.memory);
+    const outcome = start?.load();
+    this.#earlierRuns = this.memory.runs;
+    if (outcome === 'loaded') say(`going on from ${counted(this.#earlierRuns, 'earlier run')}, in ${start?.path}`);
+    if (outcome === 'unreadable')
+      say(`${start?.path} is damaged or from a later release, so this hunt starts afresh and replaces it`);
+  }
+
+  /** Null: the runs go without it. */
+  get coverage(): Coverage | null {
+    return this.#file === null ? null : this.memory.coverage;
+  }
+
+  /** Call it in the order of the runs, while their files are there. */
+  learnFrom({
+    directory,
+    performed,
+    one,
+  }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: RunChoices }>): RunStatistics {
+    const files = directory === null ? null : runFiles(directory);
+    const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
+    const reached = files === null || performed === undefined ? [] : readPlaces(files);
+    const places = this.memory.isOfStack ? reached.filter((place) => !isOfStart(place)) : reached;
+    const changed = files === null ? [] : (this.coverage?.change?.add(reachedIn(files)) ?? []);
+    if (one !== undefined)
+      this.memory.changeRuns.learn(
+        one,
+        changed.map(({ name }) => name),
+      );
+    const changedNs = changed.map(({ atNs }) => atNs);
+    const statistics = {
+      ...statisticsOf(performed, { places, freshNs, changedNs }, this.memory),
+      ...(files && performed && exchangesIn(files)),
+    };
+    (this.#file ?? this.memory).learn(statistics);
+    return statistics;
+  }
+
+  get reach(): Omit<Reach, 'signs'> {
+    const { coverage, pairs, places } = this.memory;
+    return {
+      code: coverage.reachedCount,
+      pairs: Object.values(pairs.save()).filter(({ effective }) => effective > 0).length,
+      places: places.save().filter(({ strikes }) => Object.keys(strikes).length > 0).length,
+    };
+  }
+
+  update(statistics: RunStatistics | null): WorkerUpdate {
+    return { statistics, coverage: this.memory.coverage.save(), code: this.report().coverage ?? null };
+  }
+
+  /** Takes the update of a worker. Statistics that are not valid are left out. */
+  take({ statistics, coverage, code }: WorkerUpdate): void {
+    const checked = statisticsSchema.safeParse(statistics).data;
+    if (checked !== undefined) (this.#file ?? this.memory).learn(checked);
+    this.memory.coverage.merge(coverage);
+    this.#workersCoverage = code === null ? this.#workersCoverage : { ...code, lcov: null };
+  }
+
+  report(): Readonly<{ memory?: MemoryReport; coverage?: CoverageReport }> {
+    const coverage =
+      (this.#file === null ? null : this.memory.coverage.report(this.#file.lcov)) ?? this.#workersCoverage;
+    return {
+      ...(this.memory.episodes > 0 && { memory: memoryReport(this.memory, this.#earlierRuns) }),
+      ...(coverage !== null && { coverage }),
+    };
+  }
+
+  [Symbol.dispose](): void {
+    this.#file?.[Symbol.dispose]();
+  }
+}
+
+function exchangesIn(files: RunFiles): Pick<RunStatistics, 'exchanges'> {
+  const { exchanges } = readSimulationRecord(files) ?? {};
+  return exchanges === undefined ? {} : { exchanges: betweenRoles(exchanges, readPlan(files)) };
+}
+
+/** Whether nodes mostly reach the place before they serve. A system of several roles gets no faults there, as in its first start. */
+function isOfStart({ occurrences }: ReachedPlace): boolean {
+  return 2 * occurrences.filter(({ isStarting }) => isStarting).length >= occurrences.length;
+}

@@ -1,0 +1,50 @@
+import { renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod/mini';
+import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
+import { type Avoided, avoidedSchema } from '../explain/avoidance.ts';
+
+/** What a hunt has learned about a finding. `fingerprints`: those by which a suite may list it as known, and the name of a baseline that has it. */
+export type KnownTrigger = Readonly<{
+  kind: string;
+  sentence: string;
+  fingerprints: readonly string[];
+  avoided: readonly Avoided[];
+}>;
+
+const fileSchema = z.object({
+  version: z.literal(1),
+  findings: z.array(
+    z.object({
+      kind: z.string(),
+      sentence: z.string(),
+      fingerprints: z.array(z.string()),
+      avoided: z.array(avoidedSchema),
+    }),
+  ),
+});
+
+const keptMax = 100;
+
+/** The triggers that earlier hunts of a system have left in a folder of memory. A damaged file has none. */
+export function readKnownTriggers(folder: string, system: string): readonly KnownTrigger[] {
+  return fileSchema.safeParse(jsonOrNull(fileTextOrNull(pathOf(folder, system)) ?? '')).data?.findings ?? [];
+}
+
+/** Replaces the entry of its kind. A full store must not hide a finding, so an error is ignored. */
+export function keepKnownTrigger(folder: string, system: string, trigger: KnownTrigger): void {
+  const others = readKnownTriggers(folder, system).filter(({ kind }) => kind !== trigger.kind);
+  const path = pathOf(folder, system);
+  orElse(() => {
+    makeFolder(folder);
+    writeFileSync(
+      `${path}.${process.pid}`,
+      JSON.stringify({ version: 1, findings: [...others, trigger].slice(-keptMax) }),
+    );
+    renameSync(`${path}.${process.pid}`, path);
+  }, undefined);
+}
+
+function pathOf(folder: string, system: string): string {
+  return join(folder, `${system.replaceAll(/[^\w.-]/g, '-')}.triggers.json`);
+}

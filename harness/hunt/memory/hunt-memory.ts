@@ -1,0 +1,79 @@
+import * as z from 'zod/mini';
+import { policy } from '#nemesis';
+import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
+import type { RunStatistics } from '../runs/run-statistics.ts';
+import { ChangeRuns } from './change-runs.ts';
+import { type ExchangeCell, ExchangeTable, exchangesSchema } from './exchange-table.ts';
+import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
+import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
+
+/** The content of a file in `store/memory`. */
+export type SavedMemory = Readonly<{
+  version: 1;
+  runs: number;
+  episodes: number;
+  failoversMs: readonly number[];
+  pairs: SavedPairs;
+  places: readonly PlaceCell[];
+  exchanges: readonly ExchangeCell[];
+  coverage: SavedCoverage;
+}>;
+
+const schema = z.object({
+  version: z.literal(1),
+  runs: z.number(),
+  episodes: z.number(),
+  failoversMs: z.array(z.number()),
+  pairs: pairsSchema,
+  places: placesSchema,
+  exchanges: z.optional(exchangesSchema),
+  coverage: z.unknown(),
+});
+
+/** What the runs of a system have tried and reached, in this hunt and in those that it goes on from. */
+export class HuntMemory {
+  readonly coverage: Coverage = new Coverage();
+  /** It is not saved, because the next hunt has another change. */
+  readonly changeRuns: ChangeRuns = new ChangeRuns();
+  pairs: PairTable = new PairTable();
+  places: PlaceTable = new PlaceTable();
+  exchanges: ExchangeTable = new ExchangeTable();
+  runs = 0;
+  episodes = 0;
+  /** The times that the latest changes of leader took. */
+  failoversMs: readonly number[] = [];
+
+  /** Whether the system has shown requests between different roles. */
+  get isOfStack(): boolean {
+    return this.exchanges.save().length > 0;
+  }
+
+  /** Takes the result of `save` in place of its own tables. False: it is damaged or from a later release, and nothing has changed. */
+  adopt(saved: unknown): boolean {
+    const known = schema.safeParse(saved).data;
+    if (known === undefined) return false;
+    this.coverage.merge(known.coverage);
+    this.pairs = new PairTable(known.pairs);
+    this.places = new PlaceTable(known.places);
+    this.exchanges = new ExchangeTable(known.exchanges);
+    ({ runs: this.runs, episodes: this.episodes, failoversMs: this.failoversMs } = known);
+    return true;
+  }
+
+  learn(statistics: RunStatistics): void {
+    this.runs += 1;
+    this.episodes += statistics.episodes.length;
+    this.failoversMs = [...this.failoversMs, ...statistics.failoversMs.filter((ms) => ms !== null)].slice(
+      -policy.pace.samplesKept,
+    );
+    this.pairs.learn(statistics);
+    this.places.learn(statistics);
+    this.exchanges.learn(statistics);
+  }
+
+  save(): SavedMemory {
+    const { runs, episodes, failoversMs } = this;
+    const tables = { pairs: this.pairs.save(), places: this.places.save(), coverage: this.coverage.save() };
+    return { version: 1, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
+  }
+}

@@ -1,0 +1,251 @@
+import type { VerdictKind } from '#checker';
+import { shellQuoted } from '#foundation';
+import type { KnownBug, Property } from '#interfaces';
+import type { CoverageReport } from '../../coverage/index.ts';
+import { exactNeeds } from '../../failure/known-findings.ts';
+import type { SentFinding } from '../../failure/sent-finding.ts';
+import { sentFinding } from '../../failure/sent-finding.ts';
+import { mayFollow } from '../../failure/violation.ts';
+import { faultSubject } from '../../judge/proofs.ts';
+import type { Attempt } from '../../lab/search.ts';
+import type { SideFailure } from '../../lab/side-failures.ts';
+import type { Explained } from '../../report/explained.ts';
+import type { RunDifference } from '../../run/run-difference.ts';
+import { hinderedIn, noEvidence } from '../../verdict/evidence.ts';
+import { type CommandEvidence, countedFinding, verdictOf } from '../../verdict/verdict-of.ts';
+import type { MemoryReport } from '../memory/memory-report.ts';
+import type { HuntedPlan } from '../runs/hunt-runs.ts';
+import { huntedProperties } from '../runs/hunted-properties.ts';
+import type { HuntedCases } from '../runs/merged-runs.ts';
+import type { Tried } from '../runs/tried.ts';
+import { type Finding } from './findings.ts';
+import { huntSentence } from './hunt-sentence.ts';
+import type { RuleYield } from './rule-yields.ts';
+import type { RunsOfKind } from './runs-by-kind.ts';
+
+/** The kinds of faults and the workloads that a hunt could draw, and that no finished run had. Each has its name in `--nemesis` or `--workload`. */
+export type Untried = Readonly<{ faults: readonly string[]; workloads: readonly string[] }>;
+
+/** The first run of a kind. `count`: all runs of that kind. `later`: the next of them, whose files are gone. */
+export type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'> &
+  Readonly<{
+    run: number;
+    seed: number;
+    count: number;
+    reproduce?: string;
+    later: readonly Readonly<{ run: number; sentence: string; reproduce?: string }>[];
+  }>;
+
+export type ReportedFailure = ReportedRun &
+  Readonly<{
+    replay: string;
+    shrink: string;
+    /** One for each trigger that was seen; empty: no experiments were made. */
+    explanations: readonly Explained[];
+    /** The sentences of the other violations that were counted for this finding. */
+    alsoSeen: readonly string[];
+    /** The fingerprint under which `known` lists the finding, and its ticket. Absent: it has none. */
+    knownAs?: string;
+    ticket?: string;
+    /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. Absent in the reports of earlier releases. */
+    violations?: readonly SentFinding[];
+  }>;
+
+/** The result of a hunt. */
+export type HuntedSystem = Readonly<{
+  version: 1;
+  verdict: VerdictKind;
+  sentence: string;
+  /** The definition with which the findings were compared. Absent: none. */
+  baseline?: string;
+  firstSeed: number;
+  durationMs: number;
+  isInterrupted: boolean;
+  runs: Readonly<Record<VerdictKind, number>>;
+  /** The number of different situations of each sort. */
+  reached: Readonly<{ leaderChanges: number; clientErrors: number; logLines: number }>;
+  /** The messages of the assertions that should be true at some time. Absent: the nodes have none. */
+  assertions?: Readonly<{ met: readonly string[]; neverTrue: readonly string[] }>;
+  /** Absent: the system has no test commands. */
+  properties?: readonly Property[];
+  tried: Tried;
+  /** The number of runs that held threads. Absent: no run has shown a program with busy threads. */
+  runsWithHolds?: number;
+  /** The number of the last run that showed a new kind of log line, error or change of leader. */
+  lastNewsRun: number;
+  untried: Untried;
+  /** The faults that were injected, and never had an effect. */
+  idleFaults: readonly string[];
+  /** The checks and faults that no run has seen at work, although the hunt owes them. */
+  unproved: readonly Readonly<{ subject: string; why: string }>[];
+  /** What it had to show, and what its runs have shown. Absent in the reports of earlier releases. */
+  shown?: CommandEvidence;
+  /** The first run of each kind of failure, with the commands for it. */
+  failures: readonly ReportedFailure[];
+  /** The sentences of the findings whose triggers most runs have avoided. Absent: none. */
+  avoided?: readonly string[];
+  /** The number of runs that have left out a step for that (default: 0). */
+  avoidingRuns?: number;
+  /** The first run of each reason for `unknown`. */
+  unknown: readonly ReportedRun[];
+  /** The runs that failed and are no findings, each with the reason. Absent: none. */
+  otherFailures?: readonly SideFailure[];
+  /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
+  repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
+  /** Only with dense runs: the pairs and the places that were tried. */
+  memory?: MemoryReport;
+  /** What each rule of the policy has cost and earned. Absent in the reports of earlier releases. */
+  yields?: readonly RuleYield[];
+  /** Only in `sim`: the code of the nodes that ran. */
+  coverage?: CoverageReport;
+  /** Only on other machines. */
+  workers?: WorkerCounts;
+}>;
+
+/** `started` includes those that replaced a lost one. `lost`: a sentence for each. `obstacle`: why a worker never started; null: all did. */
+export type WorkerCounts = Readonly<{
+  wanted: number;
+  started: number;
+  lost: readonly string[];
+  obstacle: string | null;
+}>;
+
+type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly string[]; difference: RunDifference }>;
+
+type Circumstances = Pick<
+  HuntedSystem,
+  | 'baseline'
+  | 'firstSeed'
+  | 'durationMs'
+  | 'isInterrupted'
+  | 'tried'
+  | 'runsWithHolds'
+  | 'lastNewsRun'
+  | 'untried'
+  | 'idleFaults'
+  | 'otherFailures'
+  | 'yields'
+> &
+  Readonly<{
+    shown: CommandEvidence;
+    /** The entries that hold, and those whose triggers most runs avoid from the start (default: none). */
+    known?: readonly KnownBug[];
+    remembered?: readonly string[];
+    /** As for `huntSentence`. */
+    kinds: readonly string[];
+    untriedChoices: readonly string[];
+    isOneShortRun: boolean;
+    failures: readonly Finding[];
+    /** Of the system. */
+    name: string;
+    unknown: readonly RunsOfKind[];
+    /** Null: the nodes were real. */
+    repeats: Readonly<{ twice: number; different: number; first: HuntedPlan | null }> | null;
+    store: string;
+  }>;
+
+export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
+  const { failures, unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
+  const { known = [], remembered = [], kinds, untriedChoices, isOneShortRun, ...rest } = ofVerdict;
+  const findings = [
+    ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
+    ...remembered.map((knownAs) => countedFinding({ is: 'known', knownAs }, known)),
+  ];
+  const decided = verdictOf({ ...rest.shown, findings });
+  const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
+  const goals = [...reached].flatMap((text) => /^goal: (.*)/s.exec(text)?.[1] ?? []).toSorted();
+  const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
+    reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
+  );
+  const properties = huntedProperties(reached);
+  const command = (name: string, directory: string | null): string =>
+    `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
+  const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
+    reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
+  const reported = ({ first, count: runs, later }: RunsOfKind): ReportedRun => ({
+    run: first.number,
+    seed: first.one.seed,
+    sentence: first.sentence,
+    fingerprint: first.fingerprint,
+    directory: first.directory,
+    count: runs,
+    ...seeded(first),
+    later: later.map((run) => ({ run: run.number, sentence: run.sentence, ...seeded(run) })),
+  });
+  const reportedFailure = (finding: Finding): ReportedFailure => {
+    const { first, violation, runs, later, explanations, alsoSeen } = finding;
+    // The report of its first run is about the violation that came before it.
+    const directory =
+      (first.kind === violation.kind ? null : explanations[0]?.directories.failingTwin) ?? first.directory;
+    const source = {
+      system,
+      needs: exactNeeds(explanations[0] ?? violation.failure?.explained),
+      directory,
+      reproduce: seeded(first).reproduce ?? command('replay', directory),
+    };
+    const own = { ...sentFinding(violation, source), hinders: hinderedBy(finding) };
+    const others = [...alsoSeen.values()].map((other) =>
+      sentFinding(other.violation, {
+        ...source,
+        ...seeded(other.run),
+        // Only wrong data shares the trigger of wrong data. With a false trigger, the next night would not accept the fingerprint.
+        ...(!mayFollow(other.violation, violation) && { needs: undefined }),
+      }),
+    );
+    const { knownAs } = violation.standing ?? {};
+    const { ticket = '' } = known.find(({ fingerprint }) => fingerprint === knownAs) ?? {};
+    return {
+      ...reported({ first, count: runs.length, later }),
+      sentence: violation.sentence,
+      fingerprint: own.names?.own ?? null,
+      directory,
+      replay: command('replay', directory),
+      shrink: command('shrink', directory),
+      explanations,
+      alsoSeen: others.map(({ sentence }) => sentence),
+      violations: [own, ...others],
+      ...(knownAs !== undefined && { knownAs }),
+      ...(ticket !== '' && { ticket }),
+    };
+  };
+  return {
+    version: 1,
+    verdict: decided.verdict,
+    sentence: huntSentence(decided, {
+      evidence: rest.shown.evidence,
+      validRuns: counts.valid,
+      findings: failures,
+      kinds,
+      untried: rest.untried.faults,
+      untriedChoices,
+      isOneShortRun,
+      hasBaseline: rest.baseline !== undefined,
+      isInterrupted: rest.isInterrupted,
+    }),
+    unproved: decided.missing
+      .filter(({ subject, isRequired }) => isRequired && /^(?!turn:|part:)/.test(subject))
+      .map(({ subject, why }) => ({ subject: subject.replace(/^effect:/, faultSubject('')), why })),
+    ...rest,
+    runs: counts,
+    reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
+    ...(goals.length > 0 && { assertions: { met, neverTrue } }),
+    ...(properties.length > 0 && { properties }),
+    failures: failures.map(reportedFailure),
+    unknown: unknown.map(reported),
+    ...(repeats !== null && {
+      repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
+    }),
+  };
+}
+
+/** The subjects that the runs of a finding could not show. */
+function hinderedBy({ first, later }: Finding): readonly string[] {
+  return [...new Set([first, ...later].flatMap(({ evidence = noEvidence }) => hinderedIn(evidence)))];
+}
+
+function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {
+  const difference = ended?.second?.difference ?? null;
+  if (ended === null || difference === null) return null;
+  const directories = [ended.directory, ended.second?.directory].flatMap((directory) => directory ?? []);
+  return { run: ended.number, seed: ended.one.seed, directories, difference };
+}

@@ -1,0 +1,61 @@
+import { counted } from '#foundation';
+import { faultSubject } from '../../judge/proofs.ts';
+import type { Evidence } from '../../verdict/evidence.ts';
+import type { CommandVerdict } from '../../verdict/verdict-of.ts';
+import { doubtText, untestedText } from '../../verdict/verdict-text.ts';
+import type { Finding } from './findings.ts';
+
+export type SentenceParts = Readonly<{
+  evidence: Evidence;
+  /** The number of runs without any violation or doubt. */
+  validRuns: number;
+  findings: readonly Finding[];
+  /** The kinds of fault that the hunt can draw, and those that no run had. */
+  kinds: readonly string[];
+  untried: readonly string[];
+  /** The subjects of the workloads and settings that no run had. */
+  untriedChoices: readonly string[];
+  /** Whether its only run was the first dense one, which is short. */
+  isOneShortRun: boolean;
+  hasBaseline: boolean;
+  isInterrupted: boolean;
+}>;
+
+/** The first line of the report of a hunt, after its verdict. */
+export function huntSentence(decided: CommandVerdict, parts: SentenceParts): string {
+  const { reason, missing } = decided;
+  const { evidence, findings, kinds, untried, untriedChoices, isOneShortRun, hasBaseline, isInterrupted } = parts;
+  const { passed, failed, inconclusive } = evidence.runs;
+  if (reason.kind === 'new') {
+    const first = findings[0]?.violation.sentence;
+    return hasBaseline || first === undefined ? `${counted(reason.findings, 'new finding')}.` : first;
+  }
+  if (reason.kind === 'undecided' && hasBaseline)
+    return `${counted(reason.findings, 'finding')} may be new, or also on the baseline.`;
+  if (passed + failed + inconclusive === 0 && reason.kind === 'no-pass')
+    return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
+  const doubt = doubtText(decided, evidence);
+  const nothing = findings.length > 0 ? 'no new finding' : 'no violation';
+  const alarmed = passed - parts.validRuns;
+  const validRun = isOneShortRun ? 'short run' : 'valid run';
+  const runs =
+    alarmed > 0
+      ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm or assertion`
+      : counted(passed, validRun);
+  const none = `${nothing} in ${runs}`;
+  if (doubt !== null) return reason.kind === 'missing' ? `${none}; ${doubt}.` : `${doubt}.`;
+  const neverDrawn = untried.map(faultSubject);
+  const isUntried = ({ subject, isHindered }: CommandVerdict['missing'][number]): boolean =>
+    neverDrawn.includes(subject) && isHindered !== true;
+  const count = missing.filter(isUntried).length;
+  const choices = untriedChoices.length;
+  const limits = [
+    inconclusive > 0 ? `${inconclusive} more ended unknown` : null,
+    untestedText(missing.filter((proof) => !isUntried(proof) && !untriedChoices.includes(proof.subject))),
+    count > 0 ? `${count} of ${counted(kinds.length, 'kind')} of fault ${count === 1 ? 'is' : 'are'} untried` : null,
+    choices > 0
+      ? `${choices === 1 ? '1 workload or setting is' : `${choices} workloads or settings are`} untried`
+      : null,
+  ];
+  return `${[none, ...limits.filter((limit) => limit !== null)].join('; ')}.`;
+}

@@ -1,0 +1,217 @@
+import { counted, spanText, visibleText } from '#foundation';
+import { changeLines, coverageHead, coverageLines } from '../../coverage/index.ts';
+import { knownEntryText } from '../../failure/known-bug.ts';
+import { sideFailureLines } from '../../lab/side-failures.ts';
+import { explainedLines, labelled, runLines } from '../../report/explained.ts';
+import { isTooLongToPrint } from '../../report/reproduce-line.ts';
+import type { Reader } from '../../report/summary.ts';
+import { differenceLines } from '../../run/run-difference.ts';
+import { memoryLines } from '../memory/memory-report.ts';
+import { propertyLines } from '../runs/hunted-properties.ts';
+import { triedLines } from '../runs/tried.ts';
+import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
+import type { WatchedHunt } from './page/hunt-watch.ts';
+
+const lostShownMax = 10;
+const changedShownMax = 20;
+
+/** The report of a hunt. If it has findings, only the file says what else was tried. */
+export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
+  const { verdict, sentence, runs, failures, unknown, coverage, outlook, page = null } = hunted;
+  const isWhole = verdict !== 'invalid' || reader === 'file';
+  const isAlone = failures.length === 1 && runs.invalid === 1;
+  const alone = isAlone ? failures.flatMap(explanationLines) : [];
+  const code = coverage?.programs.map((program) => `${coverageHead(program)}.`) ?? [];
+  const lines = [
+    `${verdict.toUpperCase()}: ${sentence}`,
+    ...standingLines(hunted),
+    '',
+    ...(alone.length > 0 ? [...alone, ''] : []),
+    runsLine(hunted),
+    ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
+    ...changedLines(hunted, reader === 'file' ? Number.POSITIVE_INFINITY : changedShownMax),
+    ...(reader === 'file' ? [reachedLine(hunted)] : []),
+    ...(isWhole
+      ? [
+          ...triedLines(hunted.tried),
+          ...raceLines(hunted),
+          ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
+          ...untriedLines(hunted),
+          ...assertionLines(hunted),
+        ]
+      : []),
+    ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
+    ...(coverage !== undefined && isWhole ? coverageLines(coverage) : code),
+    ...(typeof coverage?.lcov === 'string' ? [`All lines: ${coverage.lcov}`] : []),
+    ...repeatLines(hunted),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
+    ...unknown.flatMap(({ run, count, sentence: why, directory }) => [
+      `Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it,`} ended unknown: ${why}`,
+      ...(directory === null ? [] : [`  ${directory}`]),
+    ]),
+    ...avoidedLines(hunted),
+    ...sideFailureLines(hunted.otherFailures),
+    ...(isWhole && outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
+    ...(page === null ? [] : [`Page: ${page}`]),
+    ...(isAlone || failures.length === 0 ? [] : ['', `${counted(failures.length, 'finding')}:`]),
+    ...failures.flatMap((failure, index) => {
+      const { count, sentence: what, directory, reproduce, replay, shrink } = failure;
+      const heading = [
+        `${index + 1}. ${what}   (${counted(count, 'run')})`,
+        ...explanationLines(failure).map((line) => `   ${line}`),
+      ];
+      return [
+        '',
+        ...(isAlone ? [] : heading),
+        `Files: ${directory}`,
+        ...(reproduce === undefined
+          ? []
+          : [`Reproduce: ${reader !== 'file' && isTooLongToPrint(reproduce) ? replay : reproduce}`]),
+        `Replay: ${replay}`,
+        `Shrink: ${shrink}`,
+        ...entryLines(failure),
+        ...laterLines(failure, reader),
+      ];
+    }),
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** The files of these runs are gone, so only their commands repeat them. */
+function laterLines({ later }: ReportedFailure, reader: Reader): readonly string[] {
+  return later.flatMap(({ run, reproduce }) => {
+    if (reproduce === undefined) return [];
+    const isOnPage = reader !== 'file' && isTooLongToPrint(reproduce);
+    return [`Run ${run} has it too: ${isOnPage ? 'its command is on the page' : reproduce}`];
+  });
+}
+
+export const standingLabels = {
+  new: 'New:',
+  undecided: 'Undecided:',
+  baseline: 'Also on the baseline:',
+  known: 'Known:',
+} as const;
+
+/** Says for each finding whether it is old. Empty: all are new, and there is no baseline. */
+function standingLines({ baseline, failures }: HuntedSystem): readonly string[] {
+  const standings = failures.map(({ violations: [own] = [] }) => own?.standing ?? 'new');
+  if (baseline === undefined && standings.every((standing) => standing === 'new')) return [];
+  const width = (baseline === undefined ? standingLabels.undecided : standingLabels.baseline).length + 2;
+  return failures.flatMap(({ sentence, ticket, violations: [own] = [] }) => [
+    `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${ticket === undefined ? '' : `${ticket}: `}${sentence}`,
+    ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
+  ]);
+}
+
+/** The entries that would list the violations of a finding as known. */
+function entryLines({ violations = [] }: ReportedFailure): readonly string[] {
+  return violations
+    .filter(({ standing }) => standing !== 'known')
+    .map(({ fingerprint, sentence }, at) => knownEntryText(fingerprint, at === 0 ? undefined : sentence));
+}
+
+/** Says which functions differ from the baseline, and which of them ran. Empty: the hunt had no baseline. */
+export function changedLines({ baseline, coverage }: HuntedSystem, namesMax: number): readonly string[] {
+  if (baseline === undefined) return [];
+  const unknown = 'The changed functions are not known: that takes a finished run in the simulator.';
+  return coverage?.changes?.flatMap((change) => changeLines(change, namesMax)) ?? [unknown];
+}
+
+function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {
+  return [
+    ...explanations.flatMap((explained, index) => [
+      ...(index === 0 ? [] : ['It also came in another way:']),
+      ...explainedLines(explained),
+      ...runLines(explained),
+    ]),
+    ...labelled({ label: 'Also seen', lines: alsoSeen }),
+  ];
+}
+
+/** Empty: the program has no busy threads. */
+export function raceLines({ runsWithHolds, runs }: HuntedSystem): readonly string[] {
+  if (runsWithHolds === undefined) return [];
+  if (runsWithHolds === 0)
+    return ['Races were not tested: the program has busy threads, but no run held one; see --races.'];
+  return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} held threads.`];
+}
+
+function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {
+  if (avoidingRuns === 0) return [];
+  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
+  return [
+    `${avoidingRuns} of ${total} left out steps that look like the triggers of ${counted(avoided.length, 'finding')}.`,
+  ];
+}
+
+export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
+  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
+  return `${total} in ${spanText(durationMs)}, from seed ${firstSeed}${isInterrupted ? ', interrupted' : ''}: ${verdictCounts(runs)}.`;
+}
+
+export function countsText({ runs, failures }: HuntedSystem): string {
+  const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
+  return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}: ${verdictCounts(runs)}; ${found}`;
+}
+
+function verdictCounts({ valid, unknown, invalid }: HuntedSystem['runs']): string {
+  return `${valid} valid, ${unknown} unknown, ${invalid} invalid`;
+}
+
+export function reachedLine({ reached }: HuntedSystem): string {
+  return (
+    `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
+    `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`
+  );
+}
+
+/** What limits the verdict, apart from runs that ended `unknown`, and from what the outlook says. */
+export function doubtLines(hunted: HuntedSystem): readonly string[] {
+  return [
+    ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }),
+    ...avoidedLines(hunted),
+    ...(hunted.repeats?.first ? repeatLines(hunted) : []),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
+  ];
+}
+
+export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): readonly string[] {
+  const more = lost.length - lostShownMax;
+  return [
+    `Workers: ${wanted} wanted, ${started} started, ${lost.length} lost.`,
+    ...lost.slice(0, lostShownMax).map((sentence) => `  ${sentence}`),
+    ...(more > 0 ? [`  and ${more} more`] : []),
+    ...(obstacle === null ? [] : [`  ${obstacle}`]),
+  ];
+}
+
+function untriedLines({ untried: { faults, workloads }, idleFaults }: HuntedSystem): readonly string[] {
+  return [
+    ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
+    ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
+    ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
+  ];
+}
+
+function assertionLines({ assertions, properties }: HuntedSystem): readonly string[] {
+  if (assertions === undefined || properties !== undefined) return [];
+  const { met, neverTrue } = assertions;
+  return [
+    `${met.length} of ${counted(met.length + neverTrue.length, 'assertion')} came true.`,
+    ...neverTrue.map((message) => `  Never true: ${message}`),
+  ];
+}
+
+function repeatLines({ repeats }: HuntedSystem): readonly string[] {
+  if (repeats === undefined) return [];
+  const { twice, different, first } = repeats;
+  if (twice === 0) return ['No seed has run twice, so the hunt does not show that the system repeats.'];
+  if (first === null) return [`${counted(twice, 'seed')} ran twice, with the same run both times.`];
+  return [
+    `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,
+    ...differenceLines(first.difference, ['one run', 'the other']),
+    ...first.directories.map((directory) => `  ${directory}`),
+    'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
+  ];
+}

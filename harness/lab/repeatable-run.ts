@@ -1,0 +1,46 @@
+import { isObject, shellQuoted, UsageError } from '#foundation';
+import { type Violation, type WantedViolation } from '../failure/violation.ts';
+import { type RunPlan } from '../plan/run-plan.ts';
+import { type PlannedTest } from '../plan/tested-system.ts';
+import { causeOf } from '../report/cause/cause.ts';
+import { readExplained } from '../report/explained.ts';
+import { runRecords } from '../report/run-records.ts';
+import { type RunResults } from '../report/write-report.ts';
+import { type RunFiles, readJson } from '../run/run-store.ts';
+import type { Resize } from './smaller-plans.ts';
+
+/** A stored run, and its system for this plan and for others like it. */
+export type RepeatableRun = Readonly<{
+  files: RunFiles;
+  plan: RunPlan;
+  /** @throws UsageError */
+  open: (plan: RunPlan) => Promise<PlannedTest>;
+  resize: Resize;
+  /** Whether it is a simulated run of a definition. */
+  isSupervised: boolean;
+  /** Whether `--system` can name its definition; absent: no. */
+  takesSystem?: boolean;
+}>;
+
+/** The failure of a stored run: the violation that was explained, or else the earliest. Null: it has none. @throws UsageError */
+export async function storedFailure(files: RunFiles): Promise<(Violation & WantedViolation) | null> {
+  const explained = readExplained(files);
+  const violations = await storedViolations(files);
+  const wanted = violations.find(({ kind }) => kind === explained?.kind) ?? violations[0];
+  if (wanted === undefined) return null;
+  return { ...wanted, isAnyFailedStart: wanted.isAtStart === true && explained?.needsDataLoss === true };
+}
+
+/** The violations of a stored run, the earliest first. @throws UsageError if the run has no verdict */
+export async function storedViolations(files: RunFiles): Promise<readonly Violation[]> {
+  const { results, directory } = files;
+  const stored = readJson(results);
+  if (!isObject(stored) || !Array.isArray(stored['findings']))
+    throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
+  const judged = stored as RunResults;
+  if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
+  // The first releases stored no violations, and recorded too little for a place.
+  const { ops, logs } = await runRecords(files, judged);
+  const { violations } = causeOf(judged, { ops, logs, needed: null });
+  return violations.map(({ place: _place, ...violation }) => violation);
+}

@@ -1,0 +1,44 @@
+/** The failures that a retest meets, and whether `known` lists them. */
+
+import type { KnownBug } from '#interfaces';
+import { knownEntryLine } from '../failure/known-bug.ts';
+import type { SentFinding } from '../failure/sent-finding.ts';
+import type { Trial } from '../lab/laboratory.ts';
+import { findingsOfRun } from '../triage/findings-of-run.ts';
+import type { TriageParts } from '../triage/triage.ts';
+import { type CountedFinding, countedFinding } from '../verdict/index.ts';
+
+export type FindingsContext = Pick<TriageParts, 'runner' | 'store' | 'open' | 'namesTriggers'> &
+  Readonly<{ known: readonly KnownBug[] }>;
+
+/** The findings of a run; none if it has no violation. Experiments are made only if an entry may cover one, or `namesTriggers` asks. */
+export async function retestFindings(
+  { attempt, judged }: Trial,
+  { runner, store, open, known, namesTriggers = false }: FindingsContext,
+): Promise<readonly SentFinding[]> {
+  if (attempt.verdict !== 'invalid' || judged === null) return [];
+  const context = { runner, store, open, namesTriggers, known: known.map(({ fingerprint }) => fingerprint) };
+  return findingsOfRun(await open(judged.judgement.plan), judged, context);
+}
+
+export function isExcused({ standing }: SentFinding): boolean {
+  return standing === 'known';
+}
+
+export function countedFindings(
+  findings: readonly SentFinding[],
+  known: readonly KnownBug[],
+): readonly CountedFinding[] {
+  return findings.map(({ standing = 'new', fingerprint }) =>
+    countedFinding({ is: standing, knownAs: fingerprint }, known),
+  );
+}
+
+/** The known bugs that have come, and for each other finding the entry that would list it. */
+export function entryLines(findings: readonly SentFinding[]): readonly string[] {
+  return findings.map((finding) => {
+    const { fingerprint, sentence } = finding;
+    if (isExcused(finding)) return `Known as ${fingerprint}: ${sentence}`;
+    return `Its entry for "known": ${knownEntryLine(fingerprint, findings.length > 1 ? sentence : undefined)}`;
+  });
+}

@@ -1,0 +1,299 @@
+import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
+import { explainStored } from '../explain/explain-stored.ts';
+import { storedScene } from '../explain/scenes/explain-scene.ts';
+import { anomalyName } from '../failure/anomaly-name.ts';
+import { isSameViolation } from '../failure/violation.ts';
+import { faultText, withoutRaces, withoutWindow } from '../lab/edit-plan.ts';
+import { writeFoundPlan } from '../lab/found-plan.ts';
+import { Laboratory } from '../lab/laboratory.ts';
+import { planSearch, type SearchContext } from '../lab/plan-search.ts';
+import { type RepeatableRun, storedFailure, storedViolations } from '../lab/repeatable-run.ts';
+import { operationCount } from '../lab/run-cost.ts';
+import { type SideFailure, SideFailures, sideFailureLines } from '../lab/side-failures.ts';
+import { type Tally, tallyText } from '../lab/tally.ts';
+import { Trials } from '../lab/trials.ts';
+import { holdsText } from '../plan/held-functions.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { addMessages, type MessageFiles, messageLines } from '../replay/replay-messages.ts';
+import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
+import { type RunResults, writeReport } from '../report/write-report.ts';
+import { refuseOtherArchitecture } from '../run/other-architecture.ts';
+import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readPlan } from '../run/stored-run.ts';
+import { timeStamp } from '../run/time-stamp.ts';
+import { shrinkCase } from './shrink-case.ts';
+import { shrinkSimulation } from './shrink-simulation.ts';
+import { shrunkScene } from './shrunk-scene.ts';
+
+/** The content of `shrink.json` in the directory of a shrunk run, and the output of `--json`. */
+export type ShrunkPlan = Readonly<{
+  version: 1;
+  /** The directory of the run that was shrunk. */
+  from: string;
+  /** The first sentence of its report. Earlier releases did not store it. */
+  fromSentence?: string;
+  /** The names of the anomaly before and after; null: it has none. Absent: it has not changed. */
+  anomalies?: readonly [before: string | null, after: string | null];
+  /** The sizes of both plans, in words. */
+  before: string;
+  after: string;
+  /** Whether every change was tried. */
+  isComplete: boolean;
+  runs: number;
+  /** How the runs of the smallest plan ended. */
+  tally: Tally;
+  /** A failing run of the smallest plan; null: there was none. */
+  shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+  /** What the experiments before the shrinking have shown. Absent: the nodes were real. */
+  explanation?: Explained;
+  /** The first run of each other kind of failure that a smaller plan had. Absent: none. */
+  otherFailures?: readonly SideFailure[];
+  /** Only in the output, for a simulated run without secrets. */
+  messages?: MessageFiles;
+}>;
+
+/** `window`: counted from 1; 0: the holds of `--races`. `without`: how the runs without it ended. `isNeeded`: none of them failed so, and one was valid. */
+export type KeptFault = Readonly<{ window: number; text: string; isNeeded: boolean; without: Tally }>;
+
+/** The number of runs without a fault that show that it is needed. */
+const controlsMax = 3;
+
+/** Shrinks the plan of a failing run. `STORE/shrunk/TIME-SEED` always points to the smallest failing run so far. @throws UsageError */
+export async function shrinkPlan(
+  run: RepeatableRun,
+  place: Omit<SearchContext, 'deadline'> & Readonly<{ timeLimitMs: number; workers: number }>,
+): Promise<ShrunkPlan> {
+  const { runner, store, timeLimitMs, workers } = place;
+  const stored = await storedFailure(run.files);
+  if (stored === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
+  refuseOtherArchitecture(run.files, 'shrink');
+  const startMs = performance.now();
+  const elapsedMs = (): number => performance.now() - startMs;
+  const { log = runner.say } = runner;
+  const timed = (line: string): string => `${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`;
+  const say = (line: string): void => runner.say(timed(line));
+  runner.show?.({ timeLimitMs });
+  const deadline = AbortSignal.timeout(Math.ceil(timeLimitMs));
+  using lab = new Laboratory({ ...place, deadline });
+  const search = planSearch(run, lab, place);
+  const aside = new SideFailures();
+  const timedRunner = { ...runner, say, log: (line: string) => log(timed(line)) };
+  const scene = await storedScene(run, stored);
+  const asked =
+    run.isSupervised || scene !== null
+      ? await explainStored(run, { runner: timedRunner, store, workers, deadline }, aside)
+      : null;
+  const explanation = asked?.explained ?? null;
+  const start = startOf(run, explanation);
+  const wanted = (await storedFailure(start)) ?? stored;
+  const trials = new Trials(search, wanted, (line) => log(timed(line)));
+  const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
+  const command = `npx ballotproof replay ${shellQuoted(link)}`;
+  if (scene !== null && explanation !== null) {
+    pointTo(explanation.directories.result, link);
+    const ofScene = shrunkScene(scene, explanation, { from: run.files.directory, command });
+    return { ...ofScene, ...(aside.all.length > 0 && { otherFailures: aside.all }) };
+  }
+  const sizeOf = (plan: RunPlan): string => {
+    const directory = trials.failureOf(plan)?.directory ?? start.directory;
+    return sizeText(plan, runFiles(directory), run.isSupervised);
+  };
+  const keep = (plan: RunPlan): void => {
+    pointTo(trials.failureOf(plan)?.directory ?? null, link);
+    say(`smallest so far: ${sizeOf(plan)}; ${command}`);
+  };
+
+  const before = sizeText(run.plan, run.files, run.isSupervised);
+  say(`shrinking ${before}`);
+  const first: RunPlan = { ...(start.directory === run.files.directory ? run.plan : readPlan(start)), isEdited: true };
+  // The program may have changed since a stored explanation, so the result of that has to fail again.
+  if (asked?.isNew === true && start.directory !== run.files.directory) {
+    const { verdict, sentence } = readJson(start.results) as RunResults;
+    trials.adopt(first, {
+      verdict,
+      sentence,
+      fingerprint: null,
+      violations: [wanted],
+      directory: start.directory,
+      tookMs: 0,
+    });
+    keep(first);
+  }
+  const leftMs = (): number => timeLimitMs - elapsedMs();
+  const { one, tally, isComplete } = run.isSupervised
+    ? await shrinkSimulation({ ...run, files: start, plan: first }, { trials, workers, keep })
+    : await shrinkCase(first, { search, trials, leftMs, keep });
+  const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
+  const original = readJson(run.files.results) as RunResults;
+  const was = anomalyName(original);
+  const is = directory === null ? was : anomalyName(readJson(runFiles(directory).results) as RunResults);
+  pointTo(directory, link);
+  const faults =
+    directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
+  const expected = [wanted, ...(await storedViolations(run.files))];
+  const why = 'Shrinking did not follow it, because it is another violation. It may be another bug.';
+  for (const attempt of trials.all) aside.addOthers(attempt, expected, why);
+  const result: ShrunkPlan = {
+    version: 1,
+    from: run.files.directory,
+    fromSentence: original.sentence,
+    ...(was !== is && isSameViolation(stored, wanted) && { anomalies: [was, is] }),
+    before,
+    after: sizeOf(one),
+    isComplete,
+    runs: trials.count,
+    tally,
+    shrunk: directory === null ? null : { directory, sentence, command, faults },
+    ...(explanation !== null && { explanation }),
+    ...(aside.all.length > 0 && { otherFailures: aside.all }),
+  };
+  // Any simulation can be run again, so only the runs that the result names are kept.
+  for (const kept of [directory, ...aside.all.map((failure) => failure.directory)]) lab.settle(kept, true);
+  if (directory === null) return result;
+  const files = runFiles(directory);
+  writeJson(files.shrink, result);
+  if (run.isSupervised) writeFoundPlan(files, run);
+  // Its trigger is a step of the original, but what is enough holds here too.
+  if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
+  // The page and the summary say which faults are needed.
+  const judged = readJson(files.results) as RunResults;
+  const { profile, system } = await run.open(one);
+  await writeReport({ files, profile }, judged, judged.commit);
+  if (!run.isSupervised || runner.stop.aborted) return result;
+  if (Object.keys(system.secrets ?? {}).length > 0) {
+    runner.say('the messages may hold secrets, so only "replay --messages" writes them');
+    return result;
+  }
+  const messages = await addMessages({ ...run, files, plan: one }, place);
+  return messages === null ? result : { ...result, messages };
+}
+
+/** The short run repeats its steps, so it may have more faults than the run itself. A time limit would then leave a larger result. */
+function startOf({ files, plan }: RepeatableRun, explanation: Explained | null): RunFiles {
+  const { result, failingTwin } = explanation?.directories ?? {};
+  const isNoLarger = (other: RunFiles): boolean =>
+    existsSync(other.results) && faultTexts(readPlan(other), other).size <= faultTexts(plan, files).size;
+  return [result, failingTwin].flatMap((directory) => (directory ? runFiles(directory) : [])).find(isNoLarger) ?? files;
+}
+
+async function keptFaults(
+  plan: RunPlan,
+  failed: RunFiles,
+  trials: Trials<RunPlan>,
+  controls: number,
+): Promise<readonly KeptFault[]> {
+  const faults: KeptFault[] = [];
+  const parts = [
+    ...(plan.races === undefined ? [] : [{ window: 0, text: holdsText(plan.races), rest: withoutRaces(plan) }]),
+    ...Array.from(faultTexts(plan, failed), ([place, text]) => ({
+      window: place + 1,
+      text,
+      rest: withoutWindow(plan, place),
+    })),
+  ];
+  for (const { window, text, rest } of parts) {
+    const isEnough = ({ tries, same }: Tally): boolean => same > 0 || tries >= controls;
+    const without = await trials.repeat(rest, `is it needed? Without ${text}`, isEnough);
+    faults.push({ window, text, isNeeded: without.same === 0 && without.valid > 0, without });
+  }
+  return faults;
+}
+
+/** By the place in the schedule. A dense plan has more faults than its run, and does not name their true nodes. */
+function faultTexts({ schedule, when }: RunPlan, files: RunFiles): ReadonlyMap<number, string> {
+  if (when === undefined)
+    return new Map(
+      schedule.flatMap(({ plan, isMuted }, place) => (isMuted === true ? [] : [[place, faultText(plan)]])),
+    );
+  const { windows } = (readJson(files.results) as RunResults).facts;
+  return new Map(windows.map(({ number, text, targets }) => [number - 1, `${text} (${targets})`]));
+}
+
+/** The link is relative, so that the store can be moved. */
+function pointTo(directory: string | null, link: string): void {
+  if (directory === null) return;
+  makeFolder(dirname(link));
+  symlinkSync(relative(realpathSync(dirname(link)), realpathSync(directory)), `${link}.${process.pid}`);
+  renameSync(`${link}.${process.pid}`, link);
+}
+
+/** `isExact`: each run of the plan has the operations of `files`. */
+function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
+  const faults = faultTexts(plan, files).size;
+  const { when, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
+  const holds = readSimulationRecord(files)?.holds?.count ?? 0;
+  const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
+  return [
+    ...(when === undefined ? [counted(faults, 'fault window'), `${timeLimitMs / 1000} s`] : [counted(faults, 'fault')]),
+    ...(holds > 0 ? [counted(holds, 'hold')] : []),
+    ...(plan.operations === undefined ? [counted(concurrency / pipeline, 'client'), ...keys] : []),
+    ...(isExact ? [counted(operationCount(files), 'operation')] : []),
+    counted(nodes.length, 'node'),
+  ].join(', ');
+}
+
+export function shrunkPlanText(
+  {
+    fromSentence,
+    anomalies,
+    before,
+    after,
+    isComplete,
+    runs,
+    tally,
+    shrunk,
+    explanation,
+    otherFailures,
+    messages,
+  }: ShrunkPlan,
+  isExact = false,
+): string {
+  if (explanation?.scene !== undefined) {
+    const head = shrunk === null ? 'UNKNOWN: the scene was not reduced.' : `INVALID: ${fromSentence}`;
+    const next = [
+      ...runLines(explanation),
+      ...sideFailureLines(otherFailures),
+      ...(shrunk === null ? [] : [`Repeat: ${shrunk.command}`]),
+    ];
+    return visibleText(`${[head, '', ...explainedLines(explanation), ...next].join('\n')}\n`);
+  }
+  if (shrunk === null) {
+    const remedy = isExact ? '"replay" shows what has changed' : 'raise --tries';
+    const advice = isComplete ? `The stored plan ${tallyText(tally)}; ${remedy}` : 'Raise --time-limit';
+    const head = `UNKNOWN: the violation did not come back in ${counted(runs, 'run')}. ${advice}.`;
+    return visibleText(`${[head, ...sideFailureLines(otherFailures)].join('\n')}\n`);
+  }
+  const { sentence, faults, directory, command } = shrunk;
+  const lines = [
+    `INVALID: ${sentence}`,
+    ...(anomalies === undefined
+      ? []
+      : [`${anomalyChange(anomalies)}; the same check fails. The original run: ${fromSentence}`]),
+    '',
+    ...(explanation === undefined ? [] : [...explainedLines(explanation), ...runLines(explanation), '']),
+    `Before: ${before}`,
+    `After:  ${after}`,
+    `${counted(runs, 'run')}${isComplete ? '' : '; stopped early, so a smaller plan may fail too'}.`,
+    '',
+    ...(faults.length === 0 ? ['Faults: no fault is needed.'] : ['Faults:', ...faults.map(faultLine)]),
+    `Failure rate: ${tallyText(tally)}.`,
+    ...sideFailureLines(otherFailures),
+    `Files: ${directory}`,
+    ...(messages === undefined ? [] : messageLines(messages)),
+    `Repeat: ${command}`,
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** One check may fail with several anomalies. */
+function anomalyChange([was, is]: readonly [string | null, string | null]): string {
+  return was === null || is === null ? 'The anomaly has changed' : `The anomaly has changed from "${was}" to "${is}"`;
+}
+
+function faultLine({ text, isNeeded, without }: KeptFault): string {
+  const evidence = without.tries === 0 ? 'no run without it has ended' : `without it, the plan ${tallyText(without)}`;
+  return `  ${text}: ${isNeeded ? 'needed' : 'not shown to be needed'}; ${evidence}.`;
+}

@@ -1,0 +1,27 @@
+import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
+import { type Standing } from '../failure/sent-finding.ts';
+import { type Violation } from '../failure/violation.ts';
+import { type Attempt } from '../lab/search.ts';
+import { type RunPlan } from '../plan/run-plan.ts';
+import type { Onset } from './onset.ts';
+
+/** A violation of a run, and the experiments that may be made on the tested program to find its standing. */
+export type Suspect = Readonly<{
+  violation: Violation;
+  run: FailingRun;
+  /** Only the first call makes experiments. Null: the run does not repeat, or experiments are switched off. */
+  explain(
+    question: Partial<Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'deadline'>>,
+  ): Promise<ExplainedFailure | null>;
+  /** Runs another plan, whose other violations get a standing too. `onset`: of this violation. Null: the time is over. */
+  attempt(plan: RunPlan): Promise<(Attempt & Readonly<{ onset?: Onset | null }>) | null>;
+  /** Runs another plan as a test of its own: if it has this violation too, that gets a new standing. */
+  alsoTest(plan: RunPlan): Promise<void>;
+}>;
+
+/** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. */
+export type Triaged = Violation & Readonly<{ standing?: Standing; failure?: ExplainedFailure }>;
+
+export function isNew({ standing }: Pick<Triaged, 'standing'>): boolean {
+  return standing === undefined || standing.is === 'new';
+}

@@ -1,0 +1,143 @@
+/** Gives each violation of a run its standing. A run needs no attention only if none of its violations does. */
+
+import { visibleText } from '#foundation';
+import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
+import { systemOfPlan } from '../failure/fingerprint.ts';
+import { entriesFor } from '../failure/known-findings.ts';
+import { type Standing } from '../failure/sent-finding.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../failure/violation.ts';
+import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
+import { storedViolations } from '../lab/repeatable-run.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
+import { type RunPlan } from '../plan/run-plan.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
+import type { Baseline } from './baseline.ts';
+import { knownStanding } from './known-standing.ts';
+import { onsetIn } from './onset.ts';
+import { isNew, type Suspect, type Triaged } from './suspect.ts';
+
+export type TriageParts = Required<LaboratoryContext> &
+  Readonly<{
+    lab: Laboratory;
+    open: FailingRun['open'];
+    workers: number;
+    /** Whether the runs repeat, and may be explained by experiments. */
+    explains: boolean;
+    /** Whether each violation that says little is explained up to its trigger, which its fingerprint names (default: false). */
+    namesTriggers?: boolean;
+    /** The fingerprints that a suite lists. */
+    known: readonly string[];
+    baseline: Baseline | null;
+  }>;
+
+export type TriagedRun = Readonly<{ directory: string; violations: readonly Triaged[] }>;
+
+export class Triage {
+  readonly #parts: TriageParts;
+  /** The kinds of violation that the baseline has shown to be new. An excuse holds only for its own run. */
+  readonly #newKinds = new Map<string, Standing>();
+  readonly #seenKinds = new Set<string>();
+  readonly #strays = new SideFailures();
+  readonly #returned: TriagedRun[] = [];
+
+  constructor(parts: TriageParts) {
+    this.#parts = parts;
+  }
+
+  /** The violations of a run with their standings, in their order. Those that are shown to follow from an excused one are left out. */
+  async sort({ directory, violations }: TriagedRun): Promise<readonly Triaged[]> {
+    const { open, known, baseline, namesTriggers = false } = this.#parts;
+    const files = runFiles(directory);
+    const run = { files, plan: readPlan(files), open };
+    const isListed = (one: Violation): number => Math.sign(entriesFor(one, systemOfPlan(run.plan), known).length);
+    for (const { kind } of violations) this.#seenKinds.add(kind);
+    const done = new Map<Violation, Triaged>();
+    // The others may follow from a listed one, so that comes first.
+    for (const violation of violations.toSorted((one, other) => isListed(other) - isListed(one))) {
+      const causes = [...done.values()].filter((cause) => mayFollow(violation, cause));
+      // An old bug cannot be the cause of a violation that the baseline does not show with these steps.
+      const excuses = causes.filter(
+        (cause) =>
+          !isNew(cause) && (cause.standing?.is !== 'baseline' || baseline?.hasShown(violation, directory) === true),
+      );
+      // Without its own experiments it would get a fingerprint that the next night does not accept.
+      if (causes.some(isNew) && !namesTriggers) done.set(violation, violation);
+      else if (!(await followsFromAny(violation, excuses)))
+        done.set(violation, await this.#triaged(violation, run, violations));
+    }
+    return violations.flatMap((violation) => done.get(violation) ?? []);
+  }
+
+  /** Takes a failure that an experiment has met by chance. True: it will get a standing, so its files have to stay. */
+  addStray(failure: SideFailure): boolean {
+    return !this.#seenKinds.has(failure.kind ?? '') && this.#strays.add(failure);
+  }
+
+  /** The next run of an experiment with a violation that has no standing yet; null: there is none. */
+  async nextStray(): Promise<TriagedRun | null> {
+    const returned = this.#returned.shift();
+    if (returned !== undefined) return { ...returned, violations: await this.sort(returned) };
+    const { kind = '', directory = null } = this.#strays.all.find((one) => !this.#seenKinds.has(one.kind ?? '')) ?? {};
+    if (directory === null) return null;
+    const violations = (await storedViolations(runFiles(directory))).filter((one) => !this.#seenKinds.has(one.kind));
+    this.#seenKinds.add(kind);
+    return { directory, violations: await this.sort({ directory, violations }) };
+  }
+
+  async #triaged(violation: Violation, run: FailingRun, all: readonly Violation[]): Promise<Triaged> {
+    const { runner, lab, explains, known, baseline, namesTriggers = false } = this.#parts;
+    let failure = null as ExplainedFailure | null;
+    const suspect: Suspect = {
+      violation,
+      run,
+      explain: async (question) => {
+        if (!explains || lab.isOver || failure !== null) return failure;
+        (runner.log ?? runner.say)(visibleText(`  experiments look for the trigger of: ${violation.sentence}`));
+        const isOwnPage = isSameViolation(violation, (await storedViolations(run.files))[0] ?? violation);
+        failure = await explainFailure(run, { ...this.#parts, violation, ignored: [], isOwnPage, ...question });
+        discardOthers(failure, (other) => this.addStray(other), runner.say);
+        return failure;
+      },
+      attempt: (plan) => this.#attempt(plan, violation, { all, isWatched: false }),
+      alsoTest: async (plan) => void (await this.#attempt(plan, violation, { all, isWatched: true })),
+    };
+    let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
+    if (standing.is !== 'known' && baseline !== null) {
+      standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect));
+      if (standing.is === 'new') this.#newKinds.set(violation.kind, standing);
+    }
+    const mayBeCause =
+      standing.is === 'known' && all.some((other) => other !== violation && mayFollow(other, violation));
+    const { after = [] } = violation;
+    if (saysLittle(violation) && after.length > 0 && (namesTriggers || mayBeCause))
+      await suspect.explain({ suspected: after, endsAtSuspect: true });
+    return { ...violation, standing, ...(failure !== null && { failure }) };
+  }
+
+  /** `all`: the violations that are no strays. `isWatched`: whether the `wanted` one gets a new standing if it returns. */
+  async #attempt(
+    plan: RunPlan,
+    wanted: Violation,
+    { all, isWatched }: Readonly<{ all: readonly Violation[]; isWatched: boolean }>,
+  ): ReturnType<Suspect['attempt']> {
+    const { lab, open } = this.#parts;
+    const { attempt = null } = (await lab.run(plan, open)) ?? {};
+    if (!attempt?.directory) return attempt;
+    const violations = (attempt.violations ?? []).filter((one) => isWatched && isSameViolation(wanted, one));
+    const onset = await onsetIn(attempt, plan, wanted);
+    if (violations.length > 0) this.#returned.push({ directory: attempt.directory, violations });
+    lab.settle(attempt.directory, this.#strays.addOthers(attempt, all, '') || violations.length > 0);
+    return { ...attempt, onset };
+  }
+}
+
+/** It follows from a cause if the one step that brings the cause about brings it too: the run has both with that step, and passes without it. */
+async function followsFromAny(violation: Violation, causes: readonly Triaged[]): Promise<boolean> {
+  for (const { failure } of causes) {
+    const { failingTwin = null, passingTwin = null } = failure?.explained.directories ?? {};
+    if (failingTwin === null || passingTwin === null) continue;
+    if ((await storedViolations(runFiles(failingTwin))).some((one) => isSameViolation(violation, one))) return true;
+  }
+  return false;
+}
