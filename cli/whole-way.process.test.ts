@@ -2,7 +2,7 @@
  * Follows one bug of the tiny store through the commands that a user gives after each other. Each step makes as few runs as it can. The long
  * tests have the details of each command.
  */
-import { existsSync } from 'node:fs';
+import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
@@ -61,14 +61,18 @@ describe('a store that loses writes in a kill', { tags: ['simulator', 'cc'] }, (
     expect(result(retested, 1)).toMatchObject({ outcome: 'still-fails' });
   });
 
-  test('fails its exported test file, which passes after the fix', async () => {
+  test('fails the test file of the hunt and the exported one, which pass after the fix', async () => {
+    expect(result(hunted, 1).failures[0].test).toBe(join(run, 'test.yaml'));
+    const own = join(store.folder, 'copied.yaml');
+    copyFileSync(join(run, 'test.yaml'), own);
     const file = join(store.folder, 'project', 'lost-write.yaml');
     const exported = await store.call('export', run, '--test', file, '--workers', '1', '--json');
     expect(result(exported, 0)).toMatchObject({ file });
-    const retest = (): Promise<Ended> => store.call('retest', file, '--seeds', '1', '--workers', '1', '--json');
-    expect(result(await retest(), 1)).toMatchObject({ files: [{ violations: [{ isRecorded: true }] }] });
+    const retest = (): Promise<Ended> => store.call('retest', own, file, '--seeds', '1', '--workers', '1', '--json');
+    const recorded = { violations: [{ isRecorded: true }] };
+    expect(result(await retest(), 1)).toMatchObject({ files: [recorded, recorded] });
     store.build('project', []);
-    expect(result(await retest(), 0)).toMatchObject({ files: [{ verdict: 'valid' }] });
+    expect(result(await retest(), 0)).toMatchObject({ files: [{ verdict: 'valid' }, { verdict: 'valid' }] });
   });
 });
 

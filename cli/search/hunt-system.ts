@@ -2,14 +2,21 @@ import { type Command, Option } from 'commander';
 import { definitionOptions, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, visibleText, wholeNumber } from '#foundation';
 import { expectedFinding, knownBugs, withEntry } from '#harness/failure';
-import { type FixedOptions, type HuntContext, huntedSystemText, huntSystem, likelyCombinations } from '#harness/hunt';
+import {
+  type FixedOptions,
+  type HuntContext,
+  type HuntedSystem,
+  huntedSystemText,
+  huntSystem,
+  likelyCombinations,
+} from '#harness/hunt';
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
-import { writeSceneTest } from '#harness/test-files';
+import { withTestFiles } from '#harness/test-files';
 import type { BaselineSystem } from '#harness/triage';
 import { baselineSystem, knownSystems, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
@@ -147,12 +154,12 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     known,
     expects: expectedFinding(),
     hasPage: !isWorker(),
+    complete:
+      asksForVirtualTime(options) && !isPart ? (ended: HuntedSystem) => withTestFiles(ended, system) : undefined,
   };
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
-  for (const explained of report.failures.flatMap(({ explanations }) => explanations))
-    writeSceneTest(explained, system);
   printResult(options, report, () => huntedSystemText(report));
   const { verdict, sentence, failures } = report;
   const directory = verdict === 'invalid' ? (failures[0]?.directory ?? null) : null;

@@ -69,7 +69,7 @@ async function retestCommand(paths: readonly string[], options: RetestOptions): 
 const retestHelp: HelpPage = {
   notes: [
     'A replay that passes does not prove a fix, because a changed program behaves differently under the same seed. So this command tries many seeds on the old and the new program. You can overwrite the old program, because Ballotproof has kept a copy. A failing run stays in STORE/tries.',
-    'A test file, which "export --test" writes, needs no old program. It gets as many runs as its recorded rate of failure needs, and has to reach the code and do the work that the failing runs did. Any violation fails it, unless "known" of the definition lists it.',
+    'A test file, which a hunt or "export --test" writes, needs no old program. It gets as many runs as its recorded rate of failure needs, and has to reach the code and do the work that the failing runs did. Any violation fails it, unless "known" of the definition lists it.',
   ],
   statuses:
     '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely, the new one completes far fewer operations, a step takes no effect or the code of the bug is not reached, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',

@@ -55,7 +55,7 @@ export function copyRun(
     if (isData) stage.leaveOut('the data of the nodes', 'a replay makes it again');
     if (isData && !checked.some((one) => isInAny(one, [name]))) return;
     if (status.isDirectory()) for (const child of readdirSync(path).toSorted()) copy(join(name, child));
-    else if (madeAnew.test(name) || ofHunts.test(name)) return;
+    else if (madeAnew.test(name) || ofHunts.test(name) || path === files.test) return;
     else if (/^nodes\/[^/]+\/[^/]+\//.test(name) && !checked.includes(name)) return;
     else if (!status.isFile()) stage.leaveOut(member, 'it is a link, or no regular file');
     else if (status.size > bytesMax) stage.leaveOut(member, `it has more than ${bytesMax / 2 ** 20} MiB`);

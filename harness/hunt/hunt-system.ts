@@ -58,6 +58,8 @@ export type HuntContext = Readonly<{
   memory?: MemoryFolders;
   /** Whether it gets a folder in the store, with its page (default: false). */
   hasPage?: boolean;
+  /** Completes the last report, before the page gets it (default: it stays as it is). */
+  complete?: ((report: HuntedSystem) => Promise<HuntedSystem>) | undefined;
 }>;
 
 export type WholeHunt = Readonly<{
@@ -248,7 +250,7 @@ export async function huntSystem(
   // The next command is mostly about the new finding, and its run may have begun with an old one.
   const [first] = baseline === undefined && known.length === 0 ? [] : report.failures;
   if (first?.directory) pointLatest(store, first.directory);
-  return watch.finish(report);
+  return watch.finish((await context.complete?.(report)) ?? report);
 }
 
 /** Checks the options, and says what the hunt will draw. @throws UsageError */

@@ -149,5 +149,6 @@ export async function huntOnWorkers(
   const hasNoRun = merged.count === 0 && (workers.started === 0 || workers.lost.length > 0);
   const isWhole = runner.stop.aborted || (!hasNoRun && hasEnded());
   const doubt = hasNoRun ? 'no worker finished a run' : 'the hunt lost all its workers before its end';
-  return watch.finish({ ...reportNow(isWhole ? [] : [doubt]), workers });
+  const report = { ...reportNow(isWhole ? [] : [doubt]), workers };
+  return watch.finish((await context.complete?.(report)) ?? report);
 }

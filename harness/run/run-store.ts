@@ -43,6 +43,8 @@ export type RunFiles = Readonly<{
   violation: Readonly<{ html: string; svg: string; minimal: string }>;
   /** Only in a run that has failed in a scene: its diagram, and in the short run of a reduced one its test file. */
   scene: Readonly<{ svg: string; test: string }>;
+  /** Only in the run of a new finding of a simulated hunt: its test file. */
+  test: string;
   nodes: string;
 }>;
 
@@ -80,6 +82,7 @@ export function runFiles(directory: string): RunFiles {
       minimal: inside('violation.jsonl'),
     },
     scene: { svg: inside('scene.svg'), test: inside('scene.yaml') },
+    test: inside('test.yaml'),
     nodes: inside('nodes'),
   };
 }

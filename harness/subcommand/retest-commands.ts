@@ -23,6 +23,9 @@ function matchingFiles(pattern: string): readonly string[] {
   const folder = dirname(pattern);
   const wanted = filesPattern(basename(pattern));
   const names = orElse(() => readdirSync(folder), []).filter((name) => !name.startsWith('.') && wanted.test(name));
-  if (names.length === 0) throw new UsageError(`no file matches ${pattern}; write one with "export --test".`);
+  if (names.length === 0)
+    throw new UsageError(
+      `no file matches ${pattern}; copy the test.yaml of a finding there, or write one with "export --test".`,
+    );
   return names.toSorted().map((name) => join(folder, name));
 }

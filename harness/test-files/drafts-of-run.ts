@@ -23,6 +23,9 @@ import { withoutEmptySteps, writtenSteps } from './written-steps.ts';
 /** A test file that has not run yet. */
 export type Draft = Omit<TestFile, 'steps'> & Readonly<{ steps: readonly WrittenStep[] }>;
 
+/** `harshest`: the steps that are enough, with the faults that were found. `both`: then also their mildest form. `whole`: all steps of the run. */
+type DraftsByKind = Readonly<Record<'scene' | 'calm' | 'harshest' | 'both' | 'whole', readonly Draft[]>>;
+type Run = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
 type Head = Omit<Draft, 'steps'>;
 type Parts = Readonly<{ path: string; system: TestedSystem; explained: Explained | null }>;
 
@@ -32,7 +35,19 @@ const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesi
 const stepsOfRun = 16;
 
 /** The test files that may show the failure of a run, the simplest first. */
-export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<readonly Draft[]> {
+export async function draftsOfRun(run: Run, parts: Parts): Promise<readonly Draft[]> {
+  const { scene, calm, harshest, both, whole } = await draftsByKind(run, parts);
+  const all = [...scene, ...calm, ...harshest, ...both, ...whole];
+  return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
+}
+
+/** The one draft that keeps closest to the runs of the explanation, for a caller that tries none. Null: the explanation has no steps. */
+export async function explainedDraft(run: Run, parts: Parts): Promise<Draft | null> {
+  const { scene, calm, harshest, both } = await draftsByKind(run, parts);
+  return [...scene, ...calm, ...both, ...harshest][0] ?? null;
+}
+
+async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
   const { files, plan } = run;
   const { explained } = parts;
   const ofScene = sceneDraft(await run.open(plan), parts);
@@ -74,20 +89,18 @@ export async function draftsOfRun(run: RepeatableRun, parts: Parts): Promise<rea
   const schedule = harsh.schedule.filter(
     (step, index) => begun.has(index) || (index < last && step.isMuted === true && step.isInFirstStart !== true),
   );
-  const all = [
-    ...(ofScene === null ? [] : [ofScene]),
-    ...(explained?.needsNoFault === true || (schedule.length === 0 && harsh.races === undefined)
-      ? [await calm(withoutRaces(plan))]
-      : []),
-    ...harshest,
-    ...withBoth(harshest[0], mildest),
-    ...(await drafts(
+  const isCalm = explained?.needsNoFault === true || (schedule.length === 0 && harsh.races === undefined);
+  return {
+    scene: ofScene === null ? [] : [ofScene],
+    calm: isCalm ? [await calm(withoutRaces(plan))] : [],
+    harshest,
+    both: withBoth(harshest[0], mildest),
+    whole: await drafts(
       { ...harsh, schedule },
       schedule.length,
       Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length)),
-    )),
-  ];
-  return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
+    ),
+  };
 }
 
 /** The file of a reduced scene. Null: the explanation has none that fails alone. */

@@ -4,21 +4,17 @@ import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from
 import { isDeclared, kindOfWord } from '#nemesis';
 import { explainStored } from '../explain/explain-stored.ts';
 import { isSameViolation, type Violation, type WantedViolation } from '../failure/violation.ts';
-import { checkSubject } from '../judge/proofs.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
-import { retestDemands } from '../lab/retest-demands.ts';
 import { type SideFailure, SideFailures, sideFailureLines } from '../lab/side-failures.ts';
 import { attemptText } from '../lab/tally.ts';
 import { readExplained } from '../report/explained.ts';
-import type { RunResults } from '../report/write-report.ts';
 import { type FailingReach, recordedReach } from '../retest/reach/recorded-reach.ts';
 import { withSparePlace } from '../retest/reach/written-place.ts';
 import { readPlaces } from '../run/reached-places.ts';
-import { type RunFiles, readJson } from '../run/run-store.ts';
-import { readObservations } from '../run/stored-run.ts';
 import type { Rate } from '../triage/failure-rates.ts';
 import { type Draft, draftsOfRun } from './drafts-of-run.ts';
+import { failedChecks } from './failed-checks.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { neededRuns } from './file-verdict.ts';
 import { openTestFile, type TestFileRequest } from './open-test-file.ts';
@@ -198,17 +194,6 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
 export function exportedTestText({ file, sentence, warnings, otherFailures }: ExportedTest): string {
   const next = file === null ? [] : [`Run it: npx ballotproof retest ${shellQuoted(file)}`];
   return visibleText(`${[sentence, ...warnings, ...sideFailureLines(otherFailures), ...next].join('\n')}\n`);
-}
-
-/** The checks that have failed in a run, and that a change could remove. The first check is that of the workload, which stays. */
-function failedChecks(files: RunFiles, allowedAssertions: readonly string[]): readonly string[] {
-  const { facts, proved = [] } = readJson(files.results) as Partial<RunResults>;
-  const failed = (facts?.verdicts ?? []).slice(1).filter(({ verdict }) => verdict.kind === 'invalid');
-  const assertions = readObservations(files)?.records?.assertions ?? [];
-  return [
-    ...failed.map(({ checker }) => checker).filter((checker) => proved.includes(checkSubject(checker))),
-    ...retestDemands({ ops: [], assertions, allowed: allowedAssertions }).keys(),
-  ];
 }
 
 /** The same lost write is a stale read under one seed, and a lost update under another. */

@@ -48,12 +48,14 @@ const spareIntervals = 20;
 export async function openTestFile(path: string, request: TestFileRequest): Promise<OpenTestFile> {
   const yaml = YamlValue.read(path, request.text);
   if (yaml.at('system') === yaml && yaml.at('steps') === yaml)
-    throw yaml.error('this is no test file, because it has neither "system" nor "steps". "export --test" writes one.');
+    throw yaml.error(
+      'this is no test file, because it has neither "system" nor "steps". A hunt or "export --test" writes one.',
+    );
   const file = yaml.parsed(testFileSchema);
   refuseMixedKeys(yaml, file);
   for (const [index, piece] of (file.reached?.code ?? []).entries())
     at(yaml.at('reached', 'code', index), () => piece.forEach(refuseUnlisted));
-  const source = request.system ?? besideFile(path, file.system);
+  const source = request.system ?? systemOfFile(path, file.system);
   const system = await request.load(source).catch((error: unknown) => {
     throw request.system === undefined && !existsSync(source) ? located(yaml.at('system'), error) : error;
   });
@@ -172,6 +174,12 @@ export function askedRun(
     environment: 'sim',
     seed: '0',
   };
+}
+
+/** A definition that is not beside the file is looked for in the working directory, so a file may be copied to another folder. */
+function systemOfFile(path: string, name: string): string {
+  const beside = besideFile(path, name);
+  return !isFile(beside) && isFile(name) ? name : beside;
 }
 
 /** A plain word is the name of a bundled system. */

@@ -40,6 +40,9 @@ export type ReportedFailure = ReportedRun &
   Readonly<{
     replay: string;
     shrink: string;
+    /** Only of a new finding in `sim`: the path of its test file, or else why it has none, as a sentence. */
+    test?: string;
+    whyNoTest?: string;
     /** One for each trigger that was seen; empty: no experiments were made. */
     explanations: readonly Explained[];
     /** The sentences of the other violations that were counted for this finding. */

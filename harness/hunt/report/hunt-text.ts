@@ -69,6 +69,8 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
           : [`Reproduce: ${reader !== 'file' && isTooLongToPrint(reproduce) ? replay : reproduce}`]),
         `Replay: ${replay}`,
         `Shrink: ${shrink}`,
+        ...(failure.test === undefined ? [] : [`Test: ${failure.test}`]),
+        ...(failure.whyNoTest === undefined ? [] : [`No test file: ${failure.whyNoTest}`]),
         ...entryLines(failure),
         ...laterLines(failure, reader),
       ];

@@ -73,6 +73,7 @@ ${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in
 ${alsoSeen.map((other) => markup`<p>Also seen: ${other}</p>`)}
 <p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
 ${command('Next, make it small:', shrink)}
+${command('Its test file, for "retest":', failure.test)}
 <details><summary>Repeat it</summary>${command('From its files:', replay)}${seededCommands(failure)}</details></section>`;
 }
 
