@@ -13,7 +13,7 @@ import { choosesBuiltIn, sayFirst } from './built-in-notice.ts';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
-import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './search/hunt-system.ts';
+import { baselineOf, fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './search/hunt-system.ts';
 import { askedRetest, type RetestOptions } from './search/retest.ts';
 
 /**
@@ -102,5 +102,5 @@ async function trialsOf(command: Command): Promise<readonly Trial[]> {
   const fixed = { ...fixedOf(options), ...(run !== undefined && { workload: run.plan.workload }) };
   const ofSeed = async ({ seed }: RunPlan): Promise<PlannedTest | undefined> =>
     (await planRuns(command.args[0], { ...options, seed: String(seed), testCount: '1' }))[0];
-  return huntTrials(await loadSystem(source), fixed, run && ofSeed);
+  return huntTrials(await loadSystem(source), fixed, { planner: run && ofSeed, baseline: await baselineOf(options) });
 }

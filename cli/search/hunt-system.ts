@@ -137,10 +137,11 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const system = await chosenSystem(options);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const fixed = fixedOf(options);
-  const memory = { folder: memoryFolder(store), from: memoryStart(store, options.seed !== undefined) };
   // In a night, a worker runs whole hunts.
   const isPart = isWorker() && options.on === 'local';
-  const explains = options.explain !== false && !isPart;
+  // A part always has a seed. It has got the earlier memory only if the whole hunt begins with that.
+  const memory = { folder: memoryFolder(store), from: memoryStart(store, options.seed !== undefined && !isPart) };
+  const explains = options.explain !== false;
   const known = knownBugs(system);
   for (const { fingerprint, until } of system.known?.filter((entry) => !known.includes(entry)) ?? [])
     runner.say(visibleText(`the entry ${fingerprint} of "known" has expired on ${until}, so its bug counts as new`));
@@ -158,7 +159,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
       asksForVirtualTime(options) && !isPart ? (ended: HuntedSystem) => withTestFiles(ended, system) : undefined,
   };
   const report = await (cluster === null
-    ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
+    ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt(system.name, store) }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
   printResult(options, report, () => huntedSystemText(report));
   const { verdict, sentence, failures } = report;
@@ -184,18 +185,16 @@ export async function planSystemHunt(options: SystemHuntOptions): Promise<void> 
   likelyCombinations(await chosenSystem(options), fixedOf(options));
 }
 
-async function baselineOf({
+/** Undefined: the hunt has none. @throws UsageError */
+export async function baselineOf({
   baseline,
-  on,
   antithesis,
   system = '',
   set = [],
 }: SystemHuntOptions): Promise<BaselineSystem | undefined> {
   if (baseline === undefined) return undefined;
-  if (on === 'kubernetes' || antithesis !== undefined)
-    throw new UsageError(
-      `--baseline and ${antithesis === undefined ? '--on kubernetes' : '--antithesis'} cannot be combined; leave one of them out.`,
-    );
+  if (antithesis !== undefined)
+    throw new UsageError('--baseline and --antithesis cannot be combined; leave one of them out.');
   return baselineSystem(baseline, system, set);
 }
 

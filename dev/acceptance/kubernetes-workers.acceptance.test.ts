@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '#foundation';
 import type { HuntedSystem } from '#harness/hunt';
 import type { NightSummary } from '#harness/nightly';
+import { tinyStore } from '../../cli/testing/tiny-store.ts';
 import { useCluster } from './kubernetes-cluster.ts';
 
 const cluster = useCluster();
@@ -57,6 +58,25 @@ test.for(['my-kv-process.yaml', 'image.yaml'])(
     await expectSameRun('store/latest', cwd);
   },
 );
+
+test('workers tell a new bug from that of the baseline, and leave its test', { timeout: timeoutMs }, async () => {
+  using store = tinyStore();
+  const { on } = await onWorkers();
+  const baseline = store.build('baseline', ['losesWritesInKill']);
+  const system = store.build('changed', ['losesWritesInKill', 'forgetsInPause']);
+  const place = { cwd: store.folder };
+  const hunt = async (fault: string): Promise<HuntedSystem> => {
+    const options = `--environment sim --nemesis ${fault} --nemesis-interval 1 --rate 20 --seed 1 --seeds 2 --json`;
+    const { stdout } = await cluster.ballotproof(
+      `hunt --system ${system} --baseline ${baseline} ${options} ${on}`,
+      place,
+    );
+    return JSON.parse(stdout) as HuntedSystem;
+  };
+  expect((await hunt('kill')).failures).toMatchObject([{ violations: [{ standing: 'baseline' }] }]);
+  expect(await hunt('pause')).toMatchObject({ verdict: 'invalid', failures: [{ violations: [{ standing: 'new' }] }] });
+  expect((await cluster.startBallotproof('retest store/latest/test.yaml', place)).all).toContain('in the recorded way');
+});
 
 test('a deleted worker is named, its finding stays, and the others make its runs', { timeout: timeoutMs }, async () => {
   const cwd = newProject();

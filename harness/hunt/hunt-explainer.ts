@@ -22,7 +22,7 @@ import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { isNew, type Triaged } from '../triage/suspect.ts';
 import type { MemoryFolders } from './hunt-learning.ts';
-import { keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
+import { type KnownTrigger, keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
 import { type Finding, type Sighting } from './report/findings.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
 import type { Combination } from './runs/combination.ts';
@@ -97,6 +97,15 @@ export class HuntExplainer implements Disposable {
     });
   }
 
+  /** Takes the triggers that the other parts of the hunt have learned. */
+  adopt(triggers: readonly KnownTrigger[]): void {
+    for (const { kind, sentence, avoided } of triggers.filter((trigger) => trigger.avoided.length > 0)) {
+      const own = this.#avoided.get(kind) ?? { sentence, avoided: [] };
+      const more = avoided.filter((one) => !own.avoided.some((other) => isDeepStrictEqual(one, other)));
+      this.#avoided.set(kind, { ...own, avoided: [...own.avoided, ...more] });
+    }
+  }
+
   /** Call it when the run is drawn, so that it does not depend on when other runs end. */
   avoiding({ avoided: _earlier, ...one }: Combination): Combination {
     const avoided = [...this.#avoided.values()].flatMap((finding) => finding.avoided);
@@ -129,7 +138,9 @@ export class HuntExplainer implements Disposable {
       if (violation === undefined) continue;
       const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.violation.kind);
       const tries = this.#tries.get(finding) ?? 0;
-      const isKnown = tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind);
+      // The finding that ends the hunt may have the kind of an avoided one, and needs its own explanation.
+      const isKnown =
+        tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind) && (goesOn || !isNew(violation));
       const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
       const isWanted = (finding.first === run || hasReturned) && !isKnown && tries < explanationsMax;
       const isOwnPage = violation.kind === run.kind && finding.first === run;

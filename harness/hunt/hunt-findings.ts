@@ -16,6 +16,7 @@ import { isNew } from '../triage/suspect.ts';
 import { Triage } from '../triage/triage.ts';
 import { HuntExplainer } from './hunt-explainer.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
+import type { KnownTrigger } from './known-triggers.ts';
 import type { Finding } from './report/findings.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
@@ -88,6 +89,11 @@ export class HuntFindings implements Disposable {
     const owed = record.owedFaults;
     if (avoided === undefined || owed.length === 0 || combinations.refusal(careful) !== null) return careful;
     return mutedNames(combinations.plan(careful)).some((name) => owed.includes(name)) ? whole : careful;
+  }
+
+  /** Takes the triggers that the other parts of the hunt have learned. */
+  adopt(triggers: readonly KnownTrigger[]): void {
+    this.#explainer?.adopt(triggers);
   }
 
   /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */

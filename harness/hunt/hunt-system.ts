@@ -14,7 +14,6 @@ import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/e
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type BaselineSystem } from '../triage/baseline.ts';
-import { evidenceOfVerdict } from '../verdict/evidence-of-run.ts';
 import { Combinations, choicesOf, type FixedOptions, likelyCombinations, offeredFault } from './draws/combinations.ts';
 import { isDense } from './draws/dense-draws.ts';
 import { FailingSettings } from './draws/failing-settings.ts';
@@ -23,7 +22,8 @@ import { isTurn } from './draws/is-turn.ts';
 import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
 import { HuntFindings } from './hunt-findings.ts';
 import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './hunt-learning.ts';
-import { readKnownTriggers } from './known-triggers.ts';
+import { type KnownTrigger, rememberedFingerprints } from './known-triggers.ts';
+import type { Findings } from './report/findings.ts';
 import type { HuntOffer } from './report/hunt-proofs.ts';
 import { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
@@ -66,9 +66,13 @@ export type WholeHunt = Readonly<{
   /** False: it has all its runs. */
   mayRun(signal: AbortSignal): Promise<boolean>;
   /** `fresh`: the situations that are new to this part. The run has no directory unless this part keeps it. */
-  tell(run: HuntedPlan, fresh: readonly string[], update: WorkerUpdate): void;
+  tell(run: HuntedPlan, fresh: readonly string[], update: WorkerUpdate): Promise<void>;
+  /** The run has failed. It is told when it has its standing. */
+  suspect(run: HuntedPlan): void;
+  /** Call it after experiments. `summary`: the fields of the report that this part has counted for itself. */
+  tellFindings(findings: Findings, summary: Partial<HuntedSystem>): Promise<void>;
   /** What all parts have learned so far. */
-  memory(signal: AbortSignal): Promise<unknown>;
+  memory(signal: AbortSignal): Promise<Readonly<{ tables: unknown; triggers: readonly KnownTrigger[] }>>;
 }>;
 
 export type OpenedHunt = HuntOffer & Readonly<{ combinations: Combinations; isSimulated: boolean; title: string }>;
@@ -113,9 +117,7 @@ export async function huntSystem(
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   using change = isSimulated && baseline !== undefined ? new Change() : null;
   const fingerprints = known.map(({ fingerprint }) => fingerprint);
-  const remembered = (context.memory?.from ? readKnownTriggers(context.memory.from, system.name) : [])
-    .flatMap((trigger) => trigger.fingerprints)
-    .filter((fingerprint) => fingerprints.includes(fingerprint));
+  const remembered = rememberedFingerprints(context.memory?.from ?? null, system.name, known);
   using findings = await HuntFindings.open(
     { ...context, ...opened, known: fingerprints, system, record, lab, deadline, leftMs, say, log },
     change,
@@ -169,7 +171,9 @@ export async function huntSystem(
       run: async (drawn, { number, unwanted }) => {
         if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
-        if (whole !== undefined) memory.adopt(await whole.memory(AbortSignal.any([runner.stop, deadline])));
+        const shared = await whole?.memory(AbortSignal.any([runner.stop, deadline]));
+        if (shared !== undefined) memory.adopt(shared.tables);
+        findings.adopt(shared?.triggers ?? []);
         const confirm = (first: PlanAttempt) => findings.confirm(first, { mustRepeat: isRepeated(number), unwanted });
         const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
           isSimulated ? runs.twice(plan, { matters, confirm }, unwanted) : runs.once(plan, unwanted);
@@ -200,6 +204,7 @@ export async function huntSystem(
         log(`run ${number}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`);
       },
       onEnd: async (run, fresh) => {
+        if (run.verdict === 'invalid') whole?.suspect(run);
         const ended = await findings.triaged(run);
         const { number, verdict, sentence, directory, second } = ended;
         uncounted.delete(number);
@@ -225,16 +230,13 @@ export async function huntSystem(
         sum.add(firstSeed, ended, fresh);
         watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
         if (isFinding && directory !== null) pointLatest(store, directory);
-        const earlier = record.findings.all;
+        const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
+        const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
+        await whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.update(statistics));
         await findings.follow(ended, own);
         for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((run) => run?.directory ?? []))
           lab.settle(one, kept.includes(one));
-        const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
-        const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
-        whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.update(statistics));
-        // An experiment about a known finding may have met another one, which the whole hunt has to count.
-        for (const { first } of record.findings.all.filter((one) => !earlier.includes(one)))
-          whole?.tell({ ...first, evidence: evidenceOfVerdict(first) }, [], learning.update(null));
+        await whole?.tellFindings(record.findings, findings.avoidance);
       },
     },
   );
@@ -246,6 +248,7 @@ export async function huntSystem(
     for (const failure of ended.aside ?? []) lab.settle(failure.directory, record.setAside(failure));
   }
   await findings.finish();
+  await whole?.tellFindings(record.findings, findings.avoidance);
   const report = reportNow();
   // The next command is mostly about the new finding, and its run may have begun with an old one.
   const [first] = baseline === undefined && known.length === 0 ? [] : report.failures;

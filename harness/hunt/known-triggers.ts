@@ -12,29 +12,36 @@ export type KnownTrigger = Readonly<{
   avoided: readonly Avoided[];
 }>;
 
-const fileSchema = z.object({
-  version: z.literal(1),
-  findings: z.array(
-    z.object({
-      kind: z.string(),
-      sentence: z.string(),
-      fingerprints: z.array(z.string()),
-      avoided: z.array(avoidedSchema),
-    }),
-  ),
+export const knownTriggerSchema: z.ZodMiniType<KnownTrigger> = z.object({
+  kind: z.string(),
+  sentence: z.string(),
+  fingerprints: z.array(z.string()),
+  avoided: z.array(avoidedSchema),
 });
+const fileSchema = z.object({ version: z.literal(1), findings: z.array(knownTriggerSchema) });
 
 const keptMax = 100;
 
 /** The triggers that earlier hunts of a system have left in a folder of memory. A damaged file has none. */
 export function readKnownTriggers(folder: string, system: string): readonly KnownTrigger[] {
-  return fileSchema.safeParse(jsonOrNull(fileTextOrNull(pathOf(folder, system)) ?? '')).data?.findings ?? [];
+  return fileSchema.safeParse(jsonOrNull(fileTextOrNull(knownTriggersPath(folder, system)) ?? '')).data?.findings ?? [];
+}
+
+/** The fingerprints of those `known` bugs whose triggers a hunt avoids from its start. `folder` null: it starts afresh. */
+export function rememberedFingerprints(
+  folder: string | null,
+  system: string,
+  known: readonly Readonly<{ fingerprint: string }>[],
+): readonly string[] {
+  return (folder === null ? [] : readKnownTriggers(folder, system))
+    .flatMap((trigger) => trigger.fingerprints)
+    .filter((name) => known.some(({ fingerprint }) => fingerprint === name));
 }
 
 /** Replaces the entry of its kind. A full store must not hide a finding, so an error is ignored. */
 export function keepKnownTrigger(folder: string, system: string, trigger: KnownTrigger): void {
   const others = readKnownTriggers(folder, system).filter(({ kind }) => kind !== trigger.kind);
-  const path = pathOf(folder, system);
+  const path = knownTriggersPath(folder, system);
   orElse(() => {
     makeFolder(folder);
     writeFileSync(
@@ -45,6 +52,6 @@ export function keepKnownTrigger(folder: string, system: string, trigger: KnownT
   }, undefined);
 }
 
-function pathOf(folder: string, system: string): string {
+export function knownTriggersPath(folder: string, system: string): string {
   return join(folder, `${system.replaceAll(/[^\w.-]/g, '-')}.triggers.json`);
 }

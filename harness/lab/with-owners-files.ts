@@ -19,7 +19,9 @@ export function withOwnersFiles({ run, stop, say }: TestRunner): TestRunner['run
     for (;;) {
       const copies = Number(await askOwner({ about: 'copies' }));
       let [directory, paths]: [string | null, AskedPaths] = [null, { read: [], seen: [] }];
-      const onPaths = ({ read, seen }: AskedPaths): void => {
+      const onPaths = (asked: AskedPaths): void => {
+        const { read, seen } = asked;
+        test.simulation?.onPaths?.(asked);
         paths = {
           read: read.filter((path) => !settled.read.has(path)),
           seen: seen.filter((path) => !settled.seen.has(path)),

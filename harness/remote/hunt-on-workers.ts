@@ -1,7 +1,9 @@
-import { counted, errorLine, jsonOrNull, visibleText, waitUntil } from '#foundation';
+import { existsSync } from 'node:fs';
+import { counted, errorLine, visibleText, waitUntil } from '#foundation';
 import type { FixedOptions } from '../hunt/draws/combinations.ts';
-import { HuntLearning, type WorkerUpdate } from '../hunt/hunt-learning.ts';
-import { type HuntContext, openHunt, type WholeHunt } from '../hunt/hunt-system.ts';
+import { HuntLearning } from '../hunt/hunt-learning.ts';
+import { type HuntContext, openHunt } from '../hunt/hunt-system.ts';
+import { knownTriggersPath, rememberedFingerprints } from '../hunt/known-triggers.ts';
 import { HuntRecord } from '../hunt/report/hunt-record.ts';
 import type { HuntedSystem } from '../hunt/report/hunt-report.ts';
 import { HuntWatch, type WatchedHunt } from '../hunt/report/page/hunt-watch.ts';
@@ -11,53 +13,70 @@ import { MergedRuns, seedsOfPart } from '../hunt/runs/merged-runs.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
-import { askOwner } from '../subcommand/ask-owner.ts';
 import { isNew } from '../triage/suspect.ts';
 import { inTurns } from './in-turns.ts';
 import type { ClusterAccess } from './kubectl.ts';
 import { huntTrials } from './mirrored-machine.ts';
 import { HuntPlans } from './own-plans.ts';
-import { sentFiles } from './sent-files.ts';
+import type { HuntMessage, RunMessage } from './owners-hunt.ts';
+import { ReceivedFindings } from './received-findings.ts';
+import { sentFiles, withLinks } from './sent-files.ts';
+import { SharedTriggers } from './shared-triggers.ts';
 import type { WorkerPod } from './worker-pod.ts';
 import { runWorkers } from './worker-pool.ts';
+import { WorkerReports } from './worker-reports.ts';
 
 /** `args`: the command line of the hunt. `abandon`: the second interrupt. */
 export type WorkersContext = HuntContext &
   Readonly<{ cluster: ClusterAccess; args: readonly string[]; abandon: AbortSignal }>;
 
-type RunMessage = Readonly<{ kind: 'hunted'; run: HuntedPlan; fresh: readonly string[]; update: WorkerUpdate }>;
+/** A worker in a hunt. `part`: its first seed. `number`: of its latest run, in the whole hunt. */
+type Member = { readonly worker: WorkerPod; readonly part: number; number: number };
 
-/** The whole hunt, as a worker sees it. */
-export const ownersHunt: WholeHunt = {
-  mayRun: async (signal) => (await askOwner({ about: 'turn' }, signal)) === true,
-  tell: (run, fresh, update) => void process.send?.({ kind: 'hunted', run, fresh, update } satisfies RunMessage),
-  memory: async (signal) => jsonOrNull(String(await askOwner({ about: 'memory' }, signal))),
-};
-
-/** Like `huntSystem`, with a pod for each simulation at a time. Each run is counted here when it ends. @throws UsageError, OperatingError */
+/**
+ * Like `huntSystem`, with a pod for each simulation at a time. Each run is counted here when it ends. The worker that has the first new
+ * finding explains it, and the others end. @throws UsageError, OperatingError
+ */
 export async function huntOnWorkers(
   system: TestedSystem,
   fixed: FixedOptions,
   context: WorkersContext,
 ): Promise<WatchedHunt> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, known = [], args } = context;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, known = [], baseline, args } = context;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
-  const trials = huntTrials(system, fixed);
+  const trials = huntTrials(system, fixed, { baseline });
   const opened = await openHunt(system, fixed, context);
-  const record = new HuntRecord(system.name, opened, { continues: continues || known.length > 0 });
+  if (baseline !== undefined) say(`findings are compared with the baseline ${baseline.title}`);
+  const hasOldFindings = known.length > 0 || baseline !== undefined;
+  const record = new HuntRecord(system.name, opened, { continues: continues || hasOldFindings });
   using learning = new HuntLearning(system.name, context.memory, say);
+  const { folder: memory, from = null } = context.memory ?? {};
+  const remembered = rememberedFingerprints(from, system.name, known);
+  const triggers = new SharedTriggers(system.name, memory);
+  const reports = new WorkerReports();
   const merged = new MergedRuns(firstSeed, runsMax);
-  const found = new AbortController();
-  const over = AbortSignal.any([found.signal, context.abandon]);
-  const hasEnded = (): boolean => over.aborted || runner.stop.aborted || leftMs() <= 0 || merged.hasAllRuns;
+  /** By part, the failure that is getting its standing. */
+  const suspects = new Map<number, string>();
+  const [found, explained] = [new AbortController(), new AbortController()];
+  let finder: Member | null = null;
+  /** A worker ends before the time limit if it has to keep time for comparisons. */
+  let hasWorkerEnded = false;
+  const over = AbortSignal.any([explained.signal, context.abandon]);
+  const isTimeOver = (): boolean => over.aborted || runner.stop.aborted || leftMs() <= 0;
+  const hasEnded = (): boolean => isTimeOver() || found.signal.aborted || merged.hasAllRuns;
   const hasNewFinding = (): boolean => record.findings.all.some(({ violation }) => isNew(violation));
   const alone = inTurns(1);
   const reportNow = (doubts: readonly string[] = []): HuntedSystem => {
     const durationMs = Math.round(performance.now() - startMs);
-    const ending = { store, firstSeed, runsMax, known, doubts, durationMs, isInterrupted: runner.stop.aborted };
-    return { ...record.report(merged.hunted, ending), ...learning.report() };
+    const ending = { store, firstSeed, runsMax, known, remembered, doubts, durationMs };
+    const report = record.report(merged.hunted, {
+      ...ending,
+      isInterrupted: runner.stop.aborted,
+      ...(baseline && { baseline: baseline.title }),
+    });
+    return reports.addTo({ ...report, ...learning.report() });
   };
   using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
 
@@ -73,52 +92,56 @@ export async function huntOnWorkers(
     lab.settle(again.directory, true);
     return again.directory;
   };
-  const fetched = async (worker: WorkerPod, run: HuntedPlan): Promise<HuntedPlan> => {
-    const kept = record.keptDirectories(run);
-    const moved = (pathOf: (directory: string) => string | null): HuntedPlan => {
-      const here = (directory: string | null): string | null =>
-        directory !== null && kept.includes(directory) ? pathOf(directory) : null;
-      const aside = run.aside?.map((one) => ({ ...one, directory: here(one.directory) }));
-      return { ...run, directory: here(run.directory), ...(aside !== undefined && { aside }) };
-    };
-    try {
-      if (kept.length > 0) await worker.fetch(kept);
-      return moved((directory) => worker.pathOf(directory));
-    } catch (error) {
-      say(errorLine(error));
-      const directory = run.verdict === 'invalid' ? await repeatHere(run).catch(() => null) : null;
-      return { ...moved(() => null), directory };
-    }
-  };
-  const take = async (worker: WorkerPod, part: number, message: RunMessage): Promise<void> => {
-    if (over.aborted) return;
-    const run = merged.add(part, await fetched(worker, message.run), message.fresh);
+  const received = new ReceivedFindings({ record, repeatHere, say });
+  const takeRun = async (member: Member, message: RunMessage): Promise<void> => {
+    const { worker, part } = member;
+    const run = merged.add(part, await received.fetched(worker, message.run, message.folders), message.fresh);
+    member.number = run.number;
+    suspects.delete(part);
     const isFinding = record.isNewFailure(run);
     if (isFinding || (run.verdict === 'unknown' && record.keptDirectories(run).length > 0))
       say(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: ${run.sentence}`);
-    if (isFinding && continues && run.directory !== null) say(`  ${run.directory}`);
+    if (isFinding && run.directory !== null) say(`  ${run.directory}`);
     record.add(run);
     learning.take(message.update);
+    reports.changes.set(part, message.update.code?.changes ?? []);
     watch.add({ ...learning.reach, run: merged.count, signs: merged.hunted.reached.size, isFinding });
     if (isFinding && run.directory !== null) pointLatest(store, run.directory);
-    if (!continues && hasNewFinding()) found.abort();
+  };
+  const take = async (member: Member, message: HuntMessage): Promise<void> => {
+    const { worker, part, number } = member;
+    if (over.aborted || (finder ?? member) !== member) return;
+    if (message.kind === 'hunted') await takeRun(member, message);
+    if (message.kind === 'finding') await received.take(worker, message, number);
+    if (message.kind === 'suspect') suspects.set(part, `seed ${message.seed}: ${message.sentence}`);
+    if (message.kind === 'learned') {
+      triggers.take(message.triggers);
+      reports.summaries.set(part, message.summary);
+    }
+    if (continues || finder !== null || !hasNewFinding()) return;
+    finder = member;
+    found.abort();
+    if (context.explains === true) say('  that pod now looks for its trigger; Ctrl-C ends with what is known');
   };
   const perform = async (worker: WorkerPod): Promise<void> => {
     if (hasEnded()) return;
     const part = merged.join();
+    const member = { worker, part, number: 0 };
     let [taking, isGone]: [Promise<unknown>, boolean] = [Promise.resolve(), false];
-    const own = ['--on', 'local', '--workers', '1', '--continue', '--seed', `${part}`, '--seeds', `${seedsOfPart}`];
+    const own = ['--on', 'local', '--workers', '1', '--seed', `${part}`, '--seeds', `${seedsOfPart}`];
     const limit = timeLimitMs === null ? [] : ['--time-limit', `${Math.ceil(leftMs())}ms`];
+    const unwanted = new AbortController();
+    found.signal.addEventListener('abort', () => void (finder !== member && unwanted.abort()));
     try {
       await worker.run({
         args: [...args, ...own, ...limit],
-        interrupt: runner.stop,
+        interrupt: AbortSignal.any([runner.stop, unwanted.signal]),
         onMessage: (message) => {
-          if ((message as RunMessage).kind !== 'hunted') return;
-          taking = alone(() => take(worker, part, message as RunMessage));
+          taking = Promise.all([taking, alone(() => take(member, message as HuntMessage))]);
           taking.catch(() => worker[Symbol.dispose]()); // it is awaited later
         },
-        memory: () => learning.memory.save(),
+        taken: () => taking,
+        memory: () => ({ tables: learning.memory.save(), triggers: triggers.all }),
         mayRun: async () => {
           await taking;
           const isDecided = (): boolean => isGone || hasEnded() || merged.begin(part);
@@ -126,12 +149,16 @@ export async function huntOnWorkers(
           return !hasEnded();
         },
       });
+      hasWorkerEnded = true;
     } catch (error) {
       worker[Symbol.dispose](); // a copy from a silent host would wait for long
       throw error;
     } finally {
       isGone = true;
-      await taking.finally(() => merged.leave(part));
+      await taking.finally(() => {
+        merged.leave(part);
+        if (finder === member) explained.abort();
+      });
     }
   };
   const progress = (): string => {
@@ -139,16 +166,28 @@ export async function huntOnWorkers(
     return `${counted(merged.count, 'run')}: ${valid} valid, ${unknown} unknown, ${invalid} invalid`;
   };
 
+  const stored = from === null ? [] : [knownTriggersPath(from, system.name)].filter((path) => existsSync(path));
+  const sent = [...sentFiles(args, store), ...stored.flatMap(withLinks)];
   const { workers, refusal } = await runWorkers(
-    { place: context.cluster, count: context.workers, trials, sent: sentFiles(args, store), runner, store },
-    { perform, hasMore: () => !hasEnded(), hasEnded, over, progress },
+    { place: context.cluster, count: context.workers, trials, sent, runner, store },
+    {
+      perform,
+      hasMore: () => !hasEnded() && !hasWorkerEnded,
+      // After the last run, a finding may still get its explanation.
+      hasEnded: () => isTimeOver() || (merged.hasAllRuns && record.findings.all.length === 0),
+      over,
+      progress,
+    },
   );
   await alone(async () => {});
   if (refusal !== null && !hasNewFinding()) throw refusal;
   if (refusal !== null) say(errorLine(refusal));
   const hasNoRun = merged.count === 0 && (workers.started === 0 || workers.lost.length > 0);
-  const isWhole = runner.stop.aborted || (!hasNoRun && hasEnded());
+  const isWhole = runner.stop.aborted || (!hasNoRun && (hasEnded() || hasWorkerEnded));
   const doubt = hasNoRun ? 'no worker finished a run' : 'the hunt lost all its workers before its end';
-  const report = { ...reportNow(isWhole ? [] : [doubt]), workers };
+  const undecided = [...suspects.values()].map((one) => `a worker ended before it knew if this is new, with ${one}`);
+  const report = { ...reportNow([...(finder === null ? undecided : []), ...(isWhole ? [] : [doubt])]), workers };
+  const { directory = null } = (hasOldFindings && report.failures[0]) || {};
+  if (directory !== null) pointLatest(store, directory);
   return watch.finish((await context.complete?.(report)) ?? report);
 }

@@ -7,8 +7,9 @@
  */
 
 export { checkNamespace } from './check-namespace.ts';
-export { huntOnWorkers, ownersHunt } from './hunt-on-workers.ts';
+export { huntOnWorkers } from './hunt-on-workers.ts';
 export type { ClusterAccess } from './kubectl.ts';
 export { huntTrials, type Trial } from './mirrored-machine.ts';
 export { nightOnWorkers } from './night-on-workers.ts';
+export { ownersHunt } from './owners-hunt.ts';
 export { runInCluster } from './run-in-cluster.ts';

@@ -8,9 +8,11 @@ import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
 import { HuntDraws } from '../hunt/draws/hunt-draws.ts';
 import { HuntMemory } from '../hunt/memory/hunt-memory.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { MirroredMachine } from './mirrored-machine.ts';
-import { HuntPlans, ownRun } from './own-plans.ts';
+import type { BaselineSystem } from '../triage/baseline.ts';
+import { huntTrials, MirroredMachine } from './mirrored-machine.ts';
+import { HuntPlans, ownRuns } from './own-plans.ts';
 import { WorkerFiles } from './worker-files.ts';
 
 const definition: SystemDefinition = {
@@ -27,6 +29,12 @@ const fixed = { environment: 'sim' };
 const combinations = new Combinations(system, fixed, null);
 const one = combinations.draw(1);
 const plan = asSent(combinations.plan(one));
+
+const old: TestedSystem = testedDefinition({ name: 'kv', source: 'old', definition });
+const onBaseline = (tested: RunPlan): RunPlan =>
+  asSent({ ...tested, system: { ...Reflect.get(tested, 'system'), source: 'old' } });
+const open: BaselineSystem['open'] = (tested) => old.open(onBaseline(tested));
+const baseline = { source: 'old', tested: 'kv', title: 'old', open, openAlone: open, sharedLaunch: () => null };
 
 function asSent(value: object): RunPlan {
   return JSON.parse(JSON.stringify(value)) as RunPlan;
@@ -45,11 +53,16 @@ async function machine() {
     throw new Error('no report');
   };
   const runner = { run, stop: new AbortController().signal, say: () => {} };
-  const planners = [new HuntPlans(system, fixed).planner];
+  const planners = huntTrials(system, fixed, { baseline })[0]?.planners ?? [];
   const mirror = new MirroredMachine(await WorkerFiles.open(), { runner, store, planners });
   onTestFinished(() => mirror[Symbol.asyncDispose]().then(() => rmSync(store, { recursive: true })));
   const ask = (path: string, asked: RunPlan) =>
-    mirror.isOutdated({ about: 'outdated', copies: 0, paths: { read: [path], seen: [] }, plan: asked });
+    mirror.isOutdated({
+      about: 'outdated',
+      copies: mirror.files.archives.length,
+      paths: { read: [path], seen: [] },
+      plan: asked,
+    });
   return { ask, ran, library, secret, files: mirror.files };
 }
 
@@ -58,6 +71,15 @@ test('a worker gets a file that the same run reads on this machine, and no other
   expect([await ask(library, plan), await ask(secret, plan)]).toEqual([true, false]);
   expect([files.hasSent(library), files.hasSent(secret)]).toEqual([true, false]);
   expect(ran.map(asSent)).toEqual([plan, plan]);
+});
+
+test('a worker gets the files of the baseline, also for a plan that an experiment has edited', async () => {
+  const edited = { ...onBaseline(plan), schedule: [], isEdited: true };
+  for (const asked of [onBaseline(plan), asSent(edited)]) {
+    const { ask, ran, library, files } = await machine();
+    expect([await ask(library, asked), files.hasSent(library)]).toEqual([true, true]);
+    expect(ran.map(asSent)).toEqual([onBaseline(plan)]);
+  }
 });
 
 const withSystem = (fields: object): object => ({ system: { ...Reflect.get(plan, 'system'), ...fields } });
@@ -73,8 +95,13 @@ test.for<readonly [string, object]>([
   ['nothing', { nemesis: null, register: null }],
 ])('the plan of a worker with %s is refused', async ([, change]) => {
   const { ask, ran, secret, files } = await machine();
-  expect(await ask(secret, asSent({ ...plan, ...change }))).toBe('refused');
-  expect([ran, files.archives]).toEqual([[], []]);
+  const forged = asSent({ ...plan, ...change });
+  // It may first get the files of the closest run that this machine can plan.
+  await ask(secret, forged);
+  expect(await ask(secret, forged)).toBe('refused');
+  expect([ran.length <= 1, files.hasSent(secret)]).toEqual([true, false]);
+  expect(ran.map(asSent)).not.toContainEqual(forged);
+  expect(JSON.stringify(ran)).not.toContain('private');
 });
 
 test.for<object>([
@@ -111,6 +138,9 @@ test.for<FixedOptions>([
     const last = draws.draw(seed);
     const expected = drawn.plan(last);
     expect(plans.of(asSent(last))).toEqual(expected);
-    expect((await ownRun([plans.planner], asSent(expected)))?.plan).toEqual(expected);
+    expect(await ownRuns([plans.planner()], asSent(expected))).toMatchObject({
+      tests: [{ plan: expected }],
+      isSame: true,
+    });
   }
 });

@@ -1,28 +1,36 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { UsageError, visibleText } from '#foundation';
+import { errorLine, UsageError, visibleText } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 import { ffiFolder } from '#simulator/tracer/availability';
+import { Change, Coverage, reachedIn } from '../coverage/index.ts';
 import { imageIds, imageIdsVariable } from '../environments/images/exported-image.ts';
 import { archiveOf } from '../environments/images/image-cache.ts';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { type FixedOptions, likelyCombinations } from '../hunt/draws/combinations.ts';
+import type { OpenTest } from '../lab/laboratory.ts';
 import { removeRun } from '../lab/remove-run.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
+import type { RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import type { Question } from '../subcommand/ask-owner.ts';
+import type { BaselineSystem } from '../triage/baseline.ts';
 import { inTurns } from './in-turns.ts';
-import { HuntPlans, ownRun, type Planner } from './own-plans.ts';
+import { HuntPlans, ownRuns, type Planner } from './own-plans.ts';
 import { ownPrograms } from './own-programs.ts';
 import { withLinks } from './sent-files.ts';
 import { WorkerFiles } from './worker-files.ts';
 
 /** `test`: a short simulation of the system. `planners`: of the commands that simulate it. */
-export type Trial = Readonly<{ system: TestedSystem; test: PlannedTest; planners: readonly Planner[] }>;
+export type Trial = Readonly<{ test: PlannedTest; baseline: BaselineSystem | undefined; planners: readonly Planner[] }>;
+
+/** Without a record, `error` says why. */
+type Simulated = Readonly<{ test: PlannedTest; paths: AskedPaths; record: SimulationRecord | null; error: unknown }>;
 
 type MirrorContext = Readonly<{ runner: TestRunner; store: string; planners: readonly Planner[] }>;
 
@@ -37,6 +45,8 @@ export class MirroredMachine implements AsyncDisposable {
   readonly #context: MirrorContext;
   readonly #alone = inTurns(1);
   readonly #ended = new AbortController();
+  /** The plans that were simulated in place of edited ones. */
+  readonly #standIns = new Set<string>();
 
   constructor(files: WorkerFiles, context: MirrorContext) {
     this.files = files;
@@ -55,9 +65,7 @@ export class MirroredMachine implements AsyncDisposable {
       this.variables[name] = value;
       seen.push(...value.split(':').map((part) => resolve(part)));
     };
-    for (const { system, test } of trials) {
-      this.#context.runner.say(`simulating ${system.name} once on this machine, to see which files it reads ...`);
-      const { paths, record, error } = await this.#run(test);
+    const add = ({ test, paths, record, error }: Simulated): void => {
       if (record === null) throw error;
       const { searchPaths = {}, variables, folders } = record;
       const named = Object.keys(variables).find((name) => !(name in searchPaths));
@@ -70,6 +78,14 @@ export class MirroredMachine implements AsyncDisposable {
       read.push(...paths.read);
       // It marks the project.
       seen.push(...paths.seen, ...(folders?.project ? [join(folders.project, '.git')] : []));
+    };
+    for (const { test, baseline } of trials) {
+      const what = `${test.profile.source}${baseline === undefined ? '' : ' and its baseline'}`;
+      this.#context.runner.say(`simulating ${what} once on this machine, to see which files the workers need ...`);
+      using change = new Change();
+      if (baseline !== undefined) add(await this.#runBaseline(baseline, test.plan, change));
+      add(await this.#run(baseline === undefined ? test : comparedBy(change, test)));
+      read.push(...change.sources);
     }
     Object.assign(this.variables, {
       HOME: homedir(),
@@ -81,27 +97,30 @@ export class MirroredMachine implements AsyncDisposable {
 
   /**
    * Whether the run of a worker has missed a file. If the archives lack it too, the same run on this machine adds it. `refused`: no command
-   * has that run. @throws OperatingError
+   * has that run, and the closest one does not read the file. @throws OperatingError
    */
   async isOutdated({ paths, copies, plan }: Extract<Question, { about: 'outdated' }>): Promise<boolean | 'refused'> {
     const { files } = this;
     const { runner } = this.#context;
     const lacksAny = (count?: number): boolean => Object.values(files.missing(paths, count)).flat().length > 0;
     const isOver = (): boolean => runner.stop.aborted || this.#ended.signal.aborted;
-    const learn = async (test: PlannedTest): Promise<void> => {
-      if (!lacksAny() || isOver()) return;
+    const learn = async (test: PlannedTest, isSame: boolean): Promise<void> => {
+      const key = JSON.stringify(test.plan);
+      if (!lacksAny() || isOver() || (!isSame && this.#standIns.has(key))) return;
+      if (!isSame) this.#standIns.add(key);
       const [first = ''] = Object.values(files.missing(paths)).flat();
       runner.say(
         `seed ${test.plan.seed} needs more files, such as ${visibleText(first)}; simulating it on this machine ...`,
       );
       await files.add((await this.#run(test)).paths);
       // The worker asked for these only because it had missed others.
-      if (!isOver()) files.ignore(files.missing(paths));
+      if (isSame && !isOver()) files.ignore(files.missing(paths));
     };
     if (lacksAny()) {
-      const test = await ownRun(this.#context.planners, plan);
-      if (test === null) return 'refused';
-      await this.#alone(() => learn(test));
+      const { tests, isSame } = await ownRuns(this.#context.planners, plan);
+      for (const test of tests) await this.#alone(() => learn(test, isSame));
+      // With the files that have come since, its run may ask for others.
+      if (!isSame && lacksAny() && files.archives.length <= copies) return 'refused';
     }
     return lacksAny(copies);
   }
@@ -111,10 +130,26 @@ export class MirroredMachine implements AsyncDisposable {
     await this.#alone(() => this.files[Symbol.asyncDispose]());
   }
 
-  /** Without a record, `error` says why. */
-  async #run(
-    test: PlannedTest,
-  ): Promise<Readonly<{ paths: AskedPaths; record: SimulationRecord | null; error: unknown }>> {
+  /** As in a hunt, it keeps its own checks if it cannot run with the tested ones. @throws UsageError */
+  async #runBaseline(baseline: BaselineSystem, plan: RunPlan, change: Change): Promise<Simulated> {
+    let error: unknown;
+    for (const open of [baseline.open, baseline.openAlone]) {
+      try {
+        const test = simulatedWith(withoutCompose(await open(plan), baseline.source), {
+          coverage: change.baselineOption,
+        });
+        const simulated = await this.#run(test, (files) => change.addBaseline(reachedIn(files)));
+        if (simulated.record !== null) return simulated;
+        ({ error } = simulated);
+      } catch (refusal) {
+        error = refusal;
+      }
+    }
+    throw new UsageError(`the baseline ${baseline.source} cannot run: ${errorLine(error)}`);
+  }
+
+  /** `look` gets the files of the run, before they are removed. */
+  async #run(test: PlannedTest, look?: (files: RunFiles) => void): Promise<Simulated> {
     const { runner, store } = this.#context;
     let [directory, paths]: [string | null, AskedPaths] = [null, { read: [], seen: [] }];
     const onPaths = (asked: AskedPaths): void => void (paths = asked);
@@ -122,9 +157,10 @@ export class MirroredMachine implements AsyncDisposable {
     const options = { store: join(store, triesFolder), observe, abandon: this.#ended.signal };
     try {
       const { files } = await runner.run(simulatedWith(test, { onPaths }), options);
-      return { paths, record: readSimulationRecord(files), error: new Error('the run has no record') };
+      look?.(files);
+      return { test, paths, record: readSimulationRecord(files), error: new Error('the run has no record') };
     } catch (error) {
-      return { paths, record: null, error };
+      return { test, paths, record: null, error };
     } finally {
       removeRun(directory, runner.say);
     }
@@ -135,8 +171,16 @@ export class MirroredMachine implements AsyncDisposable {
  * One trial for each image and version that a hunt with these options may draw. `planner`: of a command that is no hunt.
  * @throws UsageError if workers cannot simulate the system
  */
-export function huntTrials(system: TestedSystem, fixed: FixedOptions, planner?: Planner): readonly Trial[] {
-  const planners = [planner ?? new HuntPlans(system, fixed).planner];
+export function huntTrials(
+  system: TestedSystem,
+  fixed: FixedOptions,
+  { planner, baseline }: Readonly<{ planner?: Planner | undefined; baseline?: BaselineSystem | undefined }> = {},
+): readonly Trial[] {
+  const ofHunt = (open?: OpenTest): Planner => new HuntPlans(system, fixed).planner(open);
+  const planners = [
+    planner ?? ofHunt(),
+    ...(baseline === undefined ? [] : [baseline.open, baseline.openAlone].map(ofHunt)),
+  ];
   const { when: _when, episodes: _episodes, ...ofAll } = fixed;
   const combinations = likelyCombinations(system, { ...ofAll, nemesis: 'none', nemesisInterval: '1' });
   const first = { ...combinations.draw(0, { isQuiet: true }), faults: [] };
@@ -145,16 +189,28 @@ export function huntTrials(system: TestedSystem, fixed: FixedOptions, planner?: 
     .filter((one) => combinations.refusal(one) === null);
   const trials = new Map<string, Trial>();
   for (const one of [first, ...others]) {
-    const test = system.open(combinations.plan(one));
+    const test = withoutCompose(system.open(combinations.plan(one)), system.name);
     const { process: program, container, upgrade } = test.system;
-    if (program === undefined && 'compose' in (container?.image ?? {}))
-      throw new UsageError(
-        `${system.name} has a Compose file, and workers have no Compose to read it. Leave out --on.`,
-      );
     const sources = JSON.stringify([program?.version, container?.image, upgrade?.version, upgrade?.images]);
-    if (!trials.has(sources)) trials.set(sources, { system, test, planners });
+    if (!trials.has(sources)) trials.set(sources, { test, baseline, planners });
   }
   return [...trials.values()];
+}
+
+/** @throws UsageError */
+function withoutCompose(test: PlannedTest, name: string): PlannedTest {
+  const { process: program, container } = test.system;
+  if (program === undefined && 'compose' in (container?.image ?? {}))
+    throw new UsageError(`${name} has a Compose file, and workers have no Compose to read it. Leave out --on.`);
+  return test;
+}
+
+/** The test, whose programs `change` compares with those of the baseline. It sets no breakpoint. */
+function comparedBy(change: Change, test: PlannedTest): PlannedTest {
+  const coverage = Object.assign(new Coverage(), { change });
+  return simulatedWith(test, {
+    coverage: async (...asked) => ({ id: (await coverage.option(...asked)).id, addresses: new Int32Array() }),
+  });
 }
 
 /** An image that is given as an archive is not in the cache. */

@@ -123,7 +123,10 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
   const all = [...trials.values()].flat();
   const planners = all.flatMap((trial) => trial.planners);
   const distinct = new Map(
-    all.map((trial) => [JSON.stringify(Reflect.get(trial.test.plan, 'system')), { ...trial, planners }]),
+    all.map((trial) => [
+      JSON.stringify([Reflect.get(trial.test.plan, 'system'), trial.baseline?.title]),
+      { ...trial, planners },
+    ]),
   );
   const { workers, refusal } = await runWorkers(
     { place, count, trials: [...distinct.values()], sent, runner, store },

@@ -7,6 +7,7 @@ import { avoidedSchema } from '../explain/avoidance.ts';
 import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
 import type { Combination } from '../hunt/runs/combination.ts';
 import { placeSchema } from '../hunt/runs/run-statistics.ts';
+import type { OpenTest } from '../lab/laboratory.ts';
 import { usualEnvironment } from '../plan/environment-traits.ts';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -50,13 +51,19 @@ const combination = z.strictObject({
   avoided: z.optional(z.array(avoidedSchema)),
 });
 
-/** The run of one of the `planners` that has exactly the plan `asked`; null: none has. */
-export async function ownRun(planners: readonly Planner[], asked: RunPlan): Promise<PlannedTest | null> {
-  for (const planner of planners) {
+/** `isSame` false: the worker has edited its plan, so these runs of the same definition only have its seed and its draws. */
+export type OwnRuns = Readonly<{ tests: readonly PlannedTest[]; isSame: boolean }>;
+
+/** The run of one of the `planners` that has exactly the plan `asked`, or else those that come close. */
+export async function ownRuns(planners: readonly Planner[], asked: RunPlan): Promise<OwnRuns> {
+  const tests: PlannedTest[] = [];
+  for (const planner of new Set(planners)) {
     const test = await planner(asked).catch(() => undefined);
-    if (test !== undefined && isDeepStrictEqual(JSON.parse(JSON.stringify(test.plan)), asked)) return test;
+    if (test === undefined || systemOf(test.plan)['source'] !== systemOf(asked)['source']) continue;
+    if (isDeepStrictEqual(JSON.parse(JSON.stringify(test.plan)), asked)) return { tests: [test], isSame: true };
+    tests.push(test);
   }
-  return null;
+  return { tests, isSame: false };
 }
 
 /** Plans the runs of a simulated hunt. */
@@ -78,10 +85,13 @@ export class HuntPlans {
     return orElse(() => (one !== undefined && this.#canDraw(one) ? this.#combinations.plan(one) : null), null);
   }
 
-  readonly planner: Planner = async (asked) => {
-    const plan = this.of(this.#drawsIn(asked));
-    return plan === null ? undefined : this.#system.open(plan);
-  };
+  /** `open`: gives the plan the nodes of another build (default: the tested one). */
+  planner(open: OpenTest = (plan) => this.#system.open(plan)): Planner {
+    return async (asked) => {
+      const plan = this.of(this.#drawsIn(asked)) ?? this.of(this.#roughDrawsIn(asked));
+      return plan === null ? undefined : open(plan);
+    };
+  }
 
   #canDraw(one: Combination): boolean {
     const { workloads, settings } = this.#combinations;
@@ -105,7 +115,7 @@ export class HuntPlans {
   }
 
   /** The combination that gives this plan, if there is one. The options of the user replace its fields later. */
-  #drawsIn(plan: RunPlan): unknown {
+  #drawsIn(plan: RunPlan): Readonly<Record<string, unknown>> {
     const {
       seed,
       workload,
@@ -118,11 +128,13 @@ export class HuntPlans {
       ratePerSecond,
       concurrency,
     } = plan;
-    const system: unknown = Reflect.get(plan, 'system');
-    const given = Object.entries(isObject(system) && isObject(system['set']) ? system['set'] : {}).map((pair) =>
-      pair.join('='),
+    // A baseline has only some of the drawn settings. If it has the tested checks, those have all.
+    const system = systemOf(plan);
+    const { set: own } = isObject(system['checksOf']) ? system['checksOf'] : system;
+    const given = Object.entries(isObject(own) ? own : {}).map((pair) => pair.join('='));
+    const set = this.#combinations.settings.map(
+      (values) => values.find((value) => given.includes(value)) ?? values[0] ?? '',
     );
-    const set = this.#combinations.settings.map((values) => values.find((value) => given.includes(value)) ?? '');
     const isDrawn = this.#fixed.nemesis === undefined && nemesis !== 'none';
     const offered = orElse(() => this.#offeredFaults({ workload, set }), null);
     return {
@@ -148,7 +160,18 @@ export class HuntPlans {
     };
   }
 
+  /** For an edited plan that has no combination: the run of its seed, with its workload and its settings. */
+  #roughDrawsIn(plan: RunPlan): unknown {
+    const { seed, workload, set } = this.#drawsIn(plan);
+    return { ...this.#combinations.draw(plan.seed), seed, workload, set };
+  }
+
   get #sizes(): readonly number[] {
     return this.#fixed.nodes === undefined && this.#fixed.quorums === undefined ? (this.#system.hunt?.nodes ?? []) : [];
   }
+}
+
+function systemOf(plan: RunPlan): Readonly<Record<string, unknown>> {
+  const system: unknown = Reflect.get(plan, 'system');
+  return isObject(system) ? system : {};
 }

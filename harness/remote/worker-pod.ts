@@ -27,6 +27,8 @@ export type WorkerCommand = Readonly<{
   interrupt: AbortSignal;
   /** Gets all messages except questions. */
   onMessage(message: unknown): void;
+  /** Resolves when the messages so far are handled (default: at once). */
+  taken?(): Promise<unknown>;
   /** Default: always. */
   mayRun?(): Promise<boolean>;
   /** What the hunt has learned (default: nothing). */
@@ -78,10 +80,11 @@ export class WorkerPod implements Disposable {
   }
 
   /** Resolves if the command has reached a verdict. @throws UsageError if it has refused to work, OperatingError POD_LOST */
-  async run({ args, interrupt, onMessage, mayRun, memory }: WorkerCommand): Promise<void> {
+  async run({ args, interrupt, onMessage, taken, mayRun, memory }: WorkerCommand): Promise<void> {
     let [said, failure]: [string, unknown] = ['', null];
     const answer = async (question: Question): Promise<AnswerMessage['answer']> => {
       if (question.about === 'memory') return JSON.stringify(memory?.() ?? null);
+      if (question.about === 'taken') return Promise.resolve(taken?.()).then(() => true);
       if (question.about !== 'outdated') return question.about === 'copies' ? this.#copies : (mayRun?.() ?? true);
       const isOutdated = (await this.#supply.machine?.isOutdated(question)) ?? false;
       if (isOutdated === true) await this.#catchUp();

@@ -5,11 +5,12 @@ import type { RunPlan } from '../plan/run-plan.ts';
 export const workerVariable = 'BALLOTPROOF_WORKER';
 
 /**
- * `turn`: may another run begin? `memory`: what has the whole hunt learned, as JSON? `copies`: how many copies of the user's files has this worker got? `outdated`: has a run that began after so
+ * `turn`: may another run begin? `taken`: has it copied the runs that the messages so far name?
+ * `memory`: what has the whole hunt learned, as JSON? `copies`: how many copies of the user's files has this worker got? `outdated`: has a run that began after so
  * many copies missed a file? Then the worker has it now. `refused`: it has, but the owner does not know its plan.
  */
 export type Question =
-  | Readonly<{ about: 'turn' | 'copies' | 'memory' }>
+  | Readonly<{ about: 'turn' | 'taken' | 'copies' | 'memory' }>
   | Readonly<{ about: 'outdated'; copies: number; paths: AskedPaths; plan: RunPlan }>;
 
 export type QuestionMessage = Readonly<{ kind: 'question'; id: number; question: Question }>;

@@ -26,6 +26,8 @@ export class Change implements Disposable {
   readonly #compared = new Map<string, Compared | string>();
   /** The names of the compiled functions that have changed code. */
   readonly hosts: Set<string> = new Set();
+  /** The source files of both builds that the comparisons have read. */
+  readonly sources: Set<string> = new Set();
 
   /** Give this to one simulation of the baseline, before any of the tested program. It sets no breakpoint. */
   readonly baselineOption: CoverageOption = async ({ name, path, classPath }) => {
@@ -114,7 +116,9 @@ export class Change implements Disposable {
       const before = await readBuild(pathOf(old.descriptor), signal).catch((error: unknown) => {
         throw error instanceof NotCoverable ? new NotCoverable(`has a baseline that ${error.message}`) : error;
       });
-      return await changedFunctions(before, now);
+      const found = await changedFunctions(before, now);
+      for (const source of [...before.texts.paths, ...now.texts.paths]) this.sources.add(source);
+      return found;
     } finally {
       closeSync(descriptor);
     }

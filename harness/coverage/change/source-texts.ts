@@ -20,6 +20,11 @@ export class SourceTexts {
     this.#files.set(name, (this.#files.get(name) ?? new Set<string>()).add(path));
   }
 
+  /** The files that `of` has looked into. */
+  get paths(): readonly string[] {
+    return [...this.#tokens].flatMap(([path, tokens]) => (tokens.length > 0 ? path : []));
+  }
+
   /** The text of a function and its overloads, without comments and layout; null: it was not found. */
   of(name: string): string | null {
     const texts = [...(this.#files.get(name) ?? [])].flatMap((path) => {

@@ -31,6 +31,13 @@ export type Finding = {
   readonly explanations: Explained[];
 };
 
+/** The arguments of `explain`. */
+export type GivenExplanation = Readonly<{
+  finding: Finding;
+  explained: Explained;
+  seen: readonly (readonly Violation[])[];
+}>;
+
 const findingsMax = 100;
 const laterMax = 5;
 /** A finding that has come in so many runs in a row is taken to be in all of them. */
@@ -38,6 +45,8 @@ const streakOfUnavoidable = 3;
 
 /** The findings of a hunt. Pure. */
 export class Findings {
+  /** In their order. A worker sends them to the whole hunt. */
+  readonly given: GivenExplanation[] = [];
   #all: readonly Finding[] = [];
   #notNew: readonly Finding[] = [];
   #lastRun = 0;
@@ -127,6 +136,7 @@ export class Findings {
    */
   explain(finding: Finding, explained: Explained, seen: readonly (readonly Violation[])[]): Finding {
     const { violation, behind } = finding;
+    this.given.push({ finding, explained, seen });
     if (!isNew(violation)) {
       if (finding.explanations.length === 0) finding.explanations.push(explained);
       return finding;
