@@ -37,8 +37,9 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
         .split('\n')
         .filter((line) => line !== '' && !line.includes('"nemesis"'))
         .filter((line) => JSON.parse(line).timeNs < ((explained?.trigger?.atMs ?? 0) - 1) * 1e6);
-    expect(before(failures[0]?.directory).length).toBeGreaterThan(20);
-    for (const twin of [failingTwin, passingTwin]) expect(before(twin)).toEqual(before(failures[0]?.directory));
+    const original = explained?.trigger?.isOfShortRun ? failingTwin : failures[0]?.directory;
+    expect(before(original).length).toBeGreaterThan(20);
+    for (const twin of [failingTwin, passingTwin]) expect(before(twin)).toEqual(before(original));
     expect((await call(`replay ${result}`)).stdout).toMatch(/^INVALID: the same run/);
     expect((await call(`replay ${passingTwin}`)).stdout).toMatch(/^(VALID|UNKNOWN): the same run/);
     expect(readFileSync(`${failingTwin}/report.html`, 'utf8')).toContain('The failing run beside its passing twin');

@@ -15,6 +15,8 @@ export type TriggerAnswers = {
   milder: MilderTwins | null;
   /** The mildest failing twin with kills in place of its earlier power failures too; null: there was no such run. */
   withKills: Experiment | null;
+  /** False: two runs of one plan have differed, so twins prove nothing. */
+  doesRepeat: boolean;
   /** The last step, as the mildest failing twin has it. */
   struck: Readonly<{ step: BegunStep; call: StruckCall | null }> | null;
 };
@@ -48,7 +50,12 @@ export function withoutVoidAnswers(answers: Answers): Answers {
 }
 
 export function noAnswers(): TriggerAnswers {
-  return { last: null, milder: null, withKills: null, struck: null };
+  return { last: null, milder: null, withKills: null, doesRepeat: true, struck: null };
+}
+
+/** The answers that an explanation tells: those about the short run if they have a passing twin, or if there are no others. */
+export function shownAnswers({ stored, short }: Answers): TriggerAnswers {
+  return short?.struck && (short.last?.passing || stored.last === null) ? short : stored;
 }
 
 /** The sorts of the steps that are enough, or else of the last step that is needed. Null: no experiment has shown them. */

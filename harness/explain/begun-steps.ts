@@ -59,10 +59,15 @@ export function waitsIn(ops: readonly Op[]): Waits {
   );
 }
 
-/** Data is lost in the longest time between the operations of its violation. This is when that time began; null: there is none. Pure. */
+/**
+ * Data is lost in the longest time between the operations of its violation, but not before the last write that the reads miss. This is when
+ * that time began; null: there is none. Pure.
+ */
 export function lastIntactMs(ops: readonly Op[], { operations = [] }: Violation): number | null {
   const indexes = new Set(operations);
-  const timesMs = ops.filter(({ index }) => indexes.has(index)).map(({ timeNs }) => timeNs / 1e6);
+  const named = ops.filter(({ index }) => indexes.has(index));
+  const write = named.findLastIndex(({ f }) => f !== named.at(-1)?.f);
+  const timesMs = named.slice(Math.max(0, write)).map(({ timeNs }) => timeNs / 1e6);
   const gapsMs = timesMs.slice(1).map((ms, at) => ms - (timesMs[at] ?? 0));
   return timesMs[gapsMs.indexOf(Math.max(...gapsMs))] ?? null;
 }

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { unanswered, withoutVoidAnswers } from './answers.ts';
+import { unanswered } from './answers.ts';
 import { conclusion } from './conclusion.ts';
 import type { Experiment, Failed } from './experimenter.ts';
 import { askQuestions } from './questions.ts';
@@ -31,14 +31,8 @@ test.each(['kill', 'power'] as const)(
       const run = await chanceRun({ ...stored, seed: number * 10_000 });
       if (run.outcome !== 'fails') continue;
       const [found, answers] = [{ ...run, cost: 1e6 } satisfies Failed, unanswered()];
-      await askQuestions({ found }, answers, { left: () => 100, run: chanceRun });
-      const { explained } = conclusion(withoutVoidAnswers(answers), {
-        found,
-        isCutShort: false,
-        remedy: '',
-        lines: [],
-      });
-      if (!explained.needsNoFault) blamed += 1;
+      await askQuestions({ found }, answers, { left: () => 100, repeats: async () => true, run: chanceRun });
+      if (!conclusion(answers, { found, isCutShort: false }).needsNoFault) blamed += 1;
     }
     expect(blamed).toBeLessThanOrEqual(20);
   },

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Answers, unanswered } from './answers.ts';
 import { avoiding } from './avoidance.ts';
-import { avoidedIn, conclusion } from './conclusion.ts';
+import { avoidedIn } from './avoided-in.ts';
+import { conclusion } from './conclusion.ts';
+import { explanationWords } from './explanation-words.ts';
 import { lastStep } from './last-step.ts';
 import { milderTwins } from './milder-twins.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
@@ -16,15 +18,11 @@ async function concluded(plan: RunPlan, sentence = 'a write is lost') {
   const milder = await milderTwins(last.failing, step.index, { lab, mayRun: () => true });
   const answers: Answers = {
     ...unanswered(),
-    stored: { last, milder, withKills: null, struck: { step, call: null } },
+    stored: { last, milder, withKills: null, doesRepeat: true, struck: { step, call: null } },
   };
   const violation = { ...last.failing.violation, sentence };
-  const { explained } = conclusion(answers, {
-    found: { ...last.failing, violation, steps },
-    isCutShort: false,
-    lines: [],
-    remedy: '',
-  });
+  const found = { ...last.failing, violation, steps };
+  const explained = explanationWords(conclusion(answers, { found, isCutShort: false }), { lines: [], remedy: '' });
   return { ...explained, avoided: avoidedIn(answers, explained) };
 }
 

@@ -1,108 +1,172 @@
-import { counted } from '#foundation';
-import { type Violation } from '../failure/violation.ts';
+/** Decides what the experiments have shown. The result is data, and explanation-words.ts makes its sentences. */
+
+import type { WatchedHold } from '#simulator';
+import type { Violation } from '../failure/violation.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { dataLossSentence, type Explained } from '../report/explained.ts';
-import { type Answers, isCoincidence, isDataLossNeeded, neededSorts, type TriggerAnswers } from './answers.ts';
-import { type Avoided, avoidedOf, avoidedRace, widened } from './avoidance.ts';
-import type { Failed } from './experimenter.ts';
-import { liveSteps } from './fresh-plans.ts';
-import { dataLoss, losesData, passesWithKill } from './milder-twins.ts';
-import { roundWords, triggerWords } from './step-words.ts';
-import { asHappened } from './without-cues.ts';
+import type { Enough, Explained } from '../report/explained.ts';
+import {
+  type Answers,
+  isCoincidence,
+  isDataLossNeeded,
+  neededSorts,
+  shownAnswers,
+  withoutVoidAnswers,
+} from './answers.ts';
+import type { BegunStep } from './begun-steps.ts';
+import { type Failed, measuredSeeds, type Passed } from './experimenter.ts';
+import type { Round } from './fresh-plans.ts';
+import type { Difference, Milder, Twin } from './milder-twins.ts';
+import type { StruckCall } from './struck-call.ts';
 
-/** `lines`: each question that was asked, with its answer. */
-type Circumstances = Readonly<{ found: Failed; isCutShort: boolean; remedy: string; lines: readonly string[] }>;
+/** The fields are those of `Explained`. */
+export type Conclusion = Pick<
+  Explained,
+  'kind' | 'needsNoFault' | 'needs' | 'needsDataLoss' | 'racing' | 'episodes' | 'freshRunsInVain' | 'directories'
+> &
+  Readonly<{
+    trigger: StepTrigger | HoldTrigger | null;
+    enough: (Omit<Enough, 'steps'> & Readonly<{ steps: EnoughRound | EnoughHolds }>) | null;
+    notNeeded: readonly Spared[];
+    gaps: readonly Gap[];
+    /** Whether the experiments were stopped before they had shown both the trigger and the steps that are enough. */
+    isUnfinished: boolean;
+  }>;
 
-const withoutIt = 'Without this step, and with everything before it unchanged, the run passes.';
+export type StepTrigger = Readonly<{
+  kind: 'step';
+  step: BegunStep;
+  call: StruckCall | null;
+  /** That of the explained run. */
+  plan: RunPlan;
+  isOfShortRun: boolean;
+  /** The violation of the failing twin; null: it is the one that was found. */
+  otherCase: Violation | null;
+  twins: readonly Twin[];
+  /** The way in which the stored passing twin differs. */
+  nearest: Difference;
+}>;
 
-/** `twin`: the sentence about the nearest passing twin; null: there is none. Pure. */
-export function conclusion(
-  answers: Answers,
-  { found, isCutShort, remedy, lines }: Circumstances,
-): Readonly<{ explained: Explained; twin: string | null }> {
-  const { stored, fresh, short, calm, hasEndedEarly } = answers;
-  const { violation, steps } = found;
-  const { last, milder, struck } = shownAnswers(answers);
+export type HoldTrigger = Readonly<{ kind: 'hold'; hold: WatchedHold; isOfShortRun: boolean }>;
+
+export type EnoughRound = Readonly<{ kind: 'round'; round: Round; plan: RunPlan }>;
+
+/** `during`: what is known about the other faults; null: the holds need none. */
+export type EnoughHolds = Readonly<{
+  kind: 'holds';
+  sites: readonly string[];
+  last: WatchedHold | null;
+  during: Pick<Conclusion, 'enough' | 'trigger'> | null;
+}>;
+
+/** A part of the run that the failure does not need. */
+export type Spared =
+  | Readonly<{ kind: 'data-loss' | 'holds' | 'all-faults' }>
+  | Readonly<{ kind: 'later-faults' | 'other-faults' | 'other-places'; count: number }>
+  | Milder;
+
+/** A reason why an explanation is incomplete. */
+export type Gap =
+  | Readonly<{ kind: 'cut-short'; hasControl: boolean }>
+  | Readonly<{ kind: 'ended-early' | 'not-again' | 'not-repeated' | 'no-twin' | 'only-timing' }>
+  | Readonly<{ kind: 'last-hold'; hold: WatchedHold }>;
+
+export type Circumstances = Readonly<{ found: Failed; isCutShort: boolean }>;
+
+/** The conclusion about the steps of a run. `withRace` adds that about its holds. Pure. */
+export function conclusion(given: Answers, { found, isCutShort }: Circumstances): Conclusion {
+  const answers = withoutVoidAnswers(given);
+  const { stored, fresh } = answers;
+  const { last, milder } = shownAnswers(answers);
   const best = fresh?.best ?? null;
-  const failing = milder?.failing ?? last?.failing ?? null;
-  const muted = last?.passing ? { run: last.passing, sentence: withoutIt } : null;
-  const isIdle = isCoincidence(answers) && last !== null && last === stored.last;
-  const nearest = struck === null || isIdle ? null : (milder?.nearest ?? muted);
-  const needsNoFault = last?.kept.length === 0;
-  const faults = steps.filter(({ isIdle }) => !isIdle).length;
-  const spared = needsNoFault ? 0 : faults - (best?.round.live.length ?? last?.kept.length ?? faults);
-  const seeds = (some: readonly Readonly<{ plan: Readonly<{ seed: number }> }>[]): readonly number[] =>
-    some.map(({ plan }) => plan.seed);
-  const hasControl =
-    calm?.outcome === 'passes' || (last?.kept.length === 1 && muted !== null) || (fresh?.passedWithoutFault ?? 0) > 0;
-  const gap = isCutShort
-    ? `A time limit or Ctrl-C has stopped the experiments. ${hasControl ? '' : 'The failure may need no fault at all. '}${remedy}`
-    : hasEndedEarly
-      ? 'The experiments ended when the sort of the trigger was clear. "shrink" makes them all.'
-      : last === null
-        ? 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.'
-        : needsNoFault || nearest !== null || isIdle
-          ? null
-          : 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
+  const failing = milder?.failing ?? last?.failing;
+  const shown = shownTrigger(answers, found);
   const needs = neededSorts(answers);
   const needsDataLoss = isDataLossNeeded(answers, found);
-  const isOfShortRun = last === short?.last;
-  const explained: Explained = {
-    version: 1,
-    kind: violation.kind,
-    needsNoFault,
+  const gap = gapOf(answers, { isCutShort, hasTrigger: shown !== null });
+  return {
+    kind: found.violation.kind,
+    needsNoFault: last?.kept.length === 0,
     ...(needs !== null && { needs }),
-    ...(needsDataLoss === true && { needsDataLoss: true }),
-    trigger:
-      nearest === null || struck === null
-        ? null
-        : {
-            window: struck.step.index + 1,
-            text: triggerWords(struck.step, struck.call, found.plan),
-            atMs: Math.round(struck.step.effectMs),
-            ...(isOfShortRun && { isOfShortRun }),
-            twins: [
-              ...(failing === null ? [] : otherCaseLines(violation, failing.violation, isOfShortRun)),
-              ...(muted === null ? [] : [muted.sentence]),
-              ...(milder?.sentences ?? []).flatMap((line) =>
-                line === passesWithKill && needsDataLoss === true ? [line, dataLossSentence] : line,
-              ),
-            ],
-          },
+    ...(needsDataLoss === true && { needsDataLoss }),
+    trigger: shown?.trigger ?? null,
     enough: best && {
-      steps: roundWords(best.round, best.run.plan),
+      steps: { kind: 'round', round: best.round, plan: best.run.plan },
       rounds: best.rounds,
-      seeds: seeds(fresh?.measured ?? []),
-      failedSeeds: seeds(fresh?.measured.filter(({ outcome }) => outcome === 'fails') ?? []),
+      ...measuredSeeds(fresh?.measured ?? []),
       passedWithoutFault: fresh?.passedWithoutFault ?? 0,
     },
     episodes: episodesOf(found.plan, best?.round.live ?? stored.last?.kept.slice(-1).map(({ index }) => index) ?? []),
     freshRunsInVain: fresh !== null && best === null && !isCutShort ? fresh.inVain : null,
     notNeeded: [
-      ...(needsDataLoss === false ? [dataLoss] : []),
+      ...(needsDataLoss === false ? [{ kind: 'data-loss' } as const] : []),
       ...(milder?.notNeeded ?? []),
-      ...(spared > 0 ? [`${counted(spared, best === null ? 'later fault' : 'other fault')} of the run`] : []),
+      ...sparedFaults(answers, found),
     ],
-    gap,
-    ...(isCutShort && lines.length > 0 && (nearest === null || best === null) && { soFar: lines }),
-    runs: lines.length,
+    gaps: gap === null ? [] : [gap],
+    isUnfinished: isCutShort && (shown === null || best === null),
     directories: {
       failingTwin: failing?.files.directory ?? null,
-      passingTwin: nearest?.run.files.directory ?? null,
+      passingTwin: shown?.passing.files.directory ?? null,
       result: (best?.run ?? failing)?.files.directory ?? null,
     },
   };
-  return { explained, twin: nearest?.sentence ?? null };
+}
+
+/** A step is called the trigger only if a run that differs in nothing else has passed. */
+function shownTrigger(answers: Answers, found: Failed): Readonly<{ trigger: StepTrigger; passing: Passed }> | null {
+  const { last, milder, struck, doesRepeat } = shownAnswers(answers);
+  if (last === null || struck === null || !doesRepeat || hasOnlyShiftedTiming(answers)) return null;
+  const muted: readonly Twin<Passed>[] = last.passing ? [{ difference: { kind: 'muted' }, run: last.passing }] : [];
+  const nearest = milder?.nearest ?? muted[0];
+  if (nearest === undefined) return null;
+  const isOfShortRun = last === answers.short?.last;
+  const { violation } = milder?.failing ?? last.failing;
+  const isOtherCase = found.violation.family === 'data' && (isOfShortRun || !isSameCase(found.violation, violation));
+  const trigger: StepTrigger = {
+    kind: 'step',
+    ...struck,
+    plan: found.plan,
+    isOfShortRun,
+    otherCase: isOtherCase ? violation : null,
+    twins: [...muted, ...(milder?.twins ?? [])],
+    nearest: nearest.difference,
+  };
+  return { trigger, passing: nearest.run };
+}
+
+/** Whether the last step that is known is one of the stored run, and a fresh cluster has failed without it. */
+function hasOnlyShiftedTiming(answers: Answers): boolean {
+  return isCoincidence(answers) && shownAnswers(answers) === answers.stored;
 }
 
 /** A run may lose several writes. Its first line names one of them, and the shortest run that fails may have only another. */
-function otherCaseLines(named: Violation, shown: Violation, isOfShortRun: boolean): readonly string[] {
-  if (isOfShortRun) return named.family === 'data' ? [`In that run, the failure is: ${shown.sentence}`] : [];
-  const isSameCase =
-    named.sentence === shown.sentence || named.operations?.some((index) => shown.operations?.includes(index));
-  return named.family !== 'data' || isSameCase === true
-    ? []
-    : [`With no fault after this step, the failure is: ${shown.sentence}`];
+function isSameCase(named: Violation, shown: Violation): boolean {
+  const isShared = (index: number): boolean => shown.operations?.includes(index) === true;
+  return named.sentence === shown.sentence || named.operations?.some(isShared) === true;
+}
+
+function gapOf(answers: Answers, { isCutShort, hasTrigger }: Record<'isCutShort' | 'hasTrigger', boolean>): Gap | null {
+  const { last, doesRepeat } = shownAnswers(answers);
+  if (!doesRepeat) return { kind: 'not-repeated' };
+  if (isCutShort) return { kind: 'cut-short', hasControl: hasControl(answers) };
+  if (answers.hasEndedEarly) return { kind: 'ended-early' };
+  if (last === null) return { kind: 'not-again' };
+  return hasTrigger || last.kept.length === 0 || hasOnlyShiftedTiming(answers) ? null : { kind: 'no-twin' };
+}
+
+function hasControl(answers: Answers): boolean {
+  const { last } = shownAnswers(answers);
+  const isTwinCalm = last?.kept.length === 1 && last.passing !== null;
+  return answers.calm?.outcome === 'passes' || isTwinCalm || answers.fresh?.hasControl === true;
+}
+
+function sparedFaults(answers: Answers, { steps }: Failed): readonly Spared[] {
+  const { last } = shownAnswers(answers);
+  const enough = answers.fresh?.best?.round.live;
+  const faults = steps.filter(({ isIdle }) => !isIdle).length;
+  const count = faults - ((enough ?? last?.kept)?.length ?? faults);
+  if (last?.kept.length === 0 || count <= 0) return [];
+  return [{ kind: enough === undefined ? 'later-faults' : 'other-faults', count }];
 }
 
 function episodesOf({ schedule }: RunPlan, indexes: readonly number[]): readonly string[] {
@@ -110,34 +174,4 @@ function episodesOf({ schedule }: RunPlan, indexes: readonly number[]): readonly
     (index) => schedule.findLast(({ episode }, at) => at <= index && episode !== undefined)?.episode,
   );
   return [...new Set(names.filter((name) => name !== undefined))];
-}
-
-function shownAnswers({ stored, short }: Answers): TriggerAnswers {
-  return short?.struck && (short.last?.passing || stored.last === null) ? short : stored;
-}
-
-/** The steps that a hunt should avoid, with only the conditions that were met. Null: none is known. Pure. */
-export function avoidedIn(answers: Answers, { trigger, needsDataLoss, racing }: Explained): Avoided | null {
-  if (racing !== undefined) return avoidedRace(racing);
-  const { fresh } = answers;
-  const { milder, struck } = shownAnswers(answers);
-  if (milder === null) return null;
-  const round = fresh?.best ? asHappened(fresh.best.round) : null;
-  const live = round === null ? [] : liveSteps(round);
-  const index = (trigger?.window ?? 0) - 1;
-  const own =
-    (trigger?.isOfShortRun ? undefined : round?.steps.find((one) => one.index === index)?.step) ??
-    milder.failing.plan.schedule[index];
-  // The trigger may only bring to light what an earlier power failure has done.
-  const planned = (needsDataLoss === true ? live.findLast(losesData) : undefined) ?? own ?? live.at(-1);
-  if (planned === undefined) return null;
-  const { cue: _cue, ...uncued } = planned;
-  const step = planned === own && struck?.step.window.cue === undefined ? uncued : planned;
-  // A step that waited for nothing has come near a call only by chance.
-  const hasWaited =
-    'cue' in step || step.hitWithinMs !== undefined || (struck !== null && 'rules' in struck.step.fault);
-  const place = planned === own && hasWaited ? (struck?.call?.place ?? null) : null;
-  const avoided = avoidedOf({ step, place, enough: live }, milder.failing.plan);
-  // Any power failure may lose that data, and other bugs can mostly be reached with kills.
-  return needsDataLoss === true ? widened(avoided) : avoided;
 }

@@ -20,6 +20,7 @@ export async function confirmFailure(
 ): Promise<Confirmation | null> {
   const { found } = experiments;
   const lab: Experimenter = {
+    repeats: async () => true,
     left: () => 0,
     run: (plan, _question, options) => experiments.prepare({ plan, ...options }, unwanted),
   };

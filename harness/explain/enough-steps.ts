@@ -1,8 +1,10 @@
-import { withMuted, withoutRaces } from '../lab/edit-plan.ts';
+import { invariant } from '#foundation';
+import { endingWith, withMuted, withoutRaces } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type Experiment, type Experimenter, type Failed, odds } from './experimenter.ts';
+import { Controls } from './controls.ts';
+import { type Experiment, type Experimenter, type Failed, odds, type Passed } from './experimenter.ts';
 import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
-import { courseOf, likelySteps } from './last-step.ts';
+import { courseOf, isOwnTwin, likelySteps } from './last-step.ts';
 import { canSpareData, withoutDataLoss } from './milder-twins.ts';
 import { asHappened, atAnyMoment } from './without-cues.ts';
 
@@ -26,8 +28,8 @@ type Try = Readonly<{ failing: number; seed: number; isWhole: boolean }>;
 
 /** So many runs measure how often the result fails: `quick` if those fail early, and up to `most` while none has failed. */
 const measuring = { quick: 2, least: 3, most: 8, firstSeed: 1000 } as const;
-/** Up to `most` runs without faults are made, until luck explains their passing with at most this `chance`. */
-const controls = { most: 4, chance: 0.1, firstSeed: 2000 } as const;
+/** At `most` so many runs without faults are made, and one more for each measured run that has passed. */
+const calmRuns = { most: 4, firstSeed: 2000 } as const;
 /** A result with more steps is hard to understand, so dropping steps comes before the measurement. */
 const stepsWanted = 4;
 /** Steps that are not needed mislead. So the first cuts, which are the largest, are made in any case. */
@@ -37,7 +39,7 @@ const firstCuts = 3;
 export class EnoughSteps {
   /** The smallest round that has failed, with that run. */
   best: Readonly<{ round: Round; run: Failed; rounds: number }> | null = null;
-  /** The cheapest failing run of that round. */
+  /** The failing run of that round whose twins cost least. */
   cheapest: Failed | null = null;
   /** The runs before the first failure. */
   inVain = 0;
@@ -45,8 +47,9 @@ export class EnoughSteps {
   readonly measured: Experiment[] = [];
   /** A run that has failed with all steps muted. */
   withoutFault: Failed | null = null;
-  /** The number of such runs that have passed. */
-  passedWithoutFault = 0;
+  /** The run of `cheapest` with all steps muted; null: it was not made, or has not passed. */
+  calmTwin: Passed | null = null;
+  readonly #controls = new Controls();
   #hasPassedWithKills = false;
   #search: FreshSearch;
   #seedsUsed = 0;
@@ -65,8 +68,17 @@ export class EnoughSteps {
     await this.#simplify(withUsualLoad, 'these faults with fewer operations');
     await this.#dropSteps();
     await this.#dropDataLoss();
-    await this.#tryWithoutFault(this.best?.run.plan.seed);
-    if (this.withoutFault === null) await this.#dropCues();
+    await this.#dropCues();
+  }
+
+  /** The number of runs that have passed with all steps muted. */
+  get passedWithoutFault(): number {
+    return this.#controls.withoutFault;
+  }
+
+  /** Whether a run has passed without some or all of the steps of `best`. */
+  get hasControl(): boolean {
+    return this.#controls.rounds(this.best?.round.live ?? []) > 0;
   }
 
   /** Whether `best` has passed with kills in place of its power failures. That proves nothing if it sometimes passes with them too. */
@@ -74,9 +86,9 @@ export class EnoughSteps {
     return this.#hasPassedWithKills && this.measured.every(hasFailed);
   }
 
-  /** Whether all measured runs have failed, and too soon for a failure that needs no fault. */
+  /** Whether several measured runs have failed, and too soon for a failure that needs no fault. */
   get isReliable(): boolean {
-    return !this.#mayBeChance() && this.measured.length >= measuring.quick && this.measured.every(hasFailed);
+    return this.#missingRounds() === 0 && this.measured.filter(hasFailed).length >= measuring.quick;
   }
 
   /** Whether the budget has room for so many more runs like the best, beside those that measure it. */
@@ -84,41 +96,46 @@ export class EnoughSteps {
     return this.best !== null && this.#search.lab.left() >= (runs + measuring.least) * this.best.run.cost;
   }
 
-  /** Runs the best round with new seeds. @throws OutOfTime */
+  /** Runs the best round with new seeds, and then without its faults. @throws OutOfTime */
   async measure(): Promise<void> {
-    const { best } = this;
-    const { stored, lab } = this.#search;
-    const { measured } = this;
-    const wantsMore = (): boolean =>
-      measured.length <
-      (measured.every(hasFailedEarly) ? measuring.quick : measured.some(hasFailed) ? measuring.least : measuring.most);
-    while (
-      best !== null &&
-      this.withoutFault === null &&
-      wantsMore() &&
-      (measured.length < measuring.quick || lab.left() > 0)
-    ) {
+    const { best, measured } = this;
+    const { stored, lab, isGuess = false } = this.#search;
+    if (best === null) return;
+    while (measured.length < measuring.quick || (measured.length < this.#wantedRuns() && lab.left() > 0)) {
       const { plan, rounds } = freshPlan(stored, best.round, this.#seed(measuring.firstSeed + measured.length));
-      const run = await lab.run(plan, `those faults with seed ${plan.seed}`, { failing: odds.likely });
+      // After a guess, one of these runs becomes the failing twin.
+      const how = { failing: odds.likely, keepsMessages: isGuess };
+      const run = await lab.run(plan, `those faults with seed ${plan.seed}`, how);
       measured.push(run);
-      if (run.outcome === 'fails' && run.cost < (this.cheapest ?? run).cost) this.cheapest = run;
+      if (run.outcome !== 'fails') continue;
+      if (costOfTwins(run) < costOfTwins(this.cheapest ?? run)) this.cheapest = run;
       // The short run is the cheapest of those with all repetitions, because a fix has to survive them all.
       const shown = this.best ?? best;
-      if (run.outcome === 'fails' && (shown.rounds < rounds || run.cost < shown.run.cost))
-        this.best = { ...best, run, rounds };
-      // The rarer a failure is, the less does one passing run without faults prove.
-      if (run.outcome === 'passes') await this.#tryWithoutFault(plan.seed);
+      if (shown.rounds < rounds || run.cost < shown.run.cost) this.best = { ...best, run, rounds };
     }
-    for (let count = this.passedWithoutFault; count < controls.most && this.#mayBeChance() && lab.left() > 0; count++)
-      await this.#tryWithoutFault(this.#seed(controls.firstSeed + count));
+    const most = calmRuns.most + measured.filter(({ outcome }) => outcome === 'passes').length;
+    for (let count = 0; count < most && this.withoutFault === null; count++) {
+      const isWanted = this.#missingRounds() > 0 && lab.left() > 0;
+      if (isWanted || (count === 0 && !this.hasControl)) await this.#tryWithoutFault(best.round, count);
+    }
   }
 
-  /** If the faults do not matter, each failure falls into the measured runs with their share of all repetitions that were made. */
-  #mayBeChance(): boolean {
-    const { measured, passedWithoutFault } = this;
-    const rounds = this.best?.rounds ?? 1;
-    const made = measured.reduce((sum, run) => sum + (run.outcome === 'fails' ? roundsToFail(run, rounds) : rounds), 0);
-    return (made / (made + passedWithoutFault * rounds)) ** measured.filter(hasFailed).length > controls.chance;
+  #wantedRuns(): number {
+    const { measured } = this;
+    if (!measured.some(hasFailed)) return measuring.most;
+    // That a run with kills has passed proves little if the failure comes late with power failures too.
+    const isClear = measured.every(hasFailed) && !this.#hasPassedWithKills;
+    return isClear || measured.every(hasFailedEarly) ? measuring.quick : measuring.least;
+  }
+
+  #missingRounds(): number {
+    const { measured, best } = this;
+    const whole = best?.rounds ?? 1;
+    const rounds = measured.reduce((sum, run) => sum + (run.outcome === 'fails' ? roundsToFail(run, whole) : whole), 0);
+    return this.#controls.missingRounds(best?.round.live ?? [], {
+      failures: measured.filter(hasFailed).length,
+      rounds,
+    });
   }
 
   /** The first part of `find`. True: a candidate has failed. @throws OutOfTime */
@@ -174,16 +191,26 @@ export class EnoughSteps {
     await drop([last]);
   }
 
-  /** A rare failure that needs no fault comes with any steps, sooner or later. */
-  async #tryWithoutFault(seed: number | undefined): Promise<void> {
-    if (seed === undefined || this.best === null || this.withoutFault !== null) return;
-    const calm = withMuted(freshPlan(this.#search.stored, this.best.round, seed).plan, () => true);
-    const run = await this.#search.lab.run(calm, 'a fresh cluster without any fault', {
+  /** A failure that needs no fault may come only after some time, so the run is well longer than those that have failed. */
+  async #tryWithoutFault(round: Round, count: number): Promise<void> {
+    const most = Math.max(this.#missingRounds(), 2 * this.#slowest + 1);
+    const { stored, lab } = this.#search;
+    // If the first step has sufficed, the run with that seed is its passing twin too.
+    const { cheapest } = this;
+    const isFirst = cheapest?.steps.length === 1 && roundsToFail(cheapest, this.best?.rounds ?? 1) === 1;
+    const twin = count === 0 && isFirst && isOwnTwin(cheapest) ? cheapest : null;
+    const { plan, rounds } = freshPlan(stored, round, twin?.plan.seed ?? this.#seed(calmRuns.firstSeed + count), most);
+    // A shorter time limit could change the run before that step.
+    const calm = withMuted(twin === null ? plan : endingWith(twin.plan, plan.schedule.length - 1), () => true);
+    const run = await lab.run(calm, 'a fresh cluster without any fault', {
       keepsMessages: true,
       failing: odds.rare,
+      needsCourse: true,
     });
     if (run.outcome === 'fails') this.withoutFault = run;
-    if (run.outcome === 'passes') this.passedWithoutFault += 1;
+    if (run.outcome !== 'passes') return;
+    this.#controls.add([], rounds);
+    if (twin !== null) this.calmTwin = run;
   }
 
   /** The seed stays, so that little else changes. */
@@ -234,9 +261,12 @@ export class EnoughSteps {
   /** A passing run costs all its repetitions. So unless it `isWhole`, it gets only about twice as many as a failure has needed. */
   async #try(round: Round, question: string, { failing, seed, isWhole }: Try): Promise<Experiment['outcome']> {
     const { stored, lab, isThorough = false } = this.#search;
+    invariant(this.measured.length === 0, 'the measured runs play no part in choosing the steps', { question });
+    invariant(round.live.length > 0, 'a round has a step', { question });
     const most = isWhole || isThorough || this.best === null ? undefined : 2 * this.#slowest + 1;
     const { plan, rounds } = freshPlan(stored, round, seed, most);
     const run = await lab.run(plan, question, { failing });
+    if (run.outcome === 'passes' && this.best !== null) this.#controls.add(round.live, rounds);
     if (run.outcome !== 'fails') return run.outcome;
     this.best = { round: withFreshWaits(round, run.waits), run, rounds };
     this.cheapest = run;
@@ -253,6 +283,11 @@ export class EnoughSteps {
 /** The share of its schedule that a run had behind it when its last step before the violation began. */
 function shareBeforeFailure(run: Failed): number {
   return (likelySteps(courseOf(run)).at(-1)?.index ?? 0) / run.plan.schedule.length;
+}
+
+/** A run that cannot be its own failing twin has to be made again. */
+function costOfTwins(run: Failed): number {
+  return isOwnTwin(run) ? run.cost : 2 * run.cost;
 }
 
 function roundsToFail(run: Failed, rounds: number): number {

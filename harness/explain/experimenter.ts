@@ -9,6 +9,8 @@ import type { StruckCall } from './struck-call.ts';
 export type Experimenter = Readonly<{
   /** `question`: what it is for, in words. A run that was asked for before costs nothing. @throws OutOfTime */
   run(plan: RunPlan, question: string, options?: Omit<Asked, 'plan'>): Promise<Experiment>;
+  /** False: two twins differ before `ms`, where their plans do not, and a second run of the first differs too. @throws OutOfTime */
+  repeats(twins: readonly [Failed, Passed], ms: number): Promise<boolean>;
   /** What is left of the budget, in the unit of `cost`. It does not depend on the machine, so neither does the explanation. */
   left(): number;
 }>;
@@ -21,6 +23,8 @@ export type Asked = Readonly<{
   isAnyFailedStart?: boolean;
   /** The chance that the run fails. It decides only which runs start early (default: 0.5). */
   failing?: number;
+  /** Whether its plan follows from the course of earlier runs, which no guess has. It then never starts early (default: false). */
+  needsCourse?: boolean;
 }>;
 
 /** Rough values for `failing`. */
@@ -50,6 +54,14 @@ type Made = Readonly<{ plan: RunPlan; cost: number }>;
 
 /** The time limit or Ctrl-C has ended an experiment. */
 export class OutOfTime extends Error {}
+
+/** The seeds of some runs, and of those that have failed. */
+export function measuredSeeds(
+  runs: readonly Experiment[],
+): Readonly<Record<'seeds' | 'failedSeeds', readonly number[]>> {
+  const failed = runs.filter(({ outcome }) => outcome === 'fails');
+  return { seeds: runs.map(({ plan }) => plan.seed), failedSeeds: failed.map(({ plan }) => plan.seed) };
+}
 
 const keys = new WeakMap<Asked, string>();
 

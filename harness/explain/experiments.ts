@@ -1,19 +1,24 @@
 import { readHistory } from '#checker';
+import { invariant } from '#foundation';
 import { SourceLines } from '../coverage/index.ts';
 import { isSameViolation, type Violation } from '../failure/violation.ts';
 import { verdictOfShortRun } from '../judge/proofs.ts';
-import { Laboratory } from '../lab/laboratory.ts';
+import { Laboratory, type Trial } from '../lab/laboratory.ts';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
 import { simulationCost } from '../lab/run-cost.ts';
 import type { Attempt } from '../lab/search.ts';
 import { SideFailures } from '../lab/side-failures.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { rawCapture, rawName } from '../replay/replay-messages.ts';
+import { isWholeSimulation } from '../replay/replay-simulation.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
+import { isSameBefore, runDifference } from '../run/run-difference.ts';
+import { runFiles } from '../run/run-store.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type BegunStep, begunSteps, mentionedMs, waitsIn } from './begun-steps.ts';
 import { EarlyRuns } from './early-runs.ts';
-import { type Asked, type Experiment, type Failed, keyOf, OutOfTime } from './experimenter.ts';
+import { type Asked, type Experiment, type Failed, keyOf, OutOfTime, type Passed } from './experimenter.ts';
 import { likelyRuns, type Rehearsal } from './likely-runs.ts';
 import { runHolds } from './run-holds.ts';
 import { type StruckCall, struckCall } from './struck-call.ts';
@@ -28,8 +33,11 @@ export type ExperimentsParts = Readonly<{
   found: Failed;
   /** The violations that come in nearly every run. A run that has only those has passed. */
   ignored: readonly Violation[];
+  /** Whether each experiment ends at its violation, although the run that was found did not. */
+  endsEarly: boolean;
 }>;
 
+type IsWanted = (violation: Violation) => boolean;
 type Performed = Readonly<{ experiment: Experiment; attempt: Attempt }>;
 
 const whyAside = 'It came up in an experiment that explained another failure, and may be another bug.';
@@ -48,6 +56,8 @@ export class Experiments implements Disposable {
   readonly #parts: ExperimentsParts;
   readonly #lab: Laboratory;
   readonly #runs = new EarlyRuns((asked, unwanted) => this.#perform(asked, unwanted));
+  /** By directory. */
+  readonly #asked = new Map<string, Asked>();
   readonly #source = new SourceLines();
 
   constructor(parts: ExperimentsParts) {
@@ -74,8 +84,9 @@ export class Experiments implements Disposable {
       search: rehearsed,
       budget,
       known: (asked) => this.#runs.known(asked)?.experiment,
-      guessed: ({ plan }, outcome) => ({
+      guessed: ({ plan, keepsMessages }, outcome) => ({
         ...found,
+        ...(keepsMessages === true && { callOf: async () => null }),
         ...(plan.seed !== found.plan.seed && { steps: [], waits: new Map(), intactMs: null }),
         plan,
         outcome,
@@ -85,6 +96,7 @@ export class Experiments implements Disposable {
     try {
       await search({
         left: () => [...costs.values()].reduce((left, cost) => left - cost, budget),
+        repeats: (twins, ms) => this.#repeats(twins, ms),
         run: async (plan, question, options) => {
           const asked = { plan, ...options };
           const performed = await this.#runs.result(asked, workers, () => likelyRuns(rehearsal));
@@ -117,25 +129,52 @@ export class Experiments implements Disposable {
     log(`  ${question}: ${answer}`);
   }
 
-  async #perform(asked: Asked, unwanted: AbortSignal): Promise<Performed> {
-    const { plan, keepsMessages = false, isAnyFailedStart = false } = asked;
-    const { open, ignored, found, budget } = this.#parts;
+  async #repeats([{ files, plan }, passing]: readonly [Failed, Passed], ms: number): Promise<boolean> {
+    if (await isSameBefore([files, passing.files], plan.nodes, ms)) return true;
+    // A muted step may have had an effect before its time, so only the very same plan can tell.
+    const asked = this.#asked.get(files.directory);
+    invariant(asked !== undefined, 'a failing twin is an experiment', { directory: files.directory });
+    const { directory } = (await this.#perform(asked, this.#parts.deadline)).attempt;
+    const isComparable = directory !== null && [files, runFiles(directory)].every(isWholeSimulation);
+    return !isComparable || runDifference(files, runFiles(directory), plan.nodes) === null;
+  }
+
+  /** The run ends as soon as it has shown the wanted violation. Its stored plan has the marks for that, so it repeats. */
+  async #trial({ plan, keepsMessages = false }: Asked, unwanted: AbortSignal, isWanted: IsWanted): Promise<Trial> {
+    const { open, found, endsEarly } = this.#parts;
     const mayEndNodes = found.steps.some(({ fault }) => ['crash', 'kill', 'power'].includes(fault.kind));
     const capturing = { capture: rawName, ...(mayEndNodes && { coverage: this.#source.option }) };
-    const opened = async () => simulatedWith(await open(plan), keepsMessages ? capturing : {});
-    const trial = await this.#lab.run(plan, opened, { unwanted, hasPages: false });
-    if (trial === null) throw new OutOfTime();
-    const { attempt, judged } = trial;
+    const opened = async (one: RunPlan) => simulatedWith(await open(one), keepsMessages ? capturing : {});
+    const run = async (one: RunPlan): Promise<Trial> => {
+      const trial = await this.#lab.run(one, opened, { unwanted, hasPages: false });
+      if (trial === null) throw new OutOfTime();
+      return trial;
+    };
+    if (found.violation.family === 'stuck') return run({ ...plan, endsAtOutage: true });
+    if (!endsEarly) return run(plan);
+    const early = await run({ ...plan, endsAtViolation: true });
+    // Another violation may have ended it before the wanted one could come.
+    const isCut =
+      early.judged?.judgement.facts.endedEarlyMs !== undefined && !early.judged.cause.violations.some(isWanted);
+    return isCut ? run(plan) : early;
+  }
+
+  async #perform(asked: Asked, unwanted: AbortSignal): Promise<Performed> {
+    const { plan, keepsMessages = false, isAnyFailedStart = false } = asked;
+    const { ignored, found, budget } = this.#parts;
+    const isWanted: IsWanted = (one) => isSameViolation({ ...found.violation, isAnyFailedStart }, one);
+    const { attempt, judged } = await this.#trial(asked, unwanted, isWanted);
     if (judged === null) return { attempt, experiment: { plan, cost: budget / 10, outcome: 'open' } };
     const { judgement, cause, files } = judged;
     const made = { plan, cost: simulationCost(files), files };
-    const violation = cause.violations.find((one) => isSameViolation({ ...found.violation, isAnyFailedStart }, one));
+    const violation = cause.violations.find(isWanted);
     if (violation === undefined) {
       const isValid =
         cause.violations.every((one) => ignored.some((other) => isSameViolation(other, one))) &&
         verdictOfShortRun(judgement.findings.filter(({ verdict }) => verdict !== 'invalid')) === 'valid';
       return { attempt, experiment: { ...made, outcome: isValid ? 'passes' : 'open' } };
     }
+    this.#asked.set(files.directory, asked);
     const calls = new Map<number, StruckCall | null>();
     const callOf = async (step: BegunStep): Promise<StruckCall | null> => {
       if (!calls.has(step.index))

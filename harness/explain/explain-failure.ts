@@ -3,16 +3,18 @@
 import { readHistory } from '#checker';
 import { type Violation } from '../failure/violation.ts';
 import { removeRun } from '../lab/remove-run.ts';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import { simulationCost } from '../lab/run-cost.ts';
 import type { SideFailure } from '../lab/side-failures.ts';
 import { type Explained } from '../report/explained.ts';
 import { isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
 import { type Avoided } from './avoidance.ts';
+import { avoidedIn } from './avoided-in.ts';
 import { begunSteps, lastIntactMs, mentionedMs, waitsIn } from './begun-steps.ts';
-import { avoidedIn, conclusion } from './conclusion.ts';
+import { conclusion } from './conclusion.ts';
 import { type Failed, OutOfTime } from './experimenter.ts';
 import { Experiments, type ExperimentsParts } from './experiments.ts';
+import { explanationWords, passingTwinSentence } from './explanation-words.ts';
 import { askQuestions, type Questions } from './questions.ts';
 import { withRace } from './race-conclusion.ts';
 import { runHolds } from './run-holds.ts';
@@ -22,6 +24,7 @@ import { storeExplained } from './store-explained.ts';
 export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
 
 export type ExperimentsRequest = Pick<ExperimentsParts, 'runner' | 'store' | 'deadline' | 'ignored'> &
+  Pick<Questions, 'suspected'> &
   Readonly<{ violation: Violation }>;
 
 export type ExplainRequest = ExperimentsRequest &
@@ -71,13 +74,11 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     isCutShort = true;
   }
   const answers = withoutVoidAnswers(given);
-  const { explained, twin } = withRace(conclusion(answers, { found, isCutShort, remedy, lines }), given.race, {
-    found,
-    isCutShort,
-  });
+  const concluded = withRace(conclusion(given, { found, isCutShort }), given.race, { found, isCutShort });
+  const explained = explanationWords(concluded, { lines, remedy });
   const others = lab.others.all.map(({ directory }) => directory);
   for (const directory of [...Object.values(explained.directories), ...others]) lab.keep(directory);
-  await storeExplained(run, { explained, difference: twin, isOwnPage, others });
+  await storeExplained(run, { explained, difference: passingTwinSentence(concluded), isOwnPage, others });
   // The questions about holds come last, so an interrupt may leave a race that looks like a bug of its other faults.
   const mayBeRace =
     isCutShort && (answers.fresh?.best?.run ?? found).plan.races !== undefined && explained.racing === undefined;
@@ -100,7 +101,16 @@ export async function openExperiments(
     intactMs: lastIntactMs(ops, violation),
   };
   const found: Failed = { outcome: 'fails', plan, files, cost: simulationCost(files), ...course };
-  return new Experiments({ ...request, open, found, budget: Math.max(budget.least, budget.runs * found.cost) });
+  // If a run has several violations, or the answers decide whether it is new, the later violations of an experiment matter too.
+  const isOnly = (await storedViolations(files)).length === 1 && request.ignored.length === 0;
+  const endsEarly = plan.endsAtViolation !== true && isOnly && request.suspected === undefined;
+  return new Experiments({
+    ...request,
+    open,
+    found,
+    endsEarly,
+    budget: Math.max(budget.least, budget.runs * found.cost),
+  });
 }
 
 /** Removes the runs of the other failures that nobody `takes`. One run may have several of them, or belong to the explanation. */

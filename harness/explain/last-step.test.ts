@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { mentionedMs } from './begun-steps.ts';
+import { lastIntactMs, mentionedMs } from './begun-steps.ts';
 import type { Experiment, Failed } from './experimenter.ts';
 import { courseOf, lastStep } from './last-step.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
@@ -69,7 +69,8 @@ test.each([
 test.each([
   [8, 2],
   [11, 3],
-  [30, 4],
+  [14, 6],
+  [20, 8],
 ])('begins at the operation that a check mentions, and finds step %i with %i runs', async (needed, runs) => {
   const violation = {
     ...violationOfKind('twice'),
@@ -83,4 +84,18 @@ test.each([
   const failed: Partial<Failed> = { plan, steps: stepsOf(plan), violation, mentionedMs: mentionedMs(ops, violation) };
   const lab = modelLaboratory((varied) => (faultsOf(varied).length >= needed ? 'fails' : 'passes'));
   expect([(await lastStep(courseOf(failed as Failed), lab))?.kept.length, lab.plans.length]).toEqual([needed, runs]);
+});
+
+test('data is not lost before the write that a read misses', () => {
+  const ops = (['write', 'write', 'read'] as const).map(
+    (f, index): Op => ({
+      index,
+      process: index,
+      type: 'invoke',
+      f,
+      value: null,
+      timeNs: index === 0 ? 0 : index + 9e9,
+    }),
+  );
+  expect(lastIntactMs(ops, { ...violationOfKind('stale'), operations: [0, 1, 2] })).toBeCloseTo(9000);
 });

@@ -1,4 +1,4 @@
-import { counted } from '#foundation';
+import { counted, invariant } from '#foundation';
 import { endingWith, withMuted } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
@@ -16,12 +16,16 @@ export type StoredSteps = Readonly<{
   steps: readonly BegunStep[];
   signMs: number | null;
   intactMs?: number | null;
-  /** The time to try next, if the steps before `signMs` do not suffice (default: the end). */
-  secondSignMs?: number | undefined;
+  /** The times to try next, if the steps before `signMs` do not suffice. With them, the sign is only the earliest time of the harm (default: none). */
+  laterSignsMs?: readonly number[];
 }>;
 
 /** A guess costs a run if it is wrong, so it has to spare so many steps. */
 const sparedStepsMin = 3;
+/** The guesses for a user's check keep so many further steps. */
+const furtherSteps = [3, 9, 27];
+/** A wider range is halved at once, if no step in it is likelier than the others. */
+const narrowSteps = 4;
 
 /**
  * Finds the last step that a failure needs. Each experiment keeps the first steps and mutes the rest, so it is the stored run until the
@@ -34,19 +38,46 @@ export async function lastStep(course: StoredSteps, lab: Experimenter): Promise<
     ...guesses(course).map((guess) => ({ whole: untilSign(guess), all: likelySteps(guess) })),
     { whole: plan, all: steps },
   ];
+  let guessed = -1;
   for (const { whole, all } of tries) {
-    const first = (count: number): Promise<Experiment> =>
-      lab.run(
-        keeping(whole, all.slice(0, count)),
-        count === 0 ? 'without any fault' : `with the first ${count} of ${counted(steps.length, 'fault')}`,
-        { keepsMessages: true, failing: count === all.length ? odds.sure : count === 0 ? odds.rare : odds.unlikely },
-      );
+    const first = withFirstSteps({ plan: whole, steps: all }, steps.length, lab);
     const failing = await first(all.length);
+    if (failing.outcome === 'passes' && course.laterSignsMs !== undefined) guessed = all.length;
     if (failing.outcome !== 'fails') continue;
-    const { count, ...twins } = await fewest({ count: all.length, failing }, first);
+    const { count, ...twins } = await fewest({ count: all.length, failing }, first, guessed);
     return { kept: all.slice(0, count), ...twins };
   }
   return null;
+}
+
+/** `lastStep` for an experiment, which mostly need not be made again. `calm`: the same with all steps muted; null: it is not known. */
+export async function lastStepOf(run: Failed, calm: Passed | null, lab: Experimenter): Promise<LastStep | null> {
+  if (!isOwnTwin(run)) return lastStep(courseOf(run), lab);
+  const { steps } = run;
+  const plan = untilNextEpisode(run);
+  const first = withFirstSteps({ plan, steps }, steps.length, lab);
+  const all = { count: steps.length, failing: { ...run, plan: keeping(plan, steps) } };
+  const { count, ...twins } = await fewest(all, async (kept) => (kept === 0 && calm !== null ? calm : first(kept)));
+  return { kept: steps.slice(0, count), ...twins };
+}
+
+/** `total`: the number of steps in the stored run. */
+function withFirstSteps(
+  { plan, steps }: Pick<StoredSteps, 'plan' | 'steps'>,
+  total: number,
+  lab: Experimenter,
+): (count: number) => Promise<Experiment> {
+  return (count) => {
+    const kept = keeping(plan, steps.slice(0, count));
+    if (count === 0) return lab.run(kept, 'without any fault', { keepsMessages: true, failing: odds.rare });
+    const failing = count === steps.length ? odds.sure : odds.unlikely;
+    return lab.run(kept, `with the first ${count} of ${counted(total, 'fault')}`, { keepsMessages: true, failing });
+  };
+}
+
+/** Whether a run can be its own failing twin: it has its messages, and no step that the twin would mute. */
+export function isOwnTwin(run: Failed): boolean {
+  return run.callOf !== undefined && likelySteps(courseOf(run)).length === run.steps.length;
 }
 
 export function courseOf({ plan, steps, violation, intactMs = null, mentionedMs = null }: Failed): StoredSteps {
@@ -56,7 +87,13 @@ export function courseOf({ plan, steps, violation, intactMs = null, mentionedMs 
   const later = steps
     .flatMap(({ window, isIdle }) => (isIdle ? [] : window.injectedNs / 1e6))
     .filter((ms) => ms > atMs);
-  return { plan, steps, signMs: later[0] ?? atMs, secondSignMs: later[sparedStepsMin], intactMs };
+  return {
+    plan,
+    steps,
+    signMs: later[0] ?? atMs,
+    laterSignsMs: furtherSteps.flatMap((count) => later[count] ?? []),
+    intactMs,
+  };
 }
 
 /**
@@ -64,7 +101,8 @@ export function courseOf({ plan, steps, violation, intactMs = null, mentionedMs 
  * read shows that. A write that has come before all steps tells nothing.
  */
 export function guesses(course: StoredSteps): readonly [StoredSteps, ...StoredSteps[]] {
-  if (course.secondSignMs !== undefined) return [course, { ...course, signMs: course.secondSignMs }];
+  const { laterSignsMs = [] } = course;
+  if (laterSignsMs.length > 0) return [course, ...laterSignsMs.map((signMs) => ({ ...course, signMs }))];
   const steps = likelySteps(course);
   const next = steps.find(({ effectMs }) => effectMs >= (course.intactMs ?? 0));
   if (next === undefined || next === steps[0]) return [course];
@@ -96,20 +134,33 @@ function untilSign(course: StoredSteps): RunPlan {
   return endingWith(course.plan, Math.max(0, ...beforeSign(course).map(({ index }) => index)));
 }
 
+/** The run may have failed while it waited for its next episode, so its twins wait for that too. */
+function untilNextEpisode({ plan, steps }: Failed): RunPlan {
+  const last = Math.max(-1, ...steps.map(({ index }) => index));
+  const next = plan.schedule.findIndex(({ isOpening }, at) => at > last && isOpening === true);
+  return endingWith(plan, Math.max(last, next));
+}
+
 function keeping(whole: RunPlan, kept: readonly BegunStep[]): RunPlan {
   return withMuted(whole, (index) => !kept.some((step) => step.index === index));
 }
 
-/** The last step is mostly one of the latest. So the search goes back in growing strides, and then halves the range that is left. */
+/**
+ * The last step is mostly one of the latest. So the search goes back in growing strides, and then halves the range that is left. `guessed`:
+ * a shorter run has passed with so many steps, and any later one is as likely as the others (default: none has).
+ */
 export async function fewest(
   all: Readonly<{ count: number; failing: Failed }>,
   first: (count: number) => Promise<Experiment>,
+  guessed = -1,
 ): Promise<Omit<LastStep, 'kept'> & Readonly<{ count: number }>> {
   let { count, failing } = all;
   let [tooFew, other] = [-1, null as Experiment | null];
   while (count - tooFew > 1) {
-    const stride = Math.max(1, all.count - count);
-    const tried = Math.max(count - stride, Math.floor((tooFew + count) / 2));
+    const low = guessed < count ? Math.max(tooFew, guessed) : tooFew;
+    const stride = guessed >= 0 && count - low > narrowSteps ? count : Math.max(1, all.count - count);
+    const tried = Math.max(count - stride, Math.floor((low + count) / 2));
+    invariant(tooFew < tried && tried < count, 'each run narrows the range', { tooFew, tried, count });
     const ended = await first(tried);
     if (ended.outcome === 'fails') [count, failing] = [tried, ended];
     else [tooFew, other] = [tried, ended];

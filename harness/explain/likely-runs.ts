@@ -25,7 +25,7 @@ export async function likelyRuns(rehearsal: Rehearsal): Promise<readonly Asked[]
   const paths = [{ guesses: [] as readonly boolean[], chance: 1 }];
   for (const { guesses, chance } of paths) {
     const asked = chance < chances.toFollow ? null : await nextQuestion(rehearsal, guesses);
-    if (asked === null) continue;
+    if (asked === null || (asked.needsCourse === true && guesses.length > 0)) continue;
     wanted.set(keyOf(asked), { asked, chance: chance + (wanted.get(keyOf(asked))?.chance ?? 0) });
     const { failing = 0.5 } = asked;
     if (guesses.length < guessesMax)
@@ -55,6 +55,7 @@ async function nextQuestion(
   };
   await search({
     left: () => [...given.values()].reduce((left, { cost }) => left - cost, budget),
+    repeats: async () => true,
     run: async (plan, _question, options) => {
       const asked = { plan, ...options };
       const answer = given.get(keyOf(asked)) ?? known(asked) ?? guess(asked);

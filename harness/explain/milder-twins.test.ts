@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
 import type { Failed } from './experimenter.ts';
+import { differenceWords } from './explanation-words.ts';
 import { milderTwins } from './milder-twins.ts';
 import { densePlan, faultsOf, modelLaboratory, on } from './testing/model-laboratory.ts';
 
@@ -15,14 +16,14 @@ test('a kill of one node takes the place of a power failure of two, if that fail
   expect(await twinsOf(on('power', 'n1', 'n2'), () => true)).toMatchObject({
     mildest: on('kill', 'n1'),
     nearest: null,
-    notNeeded: ['the same fault on the other nodes'],
+    notNeeded: [{ kind: 'one-node' }],
   });
 });
 
 test('a milder fault that passes becomes the nearest twin', async () => {
   expect(await twinsOf(on('power', 'n1'), ({ kind }) => kind === 'power')).toMatchObject({
     mildest: on('power', 'n1'),
-    nearest: { sentence: 'With a kill in place of the power failure, the run passes.' },
+    nearest: { difference: { kind: 'kill' } },
     notNeeded: [],
     needsDataLoss: true,
   });
@@ -31,14 +32,16 @@ test('a milder fault that passes becomes the nearest twin', async () => {
 test('a crash is moved across its call', async () => {
   const rules = [{ call: 'rename', outcome: 'halt-after' }];
   const crash = { kind: 'crash', variant: 'after-rename', nodes: ['n1'], ending: 'kill', rules } as unknown as Fault;
-  const { sentences } = await twinsOf(crash, (fault) => 'rules' in fault && fault.rules[0]?.outcome === 'halt-after');
-  expect(sentences).toEqual(['If the node ends just before that rename, the run passes.']);
+  const { twins } = await twinsOf(crash, (fault) => 'rules' in fault && fault.rules[0]?.outcome === 'halt-after');
+  expect(twins.map(({ difference }) => differenceWords(difference))).toEqual([
+    'If the node ends just before that rename',
+  ]);
 });
 
 test('nothing is claimed without a run', async () => {
   expect(await twinsOf(on('power', 'n1', 'n2'), () => true, false)).toMatchObject({
     runs: 0,
-    sentences: [],
+    twins: [],
     notNeeded: [],
   });
 });

@@ -1,3 +1,4 @@
+import { invariant } from '#foundation';
 import type { CallRule, Fault, NodesInRoles } from '#interfaces';
 import {
   type FaultPlan,
@@ -5,36 +6,48 @@ import {
   hitLinks,
   isAllowed,
   placeOutcomes,
+  plannedKind,
   roleOfNode,
   triggerSorts,
   trueNames,
 } from '#nemesis';
 import { withReplaced } from '../lab/edit-plan.ts';
 import type { Experiment, Experimenter, Failed, Passed } from './experimenter.ts';
+import { differenceWords } from './explanation-words.ts';
 
-/**
- * A fault that differs from the trigger in one respect. `instead`: the beginning of a sentence about it. `spares`: what is not needed if it
- * fails too; null: it is no milder, so the trigger stays as it is.
- */
-type Twin = Readonly<{ plan: FaultPlan; instead: string; spares: string | null }>;
+/** The one respect in which a twin differs from a failing run. */
+export type Difference =
+  | Milder
+  | Readonly<{ kind: 'muted' }>
+  | Readonly<{ kind: 'kill' }>
+  | Readonly<{ kind: 'across-call'; side: 'before' | 'after'; call: string }>;
+
+/** A fault that does a part of what the trigger does. `ends`: two roles, or the clients and a role. */
+export type Milder =
+  | Readonly<{ kind: 'one-part'; fault: string }>
+  | Readonly<{ kind: 'one-role'; role: string }>
+  | Readonly<{ kind: 'two-roles'; ends: readonly string[] }>
+  | Readonly<{ kind: 'one-node' | 'error-once' }>;
+
+export type Twin<Run = Passed | Failed> = Readonly<{ difference: Difference; run: Run }>;
+
+type Candidate = Readonly<{ plan: FaultPlan; difference: Exclude<Difference, { kind: 'muted' }> }>;
 
 /** A fault without regard to how it gets its nodes. */
 type Trouble = Readonly<{ kind: string; variant?: string; nodes?: readonly string[] }> &
   Partial<Pick<Extract<Fault, { rules: unknown }>, 'rules' | 'ending' | 'keepsNames'>>;
 
-/** `failing`: the run with the mildest fault that fails. `nearest`: the passing run that differs least from it, with its sentence. */
 export type MilderTwins = Readonly<{
+  /** The run with the mildest fault that fails. */
   failing: Failed;
-  nearest: Readonly<{ run: Passed; sentence: string }> | null;
-  sentences: readonly string[];
-  notNeeded: readonly string[];
+  /** The passing run that differs least from it. */
+  nearest: Twin<Passed> | null;
+  /** Those that have passed, and those that have failed and are no milder. */
+  twins: readonly Twin[];
+  notNeeded: readonly Milder[];
   /** Whether a kill in place of the power failure has passed. */
   needsDataLoss: boolean;
 }>;
-
-export const dataLoss = 'the loss of unsynced data';
-const withKill = 'With a kill in place of the power failure';
-export const passesWithKill: string = `${withKill}, the run passes.`;
 
 /** Replaces one step of a failing run by milder faults, one respect after the other, as long as `mayRun`. */
 export async function milderTwins(
@@ -43,45 +56,40 @@ export async function milderTwins(
   { lab, mayRun }: Readonly<{ lab: Experimenter; mayRun: () => boolean }>,
 ): Promise<MilderTwins> {
   let failing = first;
-  let needsDataLoss = false;
   let nearest: MilderTwins['nearest'] = null;
-  const [sentences, notNeeded]: [string[], string[]] = [[], []];
-  for (const twinsOf of respects) {
+  const [twins, notNeeded]: [Twin[], Milder[]] = [[], []];
+  for (const candidatesOf of respects) {
     const step = failing.plan.schedule[index];
-    if (step === undefined) break;
+    invariant(step !== undefined, 'a trigger is a step of its plan', { index });
     const nameOf = trueNames(first.plan, step, first.steps.find((one) => one.index === index)?.anchor ?? null);
     const roleOf: RoleOf = (node) => roleOfNode(first.plan, nameOf(node))?.name;
-    for (const { plan, instead, spares } of twinsOf(step.plan, roleOf)) {
+    for (const { plan, difference } of candidatesOf(step.plan, roleOf)) {
       if (!mayRun()) break;
       if (!isAllowed(plan, failing.plan)) continue;
-      const question = instead.replace(/^./, (letter) => letter.toLowerCase());
-      const ended: Experiment = await lab.run(withReplaced(failing.plan, index, plan), question, {
-        keepsMessages: true,
-      });
-      if (ended.outcome === 'passes') {
-        nearest = { run: ended, sentence: `${instead}, the run passes.` };
-        sentences.push(nearest.sentence);
-        needsDataLoss ||= spares === dataLoss;
+      const question = differenceWords(difference).replace(/^./, (letter) => letter.toLowerCase());
+      const run: Experiment = await lab.run(withReplaced(failing.plan, index, plan), question, { keepsMessages: true });
+      if (run.outcome === 'open') continue;
+      if (run.outcome === 'passes') nearest = { difference, run };
+      if (run.outcome === 'passes' || difference.kind === 'across-call') {
+        twins.push({ difference, run });
+        continue;
       }
-      if (ended.outcome !== 'fails') continue;
-      if (spares === null) sentences.push(`${instead}, the run fails too.`);
-      else {
-        // The twins so far differ from this run in two respects.
-        [failing, nearest] = [ended, null];
-        // An earlier step may have lost the data.
-        if (spares !== dataLoss) notNeeded.push(spares);
-        break;
-      }
+      // The twins so far differ from this run in two respects.
+      [failing, nearest] = [run, null];
+      // An earlier step may have lost the data.
+      if (difference.kind !== 'kill') notNeeded.push(difference);
+      break;
     }
   }
-  return { failing, nearest, sentences, notNeeded, needsDataLoss };
+  const needsDataLoss = twins.some(({ difference }) => difference.kind === 'kill');
+  return { failing, nearest, twins, notNeeded, needsDataLoss };
 }
 
 /** The name of the role that a node of a plan had in the run; undefined: it stands for the clients. */
 type RoleOf = (node: string) => string | undefined;
 
 /** The last one gives the nearest twin. */
-const respects: readonly ((plan: FaultPlan, roleOf: RoleOf) => readonly Twin[])[] = [
+const respects: readonly ((plan: FaultPlan, roleOf: RoleOf) => readonly Candidate[])[] = [
   oneOfOverlap,
   killForPower,
   oneRole,
@@ -91,16 +99,15 @@ const respects: readonly ((plan: FaultPlan, roleOf: RoleOf) => readonly Twin[])[
   acrossCall,
 ];
 
-function oneOfOverlap(plan: FaultPlan): readonly Twin[] {
+function oneOfOverlap(plan: FaultPlan): readonly Candidate[] {
   return (plan.on === 'overlap' ? plan.parts : []).map((part) => ({
     plan: part,
-    instead: `With only the ${troubleOf(part)?.kind} of these faults`,
-    spares: 'the fault that overlapped it',
+    difference: { kind: 'one-part', fault: plannedKind(part) },
   }));
 }
 
-function killForPower(plan: FaultPlan): readonly Twin[] {
-  return losesData({ plan }) ? [{ plan: asKill(plan), instead: withKill, spares: dataLoss }] : [];
+function killForPower(plan: FaultPlan): readonly Candidate[] {
+  return losesData({ plan }) ? [{ plan: asKill(plan), difference: { kind: 'kill' } }] : [];
 }
 
 export function losesData({ plan, isMuted }: Pick<FaultStep, 'plan' | 'isMuted'>): boolean {
@@ -127,38 +134,38 @@ function asKill<Plan extends FaultPlan>(plan: Plan): Plan {
 }
 
 /** Each role that the fault hits, alone. */
-function oneRole(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
+function oneRole(plan: FaultPlan, roleOf: RoleOf): readonly Candidate[] {
   const { nodes = [], rules: [rule] = [] } = troubleOf(plan) ?? {};
   const groups = Map.groupBy(nodes, roleOf);
   if (plan.on !== 'nodes' || groups.size < 2 || rule?.place !== undefined) return [];
-  return Array.from(groups, ([role, own]) => ({
+  return Array.from(groups, ([role = '', own]) => ({
     plan: { ...changed(plan, { nodes: own }), target: null },
-    instead: `With only ${role} hit`,
-    spares: 'the same fault on the other roles',
+    difference: { kind: 'one-role', role },
   }));
 }
 
 /** Each pair of roles whose links the fault hits, alone. */
-function twoRoles(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
+function twoRoles(plan: FaultPlan, roleOf: RoleOf): readonly Candidate[] {
   if (plan.on !== 'nodes') return [];
   const { fault } = plan;
-  const groups = Map.groupBy(hitLinks(fault), ({ from, to }) => {
-    const [one, other] = [from, to].map((end) => roleOf(end) ?? `the ${end}`).toSorted();
-    return one === other ? `within ${one}` : `between ${one} and ${other}`;
-  });
+  const groups = Map.groupBy(hitLinks(fault), ({ from, to }) =>
+    [from, to]
+      .map((end) => roleOf(end) ?? `the ${end}`)
+      .toSorted()
+      .join(),
+  );
   if (groups.size < 2) return [];
-  return Array.from(groups, ([where, own]) => {
+  return Array.from(groups, ([pair, own]) => {
     const ends = Object.keys('grudge' in fault ? fault.grudge : 'links' in fault ? fault.links : {});
     const links = Object.fromEntries(ends.map((end) => [end, own.flatMap(({ from, to }) => (to === end ? from : []))]));
     return {
       plan: { ...plan, target: null, fault: { ...fault, ...('grudge' in fault ? { grudge: links } : { links }) } },
-      instead: `With only the links ${where} hit`,
-      spares: 'the same fault on the other links',
+      difference: { kind: 'two-roles', ends: pair.split(',') },
     };
   });
 }
 
-function oneNode(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
+function oneNode(plan: FaultPlan, roleOf: RoleOf): readonly Candidate[] {
   const { nodes = [], rules: [rule] = [] } = troubleOf(plan) ?? {};
   // A fault at a place waits on several nodes, and strikes only one.
   if (nodes.length < 2 || new Set(nodes.map(roleOf)).size > 1 || rule?.place !== undefined) return [];
@@ -166,28 +173,27 @@ function oneNode(plan: FaultPlan, roleOf: RoleOf): readonly Twin[] {
   return [
     {
       plan: one.on === 'nodes' ? { ...one, target: null } : one,
-      instead: 'With only one of these nodes hit',
-      spares: 'the same fault on the other nodes',
+      difference: { kind: 'one-node' },
     },
   ];
 }
 
-function errorOnce(plan: FaultPlan): readonly Twin[] {
+function errorOnce(plan: FaultPlan): readonly Candidate[] {
   const { kind, variant, rules: [rule] = [] } = troubleOf(plan) ?? {};
   if (kind !== 'error' || rule?.place === undefined || rule.isOnce === true) return [];
   const once = changed(plan, { variant: `${variant}-once`, rules: [{ ...rule, isOnce: true }] });
-  return [{ plan: once, instead: 'If only the first call gets the error', spares: 'the errors after the first' }];
+  return [{ plan: once, difference: { kind: 'error-once' } }];
 }
 
-function acrossCall(plan: FaultPlan): readonly Twin[] {
+function acrossCall(plan: FaultPlan): readonly Candidate[] {
   const { kind, variant = '', rules: [rule] = [] } = troubleOf(plan) ?? {};
   if (kind !== 'crash' || rule === undefined) return [];
   const [from, to] = rule.outcome === 'halt-after' ? (['after', 'before'] as const) : (['before', 'after'] as const);
   const { place } = rule;
   if (place !== undefined && !placeOutcomes(place).some(({ outcome }) => outcome === `crash-${to}`)) return [];
   const moved: CallRule = { ...rule, outcome: `halt-${to}` };
-  const instead = `If the node ends just ${to} that ${place?.kind === 'call' ? place.call : rule.call}`;
-  return [{ plan: changed(plan, { variant: variant.replace(from, to), rules: [moved] }), instead, spares: null }];
+  const difference = { kind: 'across-call', side: to, call: place?.kind === 'call' ? place.call : rule.call } as const;
+  return [{ plan: changed(plan, { variant: variant.replace(from, to), rules: [moved] }), difference }];
 }
 
 function troubleOf(plan: FaultPlan): Trouble | null {

@@ -5,6 +5,7 @@ import type { Explained } from '../report/explained.ts';
 import { unanswered } from './answers.ts';
 import { conclusion } from './conclusion.ts';
 import type { Experimenter } from './experimenter.ts';
+import { explanationWords } from './explanation-words.ts';
 import { NeededHolds } from './needed-holds.ts';
 import { withRace } from './race-conclusion.ts';
 import type { RunHolds } from './run-holds.ts';
@@ -46,7 +47,7 @@ async function explain(
   const race = new NeededHolds(found, found.plan, lab);
   await race.find();
   const context = { found, isCutShort: false, lines: [], remedy: '' };
-  return withRace(conclusion(unanswered(), context), race, context).explained;
+  return explanationWords(withRace(conclusion(unanswered(), context), race, context), context);
 }
 
 test('a race that needs one site is reduced to it, and its trigger names both threads', async () => {

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { explainedLines } from '../report/explained.ts';
-import { unanswered, withoutVoidAnswers } from './answers.ts';
+import { unanswered } from './answers.ts';
 import { conclusion } from './conclusion.ts';
 import { EarlyRuns } from './early-runs.ts';
 import { type Experiment, type Experimenter, type Failed, OutOfTime } from './experimenter.ts';
+import { explanationWords } from './explanation-words.ts';
 import { likelyRuns } from './likely-runs.ts';
 import { askQuestions, type Questions } from './questions.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
@@ -24,33 +25,43 @@ async function modelRun(plan: RunPlan, fails: boolean): Promise<Experiment> {
   return run.outcome === 'fails' ? { ...run, steps } : run;
 }
 
-type Setting = Omit<Questions, 'found'> & Partial<Record<'cost' | 'workers' | 'runsMax', number>>;
+type Setting = Omit<Questions, 'found'> &
+  Partial<Record<'workers' | 'runsMax', number>> & { doesRepeat?: boolean; signMs?: number };
 
 /** Each run takes one turn of the event loop. `turns` counts those, and `started` the runs. */
 async function explain(
   fails: (plan: RunPlan) => boolean,
-  { cost = 1e6, workers = 1, runsMax = 99, ...more }: Setting = {},
+  { workers = 1, runsMax = 99, doesRepeat = true, signMs, ...more }: Setting = {},
 ) {
-  const found = { ...((await modelRun(stored, true)) as Failed), cost };
+  const whole = (await modelRun(stored, true)) as Failed;
+  const found = { ...whole, violation: { ...whole.violation, atMs: signMs ?? null } };
   const questions = { ...more, found };
   const used = { turns: 0, started: 0 };
   let turn: Promise<void> | null = null;
-  const runs = new EarlyRuns(async ({ plan }) => {
+  const runs = new EarlyRuns(async ({ plan, keepsMessages }) => {
     used.started += 1;
     turn ??= new Promise(setImmediate).then(() => void ([turn, used.turns] = [null, used.turns + 1]));
     await turn;
-    return modelRun(plan, fails(plan));
+    return { ...(await modelRun(plan, fails(plan))), ...(keepsMessages && { callOf: async () => null }) };
   });
   const likely = () =>
     likelyRuns({
       search: (guessing) => askQuestions(questions, unanswered(), guessing),
       budget,
       known: (asked) => runs.known(asked),
-      guessed: ({ plan }, outcome) => ({ ...found, ...(isFresh(plan) && { steps: [] }), plan, outcome, cost: 1 }),
+      guessed: ({ plan, keepsMessages }, outcome) => ({
+        ...found,
+        ...(keepsMessages && { callOf: async () => null }),
+        ...(isFresh(plan) && { steps: [] }),
+        plan,
+        outcome,
+        cost: 1,
+      }),
     });
   const [plans, lines]: [RunPlan[], string[]] = [[], []];
   const lab: Experimenter = {
     left: () => budget - plans.length,
+    repeats: async () => doesRepeat,
     run: async (plan, question, options) => {
       if (plans.length === runsMax) throw new OutOfTime();
       plans.push(plan);
@@ -67,7 +78,8 @@ async function explain(
     },
   );
   await runs.stop();
-  return { ...conclusion(withoutVoidAnswers(answers), { found, isCutShort, remedy: '', lines }), plans, ...used };
+  const explained = explanationWords(conclusion(answers, { found, isCutShort }), { remedy: '', lines });
+  return { explained, plans, lines, ...used };
 }
 
 test('a long run is never repeated if its last episode fails alone', async () => {
@@ -82,12 +94,37 @@ test('a long run is never repeated if its last episode fails alone', async () =>
 });
 
 test.each<[string, Setting, typeof hasKill]>([
-  ['it is short', { cost: 1 }, hasKill],
+  ['its first sign comes early', { signMs: 2500 }, hasKill],
   ['that decides whether it is new', { suspected: [] }, hasKill],
   ['no fresh cluster fails', {}, (plan) => hasKill(plan) && !isFresh(plan)],
 ])('the trigger is a step of the run itself if %s', async (_why, setting, fails) => {
   const { trigger } = (await explain(fails, setting)).explained;
   expect([trigger?.window, trigger?.isOfShortRun]).toEqual([21, undefined]);
+});
+
+test('a measured run is the failing twin, and a short run without faults is the passing one', async () => {
+  const { lines, plans } = await explain(hasKill);
+  expect(lines.map((line) => line.replaceAll(/\d{4,}/g, 'N'))).toEqual([
+    'only the last 3 faults, in a fresh cluster',
+    'only 2 of these 3 faults',
+    'only 1 of these 2 faults',
+    'those faults with seed N',
+    'those faults with seed N',
+    'a fresh cluster without any fault',
+  ]);
+  expect(plans.at(-1)?.schedule.findIndex(({ isCut }) => isCut)).toBe(5 * 3);
+});
+
+test('a failure that needs no fault is called so', async () => {
+  expect((await explain(() => true)).explained).toMatchObject({ needsNoFault: true, trigger: null, enough: null });
+});
+
+test.each([{}, { suspected: [] }])('a system that does not repeat has no trigger: %j', async (setting) => {
+  expect((await explain(hasKill, { ...setting, doesRepeat: false })).explained).toMatchObject({
+    trigger: null,
+    gap: expect.stringContaining('the system does not repeat'),
+    directories: { passingTwin: null },
+  });
 });
 
 test('a twin that passes by chance is not believed if the run fails without any fault', async () => {
@@ -101,10 +138,10 @@ test('an explanation that is cut short lists its experiments, and says that it l
   );
 });
 
-test.each([1, 1e6])('more workers give the same explanation in fewer turns: cost %i', async (cost) => {
-  const one = await explain(hasKill, { cost });
+test.each([{}, { suspected: [] }])('more workers give the same explanation in fewer turns: %j', async (setting) => {
+  const one = await explain(hasKill, setting);
   for (const workers of [2, 16]) {
-    const { explained, plans, turns, started } = await explain(hasKill, { cost, workers });
+    const { explained, plans, turns, started } = await explain(hasKill, { ...setting, workers });
     expect([explained, plans]).toEqual([one.explained, one.plans]);
     expect(turns).toBeLessThanOrEqual((one.turns * 2) / 3);
     expect(started).toBeLessThanOrEqual(one.started * 1.25);

@@ -16,7 +16,7 @@ import { candidateRounds, withoutSteps } from './candidate-rounds.ts';
 import { EnoughSteps } from './enough-steps.ts';
 import { type Experimenter, type Failed, odds } from './experimenter.ts';
 import { liveSteps, type Round, withUsualLoad } from './fresh-plans.ts';
-import { courseOf, guesses, lastStep, likelySteps, type StoredSteps, withoutFault } from './last-step.ts';
+import { courseOf, guesses, type LastStep, lastStep, lastStepOf, likelySteps, withoutFault } from './last-step.ts';
 import { canSpareData, losesData, milderTwins, withoutDataLoss } from './milder-twins.ts';
 import { calmPlan, hasOtherFaults, NeededHolds } from './needed-holds.ts';
 
@@ -36,7 +36,7 @@ export type Questions = Readonly<{
 
 /** Milder twins leave enough of the budget for `freshRuns` in a fresh cluster. The trigger of a short run takes about `shortTwins` runs of it. */
 const room = { freshRuns: 4, shortTwins: 2 } as const;
-/** A run is long if it costs so many starts, and if its last episodes have at most this share of its steps. */
+/** A run is long if its last episodes have at most this share of its steps. One with windows also has to cost so many starts. */
 const long = { starts: 3, share: 1 / 3, tries: 2 } as const;
 
 /** Fills in `answers` one by one, so that an interrupt loses none. @throws OutOfTime */
@@ -83,7 +83,7 @@ export function shortcut({ found, suspected }: Questions, lab: Experimenter): En
   if (suspected !== undefined || violation.isAtStart === true || plan.operations !== undefined) return null;
   // A user's check runs only at the end, so a fresh cluster would cost all its rounds, and its message would be about another operation.
   if (violation.isCustom === true) return null;
-  if (last === undefined || cost < long.starts * policy.cost.start) return null;
+  if (last === undefined || (plan.when === undefined && cost < long.starts * policy.cost.start)) return null;
   const short = candidateRounds(plan, steps, null).filter(
     ({ live }) => live.length <= likelySteps(courseOf(found)).length * long.share,
   );
@@ -103,7 +103,7 @@ async function askOfLastEpisodes(questions: Questions, answers: Answers, lab: Ex
     return false;
   }
   await fresh.measure();
-  if (fresh.withoutFault === null) await askOfShortRun(fresh.cheapest ?? fresh.best.run, answers, lab);
+  await askOfShortRun(fresh, answers, lab);
   return true;
 }
 
@@ -113,7 +113,7 @@ async function askOfWholeRun(questions: Questions, answers: Answers, exact: Expe
   const { stored } = answers;
   const isSuspected = (sorts: readonly string[]): boolean =>
     tellingSorts(sorts).every((sort) => suspected?.includes(sort));
-  await askForTrigger(courseOf(found), stored, exact, room.freshRuns);
+  await askForTrigger(await lastStep(courseOf(found), exact), stored, exact, room.freshRuns);
   const { last, milder, struck } = stored;
   if (last === null || milder === null || plan.operations !== undefined) return;
   // Lost data leaves any garbage, and a node has other words for each kind of it.
@@ -146,32 +146,35 @@ async function askOfWholeRun(questions: Questions, answers: Answers, exact: Expe
   });
   answers.fresh = fresh;
   await fresh.find();
-  if (fresh.withoutFault !== null) return;
   if (fresh.best === null) await askWithKills();
   const needsTwins = isCoincidence(answers) && fresh.hasRoomFor(room.shortTwins);
   answers.hasEndedEarly = endsAtSuspect && isSuspected(neededSorts(answers) ?? []);
   if (!answers.hasEndedEarly) await fresh.measure();
-  if (needsTwins && fresh.best !== null && fresh.withoutFault === null)
-    await askOfShortRun(fresh.cheapest ?? fresh.best.run, answers, lab);
+  if (needsTwins) await askOfShortRun(fresh, answers, lab);
 }
 
-function askOfShortRun(run: Failed, answers: Answers, lab: Experimenter): Promise<void> {
+async function askOfShortRun(fresh: EnoughSteps, answers: Answers, lab: Experimenter): Promise<void> {
+  if (fresh.cheapest === null || fresh.withoutFault !== null) return;
   answers.short = noAnswers();
-  return askForTrigger(courseOf(run), answers.short, lab, 0);
+  return askForTrigger(await lastStepOf(fresh.cheapest, fresh.calmTwin, lab), answers.short, lab, 0);
 }
 
 /** `laterRuns`: the milder twins leave enough of the budget for so many runs. */
 async function askForTrigger(
-  course: StoredSteps,
+  last: LastStep | null,
   answers: TriggerAnswers,
   lab: Experimenter,
   laterRuns: number,
 ): Promise<void> {
-  answers.last = await lastStep(course, lab);
-  const index = answers.last?.kept.at(-1)?.index;
-  if (answers.last === null || index === undefined) return;
-  const { failing } = answers.last;
+  answers.last = last;
+  const step = last?.kept.at(-1);
+  if (last === null || step === undefined) return;
+  const { failing, passing } = last;
+  const { index, window } = step;
+  // The times of log lines are whole milliseconds.
+  if (passing !== null) answers.doesRepeat = await lab.repeats([failing, passing], window.injectedNs / 1e6 - 1);
   answers.struck = await struckIn(failing, index);
+  if (!answers.doesRepeat) return;
   const mayRun = (): boolean => lab.left() > laterRuns * failing.cost;
   answers.milder = await milderTwins(failing, index, { lab, mayRun });
   answers.struck = await struckIn(answers.milder.failing, index);

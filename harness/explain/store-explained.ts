@@ -42,11 +42,11 @@ export async function storeExplained(
     writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes: plan.nodes }));
   }
   if (showsMessages && failing) renameSync(rawCapture(failing), failing.messages.capture);
-  for (const files of [failing, passing]) if (files) rmSync(rawCapture(files), { force: true });
   const explaining = [failingTwin, result, isOwnPage ? original.directory : null];
   for (const directory of new Set([passingTwin, ...others, ...explaining])) {
     if (directory === null) continue;
     const files = runFiles(directory);
+    if (directory !== original.directory) rmSync(rawCapture(files), { force: true });
     if (explaining.includes(directory)) {
       writeExplained(files, explained);
       writeFoundPlan(files, { files: original, plan });

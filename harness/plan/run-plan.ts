@@ -42,6 +42,8 @@ export type RunPlan = Readonly<
     readsEveryKey?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
     endsAtLostNode?: boolean;
+    /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
+    endsAtOutage?: boolean;
     /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
     usesZero?: boolean;
     /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */
@@ -57,7 +59,7 @@ export type RunPlan = Readonly<
 >;
 
 /** The plan of a run that goes on after a violation, so that it also shows the later ones. */
-export function withoutEarlyEnd({ endsAtViolation: _ends, ...plan }: RunPlan): RunPlan {
+export function withoutEarlyEnd({ endsAtViolation: _ends, endsAtOutage: _outage, ...plan }: RunPlan): RunPlan {
   return plan;
 }
 

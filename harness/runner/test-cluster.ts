@@ -196,21 +196,23 @@ async function observeCluster(
   const { processes: idle, isCutShort } = isDecided()
     ? { processes, isCutShort: false }
     : await tryFinalWrites(stage, { processes, stop, signal: abandon });
+  const isStuck = plan.endsAtOutage === true && (stage.outages?.withoutWrites ?? null) !== null;
   // An interrupted run waits too, because its final reads could otherwise convict a correct system.
-  if (agreeMs !== undefined) await cluster.clock.sleep(agreeMs, abandon);
+  if (agreeMs !== undefined && !isStuck) await cluster.clock.sleep(agreeMs, abandon);
   // They come first, because other reads may repair a replica.
   const localAnswers =
     used !== null &&
     agreeMs !== undefined &&
     notReady === null &&
     !isCutShort &&
+    !isStuck &&
     (!stop.aborted || used.all.length <= fewKeysMax)
       ? await readLocally(cluster, { used, agreeMs, isSampled: plan.readsEveryKey !== true, signal: abandon })
       : null;
   load.look();
   const final = await readAllKeys(stage, {
     processes: idle,
-    timeLimitMs: finalReadsMs,
+    timeLimitMs: isStuck ? 0 : finalReadsMs,
     backsOff: hasLostNode || violations !== null,
     skipped: hasEndedEarly && notReady !== null ? cluster.unexpectedExits().map(({ node }) => node) : [],
     stop,
@@ -220,16 +222,16 @@ async function observeCluster(
   const finalCheck =
     system.finalCheck &&
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: notReady === null }));
-  const hasExit = cluster.unexpectedExits().some(({ isStuck }) => isStuck !== true);
+  const hasExit = cluster.unexpectedExits().some((exit) => exit.isStuck !== true);
   if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
   const mayWait = notReady === null && !hasEndedEarly && !isDecided() && stage.outages?.hasAny !== true;
   const { isVirtual } = traitsOf(plan.environment);
   const activity =
     plan.watchesRoles === true ? await watchRoles(cluster, { ops, isVirtual, mayWait, signal: stopOrAbandon }) : null;
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
-  const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);
+  const digests = system.digest === undefined ? null : await waitForDigests(cluster, isStuck ? 0 : waitMs, abandon);
   await watch.look();
-  if (reports !== null && notReady === null && !hasEndedEarly)
+  if (reports !== null && notReady === null && !hasEndedEarly && !isStuck)
     await waitForAnswers(cluster, reports, { timeoutMs: digestsMs - waitMs, signal: abandon });
   guard.look();
 

@@ -1,16 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { knownVariable } from '../failure/adapters/known-today.ts';
+import type { HuntedSystem } from '../hunt/index.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 
 /** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
-function system({ script = 'true', keptWrites = 1e6 }) {
+function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6 }) {
   const store = mkdtempSync(join(tmpdir(), 'violation-watch-'));
   onTestFinished(() => rmSync(store, { recursive: true, force: true }));
   const file = join(store, 'store.mjs');
@@ -18,12 +19,15 @@ function system({ script = 'true', keptWrites = 1e6 }) {
     file,
     `const values = new Map(), elements = [];
      let writes = 0, gaps = 0;
-     const register = async (f, value, key) =>
-       f === 'write' ? void (++writes > ${keptWrites} || values.set(key, value)) : (values.get(key) ?? null);
+     const register = async (f, value, key) => {
+       if (f === 'write' && writes >= ${takenWrites}) throw new Error('it is stuck');
+       return f === 'write' ? void (++writes > ${keptWrites} || values.set(key, value)) : (values.get(key) ?? null);
+     };
      const set = async (f, value) =>
        f === 'add' ? void elements.push(value) : elements.slice(elements.length > 30 && gaps++ === 0 ? 1 : 0);
      export default {
        nodes: 1,
+       promisesRecovery: ${takenWrites < 1e6},
        process: () => 'sleep 5; ${script}; exec sleep 1000',
        ready: async () => true,
        without: ['cas'],
@@ -36,7 +40,13 @@ function system({ script = 'true', keptWrites = 1e6 }) {
     const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
     const files = runFiles(join(store, 'latest'));
     const seconds = ((await readHistory(files.history)).ops.at(-1)?.timeNs ?? 0) / 1e9;
-    return { stdout, seconds, plan: readPlan(files), hash: readSimulationRecord(files)?.hash };
+    return {
+      stdout,
+      seconds,
+      directory: realpathSync(files.directory),
+      plan: readPlan(files),
+      hash: readSimulationRecord(files)?.hash,
+    };
   };
   const common = `--system ${file} --environment sim --nemesis pause --rate 10 --seed 1`;
   const run = (options: string) => call(`run ${common} --time-limit 40 --end-at violation ${options}`);
@@ -51,6 +61,18 @@ describe('a run that ends at its first violation', { tags: ['simulator'] }, () =
     const { stdout, seconds } = await system({ script }).run(options);
     expect(stdout).toMatch(text);
     expect(seconds).toBeLessThan(20);
+  });
+
+  test('is made by the experiments for a stuck cluster, which need no final reads', async () => {
+    const { call, common } = system({ takenWrites: 10 });
+    const found = await call(`hunt ${common} --workload register --nemesis-interval 2 --seeds 1 --workers 1 --json`);
+    const [explained] = (JSON.parse(found.stdout) as HuntedSystem).failures[0]?.explanations ?? [];
+    expect(explained).toMatchObject({ kind: expect.stringMatching(/^stuck/), needsNoFault: true });
+    const again = await call(`replay ${explained?.directories.result}`);
+    expect(again.stdout).toMatch(/^INVALID: the same run/);
+    const hasFinalReads = (directory: unknown): boolean =>
+      readFileSync(runFiles(String(directory)).history, 'utf8').includes('"final":true');
+    expect([found.directory, explained?.directories.result].map(hasFinalReads)).toEqual([true, false]);
   });
 
   test('is made by a hunt, unless that goes on, and its command repeats it', async () => {

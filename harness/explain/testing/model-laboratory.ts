@@ -18,6 +18,7 @@ export function modelLaboratory(
   return {
     plans,
     left: () => budget - plans.length,
+    repeats: async () => true,
     run: async (plan) => {
       plans.push(plan);
       const waits = new Map(

@@ -1,0 +1,166 @@
+/** The sentences of an explanation. It decides nothing: each of them says one field of a `Conclusion`. */
+
+import { assertNever, counted } from '#foundation';
+import { shortName } from '#nemesis';
+import { functionOfSite, SITE } from '#simulator';
+import { stackText } from '../judge/crash.ts';
+import { dataLossSentence, type Explained, type Trigger } from '../report/explained.ts';
+import type { Conclusion, EnoughHolds, EnoughRound, Gap, HoldTrigger, Spared, StepTrigger } from './conclusion.ts';
+import type { Difference, Twin } from './milder-twins.ts';
+import { roundWords, triggerWords } from './step-words.ts';
+
+/** `lines`: each question that was asked, with its answer. `remedy`: what to do if the experiments were cut short. */
+type Asking = Readonly<{ lines: readonly string[]; remedy: string }>;
+
+const withoutWait = 'Without this wait, and with everything before it unchanged, the run passes.';
+/** The first that fits. */
+const moments = [
+  [SITE.afterUnlock, 'just after it has released a lock'],
+  [SITE.beforeSync, 'just before it uses a lock, a channel or an atomic value'],
+  [SITE.store, 'just before it writes to memory'],
+  [SITE.load, 'just before it reads from memory'],
+] as const;
+
+/** Pure. */
+export function explanationWords(concluded: Conclusion, { lines, remedy }: Asking): Explained {
+  const { trigger, enough, notNeeded, gaps, isUnfinished, ...facts } = concluded;
+  return {
+    version: 1,
+    ...facts,
+    trigger: trigger && triggerOf(trigger, facts.needsDataLoss),
+    enough: enough && { ...enough, steps: stepsWords(enough.steps) },
+    notNeeded: notNeeded.map(sparedWords),
+    gap: gaps.length === 0 ? null : gaps.map((gap) => gapSentence(gap, remedy)).join(' '),
+    ...(isUnfinished && lines.length > 0 && { soFar: lines }),
+    runs: lines.length,
+  };
+}
+
+/** The sentence about the passing twin that is stored; null: there is none. */
+export function passingTwinSentence({ trigger, directories }: Conclusion): string | null {
+  if (directories.passingTwin === null) return null;
+  return trigger?.kind === 'step' ? `${differenceWords(trigger.nearest)}, the run passes.` : withoutWait;
+}
+
+/** The beginning of a sentence about a twin. */
+export function differenceWords(difference: Difference): string {
+  switch (difference.kind) {
+    case 'muted':
+      return 'Without this step, and with everything before it unchanged';
+    case 'one-part':
+      return `With only the ${difference.fault} of these faults`;
+    case 'kill':
+      return 'With a kill in place of the power failure';
+    case 'one-role':
+      return `With only ${difference.role} hit`;
+    case 'two-roles': {
+      const [one, other] = difference.ends;
+      return `With only the links ${one === other ? `within ${one}` : `between ${one} and ${other}`} hit`;
+    }
+    case 'one-node':
+      return 'With only one of these nodes hit';
+    case 'error-once':
+      return 'If only the first call gets the error';
+    case 'across-call':
+      return `If the node ends just ${difference.side} that ${difference.call}`;
+    default:
+      return assertNever(difference);
+  }
+}
+
+function triggerOf(trigger: StepTrigger | HoldTrigger, needsDataLoss = false): Trigger {
+  const told = trigger.kind === 'step' ? stepTrigger(trigger, needsDataLoss) : holdTrigger(trigger);
+  return { ...told, ...(trigger.isOfShortRun && { isOfShortRun: true }) };
+}
+
+function stepTrigger({ step, call, plan, isOfShortRun, otherCase, twins }: StepTrigger, needsLoss: boolean): Trigger {
+  const where = isOfShortRun ? 'In that run' : 'With no fault after this step';
+  const sentences = ({ difference, run }: Twin): readonly string[] => [
+    `${differenceWords(difference)}, the run ${run.outcome === 'passes' ? 'passes' : 'fails too'}.`,
+    ...(difference.kind === 'kill' && needsLoss ? [dataLossSentence] : []),
+  ];
+  return {
+    window: step.index + 1,
+    text: triggerWords(step, call, plan),
+    atMs: Math.round(step.effectMs),
+    twins: [...(otherCase ? [`${where}, the failure is: ${otherCase.sentence}`] : []), ...twins.flatMap(sentences)],
+  };
+}
+
+function holdTrigger({ hold: { node, atMs, traits, stack, others, related, sharesMemory } }: HoldTrigger): Trigger {
+  const moment = moments.find(([trait]) => (traits & trait) !== 0)?.[1];
+  const places = [...new Set(others.map((frame) => stackText([frame])))].join(', ');
+  const rivals = others.length === 1 ? 'another thread runs' : 'other threads run';
+  const relation = sharesMemory ? 'uses the same memory in' : 'has come from';
+  return {
+    window: 0,
+    text: `a thread of ${node} waits in ${stackText(stack)}${moment === undefined ? '' : `, ${moment}`}`,
+    atMs: Math.round(atMs),
+    twins: [
+      ...(places === '' ? [] : [`Meanwhile ${rivals} ${places}.`]),
+      ...(related === null ? [] : [`The first thread ${relation} ${stackText([related])}.`]),
+      withoutWait,
+    ],
+  };
+}
+
+function stepsWords(steps: EnoughRound | EnoughHolds): readonly string[] {
+  if (steps.kind === 'round') return roundWords(steps.round, steps.plan);
+  const { sites, last, during } = steps;
+  const placeOf = (site: string): string =>
+    site === last?.site ? stackText(last.stack.slice(0, 1)) : shortName(functionOfSite(site));
+  const waits = `threads that wait in ${[...new Set(sites.map(placeOf))].join(' and in ')}`;
+  if (during === null) return [waits];
+  if (during.enough !== null) return [`${waits}, during ${stepsWords(during.enough.steps).join('; then ')}`];
+  return [`${waits}, during the faults of the run${during.trigger ? ` up to ${triggerOf(during.trigger).text}` : ''}`];
+}
+
+function sparedWords(spared: Spared): string {
+  switch (spared.kind) {
+    case 'data-loss':
+      return 'the loss of unsynced data';
+    case 'holds':
+      return 'the holds of threads';
+    case 'all-faults':
+      return 'any other fault';
+    case 'later-faults':
+      return `${counted(spared.count, 'later fault')} of the run`;
+    case 'other-faults':
+      return `${counted(spared.count, 'other fault')} of the run`;
+    case 'other-places':
+      return `the holds at ${counted(spared.count, 'other place')}`;
+    case 'one-part':
+      return 'the fault that overlapped it';
+    case 'one-role':
+      return 'the same fault on the other roles';
+    case 'two-roles':
+      return 'the same fault on the other links';
+    case 'one-node':
+      return 'the same fault on the other nodes';
+    case 'error-once':
+      return 'the errors after the first';
+    default:
+      return assertNever(spared);
+  }
+}
+
+function gapSentence(gap: Gap, remedy: string): string {
+  switch (gap.kind) {
+    case 'cut-short':
+      return `A time limit or Ctrl-C has stopped the experiments. ${gap.hasControl ? '' : 'The failure may need no fault at all. '}${remedy}`;
+    case 'ended-early':
+      return 'The experiments ended when the sort of the trigger was clear. "shrink" makes them all.';
+    case 'not-again':
+      return 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.';
+    case 'not-repeated':
+      return 'No step is called the trigger, because the system does not repeat: two runs of one plan differed. "replay" shows where.';
+    case 'no-twin':
+      return 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
+    case 'only-timing':
+      return 'Threads were held too. No few places were shown to be enough, so the holds may only have shifted the timing.';
+    case 'last-hold':
+      return `The last hold that the failure needs is on ${gap.hold.node}, in ${stackText(gap.hold.stack)}.`;
+    default:
+      return assertNever(gap);
+  }
+}
