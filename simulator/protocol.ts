@@ -3,7 +3,7 @@
  * nodes. The controller runs the clients and the faults as in any run, but it is supervised too, so its time is virtual.
  */
 
-import type { Secrets } from '#foundation';
+import type { Branch, Secrets } from '#foundation';
 import type {
   CallRule,
   Command,
@@ -28,6 +28,7 @@ import type { UserFolders } from './user-folders.ts';
 /** The first line of the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
   seed: number;
+  branch?: Branch | undefined;
   /** The wall time at the start, since 1970. */
   epochSeconds: number;
   /** The nodes, and after them the side services. */

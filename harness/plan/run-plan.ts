@@ -1,4 +1,5 @@
 import type { Delivery } from '#checker';
+import type { Branch } from '#foundation';
 import type { AppendOptions, Role } from '#interfaces';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
@@ -53,6 +54,8 @@ export type RunPlan = Readonly<
     lacked?: readonly string[];
     /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
     holds?: Omit<HoldLimits, 'only'>;
+    /** Where the simulator and the clients change to another seed (default: nowhere). */
+    branch?: Branch;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }

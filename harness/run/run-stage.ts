@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { seededRng } from '#foundation';
+import { branchingRng } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
 import { playsScenes } from '#nemesis';
 import { needsFinalRead } from '#workloads';
@@ -55,7 +55,7 @@ export class RunStage implements AsyncDisposable {
     this.cluster = cluster;
     this.quorums = quorums;
     this.workload = workload;
-    this.rng = seededRng(plan.seed);
+    this.rng = branchingRng(plan.seed, plan.branch, () => cluster.clock.nowNs());
     this.warmUp =
       plan.warmUpMs === undefined || plan.operations !== undefined ? null : new WarmUp(plan, workload, profile);
     this.receipts = profile.receipts === undefined ? null : new Receipts();

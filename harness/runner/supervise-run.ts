@@ -141,6 +141,7 @@ async function simulate(
   const end = await superviseWithOnce(
     {
       seed: plan.seed,
+      branch: plan.branch,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
       ...(await simulatedHosts(system, {
         files,
