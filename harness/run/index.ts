@@ -6,6 +6,7 @@
  * Invariant: an operation whose outcome is in doubt is recorded as `info`.
  */
 
+export { type BuildDifference, buildDifference, type FirstDifference } from './build-difference.ts';
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
 export { bundledYaml, findDefinition } from './definition-place.ts';

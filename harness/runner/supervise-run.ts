@@ -153,6 +153,7 @@ async function simulate(
       leaderLog: profile.oracles?.leaderLog,
       restsIdleMonitors: (plan.when ?? plan.races ?? plan.processors) !== undefined,
       processors: plan.processors,
+      isComparable: plan.isComparable,
       holds: { ...plan.holds, ...(typeof plan.races === 'object' && { only: plan.races }) },
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
       hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,

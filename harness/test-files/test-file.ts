@@ -52,6 +52,7 @@ export const optionNames: readonly string[] = [
   'start-date',
   'races',
   'processors',
+  'timing',
   'rate',
   'concurrency',
   'pipeline',

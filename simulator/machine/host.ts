@@ -95,11 +95,13 @@ export class Host {
     this.hasOwnLoopback = world.request.networks?.[name]?.ownLoopback === true;
     this.rng = world.rng.fork(`threads of ${name}`);
     const bootNs = (index + 1) * 1000 * SECOND;
+    // Log lines read the clock too.
+    const usualStepNs = world.request.isComparable === true ? 0 : clockStepNs.usual;
     this.clock = new HostClock(world.agenda, {
       path: `${own}/clock`,
       epochSeconds: world.request.epochSeconds,
       bootNs,
-      stepNs: this.isNode ? (world.request.clockStepNs ?? clockStepNs.usual) : 0,
+      stepNs: this.isNode ? (world.request.clockStepNs ?? usualStepNs) : 0,
     });
     this.log = new HostLog(this);
     this.memory = new HostMemory(this);

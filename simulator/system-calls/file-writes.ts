@@ -20,6 +20,7 @@ import { isAppendOnly } from '../machine/sdk-output.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
+import { isLogText } from './log-writes.ts';
 import { diskOf, sync } from './syncs.ts';
 
 export const fileWriteCalls: Handlers = handlers({
@@ -37,6 +38,7 @@ export const fileWriteCalls: Handlers = handlers({
     const file = thread.inspect(descriptor);
     if (file?.isFile !== true || size < 0) return;
     const disk = diskOf(thread, file);
+    if (disk) thread.world.trace.addEffect(thread.host, 'truncation', size);
     if (disk) disk.truncate(file, size, () => thread.execute());
     else if (isAppendOnly(readlinkSync(`/proc/self/fd/${file.copy}`))) thread.answer(0);
   },
@@ -73,13 +75,21 @@ export function writeFile(
   const isShort = room > 0 && room < length && mayBeShort;
   const error = disk.errorOf(room < length && !isShort);
   if (error !== 0) return thread.answer(-error);
+  const isData = thread.world.request.isComparable === true && !isLogText(thread);
   const run = (): number => thread.execute(isShort ? { size: room } : undefined);
   const written = disk.unsynced(file).write({ from, to: from + length }, run);
   if (written <= 0) return;
+  if (isData) thread.world.trace.addEffect(thread.host, 'write', written, () => writtenBytes(thread));
   disk.touch(file.inode);
   if ((flags & O_DSYNC) === 0) return;
   const parts = [{ inode: file.inode, range: { from, to: from + written } }];
   sync(thread, disk, { parts, isDataOnly: (flags & constants.O_SYNC) !== constants.O_SYNC }, { result: written });
+}
+
+/** Those of a copy from another file are not known. */
+function writtenBytes({ callName, memory, args }: Thread): Buffer {
+  const spans = callName.includes('write') ? spansOf(memory, args) : [];
+  return Buffer.concat(spans.map(({ address, length }) => memory.read(address, length)));
 }
 
 /** Whether the kernel copies between two file systems depends on its version. Here it never does. */

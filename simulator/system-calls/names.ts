@@ -60,6 +60,7 @@ function recordName(
     return true;
   };
   if (disk?.names.has(target) !== true) return void change();
+  thread.world.trace.addEffect(thread.host, 'name', 0, () => `${source} ${target}`);
   if (from !== null) thread.host.announce('rename');
   if (!isExchange || source === null) disk.names.record(target, source, change);
   else if (change()) disk.names.recordExchange(target, source);

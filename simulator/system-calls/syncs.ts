@@ -50,10 +50,12 @@ export function sync(
 ): void {
   if (disk === null) return thread.answer(result);
   thread.host.announce('sync');
+  thread.world.trace.addEffect(thread.host, 'sync');
   const endSync = disk.beginSync(request);
   const noteEnd = thread.host.isNode ? thread.world.inspector?.capture?.sync(thread) : undefined;
   const end = (isDone: boolean): void => {
     endSync(isDone);
+    if (isDone) thread.world.trace.addEffect(thread.host, 'synced');
     noteEnd?.(isDone);
   };
   const onEnd = (): void => end(false);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { clientsSender } from '#nemesis';
 import { callName } from '#simulator/tracer/call-numbers';
-import { noReceiver, packetKinds, record } from './trace-record.ts';
+import { localEffects, noReceiver, onOwnHost, packetKinds, record } from './trace-record.ts';
 
 /** The first records that differ, in words; null: that trace has ended. `number` counts from 1. `atNs`: the time of the earlier one. */
 export type TraceDifference = Readonly<{ number: number; atNs: number; one: string | null; other: string | null }>;
@@ -32,6 +32,8 @@ function recordText(bytes: Buffer, nodes: readonly string[]): string {
     return `${time}, thread ${subject} of ${name(record.host)} calls ${callName(kind)}`;
   }
   const checksum = bytes.readUInt32LE(record.checksum).toString(16);
+  if (bytes.readUInt8(record.receiver) === onOwnHost)
+    return `${time}, ${localEffects[kind]} on ${name(record.host)} (${subject}, checksum ${checksum})`;
   const data = `${packetKinds[kind] === 'UDP' ? 'a datagram of ' : ''}${subject} bytes (checksum ${checksum})`;
   const what = subject === 0 ? packetKinds[kind] : data;
   return `${time}, ${what} from ${name(record.host)} to ${name(record.receiver)}`;

@@ -3,7 +3,15 @@ import { appendFileSync } from 'node:fs';
 import { crc32, gzipSync } from 'node:zlib';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
-import { noReceiver, type PacketKind, packetKinds, record } from './trace-record.ts';
+import {
+  type LocalEffect,
+  localEffects,
+  noReceiver,
+  onOwnHost,
+  type PacketKind,
+  packetKinds,
+  record,
+} from './trace-record.ts';
 
 const recordsPerBlock = 16_384;
 
@@ -29,6 +37,13 @@ export class Trace {
   addPacket(from: Host, to: Host, kind: PacketKind, data: Buffer): void {
     this.packets += 1;
     this.#add(from, to.index, packetKinds.indexOf(kind), data.length, data.length === 0 ? 0 : crc32(data));
+  }
+
+  /** Only a comparable run has these, and only until its end. */
+  addEffect(host: Host, kind: LocalEffect, size = 0, data?: () => Buffer | string): void {
+    const { request, end } = host.world;
+    if (request.isComparable === true && end === null && (host.isNode || kind === 'history'))
+      this.#add(host, onOwnHost, localEffects.indexOf(kind), size, data === undefined ? 0 : crc32(data()));
   }
 
   /** Returns the hash. */

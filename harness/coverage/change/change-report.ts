@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import type { BuildDifference } from './changed-functions.ts';
+import type { CodeDifference } from './changed-functions.ts';
 
 /** How a server differs from the baseline. `obstacle` continues a sentence that begins with the name. */
 export type ProgramChange = ComparedProgram | Readonly<{ name: string; obstacle: string }>;
@@ -10,7 +10,7 @@ type ComparedProgram = Readonly<{
   /** The changed and the new ones. `unknown`: it was never called, but code that may be an inlined copy of it ran. */
   functions: readonly Readonly<{ name: string; isNew: boolean; state: 'ran' | 'untested' | 'unknown'; runs: number }>[];
   removed: readonly string[];
-  lacks: BuildDifference['lacks'];
+  lacks: CodeDifference['lacks'];
   /** Phrases for its code that was not compared. */
   leftOut: readonly string[];
 }>;

@@ -5,7 +5,7 @@ import type { CoverageOption } from '../../plan/tested-system.ts';
 import { NotCoverable, type ProgramBlocks } from '../blocks.ts';
 import { readBuild } from './build.ts';
 import type { ProgramChange } from './change-report.ts';
-import { type BuildDifference, changedFunctions } from './changed-functions.ts';
+import { type CodeDifference, changedFunctions } from './changed-functions.ts';
 
 /** A changed function that a run has reached. `atNs`: the first time, in its history. */
 export type ReachedChange = Readonly<{ name: string; atNs: number }>;
@@ -14,9 +14,9 @@ export type ReachedChange = Readonly<{ name: string; atNs: number }>;
 type OldProgram = { readonly name: string; readonly descriptor: number; isServer: boolean };
 
 /** `runs`: how many have reached each function. `likely`: the functions of which a likely copy has run. */
-type Compared = BuildDifference & Readonly<{ runs: Map<string, number>; likely: Set<string> }>;
+type Compared = CodeDifference & Readonly<{ runs: Map<string, number>; likely: Set<string> }>;
 
-const noDifference: BuildDifference = { functions: [], removed: [], lacks: null };
+const noDifference: CodeDifference = { functions: [], removed: [], lacks: null };
 
 /** The functions that differ from the baseline, and the runs of this hunt that have reached them. */
 export class Change implements Disposable {
@@ -100,7 +100,7 @@ export class Change implements Disposable {
     { name, path }: NewProgram,
     { language }: ProgramBlocks,
     signal: AbortSignal,
-  ): Promise<BuildDifference> {
+  ): Promise<CodeDifference> {
     if (language !== 'c' && language !== 'go') throw new NotCoverable('is not written in C, C++ or Go');
     if (process.arch !== 'x64') throw new NotCoverable('is not built for x86-64');
     const all = [...this.#old.values()];

@@ -15,14 +15,14 @@ export type ChangedFunction = Readonly<{
 }>;
 
 /** `lacks`: what would tell inlined functions apart for sure; null: nothing is missing. */
-export type BuildDifference = Readonly<{
+export type CodeDifference = Readonly<{
   functions: readonly ChangedFunction[];
   removed: readonly string[];
   lacks: 'debug information' | 'sources' | null;
 }>;
 
 /** The functions of the source whose machine code differs between two builds. @throws NotCoverable */
-export async function changedFunctions(old: Build, now: Build): Promise<BuildDifference> {
+export async function changedFunctions(old: Build, now: Build): Promise<CodeDifference> {
   const hosts = await differingHosts(old, now);
   const differing = new Set(hosts.map(({ name }) => name));
   const [compiledBefore, compiled] = [byName(old.functions), byName(now.functions)];
