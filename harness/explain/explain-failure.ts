@@ -90,8 +90,21 @@ export async function openExperiments(
   { files, plan, open }: FailingRun,
   request: ExperimentsRequest,
 ): Promise<Experiments> {
+  const found = await failedRun({ files, plan }, request.violation);
+  // If a run has several violations, or the answers decide whether it is new, the later violations of an experiment matter too.
+  const isOnly = (await storedViolations(run.files)).length === 1 && request.ignored.length === 0;
+  const endsEarly = run.plan.endsAtViolation !== true && isOnly && request.suspected === undefined;
+  return new Experiments({
+    ...request,
+    open: run.open,
+    found,
+    endsEarly,
+    budget: Math.max(budget.least, budget.runs * found.cost),
+  });
+}
+
+export async function failedRun({ files, plan }: Omit<FailingRun, 'open'>, violation: Violation): Promise<Failed> {
   const { ops } = await readHistory(files.history);
-  const { violation } = request;
   const course = {
     steps: begunSteps(ops, plan),
     waits: waitsIn(ops),
@@ -100,17 +113,7 @@ export async function openExperiments(
     mentionedMs: mentionedMs(ops, violation),
     intactMs: lastIntactMs(ops, violation),
   };
-  const found: Failed = { outcome: 'fails', plan, files, cost: simulationCost(files), ...course };
-  // If a run has several violations, or the answers decide whether it is new, the later violations of an experiment matter too.
-  const isOnly = (await storedViolations(files)).length === 1 && request.ignored.length === 0;
-  const endsEarly = plan.endsAtViolation !== true && isOnly && request.suspected === undefined;
-  return new Experiments({
-    ...request,
-    open,
-    found,
-    endsEarly,
-    budget: Math.max(budget.least, budget.runs * found.cost),
-  });
+  return { outcome: 'fails', plan, files, cost: simulationCost(files), ...course };
 }
 
 /** Removes the runs of the other failures that nobody `takes`. One run may have several of them, or belong to the explanation. */

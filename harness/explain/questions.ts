@@ -185,7 +185,7 @@ async function struckIn({ steps, callOf }: Failed, index: number): Promise<Trigg
   return step === undefined ? null : { step, call: (await callOf?.(step)) ?? null };
 }
 
-function withWaits(rounds: readonly Round[], { waits }: Failed): readonly Round[] {
+export function withWaits(rounds: readonly Round[], { waits }: Failed): readonly Round[] {
   return rounds.map((round) => ({
     ...round,
     steps: round.steps.map((one) => ({ ...one, wait: waits.get(one.index) })),

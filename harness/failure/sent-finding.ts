@@ -1,5 +1,6 @@
 import { shellQuoted } from '#foundation';
 import type { KnownBug } from '#interfaces';
+import type { BuildDifference } from '../run/build-difference.ts';
 import { fingerprintOfCheck } from './fingerprint.ts';
 import { fingerprintToList } from './known-findings.ts';
 import { type Violation } from './violation.ts';
@@ -11,6 +12,8 @@ export type Standing = Readonly<{
   knownAs?: string;
   /** What runs have shown about that, as a part of a sentence. Absent: none were needed. */
   evidence?: string;
+  /** The first one between its run and that of the baseline, before the violation. Absent: the two were not compared. */
+  difference?: Exclude<BuildDifference, { kind: 'unknown' }>;
 }>;
 
 /** One finding of a command. `directory`: that of its run. `reproduce`: the command that repeats it. */

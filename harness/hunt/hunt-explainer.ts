@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { tellingSorts } from '#nemesis';
 import { type Avoided, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
 import { type Confirmation, type ConfirmRequest, confirmFailure } from '../explain/confirm-failure.ts';
 import type { Experiments } from '../explain/experiments.ts';
@@ -42,6 +43,9 @@ export type ExplainerParts = Readonly<{
   baselineName: string | null;
   /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
   takeOther: (other: SideFailure) => boolean;
+  /** As in `Triage`. */
+  sharesTrigger: (run: FailingRun, violation: Violation, failure: ExplainedFailure) => Promise<boolean>;
+  hasTimeForRun: () => boolean;
   memory: MemoryFolders | undefined;
   say: (line: string) => void;
 }>;
@@ -52,6 +56,8 @@ type Circumstances = Readonly<Record<'goesOn' | 'isOwnPage', boolean>>;
 /** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
 const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
 const explanationsMax = 3;
+/** A finding of the baseline is explained when it comes again, or if it is in one of so many first runs. A rarer one hides little. */
+const earlyRuns = 3;
 /** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
 const checkingEvery = 8;
 /** A finding that comes in so many of so many runs is avoided more widely. */
@@ -142,21 +148,35 @@ export class HuntExplainer implements Disposable {
       const isKnown =
         tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind) && (goesOn || !isNew(violation));
       const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
-      const isWanted = (finding.first === run || hasReturned) && !isKnown && tries < explanationsMax;
+      const isOld = violation.standing?.is === 'baseline';
+      const isDue = isOld ? this.#isInTheWay(finding, run) : finding.first === run;
+      const isWanted = (isDue || hasReturned) && !isKnown && tries < explanationsMax;
       const isOwnPage = violation.kind === run.kind && finding.first === run;
       // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
       const mayBeOther =
         saysLittle(violation) && (run.hasHolds === true || finding.explanations.some(({ racing }) => racing));
       const mayExplain = isWanted && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
-      const failure =
+      const made =
         violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
+      const failure = made !== null && isOld && goesOn ? await this.#shared(run.directory, violation, made) : made;
       if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
-      if (violation.standing?.is === 'baseline' && goesOn)
-        this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
+      if (isOld && goesOn) this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
       const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
       if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
       if (hasReturned && !hasLearned && run.hasHolds === true) this.#widenRace(finding);
     }
+  }
+
+  #isInTheWay({ runs, explanations }: Finding, { number }: HuntedPlan): boolean {
+    return explanations.length === 0 && (runs.length > 1 || number <= earlyRuns) && this.#parts.hasTimeForRun();
+  }
+
+  /** The explanation of an old violation. Null: the baseline lacks its trigger, so it belongs to another finding. */
+  async #shared(directory: string, violation: Violation, failure: ExplainedFailure): Promise<ExplainedFailure | null> {
+    const { sharesTrigger, runner, deadline } = this.#parts;
+    if (!(await sharesTrigger(this.#failingRun(directory), violation, failure))) return null;
+    // The memory must not keep a trigger that the baseline had no time to try.
+    return runner.stop.aborted || deadline.aborted ? { ...failure, avoided: null } : failure;
   }
 
   async #explain(
@@ -174,6 +194,9 @@ export class HuntExplainer implements Disposable {
     say(`${tries === 0 ? 'found' : 'found again, although its trigger was avoided'}: ${violation.sentence}`);
     if (finding.first === run) say(`  ${run.directory}`);
     if (!isOver) say('  experiments now look for its trigger; Ctrl-C ends with what is known');
+    const oldSorts = record.findings.all
+      .filter((old) => old.violation.standing?.is === 'baseline' && old.kinds.has(violation.kind))
+      .flatMap(({ explanations }) => explanations[0]?.needs ?? []);
     const startMs = performance.now();
     const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(Math.ceil(this.#leftMs(0)))] : [];
     const failure = await explainFailure(this.#failingRun(run.directory), {
@@ -186,6 +209,8 @@ export class HuntExplainer implements Disposable {
       deadline: AbortSignal.any([deadline, ...share]),
       ignored: record.findings.unavoidable,
       knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
+      // Without this, the experiments could drift to a bug of the baseline with the same violation.
+      ...(oldSorts.length > 0 && saysLittle(violation) && { suspected: tellingSorts(oldSorts) }),
       // Of an old finding the hunt needs only the trigger, to avoid it.
       ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
     });

@@ -14,7 +14,7 @@ import { type PlannedTest } from '../plan/tested-system.ts';
 import { Baseline } from '../triage/baseline.ts';
 import { isNew } from '../triage/suspect.ts';
 import { Triage } from '../triage/triage.ts';
-import { HuntExplainer } from './hunt-explainer.ts';
+import { type ExplainerParts, HuntExplainer } from './hunt-explainer.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
 import type { KnownTrigger } from './known-triggers.ts';
 import type { Finding } from './report/findings.ts';
@@ -49,7 +49,7 @@ export class HuntFindings implements Disposable {
     const { baseline: old, combinations, say } = parts;
     if (old === undefined) return new HuntFindings(parts, null, null);
     say(`findings are compared with the baseline ${old.title}`);
-    const baseline = new Baseline({ ...parts, system: old });
+    const baseline = new Baseline({ ...parts, system: old, canEndEarly: combinations.canEndEarly });
     const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)), change);
     return new HuntFindings(parts, baseline, name);
   }
@@ -63,7 +63,13 @@ export class HuntFindings implements Disposable {
     this.#triage =
       baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline });
     const takeOther = (other: SideFailure): boolean => this.setAside(other);
-    this.#explainer = explains ? new HuntExplainer({ ...parts, memory, known, baselineName, takeOther }) : null;
+    const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'hasTimeForRun'> = {
+      sharesTrigger: async (...given) => (await this.#triage?.sharesTrigger(...given)) ?? true,
+      hasTimeForRun: () => this.hasTimeForRun,
+    };
+    this.#explainer = explains
+      ? new HuntExplainer({ ...parts, ...ofTriage, memory, known, baselineName, takeOther })
+      : null;
   }
 
   get goesOn(): boolean {

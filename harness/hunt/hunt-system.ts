@@ -112,6 +112,7 @@ export async function huntSystem(
   const passesFindings = continues || known.length > 0 || baseline !== undefined;
   // A run that ended at an old violation would hide a new one that comes later.
   const earlyEnd = combinations.canEndEarly && !passesFindings && { endsAtViolation: true };
+  const timing = combinations.canCompare && baseline !== undefined && { isComparable: true };
   const record = new HuntRecord(system.name, opened, { continues: passesFindings });
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
@@ -167,7 +168,9 @@ export async function huntSystem(
   await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) =>
-        values.withoutRefused(avoiding({ ...draws.races.withoutRefused(draws.draw(seed)), ...earlyEnd, ...sparing })),
+        values.withoutRefused(
+          avoiding({ ...draws.races.withoutRefused(draws.draw(seed)), ...earlyEnd, ...timing, ...sparing }),
+        ),
       run: async (drawn, { number, unwanted }) => {
         if (!findings.hasTimeForRun) return null;
         if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;

@@ -1,31 +1,26 @@
-/**
- * Tries the findings of a hunt on an earlier build. A changed program makes another run of each seed, so one passing run of the baseline
- * proves nothing, and one failing run proves little. The steps of a finding run on both programs with the same seeds, until the counts decide.
- */
+/** Tries the findings of a hunt on an earlier build. docs/contributing/search.md has the order of its questions. */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { counted, errorLine, orElse, UsageError } from '#foundation';
+import { errorLine, orElse, UsageError } from '#foundation';
 import { tellingSorts } from '#nemesis';
 import { type Change, reachedIn } from '../coverage/index.ts';
+import { type ExplainedFailure, failedRun } from '../explain/explain-failure.ts';
 import { type Standing } from '../failure/sent-finding.ts';
-import { isSameViolation, saysLittle, type Violation } from '../failure/violation.ts';
-import { faultSubject } from '../judge/proofs.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../failure/violation.ts';
 import { withMuted, withoutRaces } from '../lab/edit-plan.ts';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';
-import { laterSeed } from '../lab/later-seed.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
-import { type RetestAttempt, servedAttempt } from '../lab/served-attempt.ts';
-import { withPortableHolds } from '../plan/held-functions.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import { type SimulationOptions, simulatedWith } from '../plan/tested-system.ts';
-import { type RunResults } from '../report/write-report.ts';
+import { type BuildDifference, buildDifference } from '../run/build-difference.ts';
 import { programsOf } from '../run/kept-programs.ts';
-import { readJson, runFiles } from '../run/run-store.ts';
+import { readJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
-import { readPlan } from '../run/stored-run.ts';
-import { comparedRates, countsOf, type Pair, ratesText } from './failure-rates.ts';
-import { isSameStep, type Onset, onsetIn } from './onset.ts';
+import { Comparison } from './comparison.ts';
+import { explainedPlan } from './explained-plan.ts';
+import { isSameOnset, isSameStep, type Observed, observed } from './onset.ts';
+import { firstPairPlans, type PairPlan } from './pair-plans.ts';
 import { type Build, type Inputs, inputsOf, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
 import { type Suspect } from './suspect.ts';
 
@@ -44,28 +39,30 @@ export type BaselineSystem = Readonly<{
   sharedLaunch(plan: RunPlan): SharedLaunch | null;
 }>;
 
-/** `leftMs`: the time until the limit of the hunt. */
+/** `leftMs`: the time until the limit of the hunt. `canEndEarly`: whether a run can end at its first violation. */
 export type BaselineParts = Readonly<
-  { system: BaselineSystem; lab: Laboratory; leftMs: () => number } & Record<'say' | 'log', (line: string) => void>
+  { system: BaselineSystem; lab: Laboratory; leftMs: () => number; canEndEarly: boolean } & Record<
+    'say' | 'log',
+    (line: string) => void
+  >
 >;
 
 /** What the baseline has shown for one failing run. */
 type Twin = Readonly<{
   /** The standing that the files of the two builds give to each violation; null: they give none. */
   byFiles: Standing | null;
-  /** The kinds of violation that it has at the same step of the same plan and seed. */
-  shared: ReadonlySet<string>;
+  /** By the kind of a violation: the first difference between the builds before it. */
+  differences: ReadonlyMap<string, BuildDifference>;
+  /** The kinds of violation that it has in the very same run, and those that it has at the same step of that plan and seed. */
+  inSameRun: ReadonlySet<string>;
+  atSameStep: ReadonlySet<string>;
   /** The kinds that it has had with any steps of that run. */
   seen: Set<string>;
+  /** The runs of comparisons, by build and plan. The violations of one run ask for many of the same. */
+  runs: Map<string, Observed | null>;
 }>;
 
-/** A comparison gives up after so many seeds, or if so many runs of the baseline in a row say nothing. */
-const limits = { seeds: 32, inVain: 6 } as const;
-/** A failure at the same step is tried with so many seeds, or for this share of the time that is left, unless one speaks against it. */
-const secondLook = { seeds: 3, share: 1 / 4 } as const;
-
-/** For a failure whose step does not matter. */
-const anyOnset: Onset = { step: 0, operations: 0 };
+const inSameRun: Standing = { is: 'baseline', evidence: 'the baseline makes the same run, with the same violation' };
 const atSameStep: Standing = {
   is: 'baseline',
   evidence: 'the baseline fails at the same step of the same plan and seed',
@@ -84,8 +81,10 @@ export class Baseline {
   readonly #twins = new Map<string, Twin>();
   /** The kinds of violation that the tested program has had. */
   readonly #kindsNow = new Set<string>();
-  /** The kinds that a comparison has found to be old. They too are excused only if the baseline fails at the same step. */
+  /** The kinds that a comparison on real nodes has found to be old. They too are excused only if the baseline fails at the same step. */
   readonly #compared = new Set<string>();
+  /** The explanations whose steps both builds have run. */
+  readonly #comparedSteps = new WeakSet<ExplainedFailure>();
 
   constructor(parts: BaselineParts) {
     this.#parts = parts;
@@ -120,20 +119,24 @@ export class Baseline {
     return `baseline:${createHash('sha256').update(JSON.stringify(parts)).digest('hex')}`;
   }
 
-  async standingOf(suspect: Suspect): Promise<Standing> {
-    const { violation, run } = suspect;
-    const twin = this.#twins.get(run.files.directory) ?? (await this.#twinOf(suspect));
-    this.#twins.set(run.files.directory, twin);
-    if (twin.byFiles !== null) return twin.byFiles;
-    if (await this.#failsMoreEasily(suspect))
-      return {
-        is: 'undecided',
-        evidence: 'the baseline has it without any fault, and this build does not, so it may be another bug',
-      };
-    if (twin.shared.has(violation.kind) && this.#compared.has(violation.kind)) return atSameStep;
-    const standing = await this.#compare(suspect, twin);
-    if (standing.is === 'baseline') this.#compared.add(violation.kind);
-    return standing;
+  /** `isBrief`: whether the hunt has its answer already, so that only the same plan and seed are worth a run. */
+  async standingOf(suspect: Suspect, isBrief: boolean): Promise<Standing> {
+    const twin = await this.#twinOf(suspect);
+    const difference = twin.differences.get(suspect.violation.kind) ?? { kind: 'unknown' };
+    const standing =
+      twin.byFiles ??
+      (await this.#byTwin(suspect, twin)) ??
+      (isBrief
+        ? { is: 'undecided', evidence: 'the hunt ends at its first new finding, so this one was not compared' }
+        : await this.#byPairs(suspect, twin, difference));
+    return difference.kind === 'unknown' ? standing : { ...standing, difference };
+  }
+
+  /** Later runs avoid the trigger of an old violation, and that may be milder than the steps which the baseline has had. Null: it is old too. */
+  async standingOfTrigger(suspect: Suspect, failure: ExplainedFailure): Promise<Standing | null> {
+    const twin = await this.#twinOf(suspect);
+    if (twin.byFiles !== null || this.#comparedSteps.has(failure)) return null;
+    return this.#comparison(suspect, twin).secondLook(await explainedPlan(suspect, failure));
   }
 
   /** Whether it has had such a violation with the steps of this run of the tested program. */
@@ -146,24 +149,102 @@ export class Baseline {
     for (const sort of tellingSorts(needs)) this.#sorts.add(sort);
   }
 
+  /** What the same plan and seed show on the baseline. Null: too little. */
+  async #byTwin(suspect: Suspect, twin: Twin): Promise<Standing | null> {
+    const { violation, run } = suspect;
+    const { kind } = violation;
+    if (await this.#failsMoreEasily(suspect))
+      return {
+        is: 'undecided',
+        evidence: 'the baseline has it without any fault, and this build does not, so it may be another bug',
+      };
+    if (twin.inSameRun.has(kind)) return inSameRun;
+    if (!twin.atSameStep.has(kind)) return null;
+    if (readSimulationRecord(run.files) !== null || this.#compared.has(kind)) return atSameStep;
+    // Real nodes get no explanation, and so their second look cannot wait for one.
+    const standing = await this.#comparison(suspect, twin).secondLook(await explainedPlan(suspect, null));
+    if (standing === null) this.#compared.add(kind);
+    return standing ?? atSameStep;
+  }
+
+  async #byPairs(suspect: Suspect, twin: Twin, difference: BuildDifference): Promise<Standing> {
+    const { leftMs, canEndEarly } = this.#parts;
+    const { violation, run } = suspect;
+    const comparison = this.#comparison(suspect, twin);
+    // Another violation would end the runs before this one shows.
+    const others = (await storedViolations(run.files)).filter((one) => !mayFollow(one, violation));
+    const kinds = new Set([violation.kind, ...others.map(({ kind }) => kind), ...twin.seen]);
+    const plans = firstPairPlans(await failedRun(run, violation), difference);
+    const first = await comparison.first(canEndEarly && kinds.size === 1 ? plans.map(endingEarly) : plans);
+    if (first !== null) return first;
+    // The counts decide the status of the hunt, so the explanation must leave time for them.
+    const deadline = AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, leftMs() / 2), 2 ** 31 - 1)));
+    const failure = await suspect.explain({ suspected: saysLittle(violation) ? [...this.#sorts] : [], deadline });
+    if (failure !== null) this.#comparedSteps.add(failure);
+    const standing = await comparison.last(await explainedPlan(suspect, failure));
+    if (standing.is === 'baseline') this.#compared.add(violation.kind);
+    return standing;
+  }
+
+  #comparison({ violation, run: { plan }, attempt }: Suspect, { runs, seen }: Twin): Comparison {
+    const { say, log } = this.#parts;
+    return new Comparison({
+      violation,
+      plan,
+      say,
+      log,
+      run: async (build, one) => {
+        const key = JSON.stringify([build, one]);
+        const ended = runs.get(key) ?? (await (build === 'now' ? attempt(one) : this.#run(one)));
+        runs.set(key, ended);
+        for (const { kind } of (build === 'baseline' && ended?.violations) || []) seen.add(kind);
+        return ended;
+      },
+      // A bug that only the baseline has may end its runs before they get that far. A user's check comes last, and hides only its own messages.
+      mayHide: ({ kind, isCustom = false }) => !this.#kindsNow.has(kind) && (!isCustom || violation.isCustom === true),
+    });
+  }
+
   /** A baseline that fails anyway, for example because it lacks what a new check asks for, also fails at every step of a new bug. */
   async #failsMoreEasily({ violation, run, attempt }: Suspect): Promise<boolean> {
     if (this.#calm?.kinds.includes(violation.kind) !== true) return false;
     for (const plan of [this.#calm.plan, withMuted(withoutRaces(run.plan), () => true)])
-      if ((await attempt(plan))?.onset) return false;
+      if ((await attempt(plan))?.violations?.some((one) => isSameViolation(violation, one))) return false;
     return true;
   }
 
-  async #twinOf({ run: { files, plan } }: Suspect): Promise<Twin> {
+  async #twinOf({ run }: Suspect): Promise<Twin> {
+    const twin = this.#twins.get(run.files.directory) ?? (await this.#runTwin(run));
+    this.#twins.set(run.files.directory, twin);
+    return twin;
+  }
+
+  async #runTwin({ files, plan }: Suspect['run']): Promise<Twin> {
     const { system, lab } = this.#parts;
     const violations = await storedViolations(files);
     for (const { kind } of violations) this.#kindsNow.add(kind);
     const { attempt, judged, inputs } = (await this.#trial(plan)) ?? {};
-    const shared = new Set<string>();
+    const twin = {
+      differences: new Map<string, BuildDifference>(),
+      inSameRun: new Set<string>(),
+      atSameStep: new Set<string>(),
+      seen: new Set(attempt?.violations?.map(({ kind }) => kind)),
+      runs: new Map(),
+    };
     for (const violation of violations) {
+      if (!judged) break;
+      const { kind, atMs, isCustom = false } = violation;
+      // A user's check gives the time of an operation, and the harm may come much later.
+      const difference = buildDifference(files, judged.files, isCustom ? undefined : (atMs ?? undefined));
+      twin.differences.set(kind, difference);
       const same = attempt?.violations?.find((one) => isSameViolation(violation, one));
-      if (same && judged && (await isSameStep(plan, { files, violation }, { files: judged.files, violation: same })))
-        shared.add(violation.kind);
+      if (same === undefined) continue;
+      const sightings = [
+        { files, violation },
+        { files: judged.files, violation: same },
+      ] as const;
+      if (difference.kind === 'none' && (await isSameOnset(plan, ...sightings))) twin.inSameRun.add(kind);
+      else if (await isSameStep(plan, ...sightings)) twin.atSameStep.add(kind);
     }
     lab.settle(attempt?.directory ?? null, false);
     const builds = {
@@ -171,7 +252,6 @@ export class Baseline {
       baseline: { source: system.source, inputs: inputs ?? this.#firstInputs },
     };
     const launch = system.sharedLaunch(plan);
-    const twin = { shared, seen: new Set(attempt?.violations?.map(({ kind }) => kind)) };
     if (runsTestedFiles(builds, launch)) {
       const evidence = `${system.source} runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build`;
       return { ...twin, byFiles: { is: 'undecided', evidence } };
@@ -183,87 +263,10 @@ export class Baseline {
     };
   }
 
-  /**
-   * One failure at the same step may be chance, and the explanation may show that the tested program needs less. Later runs would avoid
-   * that easier trigger, so the baseline has to fail with it too.
-   */
-  async #compare(suspect: Suspect, twin: Twin): Promise<Standing> {
-    const { leftMs, log } = this.#parts;
-    const { violation, run } = suspect;
-    const isShared = twin.shared.has(violation.kind);
-    // The counts decide the status of the hunt, so the explanation must leave time for them.
-    const deadline = AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, leftMs() / 2), 2 ** 31 - 1)));
-    const question = isShared
-      ? { suspected: violation.after ?? [], endsAtSuspect: true }
-      : { suspected: saysLittle(violation) ? [...this.#sorts] : [] };
-    const { explained } = (await suspect.explain({ ...question, deadline })) ?? {};
-    const files = runFiles(explained?.directories.result ?? run.files.directory);
-    let plan: RunPlan = { ...withPortableHolds(readPlan(files)), isEdited: true };
-    // A race was measured at one instruction, which the baseline lacks. That rate would make an old race look new.
-    const { seeds = [], failedSeeds = [] } = (plan.races === undefined ? explained?.enough : null) ?? {};
-    const firstSeeds =
-      isShared && files.directory !== run.files.directory ? [...new Set([plan.seed, ...seeds])] : seeds;
-    const isReduced = Boolean(explained?.enough) || explained?.needsNoFault === true || plan.when === undefined;
-    const { proved } = readJson(files.results) as RunResults;
-    const faults = isReduced ? proved.filter((subject) => subject.startsWith(faultSubject(''))) : [];
-    const pairs: Pair[] = [];
-    const giveUp = (why: string): Standing => {
-      const { nowFirst, baselineKeptUp } = countsOf(pairs);
-      if (isShared && nowFirst <= baselineKeptUp + 1) return atSameStep;
-      return { is: 'undecided', evidence: `${ratesText(pairs)}; ${why}` };
-    };
-    const lookUntilMs = leftMs() * (1 - secondLook.share);
-    let inVain = 0;
-    for (let turn = 0; turn < limits.seeds; turn++) {
-      const hasLooked = turn >= secondLook.seeds || leftMs() < lookUntilMs;
-      if (isShared && hasLooked && countsOf(pairs).nowFirst === 0) return atSameStep;
-      const seeded = { ...plan, seed: firstSeeds[turn] ?? laterSeed(plan, turn) };
-      const old = await this.#run(seeded, violation);
-      if (old === null) return giveUp('the time ended');
-      for (const { kind } of old.violations ?? []) twin.seen.add(kind);
-      if (old.lacksHolds === true && plan.races !== 'all' && pairs.length === 0) {
-        // The baseline may have the same race in a function with another name.
-        plan = { ...plan, races: 'all' };
-        continue;
-      }
-      const doubt = old.onset === null ? this.#doubt(old, violation, faults) : null;
-      inVain = doubt === null ? 0 : inVain + 1;
-      if (inVain >= limits.inVain) return giveUp(`${counted(inVain, 'run')} of the baseline did not count: ${doubt}`);
-      if (doubt !== null) continue;
-      // The explanation has run its own seeds, and the step of a failure matters only if both programs fail.
-      const isKnown = seeds.includes(seeded.seed) && (old.onset === null || !failedSeeds.includes(seeded.seed));
-      const now = isKnown
-        ? { onset: failedSeeds.includes(seeded.seed) ? anyOnset : null }
-        : await suspect.attempt(seeded);
-      if (now === null) return giveUp('the time ended');
-      pairs.push({ now: now.onset ?? null, baseline: old.onset });
-      const evidence = ratesText(pairs);
-      log(`  it ${evidence}`);
-      const answer = comparedRates(pairs);
-      if (answer === 'more-often') return { is: 'new', evidence };
-      if (answer === null) continue;
-      if (isShared || isReduced || !saysLittle(violation)) return { is: 'baseline', evidence };
-      return giveUp('its steps are not known, so the baseline may fail for another reason');
-    }
-    return giveUp('these counts may be chance');
-  }
-
-  /** Why a run of the baseline does not show that it lacks a violation; null: it does. `faults`: the subjects that it has to prove. */
-  #doubt(attempt: RetestAttempt, wanted: Violation, faults: readonly string[]): string | null {
-    const { verdict, violations = [], proved, sentence } = attempt;
-    // A bug that only the baseline has may end its runs before they get that far. A user's check comes last, and hides only its own messages.
-    const mayHide = ({ kind, isCustom = false }: Violation): boolean =>
-      !this.#kindsNow.has(kind) && (!isCustom || wanted.isCustom === true);
-    if (verdict === 'unknown' || violations.some(mayHide)) return sentence;
-    return faults.every((subject) => proved.includes(subject)) ? null : 'a step took no effect there';
-  }
-
-  async #run(plan: RunPlan, wanted: Violation): Promise<(RetestAttempt & Readonly<{ onset: Onset | null }>) | null> {
-    const attempt = await this.#trial(plan).then(servedAttempt);
-    if (attempt === null) return null;
-    const onset = await onsetIn(attempt, plan, wanted);
-    this.#parts.lab.settle(attempt.directory, false);
-    return { ...attempt, onset };
+  async #run(plan: RunPlan): Promise<Observed | null> {
+    const ended = await observed(await this.#trial(plan), plan);
+    this.#parts.lab.settle(ended?.directory ?? null, false);
+    return ended;
   }
 
   /** `inputs`: what its nodes have read. */
@@ -273,4 +276,8 @@ export class Baseline {
     const trial = await this.#parts.lab.run(plan, async (one) => simulatedWith(await this.#open(one), watched));
     return trial && { ...trial, inputs: trial.judged && inputsOf(trial.judged.files, read) };
   }
+}
+
+function endingEarly(plan: PairPlan): PairPlan {
+  return { ...plan, planOf: (...given) => ({ ...plan.planOf(...given), endsAtViolation: true }) };
 }

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { comparedRates, type Pair, ratesText } from './failure-rates.ts';
+import { failsAlike, failsMoreOften, type Pair, ratesText } from './failure-rates.ts';
+
+function comparedRates(pairs: readonly Pair[]): 'more-often' | 'alike' | null {
+  if (failsMoreOften(pairs)) return 'more-often';
+  return failsAlike(pairs) ? 'alike' : null;
+}
 
 /** Each word has the steps at which the program and its baseline fail, and `-` for a pass. */
 function pairsOf(words: string): readonly Pair[] {
@@ -9,9 +14,11 @@ function pairsOf(words: string): readonly Pair[] {
 }
 
 test.each([
-  ['1- 1- 1- 1- 1- 1- 1-', 'more-often'],
-  ['1- 1- 1- 1- 1- 1-', null],
-  ['12 12 12 12 12 12 12 12 12 12', 'more-often'],
+  ['1- 1- 1- 1- 1-', 'more-often'],
+  ['1- 1- 1- 1-', null],
+  ['12 12 12 12 12 12 12 12', 'more-often'],
+  ['1- -- -- 1- -- -- 1- -- 1- 1- -- -- -- 1- 1- -- 1-', 'more-often'],
+  ['1- -- -- 1- -- -- 1- -- 1- 1- -- -- -- 1- 1- --', null],
   ['13 24 15', null],
   ['11', null],
   ['1- 11 1- 11', null],
@@ -47,6 +54,20 @@ test('a crash in 1 start of 2 rarely passes for one in 20, and equal rates are r
   expect(answers(1 / 2, 1 / 20).filter((answer) => answer === 'alike').length).toBeLessThan(20);
   expect(answers(1 / 20, 1 / 20).filter((answer) => answer !== 'alike').length).toBeLessThan(20);
 });
+
+test.each([0.1, 0.5, 0.9])(
+  'programs that both fail at the rate %d differ in less than 1 of 100 series, at any length',
+  (rate) => {
+    const rng = seededRng(2);
+    const onset = (): Pair['now'] => (rng.fraction() < rate ? { step: rng.int(1, 8), operations: 0 } : null);
+    const everDiffers = (): boolean => {
+      const pairs: Pair[] = [];
+      while (pairs.length < 48 && !failsMoreOften(pairs)) pairs.push({ now: onset(), baseline: onset() });
+      return failsMoreOften(pairs);
+    };
+    expect(Array.from({ length: 2000 }, everDiffers).filter(Boolean).length).toBeLessThan(20);
+  },
+);
 
 test('the counts say why equal numbers of failures are not alike', () => {
   expect(ratesText(pairsOf('12 12 11'))).toBe(

@@ -1,9 +1,8 @@
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
 import { type Standing } from '../failure/sent-finding.ts';
 import { type Violation } from '../failure/violation.ts';
-import { type Attempt } from '../lab/search.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
-import type { Onset } from './onset.ts';
+import type { Observed } from './onset.ts';
 
 /** A violation of a run, and the experiments that may be made on the tested program to find its standing. */
 export type Suspect = Readonly<{
@@ -13,8 +12,8 @@ export type Suspect = Readonly<{
   explain(
     question: Partial<Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'deadline'>>,
   ): Promise<ExplainedFailure | null>;
-  /** Runs another plan, whose other violations get a standing too. `onset`: of this violation. Null: the time is over. */
-  attempt(plan: RunPlan): Promise<(Attempt & Readonly<{ onset?: Onset | null }>) | null>;
+  /** Runs another plan, whose other violations get a standing too. Null: the time is over. */
+  attempt(plan: RunPlan): Promise<Observed | null>;
   /** Runs another plan as a test of its own: if it has this violation too, that gets a new standing. */
   alsoTest(plan: RunPlan): Promise<void>;
 }>;

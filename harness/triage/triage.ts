@@ -14,7 +14,7 @@ import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { Baseline } from './baseline.ts';
 import { knownStanding } from './known-standing.ts';
-import { onsetIn } from './onset.ts';
+import { observed } from './onset.ts';
 import { isNew, type Suspect, type Triaged } from './suspect.ts';
 
 export type TriageParts = Required<LaboratoryContext> &
@@ -29,6 +29,8 @@ export type TriageParts = Required<LaboratoryContext> &
     /** The fingerprints that a suite lists. */
     known: readonly string[];
     baseline: Baseline | null;
+    /** Whether the hunt goes on after a new finding (default: false). */
+    continues?: boolean;
   }>;
 
 export type TriagedRun = Readonly<{ directory: string; violations: readonly Triaged[] }>;
@@ -40,6 +42,8 @@ export class Triage {
   readonly #seenKinds = new Set<string>();
   readonly #strays = new SideFailures();
   readonly #returned: TriagedRun[] = [];
+  /** The runs of triggers that the baseline does not share. They have their standings. */
+  readonly #unshared: TriagedRun[] = [];
 
   constructor(parts: TriageParts) {
     this.#parts = parts;
@@ -69,6 +73,18 @@ export class Triage {
     return violations.flatMap((violation) => done.get(violation) ?? []);
   }
 
+  /** Whether the baseline also has the trigger that explains one of its violations. Otherwise the run of that trigger is the next stray. */
+  async sharesTrigger(run: FailingRun, violation: Violation, failure: ExplainedFailure): Promise<boolean> {
+    const suspect = { violation, run, explain: async () => failure, ...this.#attempts(violation, [violation]) };
+    const standing = (await this.#parts.baseline?.standingOfTrigger(suspect, failure)) ?? null;
+    if (standing === null) return true;
+    this.#learn(violation, standing);
+    const directory = failure.explained.directories.result ?? run.files.directory;
+    const own = (await storedViolations(runFiles(directory))).find((one) => isSameViolation(violation, one));
+    this.#unshared.push({ directory, violations: [{ ...(own ?? violation), standing, failure }] });
+    return false;
+  }
+
   /** Takes a failure that an experiment has met by chance. True: it will get a standing, so its files have to stay. */
   addStray(failure: SideFailure): boolean {
     return !this.#seenKinds.has(failure.kind ?? '') && this.#strays.add(failure);
@@ -76,6 +92,8 @@ export class Triage {
 
   /** The next run of an experiment with a violation that has no standing yet; null: there is none. */
   async nextStray(): Promise<TriagedRun | null> {
+    const unshared = this.#unshared.shift();
+    if (unshared !== undefined) return unshared;
     const returned = this.#returned.shift();
     if (returned !== undefined) return { ...returned, violations: await this.sort(returned) };
     const { kind = '', directory = null } = this.#strays.all.find((one) => !this.#seenKinds.has(one.kind ?? '')) ?? {};
@@ -86,7 +104,7 @@ export class Triage {
   }
 
   async #triaged(violation: Violation, run: FailingRun, all: readonly Violation[]): Promise<Triaged> {
-    const { runner, lab, explains, known, baseline, namesTriggers = false } = this.#parts;
+    const { runner, lab, explains, known, baseline, continues = false, namesTriggers = false } = this.#parts;
     let failure = null as ExplainedFailure | null;
     const suspect: Suspect = {
       violation,
@@ -99,13 +117,13 @@ export class Triage {
         discardOthers(failure, (other) => this.addStray(other), runner.say);
         return failure;
       },
-      attempt: (plan) => this.#attempt(plan, violation, { all, isWatched: false }),
-      alsoTest: async (plan) => void (await this.#attempt(plan, violation, { all, isWatched: true })),
+      ...this.#attempts(violation, all),
     };
     let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
     if (standing.is !== 'known' && baseline !== null) {
-      standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect));
-      if (standing.is === 'new') this.#newKinds.set(violation.kind, standing);
+      const isBrief = !continues && this.#newKinds.size > 0;
+      standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect, isBrief));
+      this.#learn(violation, standing);
     }
     const mayBeCause =
       standing.is === 'known' && all.some((other) => other !== violation && mayFollow(other, violation));
@@ -115,6 +133,20 @@ export class Triage {
     return { ...violation, standing, ...(failure !== null && { failure }) };
   }
 
+  /** A new finding is told at once, because its explanation may take the rest of the time. */
+  #learn({ kind }: Violation, { difference: _ofOneRun, ...standing }: Standing): void {
+    if (standing.is !== 'new' || this.#newKinds.has(kind)) return;
+    this.#newKinds.set(kind, standing);
+    this.#parts.runner.say(`  it is new: it ${standing.evidence}`);
+  }
+
+  #attempts(wanted: Violation, all: readonly Violation[]): Pick<Suspect, 'attempt' | 'alsoTest'> {
+    return {
+      attempt: (plan) => this.#attempt(plan, wanted, { all, isWatched: false }),
+      alsoTest: async (plan) => void (await this.#attempt(plan, wanted, { all, isWatched: true })),
+    };
+  }
+
   /** `all`: the violations that are no strays. `isWatched`: whether the `wanted` one gets a new standing if it returns. */
   async #attempt(
     plan: RunPlan,
@@ -122,13 +154,12 @@ export class Triage {
     { all, isWatched }: Readonly<{ all: readonly Violation[]; isWatched: boolean }>,
   ): ReturnType<Suspect['attempt']> {
     const { lab, open } = this.#parts;
-    const { attempt = null } = (await lab.run(plan, open)) ?? {};
+    const attempt = await observed(await lab.run(plan, open), plan);
     if (!attempt?.directory) return attempt;
     const violations = (attempt.violations ?? []).filter((one) => isWatched && isSameViolation(wanted, one));
-    const onset = await onsetIn(attempt, plan, wanted);
     if (violations.length > 0) this.#returned.push({ directory: attempt.directory, violations });
     lab.settle(attempt.directory, this.#strays.addOthers(attempt, all, '') || violations.length > 0);
-    return { ...attempt, onset };
+    return attempt;
   }
 }
 

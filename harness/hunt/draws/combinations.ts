@@ -59,6 +59,8 @@ export class Combinations {
   readonly keepsLoad: boolean;
   /** Whether a run can end at its first violation. The commands of a set-up decide themselves when they end. */
   readonly canEndEarly: boolean;
+  /** Whether the runs of two builds can be compared step by step. */
+  readonly canCompare: boolean;
   /** Whether the definition lets a hunt crash a node in its first start. */
   readonly strikesFirstStart: boolean;
   /** The names of the system's operator actions. */
@@ -103,6 +105,7 @@ export class Combinations {
     this.actions = Object.keys(actions);
     this.keepsLoad = system.hunt?.keepsLoad === true;
     this.canEndEarly = can.has('supervision') && !this.keepsLoad;
+    this.canCompare = can.has('supervision');
     this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName);
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;

@@ -32,6 +32,7 @@ export class HuntRecord {
   readonly #unknown = new RunsByKind('unknown', unknownKindsMax);
   readonly #aside = new SideFailures();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
+  readonly #compared = { runs: 0, alike: 0 };
   readonly #proofs: HuntProofs;
   readonly #yields = new RuleYields();
   /** Whether the only run so far is the first dense one. */
@@ -115,6 +116,10 @@ export class HuntRecord {
       this.#repeats.different += 1;
       this.#repeats.first ??= ended;
     }
+    const violations: readonly Triaged[] = ended.violations ?? [];
+    const differences = violations.flatMap(({ standing }) => standing?.difference ?? []);
+    if (differences.length > 0) this.#compared.runs += 1;
+    if (differences.length > 0 && differences.every(({ kind }) => kind === 'none')) this.#compared.alike += 1;
     return this.findings.add(ended);
   }
 
@@ -135,6 +140,7 @@ export class HuntRecord {
       isOneShortRun: this.#isOneShortRun,
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),
+      ...(this.#compared.runs > 0 && { compared: { ...this.#compared } }),
       tried: this.#tried,
       ...(this.#runsWithHolds !== null && { runsWithHolds: this.#runsWithHolds }),
       yields: this.#yields.with(this.findings.all),

@@ -61,6 +61,8 @@ export type HuntedSystem = Readonly<{
   sentence: string;
   /** The definition with which the findings were compared. Absent: none. */
   baseline?: string;
+  /** The failing runs that the baseline has made too, and those in which both builds did the same until the violation. Absent: none. */
+  compared?: Readonly<{ runs: number; alike: number }>;
   firstSeed: number;
   durationMs: number;
   isInterrupted: boolean;
@@ -118,6 +120,7 @@ type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly
 type Circumstances = Pick<
   HuntedSystem,
   | 'baseline'
+  | 'compared'
   | 'firstSeed'
   | 'durationMs'
   | 'isInterrupted'

@@ -29,6 +29,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
     ...(alone.length > 0 ? [...alone, ''] : []),
     runsLine(hunted),
     ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
+    ...comparedLines(hunted),
     ...changedLines(hunted, reader === 'file' ? Number.POSITIVE_INFINITY : changedShownMax),
     ...(reader === 'file' ? [reachedLine(hunted)] : []),
     ...(isWhole
@@ -111,6 +112,13 @@ function entryLines({ violations = [] }: ReportedFailure): readonly string[] {
   return violations
     .filter(({ standing }) => standing !== 'known')
     .map(({ fingerprint, sentence }, at) => knownEntryText(fingerprint, at === 0 ? undefined : sentence));
+}
+
+function comparedLines({ compared, verdict }: HuntedSystem): readonly string[] {
+  if (compared === undefined || verdict === 'invalid') return [];
+  return [
+    `The builds behaved alike in ${compared.alike} of ${counted(compared.runs, 'compared run')}, up to the violation.`,
+  ];
 }
 
 /** Says which functions differ from the baseline, and which of them ran. Empty: the hunt had no baseline. */

@@ -1,0 +1,227 @@
+/** Runs pairs on both builds until their counts decide whether a violation is new. All effects go through its parts. */
+
+import { counted } from '#foundation';
+import { type Standing } from '../failure/sent-finding.ts';
+import { isSameViolation, mayFollow, type Violation } from '../failure/violation.ts';
+import { faultSubject } from '../judge/proofs.ts';
+import { laterSeed } from '../lab/later-seed.ts';
+import { type RunPlan } from '../plan/run-plan.ts';
+import type { ExplainedPlan } from './explained-plan.ts';
+import { countsOf, failsAlike, failsMoreOften, type Pair, ratesText } from './failure-rates.ts';
+import { isLater, type Observed, type Onset } from './onset.ts';
+import type { PairPlan } from './pair-plans.ts';
+
+export type ComparisonParts = Readonly<{
+  violation: Violation;
+  /** Of the run that has it. */
+  plan: RunPlan;
+  /** Null: the time is over. */
+  run(build: keyof Pair, plan: RunPlan): Promise<Observed | null>;
+  /** Whether another violation of the baseline may have kept it from showing this one. */
+  mayHide(other: Violation): boolean;
+  say(line: string): void;
+  log(line: string): void;
+}>;
+
+/** The runs of one `PairPlan`. `tested`: the onset in each run of the tested build. `inVain`: the last runs of the baseline that said nothing. */
+type Series = {
+  of: PairPlan;
+  readonly faults: readonly string[] | null;
+  readonly tested: (Onset | null)[];
+  pairs: Pair[];
+  inVain: number;
+  hasShownKind: boolean;
+};
+
+/** A comparison gives up after so many seeds. A plan is left if so many runs of the baseline in a row say nothing. */
+const limits = { seeds: 48, inVain: { first: 2, explained: 6 } } as const;
+/** The steps are explained as soon as no plan is expected to fail more often than this. */
+const rateMin = 1 / 4;
+/** The new seeds with which a violation that seems old gets a second look. */
+const lookSeeds = 2;
+
+export class Comparison {
+  readonly #parts: ComparisonParts;
+  readonly #all: Series[] = [];
+  #open: readonly Series[] = [];
+  #seeds = 0;
+  #hasTold = false;
+
+  constructor(parts: ComparisonParts) {
+    this.#parts = parts;
+  }
+
+  /** Compares before any step is dropped. Null: the failure is too rare in these plans, or the baseline fails in them too. */
+  async first(plans: readonly PairPlan[]): Promise<Standing | null> {
+    this.#open = plans.map((plan) => this.#begin(plan, null));
+    for (let best = this.#best; best !== undefined && expectedRate(best) > rateMin; best = this.#best) {
+      const standing = await this.#turn(best);
+      if (standing !== null) return standing;
+    }
+    return null;
+  }
+
+  /** Goes on with the steps that an explanation has left. */
+  async last({ plan, faults, mayExcuse }: ExplainedPlan): Promise<Standing> {
+    const explained = this.#begin({ kind: 'explained', planOf: (seed) => ({ ...plan, seed }), mayExcuse }, faults);
+    this.#open = [explained, ...this.#open];
+    for (;;) {
+      const standing = await this.#turn(this.#best ?? explained);
+      if (standing !== null) return standing;
+    }
+  }
+
+  /** For a violation that the baseline has at the same step. That may be chance, and the explained steps may be an easier trigger. Null: it stays old. */
+  async secondLook(explained: ExplainedPlan): Promise<Standing | null> {
+    if (!(await this.#everFailsFirst(explained))) return null;
+    const standing = await this.last({ ...explained, mayExcuse: true });
+    const { nowFirst, baselineKeptUp } = countsOf(this.#pairs);
+    const isDoubtful = standing.is === 'undecided' && nowFirst > baselineKeptUp;
+    return standing.is === 'new' || isDoubtful ? standing : null;
+  }
+
+  get #pairs(): readonly Pair[] {
+    return this.#all.flatMap(({ pairs }) => pairs);
+  }
+
+  get #best(): Series | undefined {
+    return this.#open.toSorted((one, other) => expectedRate(other) - expectedRate(one))[0];
+  }
+
+  #begin(of: PairPlan, faults: Series['faults']): Series {
+    const series = { of, faults, tested: [], pairs: [], inVain: 0, hasShownKind: false };
+    this.#all.push(series);
+    return series;
+  }
+
+  /** The baseline runs only after a failure, so these pairs do not count. */
+  async #everFailsFirst({ plan, own }: ExplainedPlan): Promise<boolean> {
+    const { run } = this.#parts;
+    for (let look = own === null ? 1 : 0; look <= lookSeeds; look++) {
+      const seeded = look === 0 ? plan : { ...plan, seed: this.#nextSeed() };
+      const now = look === 0 ? own : this.#onsetIn(await run('now', seeded), 'explained');
+      const old = now && (await run('baseline', seeded));
+      if (old !== null && isLater(this.#onsetIn(old, 'explained'), now)) return true;
+    }
+    return false;
+  }
+
+  /** One more seed. Null: nothing is decided yet. */
+  async #turn(series: Series): Promise<Standing | null> {
+    const { run, violation, log } = this.#parts;
+    const { of, tested } = series;
+    if (this.#seeds >= limits.seeds) return this.#giveUp('these counts may be chance');
+    const steps = tested.flatMap((onset) => onset?.step ?? []);
+    const plan = of.planOf(this.#nextSeed(), steps.length === 0 ? null : Math.max(...steps));
+    const now = await run('now', plan);
+    if (now === null) return this.#giveUp('the time ended');
+    const onset = this.#onsetIn(now, of.kind);
+    tested.push(onset);
+    // Most short sequences never fail. So the baseline joins only after the first failure, which therefore does not count.
+    if (of.kind === 'short' && steps.length === 0) {
+      this.#tell(of, onset !== null);
+      return null;
+    }
+    const old = await run('baseline', plan);
+    if (old === null) return this.#giveUp('the time ended');
+    if (old.lacksHolds === true && plan.races !== 'all' && series.pairs.length === 0) {
+      // The baseline may have the same race in a function with another name.
+      series.of = { ...of, planOf: (seed) => ({ ...plan, seed, races: 'all' }) };
+      return null;
+    }
+    const baseline = this.#onsetIn(old, of.kind);
+    const faults = series.faults ?? now.proved.filter((subject) => subject.startsWith(faultSubject('')));
+    const doubt = baseline === null ? this.#doubt(old, faults) : null;
+    series.inVain = doubt === null ? 0 : series.inVain + 1;
+    if (of.kind === 'explained' && series.inVain >= limits.inVain.explained)
+      return this.#giveUp(`${counted(series.inVain, 'run')} of the baseline did not count: ${doubt}`);
+    if (of.kind !== 'explained' && series.inVain >= limits.inVain.first) this.#close(series);
+    if (doubt !== null) {
+      log(`  a run of the baseline does not count: ${doubt}`);
+      return null;
+    }
+    series.pairs.push({ now: onset, baseline });
+    series.hasShownKind ||= (old.violations ?? []).some((one) => isSameViolation(violation, one));
+    log(`  it ${this.#evidence}`);
+    return this.#answer(series);
+  }
+
+  async #answer(series: Series): Promise<Standing | null> {
+    const { of, pairs, hasShownKind } = series;
+    if (failsMoreOften(this.#pairs)) return this.#afterControls();
+    const isAlike = failsAlike(pairs);
+    if (isAlike && of.mayExcuse && hasShownKind) return { is: 'baseline', evidence: ratesText(pairs) };
+    if (of.kind === 'explained')
+      return isAlike ? this.#giveUp('its steps are not known, so the baseline may fail for another reason') : null;
+    const { nowFirst, baselineKeptUp } = countsOf(pairs);
+    // The baseline has some bug with these steps, and only fewer steps can tell whether it is this one.
+    if (isAlike || (!of.mayExcuse && 2 * baselineKeptUp > nowFirst)) this.#open = [];
+    return null;
+  }
+
+  /** A branch begins in a state that was selected for a failure. Null: the baseline fails near that state too, so only other pairs count. */
+  async #afterControls(): Promise<Standing | null> {
+    const branch = this.#all.find(({ of, pairs }) => of.controls !== undefined && pairs.length > 0);
+    const isNeeded = !failsMoreOften(this.#all.flatMap((series) => (series === branch ? [] : series.pairs)));
+    for (const control of isNeeded ? (branch?.of.controls ?? []) : []) {
+      const old = await this.#parts.run('baseline', control);
+      if (old === null) return this.#giveUp('the time ended before the baseline had run from an earlier moment');
+      if (branch === undefined || this.#onsetIn(old, 'branch') === null) continue;
+      this.#parts.log('  the baseline fails too if it is varied from an earlier moment, so these runs do not count');
+      branch.pairs = [];
+      this.#close(branch);
+      return null;
+    }
+    return { is: 'new', evidence: this.#evidence };
+  }
+
+  get #evidence(): string {
+    const used = this.#all.filter(({ pairs }) => pairs.length > 0);
+    const isBranched = used.length > 0 && used.every(({ of }) => of.kind === 'branch');
+    return `${ratesText(this.#pairs)}${isBranched ? ', from the moment at which the builds part' : ''}`;
+  }
+
+  /** Which check sees wrong data first is chance. So until the steps are explained, all wrong data counts, in both builds. */
+  #onsetIn(observed: Observed | null, kind: PairPlan['kind']): Onset | null {
+    const { violation } = this.#parts;
+    const isKin = (one: Violation): boolean => mayFollow(one, violation) && mayFollow(violation, one);
+    const { violations = [], onsets = [] } = observed ?? {};
+    const at = violations.findIndex((one) => isSameViolation(violation, one) || (kind !== 'explained' && isKin(one)));
+    return onsets[at] ?? null;
+  }
+
+  /** Why a run of the baseline does not show that it lacks the violation; null: it does. */
+  #doubt(
+    { verdict, violations = [], proved, sentence, hasEndedEarly }: Observed,
+    faults: readonly string[],
+  ): string | null {
+    if (verdict === 'unknown' || hasEndedEarly || violations.some(this.#parts.mayHide)) return sentence;
+    return faults.every((subject) => proved.includes(subject)) ? null : 'a step took no effect there';
+  }
+
+  #tell({ steps = [] }: PairPlan, hasFailed: boolean): void {
+    const { say, log } = this.#parts;
+    if (!hasFailed || this.#hasTold || steps.length === 0)
+      return log(`  ${counted(steps.length, 'fault')} in a fresh cluster: it ${hasFailed ? 'fails' : 'passes'}`);
+    this.#hasTold = true;
+    say('  these steps fail in a fresh cluster, and the baseline gets them now:');
+    for (const [at, step] of steps.entries()) say(`    ${at + 1}. ${step}`);
+  }
+
+  #close(series: Series): void {
+    this.#open = this.#open.filter((other) => other !== series);
+  }
+
+  #giveUp(why: string): Standing {
+    return { is: 'undecided', evidence: `${this.#evidence}; ${why}` };
+  }
+
+  #nextSeed(): number {
+    return laterSeed(this.#parts.plan, this.#seeds++);
+  }
+}
+
+/** By the rule of succession, so a plan that has not run yet has one half. */
+function expectedRate({ tested }: Series): number {
+  return (tested.filter((onset) => onset !== null).length + 1) / (tested.length + 2);
+}
