@@ -37,6 +37,7 @@ export type ExplainerParts = Readonly<{
   workers: number;
   deadline: AbortSignal;
   timeLimitMs: number | null;
+  runsMax: number | null;
   /** The fingerprints that a suite lists as known. */
   known: readonly string[];
   /** The name under which the memory keeps the findings of the baseline; null: there is none. */
@@ -56,8 +57,6 @@ type Circumstances = Readonly<Record<'goesOn' | 'isOwnPage', boolean>>;
 /** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
 const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
 const explanationsMax = 3;
-/** A finding of the baseline is explained when it comes again, or if it is in one of so many first runs. A rarer one hides little. */
-const earlyRuns = 3;
 /** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
 const checkingEvery = 8;
 /** A finding that comes in so many of so many runs is avoided more widely. */
@@ -149,7 +148,7 @@ export class HuntExplainer implements Disposable {
         tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind) && (goesOn || !isNew(violation));
       const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
       const isOld = violation.standing?.is === 'baseline';
-      const isDue = isOld ? this.#isInTheWay(finding, run) : finding.first === run;
+      const isDue = isOld ? this.#isInTheWay(finding) : finding.first === run;
       const isWanted = (isDue || hasReturned) && !isKnown && tries < explanationsMax;
       const isOwnPage = violation.kind === run.kind && finding.first === run;
       // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
@@ -167,8 +166,10 @@ export class HuntExplainer implements Disposable {
     }
   }
 
-  #isInTheWay({ runs, explanations }: Finding, { number }: HuntedPlan): boolean {
-    return explanations.length === 0 && (runs.length > 1 || number <= earlyRuns) && this.#parts.hasTimeForRun();
+  /** An explanation takes the time of many runs, so a finding of the baseline gets one only when it returns, or if the runs are counted. */
+  #isInTheWay({ runs, explanations }: Finding): boolean {
+    const { runsMax, hasTimeForRun } = this.#parts;
+    return explanations.length === 0 && (runs.length > 1 || runsMax !== null) && hasTimeForRun();
   }
 
   /** The explanation of an old violation. Null: the baseline lacks its trigger, so it belongs to another finding. */

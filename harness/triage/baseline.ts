@@ -11,6 +11,7 @@ import { isSameViolation, mayFollow, saysLittle, type Violation } from '../failu
 import { withMuted, withoutRaces } from '../lab/edit-plan.ts';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import { type SimulationOptions, simulatedWith } from '../plan/tested-system.ts';
 import { type BuildDifference, buildDifference } from '../run/build-difference.ts';
@@ -20,7 +21,7 @@ import { readSimulationRecord } from '../run/simulation-record.ts';
 import { Comparison } from './comparison.ts';
 import { explainedPlan } from './explained-plan.ts';
 import { isSameOnset, isSameStep, type Observed, observed } from './onset.ts';
-import { firstPairPlans, type PairPlan } from './pair-plans.ts';
+import { firstPairPlans } from './pair-plans.ts';
 import { type Build, type Inputs, inputsOf, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
 import { type Suspect } from './suspect.ts';
 
@@ -56,6 +57,8 @@ type Twin = Readonly<{
   /** The kinds of violation that it has in the very same run, and those that it has at the same step of that plan and seed. */
   inSameRun: ReadonlySet<string>;
   atSameStep: ReadonlySet<string>;
+  /** Of both builds, with that plan and seed. */
+  violations: readonly Violation[];
   /** The kinds that it has had with any steps of that run. */
   seen: Set<string>;
   /** The runs of comparisons, by build and plan. The violations of one run ask for many of the same. */
@@ -136,7 +139,7 @@ export class Baseline {
   async standingOfTrigger(suspect: Suspect, failure: ExplainedFailure): Promise<Standing | null> {
     const twin = await this.#twinOf(suspect);
     if (twin.byFiles !== null || this.#comparedSteps.has(failure)) return null;
-    return this.#comparison(suspect, twin).secondLook(await explainedPlan(suspect, failure));
+    return this.#comparison(suspect, twin).secondLook(explainedPlan(suspect, failure));
   }
 
   /** Whether it has had such a violation with the steps of this run of the tested program. */
@@ -162,37 +165,36 @@ export class Baseline {
     if (!twin.atSameStep.has(kind)) return null;
     if (readSimulationRecord(run.files) !== null || this.#compared.has(kind)) return atSameStep;
     // Real nodes get no explanation, and so their second look cannot wait for one.
-    const standing = await this.#comparison(suspect, twin).secondLook(await explainedPlan(suspect, null));
+    const standing = await this.#comparison(suspect, twin).secondLook(explainedPlan(suspect, null));
     if (standing === null) this.#compared.add(kind);
     return standing ?? atSameStep;
   }
 
   async #byPairs(suspect: Suspect, twin: Twin, difference: BuildDifference): Promise<Standing> {
-    const { leftMs, canEndEarly } = this.#parts;
+    const { leftMs } = this.#parts;
     const { violation, run } = suspect;
     const comparison = this.#comparison(suspect, twin);
-    // Another violation would end the runs before this one shows.
-    const others = (await storedViolations(run.files)).filter((one) => !mayFollow(one, violation));
-    const kinds = new Set([violation.kind, ...others.map(({ kind }) => kind), ...twin.seen]);
-    const plans = firstPairPlans(await failedRun(run, violation), difference);
-    const first = await comparison.first(canEndEarly && kinds.size === 1 ? plans.map(endingEarly) : plans);
+    const first = await comparison.first(firstPairPlans(await failedRun(run, violation), difference));
     if (first !== null) return first;
     // The counts decide the status of the hunt, so the explanation must leave time for them.
     const deadline = AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, leftMs() / 2), 2 ** 31 - 1)));
     const failure = await suspect.explain({ suspected: saysLittle(violation) ? [...this.#sorts] : [], deadline });
     if (failure !== null) this.#comparedSteps.add(failure);
-    const standing = await comparison.last(await explainedPlan(suspect, failure));
+    const standing = await comparison.last(explainedPlan(suspect, failure));
     if (standing.is === 'baseline') this.#compared.add(violation.kind);
     return standing;
   }
 
-  #comparison({ violation, run: { plan }, attempt }: Suspect, { runs, seen }: Twin): Comparison {
-    const { say, log } = this.#parts;
+  #comparison({ violation, run: { plan }, attempt }: Suspect, { runs, seen, violations }: Twin): Comparison {
+    const { say, log, canEndEarly } = this.#parts;
+    const isAlone = violations.every((one) => isSameViolation(violation, one) || mayFollow(one, violation));
+    const endsEarly = canEndEarly && isAlone && traitsOf(plan.environment).isVirtual;
     return new Comparison({
       violation,
       plan,
       say,
       log,
+      shortened: (one) => (endsEarly ? { ...one, endsAtViolation: true } : one),
       run: async (build, one) => {
         const key = JSON.stringify([build, one]);
         const ended = runs.get(key) ?? (await (build === 'now' ? attempt(one) : this.#run(one)));
@@ -229,6 +231,7 @@ export class Baseline {
       inSameRun: new Set<string>(),
       atSameStep: new Set<string>(),
       seen: new Set(attempt?.violations?.map(({ kind }) => kind)),
+      violations: [...violations, ...(attempt?.violations ?? [])],
       runs: new Map(),
     };
     for (const violation of violations) {
@@ -276,8 +279,4 @@ export class Baseline {
     const trial = await this.#parts.lab.run(plan, async (one) => simulatedWith(await this.#open(one), watched));
     return trial && { ...trial, inputs: trial.judged && inputsOf(trial.judged.files, read) };
   }
-}
-
-function endingEarly(plan: PairPlan): PairPlan {
-  return { ...plan, planOf: (...given) => ({ ...plan.planOf(...given), endsAtViolation: true }) };
 }

@@ -14,7 +14,7 @@ const pairPlan = (kind: PairPlan['kind'], mayExcuse = false): PairPlan => ({
   planOf: (seed) => planNamed(kind, seed),
   ...(kind === 'branch' ? { controls: [planNamed('control')] } : { steps: ['kill n1'] }),
 });
-const explained: ExplainedPlan = { plan: planNamed('explained'), faults: [], mayExcuse: true, own: null };
+const explained: ExplainedPlan = { plan: planNamed('explained'), faults: [], mayExcuse: true, isOwnSeedNew: false };
 
 /** `failing`: such as "now short", for a build and a plan that always lose a write. `other`: those that have other wrong data. */
 function comparison(failing: readonly string[], other: readonly string[] = []) {
@@ -22,6 +22,7 @@ function comparison(failing: readonly string[], other: readonly string[] = []) {
   const made = new Comparison({
     violation: violationOfKind('lost'),
     plan: planNamed('found'),
+    shortened: (plan) => plan,
     mayHide: () => true,
     say: (line) => said.push(line),
     log: () => undefined,

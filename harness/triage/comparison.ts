@@ -8,7 +8,7 @@ import { laterSeed } from '../lab/later-seed.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import type { ExplainedPlan } from './explained-plan.ts';
 import { countsOf, failsAlike, failsMoreOften, type Pair, ratesText } from './failure-rates.ts';
-import { isLater, type Observed, type Onset } from './onset.ts';
+import { type Observed, type Onset } from './onset.ts';
 import type { PairPlan } from './pair-plans.ts';
 
 export type ComparisonParts = Readonly<{
@@ -19,6 +19,8 @@ export type ComparisonParts = Readonly<{
   run(build: keyof Pair, plan: RunPlan): Promise<Observed | null>;
   /** Whether another violation of the baseline may have kept it from showing this one. */
   mayHide(other: Violation): boolean;
+  /** The plan that ends at its first violation, if no other one is to be expected. */
+  shortened(plan: RunPlan): RunPlan;
   say(line: string): void;
   log(line: string): void;
 }>;
@@ -37,8 +39,8 @@ type Series = {
 const limits = { seeds: 48, inVain: { first: 2, explained: 6 } } as const;
 /** The steps are explained as soon as no plan is expected to fail more often than this. */
 const rateMin = 1 / 4;
-/** The new seeds with which a violation that seems old gets a second look. */
-const lookSeeds = 2;
+/** A second look ends when both builds have failed with so many seeds, or after the `most` new seeds. */
+const looks = { shared: 2, most: 3 } as const;
 
 export class Comparison {
   readonly #parts: ComparisonParts;
@@ -73,7 +75,7 @@ export class Comparison {
 
   /** For a violation that the baseline has at the same step. That may be chance, and the explained steps may be an easier trigger. Null: it stays old. */
   async secondLook(explained: ExplainedPlan): Promise<Standing | null> {
-    if (!(await this.#everFailsFirst(explained))) return null;
+    if (!(await this.#everFailsAlone(explained))) return null;
     const standing = await this.last({ ...explained, mayExcuse: true });
     const { nowFirst, baselineKeptUp } = countsOf(this.#pairs);
     const isDoubtful = standing.is === 'undecided' && nowFirst > baselineKeptUp;
@@ -95,24 +97,26 @@ export class Comparison {
   }
 
   /** The baseline runs only after a failure, so these pairs do not count. */
-  async #everFailsFirst({ plan, own }: ExplainedPlan): Promise<boolean> {
-    const { run } = this.#parts;
-    for (let look = own === null ? 1 : 0; look <= lookSeeds; look++) {
-      const seeded = look === 0 ? plan : { ...plan, seed: this.#nextSeed() };
-      const now = look === 0 ? own : this.#onsetIn(await run('now', seeded), 'explained');
-      const old = now && (await run('baseline', seeded));
-      if (old !== null && isLater(this.#onsetIn(old, 'explained'), now)) return true;
+  async #everFailsAlone({ plan, isOwnSeedNew }: ExplainedPlan): Promise<boolean> {
+    const { run, shortened } = this.#parts;
+    for (let look = isOwnSeedNew ? 0 : 1, shared = 0; look <= looks.most && shared < looks.shared; look++) {
+      const seeded = shortened(look === 0 ? plan : { ...plan, seed: this.#nextSeed() });
+      if (look > 0 && this.#onsetIn(await run('now', seeded), 'explained') === null) continue;
+      const old = await run('baseline', seeded);
+      if (old !== null && this.#onsetIn(old, 'explained') === null) return true;
+      shared += 1;
     }
     return false;
   }
 
   /** One more seed. Null: nothing is decided yet. */
   async #turn(series: Series): Promise<Standing | null> {
-    const { run, violation, log } = this.#parts;
+    const { run, shortened, violation, log } = this.#parts;
     const { of, tested } = series;
     if (this.#seeds >= limits.seeds) return this.#giveUp('these counts may be chance');
     const steps = tested.flatMap((onset) => onset?.step ?? []);
-    const plan = of.planOf(this.#nextSeed(), steps.length === 0 ? null : Math.max(...steps));
+    const whole = of.planOf(this.#nextSeed(), steps.length === 0 ? null : Math.max(...steps));
+    const plan = of.kind === 'explained' ? whole : shortened(whole);
     const now = await run('now', plan);
     if (now === null) return this.#giveUp('the time ended');
     const onset = this.#onsetIn(now, of.kind);
@@ -164,7 +168,7 @@ export class Comparison {
     const branch = this.#all.find(({ of, pairs }) => of.controls !== undefined && pairs.length > 0);
     const isNeeded = !failsMoreOften(this.#all.flatMap((series) => (series === branch ? [] : series.pairs)));
     for (const control of isNeeded ? (branch?.of.controls ?? []) : []) {
-      const old = await this.#parts.run('baseline', control);
+      const old = await this.#parts.run('baseline', this.#parts.shortened(control));
       if (old === null) return this.#giveUp('the time ended before the baseline had run from an earlier moment');
       if (branch === undefined || this.#onsetIn(old, 'branch') === null) continue;
       this.#parts.log('  the baseline fails too if it is varied from an earlier moment, so these runs do not count');

@@ -49,7 +49,7 @@ export async function isSameOnset(plan: RunPlan, now: Sighting, old: Sighting): 
   return !isLater(one, other) && !isLater(other, one);
 }
 
-export async function onsetOf(plan: RunPlan, { files, violation }: Sighting): Promise<Onset> {
+async function onsetOf(plan: RunPlan, { files, violation }: Sighting): Promise<Onset> {
   const { ops } = await readHistory(files.history);
   const untilMs = violation.atMs ?? Number.POSITIVE_INFINITY;
   const steps = begunSteps(ops, plan).filter(({ isIdle, effectMs }) => !isIdle && effectMs <= untilMs);
