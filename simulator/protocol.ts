@@ -115,7 +115,12 @@ export type NewProgram = Readonly<{
 }>;
 
 /** Only a JVM program has `sourceFiles`. Its addresses are those of `lineAddress`, with an index in that list. */
-export type ProgramAnswer = Readonly<{ id: string; sourceFiles?: readonly string[] }>;
+export type ProgramAnswer = Readonly<{
+  id: string;
+  sourceFiles?: readonly string[];
+  /** Only this node gets the breakpoints. From this time of the history on, they come back after each call, and all hits are listed. */
+  repeats?: Readonly<{ node: string; fromNs: number }>;
+}>;
 
 /** The addresses in the order of their first hits, and the times of those in the history. `isServer`: it had a port, or messages on its input. */
 export type ReachedProgram = Readonly<{

@@ -8,6 +8,7 @@
 
 export { Change } from './change/change.ts';
 export { changeLines, type ProgramChange } from './change/change-report.ts';
+export { type ChangeHit, lastChange } from './change/last-change.ts';
 export { Coverage, reachedIn } from './coverage.ts';
 export {
   type CoverageReport,

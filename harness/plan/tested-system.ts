@@ -70,7 +70,7 @@ export type SimulationOptions = Readonly<{
    */
   listsPlaces?: boolean | 'calls' | Readonly<{ entries: 'all' | readonly string[] }>;
   /** Present: the run notes which code of its nodes it reaches. That does not change it. */
-  coverage?: CoverageOption;
+  coverage?: CoverageOption | undefined;
 }>;
 
 /** Gives a program its id, and the addresses that get breakpoints, as in `CoverageRequest`. The run waits meanwhile. */

@@ -10,6 +10,7 @@ import { nemesisLines } from '../judge/nemesis-lines.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
+import type { BuildsCompared } from './builds-compared.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
 import { type Explained, readExplained } from './explained.ts';
 import type { Twins } from './messages/twins.ts';
@@ -92,6 +93,7 @@ export async function writeReport(
         explanation,
         explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
         twins,
+        builds: (readJson(files.builds) ?? null) as BuildsCompared | null,
         drawing: drawingOf(run, judgement, ops),
       }),
     );

@@ -18,6 +18,8 @@ export type RunFiles = Readonly<{
   /** Only in a failing simulated run that was explained: what the experiments have shown, and in one such run its twins side by side. */
   explanation: string;
   twins: string;
+  /** Only in the run of a new finding of a hunt with a baseline: the first difference between the builds. */
+  builds: string;
   /** Beside an explanation: the plan of the steps that are enough, without its system. */
   shortPlan: string;
   /** In a twin, a short run or a shrunk run: the plan of the run that was found, without its system. */
@@ -65,6 +67,7 @@ export function runFiles(directory: string): RunFiles {
     shrink: inside('shrink.json'),
     explanation: inside('explanation.json'),
     twins: inside('twins.json'),
+    builds: inside('builds.json'),
     shortPlan: inside('short-plan.json'),
     foundPlan: inside('found-plan.json'),
     simulation: inside('simulation.json'),

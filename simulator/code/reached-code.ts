@@ -10,6 +10,7 @@ import type { CoverageRequest, NewProgram, ProgramAnswer, ReachedProgram } from 
 import type { World } from '../world.ts';
 import type { BreakpointOwner } from './breakpoints.ts';
 import { ReachedLines } from './reached-lines.ts';
+import { RepeatedHits } from './repeated-hits.ts';
 
 /** Tells the command of a program, and waits until it has written the addresses. Null: the run is abandoned. */
 export type AskCommand = (program: NewProgram) => ProgramAnswer | null;
@@ -31,6 +32,7 @@ export class ReachedCode {
   readonly #running = new WeakMap<Process, readonly WatchedProgram[]>();
   readonly #servers = new WeakSet<Process>();
   readonly #ofJvm = new WeakMap<Jvm, JvmPrograms>();
+  readonly #repeated = new Map<WatchedProgram, RepeatedHits>();
   #historyNs: number | null = null;
 
   constructor(world: World, request: CoverageRequest, ask: AskCommand) {
@@ -47,6 +49,10 @@ export class ReachedCode {
     this.#historyNs = this.#world.agenda.nowNs;
   }
 
+  beforeStep(thread: Thread): void {
+    if (this.#repeated.size > 0) for (const repeated of this.#repeated.values()) repeated.beforeStep(thread);
+  }
+
   /** The process has bound a port, or accepted a connection. */
   noteServer(process: Process): void {
     let starter: Process | null = process;
@@ -58,7 +64,14 @@ export class ReachedCode {
 
   save(): void {
     const beganNs = this.#historyNs ?? this.#world.agenda.nowNs;
-    const programs = Array.from(this.#programs, ([id, program]) => program.reached(id, beganNs));
+    const programs = Array.from(this.#programs, ([id, program]) => {
+      const hits = this.#repeated.get(program)?.hits;
+      const all = hits && {
+        addresses: hits.map(({ address }) => address),
+        timesNs: hits.map(({ atNs }) => atNs - beganNs),
+      };
+      return { ...program.reached(id, beganNs), ...all };
+    });
     writeFileSync(`${places.run}/${this.#request.file}`, JSON.stringify(programs));
   }
 
@@ -68,7 +81,9 @@ export class ReachedCode {
     this.#running.set(process, [program]);
     this.#servers.delete(process);
     if (process.host.pipes !== null) this.noteServer(process);
-    process.space.breakpoints.setAtExec(process, program, program.addresses);
+    const repeated = this.#repeated.get(program);
+    if (repeated === undefined) process.space.breakpoints.setAtExec(process, program, program.addresses);
+    else repeated.atExec(process);
   }
 
   #atLoad(process: Process, methods: readonly WovenMethod[], source: string): void {
@@ -115,13 +130,15 @@ export class ReachedCode {
     const { file } = question;
     const known = this.#ofFile.get(file);
     if (known !== undefined) return known;
-    const { id, sourceFiles = [] } = this.#ask(question) ?? {};
+    const { id, sourceFiles = [], repeats } = this.#ask(question) ?? {};
     if (id === undefined) return null;
     const list = `${places.run}/${this.#request.file}`;
     const program =
       this.#programs.get(id) ??
       new WatchedProgram(new Int32Array(new Uint8Array(readFileSync(list)).buffer), sourceFiles);
     rmSync(list);
+    if (repeats !== undefined && !this.#programs.has(id))
+      this.#repeated.set(program, new RepeatedHits(program.addresses, repeats));
     this.#programs.set(id, program);
     this.#ofFile.set(file, program);
     return program;

@@ -13,8 +13,10 @@ import { SourceTexts } from './source-texts.ts';
 /** A function as the linker sees it. `isOwn`: it is no part of a standard library, and no wrapper that the compiler has made. */
 export type Compiled = Readonly<{ symbol: ProgramFunction; name: string; isOwn: boolean }>;
 
-/** `owners`: the own functions of the source that it belongs to, from the innermost inlined one outwards. */
-export type OwnedInstruction = Instruction & Readonly<{ owners: readonly string[] }>;
+/** `owners`: the own functions of the source that it belongs to, from the innermost inlined one outwards. `sources`: its line in each, as far as known. */
+export type OwnedInstruction = Instruction & Readonly<{ owners: readonly string[]; sources: readonly Position[] }>;
+
+type Position = Readonly<{ file: string; line: number }>;
 
 /** `knowsInlining`: whether the program tells which functions are inlined in it. */
 export type Body = Compiled & Readonly<{ code: readonly OwnedInstruction[]; knowsInlining: boolean }>;
@@ -32,8 +34,8 @@ export type Build = Readonly<{
   has(name: string): boolean;
 }>;
 
-/** `inlined`: the own functions at an address, the innermost first. `files` has their paths as far as they are known, and then that of the host. */
-type Origin = Readonly<{ inlined: readonly string[]; files: readonly string[]; line?: number }>;
+/** `inlined`: the own functions at an address, the innermost first. `sources` has their lines as far as they are known, and then that of the host. */
+type Origin = Readonly<{ inlined: readonly string[]; sources: readonly Position[]; line?: number }>;
 
 /** What differs between the languages. `origins` leaves out the addresses about which the program says nothing. */
 type Source = Pick<Build, 'functions' | 'has'> &
@@ -58,10 +60,10 @@ export async function readBuild(path: string, signal: AbortSignal): Promise<Buil
     const origins = await source.origins(codes.flat().map(({ address }) => address));
     return some.map((one, at) => {
       const code = (codes[at] ?? []).map((instruction) => {
-        const { inlined = [], files = [], line } = origins.get(instruction.address) ?? {};
+        const { inlined = [], sources = [], line } = origins.get(instruction.address) ?? {};
         const owners = one.isOwn ? [...inlined, one.name] : inlined;
-        for (const [depth, file] of files.entries()) texts.note(owners[depth] ?? '', file);
-        return { ...(line === undefined ? instruction : atLine(instruction, line)), owners };
+        for (const [depth, { file }] of sources.entries()) texts.note(owners[depth] ?? '', file);
+        return { ...(line === undefined ? instruction : atLine(instruction, line)), owners, sources };
       });
       return { ...one, code, knowsInlining: isPlain || code.some(({ address }) => origins.has(address)) };
     });
@@ -127,13 +129,14 @@ function goSource(sections: Sections, image: ProgramImage): Source {
       for (const [start, inside] of Map.groupBy(addresses, (address) => image.functionAt(address)?.address ?? 0)) {
         const one = byAddress.get(start);
         if (one === undefined || inlinedIn === null) continue;
-        const [spans, paths] = [inlinedIn(one), one.files()];
+        const [spans, paths, lines] = [inlinedIn(one), one.files(), one.lines()];
+        const lineEnds = lines.map(({ end }) => start + end);
         const ends = spans.map(({ end }) => start + end);
         for (const address of inside) {
           const names = spans[lastAtMost(ends, address) + 1]?.value ?? [];
           const file = isOwn(names[0] ?? one.name) ? paths.find(({ end }) => address < start + end)?.value : null;
           origins.set(address, {
-            files: file ? [file] : [],
+            sources: file ? [{ file, line: lines[lastAtMost(lineEnds, address) + 1]?.value ?? 0 }] : [],
             inlined: names.filter(isOwn).map((name) => functionName(name, true)),
           });
         }
@@ -180,7 +183,7 @@ async function dwarfOrigins(
     const own = all.filter(({ file }) => !standardLibrary.test(file));
     const inlined = own.filter((frame) => frame !== all.at(-1)).map(({ name }) => name);
     if (all.some(({ line }) => line > 0))
-      origins.set(address, { inlined, files: own.map(({ file }) => file), ...(own[0] && { line: own[0].line }) });
+      origins.set(address, { inlined, sources: own, ...(own[0] && { line: own[0].line }) });
   }
   return origins;
 }

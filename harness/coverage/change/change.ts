@@ -6,6 +6,7 @@ import { NotCoverable, type ProgramBlocks } from '../blocks.ts';
 import { readBuild } from './build.ts';
 import type { ProgramChange } from './change-report.ts';
 import { type CodeDifference, changedFunctions } from './changed-functions.ts';
+import type { ChangeHit } from './last-change.ts';
 
 /** A changed function that a run has reached. `atNs`: the first time, in its history. */
 export type ReachedChange = Readonly<{ name: string; atNs: number }>;
@@ -75,6 +76,28 @@ export class Change implements Disposable {
     });
   }
 
+  /** Lets a simulation note each time that a node runs changed code, from a time of the history on. */
+  watching(node: string, fromNs: number): CoverageOption {
+    return async ({ name, path, classPath }) => {
+      const id = (classPath === undefined ? await fileHash(path).catch(() => null) : null) ?? name;
+      return { id, addresses: Int32Array.from(this.#places(id).keys()).sort(), repeats: { node, fromNs } };
+    };
+  }
+
+  /** Takes the programs of such a simulation. Null: none of them has changed functions that are known. */
+  hitsIn(programs: readonly ReachedProgram[]): readonly ChangeHit[] | null {
+    const known = programs.map((program) => ({ ...program, places: this.#places(program.id) }));
+    if (known.every(({ places }) => places.size === 0)) return null;
+    return known
+      .flatMap(({ addresses, timesNs, places }) =>
+        addresses.flatMap((address, hit) => {
+          const place = places.get(address);
+          return place === undefined ? [] : { ...place, atNs: timesNs[hit] ?? 0 };
+        }),
+      )
+      .toSorted((one, other) => one.atNs - other.atNs);
+  }
+
   /** A string in place of `blocks` says why the program has no coverage. */
   report(id: string, name: string, blocks: ProgramBlocks | string): ProgramChange {
     if (typeof blocks === 'string') return { name, obstacle: blocks };
@@ -93,6 +116,17 @@ export class Change implements Disposable {
   [Symbol.dispose](): void {
     for (const { descriptor } of this.#old.values()) closeSync(descriptor);
     this.#old.clear();
+  }
+
+  /** By address. Inlined code belongs to several functions, and a changed line says most. */
+  #places(id: string): ReadonlyMap<number, Omit<ChangeHit, 'atNs'>> {
+    const compared = this.#compared.get(id);
+    const all = (typeof compared === 'object' ? compared.functions : []).flatMap(({ name, places }) => {
+      const hasLines = places.some(({ is }) => is !== 'function');
+      return places.map(({ address, ...place }) => [address, { ...place, name, hasLines }] as const);
+    });
+    const rank = ['function', 'after-removal', 'changed'];
+    return new Map(all.toSorted(([, one], [, other]) => rank.indexOf(one.is) - rank.indexOf(other.is)));
   }
 
   /** @throws NotCoverable; the reason of `signal` */

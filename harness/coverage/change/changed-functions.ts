@@ -1,4 +1,5 @@
 import type { Body, Build, Compiled, OwnedInstruction } from './build.ts';
+import { type ChangedPlace, changedLines, changedPlaces } from './changed-lines.ts';
 import { type Code, changedOwners, type Host, ownersOf } from './changed-owners.ts';
 import { difference, hasEffect, isSameCode, shapes, values } from './code-traits.ts';
 
@@ -10,6 +11,8 @@ export type ChangedFunction = Readonly<{
   marks: readonly number[];
   /** It may have run if one of these was: they look like an inlined copy, in a program that does not tell. */
   likelyMarks: readonly number[];
+  /** Its changed lines if both builds still have their sources, and then its `marks`. */
+  places: readonly ChangedPlace[];
   /** The compiled functions that have its code. Places have these names. */
   hosts: readonly string[];
 }>;
@@ -59,11 +62,18 @@ export async function changedFunctions(old: Build, now: Build): Promise<CodeDiff
       bodies.some(({ symbol }) => /\.(?:cold|part|constprop)\b/.test(symbol.name)),
     );
     const entries = isSplit ? (compiled.get(name) ?? []).map(({ symbol }) => symbol.address) : [];
+    const lines = isEdited(name) === true ? changedLines(old.texts.linesOf(name), now.texts.linesOf(name)) : [];
+    const places = changedPlaces(name, {
+      bodies: own.flatMap(({ bodies }) => bodies),
+      marks: [...marks, ...entries],
+      lines,
+    });
     return {
       name,
       isNew: isNew(name),
       marks: [...marks, ...entries].map((address) => address - now.entry),
       likelyMarks: likelyCopies(name).map((address) => address - now.entry),
+      places: places.map((place) => ({ ...place, address: place.address - now.entry })),
       hosts: own.map((host) => host.name),
     };
   });

@@ -2,13 +2,21 @@ import { readFileSync, statSync } from 'node:fs';
 import { orElse } from '#foundation';
 
 const fileBytesMax = 16 * 2 ** 20;
-const commentOrToken = /\/\/.*|\/\*[^]*?\*\/|"(?:\\[^]|[^"\\\n])*"|'(?:\\.|[^'\\\n])+'|`[^`]*`|\w+|\S/g;
+const commentOrToken = /\/\/.*|\/\*[^]*?\*\/|"(?:\\[^]|[^"\\\n])*"|'(?:\\.|[^'\\\n])+'|`[^`]*`|\w+|\S|\n/g;
+
+/** A line of a function, without comments and spaces. */
+export type SourceLine = Readonly<{ file: string; line: number; text: string }>;
+
+/** `lines`: that of each token. */
+type Tokens = Readonly<{ texts: readonly string[]; lines: readonly number[] }>;
+
+const noTokens: Tokens = { texts: [], lines: [] };
 
 /** Finds functions in the source files that a program names. They tell which of the functions in one piece of machine code was edited. */
 export class SourceTexts {
   readonly #builtMs: number;
   readonly #files = new Map<string, Set<string>>();
-  readonly #tokens = new Map<string, readonly string[]>();
+  readonly #tokens = new Map<string, Tokens>();
 
   /** A file that was written after `builtMs` is not the source of this build. */
   constructor(builtMs: number) {
@@ -27,32 +35,60 @@ export class SourceTexts {
 
   /** The text of a function and its overloads, without comments and layout; null: it was not found. */
   of(name: string): string | null {
-    const texts = [...(this.#files.get(name) ?? [])].flatMap((path) => {
-      const tokens = this.#tokens.get(path) ?? orElse(() => this.#read(path), []);
-      this.#tokens.set(path, tokens);
-      return definitions(tokens, name, path.endsWith('.go'));
-    });
+    const texts = this.#definitions(name).map(({ texts }) => texts.join(' '));
     return texts.length === 0 ? null : texts.toSorted().join('\n');
   }
 
-  #read(path: string): readonly string[] {
+  /** The same, line by line. None: it was not found. */
+  linesOf(name: string): readonly SourceLine[] {
+    return this.#definitions(name).flatMap(({ file, texts, lines }) =>
+      Array.from(
+        Map.groupBy(texts, (_, at) => lines[at] ?? 0),
+        ([line, tokens]) => ({ file, line, text: tokens.join(' ') }),
+      ),
+    );
+  }
+
+  #definitions(name: string): readonly (Tokens & Readonly<{ file: string }>)[] {
+    return [...(this.#files.get(name) ?? [])].flatMap((file) => {
+      const tokens = this.#tokens.get(file) ?? orElse(() => this.#read(file), noTokens);
+      this.#tokens.set(file, tokens);
+      return definitions(tokens.texts, name, file.endsWith('.go')).map(([from, to]) => ({
+        file,
+        texts: tokens.texts.slice(from, to),
+        lines: tokens.lines.slice(from, to),
+      }));
+    });
+  }
+
+  #read(path: string): Tokens {
     const status = statSync(path);
     if (!path.startsWith('/') || !status.isFile() || status.size > fileBytesMax || status.mtimeMs > this.#builtMs)
-      return [];
-    return (readFileSync(path, 'latin1').match(commentOrToken) ?? []).filter((token) => !/^\/[/*]/.test(token));
+      return noTokens;
+    const [texts, lines]: [string[], number[]] = [[], []];
+    let line = 1;
+    for (const token of readFileSync(path, 'latin1').match(commentOrToken) ?? []) {
+      if (!/^(?:\/[/*]|\n)/.test(token)) {
+        texts.push(token);
+        lines.push(line);
+      }
+      if (token.includes('\n')) line += token.split('\n').length - 1;
+    }
+    return { texts, lines };
   }
 }
 
-function definitions(tokens: readonly string[], name: string, isGo: boolean): readonly string[] {
+/** The ranges of their tokens. */
+function definitions(tokens: readonly string[], name: string, isGo: boolean): readonly (readonly [number, number])[] {
   const [last, owner = ''] = (name.match(/\w+/g) ?? []).toReversed();
-  const found: string[] = [];
+  const found: [number, number][] = [];
   for (let at = tokens.indexOf(last ?? ''); at >= 0; at = tokens.indexOf(last ?? '', at + 1)) {
     const head = tokens.slice(Math.max(0, at - 12), at).join(' ');
     const isNamed = isGo
       ? new RegExp(String.raw`\bfunc(?: \([^()]*\b${owner}\b[^()]*\))?$`).test(head)
       : tokens[at + 1] === '(';
     const end = isNamed ? bodyEnd(tokens, at) : null;
-    if (end !== null) found.push(tokens.slice(at, end).join(' '));
+    if (end !== null) found.push([at, end]);
   }
   return found;
 }

@@ -21,13 +21,16 @@ export type Twins = Readonly<{
 const rowCounts = { shared: 40, afterParting: 80, beforeSign: 50, between: 150 } as const;
 const afterLatePartingMs = 3000;
 
-/** `signMs`: the time at which the failing twin shows its violation. Pure. */
+/** `signMs`: the time at which the failing twin shows its violation. `partedMs` (default: the time of the first rows that differ). */
+type TwinParts = Readonly<{ difference: string; signMs: number; nodes: readonly string[]; partedMs?: number }>;
+
+/** Pure. */
 export function twinsOf(
   timelines: Readonly<Record<'failing' | 'passing', readonly Row[]>>,
-  { difference, signMs, nodes }: Readonly<{ difference: string; signMs: number; nodes: readonly string[] }>,
+  { difference, signMs, nodes, partedMs: knownMs }: TwinParts,
 ): Twins {
   const { failing, passing } = timelines;
-  const differsMs = partingMs(failing, passing, nodes);
+  const differsMs = knownMs ?? partingMs(failing, passing, nodes);
   const partedMs = Number.isFinite(differsMs) ? differsMs : signMs;
   // A check may name an operation that has ended before its work goes wrong. The report of a crash may follow its first sign.
   const untilMs = partedMs > signMs ? partedMs + afterLatePartingMs : signMs + 1;

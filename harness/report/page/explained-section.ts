@@ -1,4 +1,5 @@
 import { type Content, counted, type Markup, markup } from '#foundation';
+import { type BuildsCompared, shownDifferenceLines } from '../builds-compared.ts';
 import { type Explained, explainedParts } from '../explained.ts';
 import type { TwinRow, Twins } from '../messages/twins.ts';
 import { sceneFigure } from '../scene/scene-svg.ts';
@@ -24,15 +25,29 @@ export function explainedList(explained: Explained, linkTo: (directory: string, 
   return markup`<dl class="explained">${parts}${links.length > 0 && markup`<dt>Runs</dt>${links}`}</dl>${explained.scene !== undefined && sceneFigure(explained.scene.shown)}`;
 }
 
-export function twinsSection({ difference, partedMs, shared, failing, passing }: Twins): Markup {
+export function twinsSection(twins: Twins): Markup {
+  return markup`<h2 id="twins">The failing run beside its passing twin</h2>
+<p>Both runs are the same until ${seconds(twins.partedMs)} s, and then differ only in the trigger. ${twins.difference} A log line or a call to the disk is bold if the other twin has none of its kind from then on. The rows of the violation are red.</p>
+${sideBySide(twins, ['This run, which fails', 'The twin, which passes'])}`;
+}
+
+export function buildsSection({ difference, sides }: BuildsCompared): Markup {
+  return markup`<h2 id="builds">Your change beside the baseline</h2>
+<pre>${shownDifferenceLines(difference).join('\n')}</pre>
+${
+  sides !== null &&
+  markup`<p>Both builds have the same plan and seed. A log line or a call to the disk is bold if the other build has none of its kind from then on.</p>
+${sideBySide(sides, ['Your change', 'The baseline'])}`
+}`;
+}
+
+function sideBySide({ shared, failing, passing }: Twins, [left, right]: readonly [string, string]): Markup {
   const table = (rows: readonly TwinRow[]): Markup => markup`<table><tbody>${rows.map(twinRow)}</tbody></table>`;
   const column = (heading: string, rows: readonly TwinRow[]): Markup =>
     markup`<div><h3>${heading}</h3>${table(rows)}</div>`;
-  return markup`<h2 id="twins">The failing run beside its passing twin</h2>
-<p>Both runs are the same until ${seconds(partedMs)} s, and then differ only in the trigger. ${difference} A log line or a call to the disk is bold if the other twin has none of its kind from then on. The rows of the violation are red.</p>
-<h3>Both runs, just before they part</h3>
+  return markup`<h3>Both runs, just before they part</h3>
 <div class="twins"><div class="shared"><div>${table(shared)}</div></div>
-${column('This run, which fails', failing)}${column('The twin, which passes', passing)}</div>`;
+${column(left, failing)}${column(right, passing)}</div>`;
 }
 
 function twinRow({ atMs, kind, lane, to, text, fate, isBlamed, isOwn, skipped }: TwinRow): Markup {

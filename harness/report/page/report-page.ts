@@ -15,6 +15,7 @@ import {
 } from '#foundation';
 import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
+import type { BuildsCompared } from '../builds-compared.ts';
 import type { Cause } from '../cause/cause.ts';
 import { coverageTable } from '../coverage-rows.ts';
 import { messagesSection } from '../messages/messages-section.ts';
@@ -26,7 +27,7 @@ import { sceneTitle } from '../scene/scene-story.ts';
 import { sceneFigure } from '../scene/scene-svg.ts';
 import { findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
-import { twinsSection } from './explained-section.ts';
+import { buildsSection, twinsSection } from './explained-section.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
@@ -47,6 +48,8 @@ export type ReportPageParts = Readonly<{
   /** What experiments have shown, and the twins that they compared. Null or absent: there are none. */
   explained?: Markup | null;
   twins?: Twins | null;
+  /** Null or absent: the run was not compared with a baseline. */
+  builds?: BuildsCompared | null;
   /** How the violation happened inside the system; null: there is none, or the system draws nothing. */
   drawing: SystemDrawing | null;
 }>;
@@ -58,14 +61,14 @@ const operationHeads = ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Mo
 /** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
 export function reportPage(parts: ReportPageParts): string {
   const { judgement, data, logs, messages = null, cause, reproduce, explanation, drawing } = parts;
-  const { explained = null, twins = null } = parts;
+  const { explained = null, twins = null, builds = null } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
   const style = styleOf(
     'run',
     ...(messages === null ? [] : ['run-messages' as const]),
-    ...(explained === null ? [] : ['explained' as const]),
+    ...(explained === null && builds === null ? [] : ['explained' as const]),
   );
   const inShort = [
     ...(verdict === 'invalid' ? violationContext(facts) : []),
@@ -75,6 +78,7 @@ export function reportPage(parts: ReportPageParts): string {
     markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${cause.sentence}</h1>
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
+    builds !== null && buildsSection(builds),
     explained !== null && [markup`<h2>What the experiments show</h2>`, explained],
     cause.scene !== undefined && sceneSection(cause.scene, explained !== null),
     inShort.length > 0 && foldedSection('In short', inShort, inShortShown),
