@@ -10,7 +10,7 @@ import { type BuildsCompared, type ShownDifference, watchedMs } from '../report/
 import { type BuildView, effectWords } from '../report/messages/effect-words.ts';
 import { messagesOf } from '../report/messages/messages.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
-import { timelineOf } from '../report/messages/timeline.ts';
+import { type Row, timelineOf } from '../report/messages/timeline.ts';
 import { twinsOf } from '../report/messages/twins.ts';
 import { runRecords } from '../report/run-records.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
@@ -58,7 +58,7 @@ export async function showDifference(
   const difference = { kind, atMs, node, ...words, shifted, code: codeOf(now, watched.node, beforeNs) };
   const sides = showsData
     ? twinsOf(
-        { failing: now.rows, passing: old.rows },
+        { failing: unfolded(now.rows, first, calledNs), passing: unfolded(old.rows, first, calledNs) },
         { difference: '', signMs: untilMs, nodes: tested.plan.nodes, partedMs: calledNs / 1e6 },
       )
     : null;
@@ -66,6 +66,13 @@ export async function showDifference(
   const judged = readJson(tested.files.results) as RunResults;
   await writeReport({ files: tested.files, profile }, judged, judged.commit);
   return difference;
+}
+
+/** The difference itself may be a heartbeat, or an answer to the controller. */
+function unfolded(rows: readonly Row[], { node, atMs }: FirstDifference, calledNs: number): readonly Row[] {
+  const isAtDifference = (row: Row): boolean =>
+    row.lane === node && row.to !== undefined && row.atMs >= calledNs / 1e6 && row.atMs <= atMs + directMs;
+  return rows.map((row) => (isAtDifference(row) ? { ...row, kind: 'message' } : row));
 }
 
 /** A call takes time, so the code before it has an earlier time. A crash takes none. */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { simulate } from '../../environments/simulated/testing/simulate.ts';
 import { runFiles } from '../../run/run-store.ts';
@@ -61,6 +61,25 @@ describe('the change between two builds', { tags: ['simulator', 'python3', 'cc',
       '  Ran: main.called (1 run).',
       '  Removed: main.gone.',
     ]);
+  });
+
+  test.for([
+    ['cc -O2 -g', 'called', 'changed.c:15'],
+    ['go build', 'main.called', 'changed.go:20'],
+  ])('tells which changed line a node has run after %s', { tags: ['go'] }, async ([command = '', ...expected]) => {
+    const { signal } = new AbortController();
+    const [old, now] = [built(command, 'old'), built(command, 'new')];
+    using change = new Change();
+    await change.baselineOption({ kind: 'program', name: 'kv', path: old, file: old }, signal);
+    const coverage = new Coverage();
+    coverage.change = change;
+    await coverage.option({ kind: 'program', name: 'kv', path: now, file: now }, signal);
+    using run = await simulate('whole_runs.py', {
+      args: ['--call', 'serve', now],
+      coverage: change.watching('n1', -1e12),
+    });
+    const hit = change.hitsIn(reachedIn(runFiles(run.directory)))?.findLast(({ is }) => is === 'changed');
+    expect([hit?.name, `${basename(hit?.file ?? '')}:${hit?.line}`]).toEqual(expected);
   });
 
   test('does not call a function untested that may have run inlined, and counts every run', async () => {

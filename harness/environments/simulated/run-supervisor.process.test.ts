@@ -5,7 +5,7 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { firstDifference } from '#simulator';
+import { effectDifference, firstDifference } from '#simulator';
 import { nodes, type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
 
 function call(words: readonly string[], options: Options = {}): Promise<Simulated> {
@@ -25,6 +25,16 @@ describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
     expect(other.logs[0]).toMatch(/^[a-d]{40} \w{16}\n$/);
     expect(other.logs[0]).not.toContain(order);
     expect(other.logs[0]).not.toContain(bytes);
+  });
+
+  test('that is comparable stays the same with more log lines, and differs in the data that is written', async () => {
+    using silent = await call(['save', '0', 'word'], { isComparable: true });
+    using chatty = await call(['save', '9', 'word'], { isComparable: true });
+    using changed = await call(['save', '9', 'work'], { isComparable: true });
+    expect(chatty.logs[0]).toContain('hello');
+    expect(chatty.end.hash).toBe(silent.end.hash);
+    const { first } = effectDifference([silent.trace, changed.trace], () => Number.POSITIVE_INFINITY);
+    expect(first).toMatchObject({ host: 0, one: { kind: 'write' }, other: { kind: 'write' }, isSame: false });
   });
 
   test('hides a secret in the log, also if it is written in parts, and tells how a node ended', async () => {

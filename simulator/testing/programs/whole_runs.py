@@ -19,6 +19,15 @@ def race(word):
     server.accept()[0].recv(99)
 
 
+def save(lines, word):
+    """Logs lines with their times to its output and to its disk, and then saves `word` and the time."""
+    with open('data/app.log', 'wb', buffering=0) as log, open('data/state', 'wb', buffering=0) as state:
+        for _ in range(int(lines)):
+            say(time.time(), 'hello')
+            log.write(time.strftime('%H:%M:%S hello\n').encode())
+        state.write(f'{word} {time.time_ns()}'.encode())
+
+
 def leak(secret):
     """Writes the secret in two parts, and again without a line end. The main process then dies of a signal."""
     os.write(1, f'first {secret[:4]}'.encode())

@@ -39,6 +39,7 @@ export type Options = Readonly<{
   listsPlaces?: NonNullable<SimulationRequest['listsPlaces']>;
   coverage?: CoverageOption | undefined;
   restsIdleMonitors?: boolean;
+  isComparable?: boolean;
   /** Default: true. */
   weavesClasses?: boolean;
   namedFunctions?: readonly string[];
