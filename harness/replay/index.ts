@@ -10,4 +10,3 @@ export { messageLines, replayMessages } from './replay-messages.ts';
 export { replayedPlanText, replayPlan } from './replay-plan.ts';
 export { replayedSimulationText, replaySimulation } from './replay-simulation.ts';
 export { replayUntil, stoppedReplayText } from './replay-until.ts';
-export { showDifference } from './show-difference.ts';

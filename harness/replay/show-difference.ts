@@ -6,7 +6,13 @@ import { type Change, type ChangeHit, lastChange, reachedIn } from '../coverage/
 import { triesFolder } from '../environments/left-overs/index.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { type CoverageOption, simulatedWith } from '../plan/tested-system.ts';
-import { type BuildsCompared, type ShownDifference, watchedMs } from '../report/builds-compared.ts';
+import {
+  type BuildsCompared,
+  type ReportedDifference,
+  type ShownDifference,
+  shownDifferenceLines,
+  watchedMs,
+} from '../report/builds-compared.ts';
 import { type BuildView, effectWords } from '../report/messages/effect-words.ts';
 import { messagesOf } from '../report/messages/messages.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
@@ -40,7 +46,7 @@ const directMs = 5;
 export async function showDifference(
   { tested, baseline }: Readonly<Record<'tested' | 'baseline', BuildRun>>,
   context: ShowingContext,
-): Promise<ShownDifference | null> {
+): Promise<ReportedDifference | null> {
   const first = buildDifference(tested.files, baseline.files);
   if (first.kind === 'none' || first.kind === 'unknown') return null;
   const { kind, atMs, node, parted } = first;
@@ -65,7 +71,7 @@ export async function showDifference(
   writeJson(tested.files.builds, { version: 1, difference, sides } satisfies BuildsCompared);
   const judged = readJson(tested.files.results) as RunResults;
   await writeReport({ files: tested.files, profile }, judged, judged.commit);
-  return difference;
+  return { ...difference, lines: shownDifferenceLines(difference), page: `${tested.files.report.html}#builds` };
 }
 
 /** The difference itself may be a heartbeat, or an answer to the controller. */
@@ -90,8 +96,7 @@ function codeOf({ hits, capture }: Replayed, node: string, beforeNs: number): Sh
         : last,
     Number.NEGATIVE_INFINITY,
   );
-  const watched = hits.filter(({ atNs }) => atNs >= beforeNs - watchedMs * 1e6);
-  const hit = lastChange(watched, { inputNs, beforeNs });
+  const hit = lastChange(hits, { fromNs: beforeNs - watchedMs * 1e6, beforeNs });
   if (hit === null) return 'none';
   const { name, file, line, is, atNs } = hit;
   return { function: name, file, line, is, atMs: atNs / 1e6, isSinceInput: atNs >= inputNs };

@@ -14,10 +14,13 @@ import { storedViolations } from '../lab/repeatable-run.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import { type SimulationOptions, simulatedWith } from '../plan/tested-system.ts';
+import { type BuildRun, type ShowingContext, showDifference } from '../replay/show-difference.ts';
+import type { ReportedDifference } from '../report/builds-compared.ts';
 import { type BuildDifference, buildDifference } from '../run/build-difference.ts';
 import { programsOf } from '../run/kept-programs.ts';
-import { readJson } from '../run/run-store.ts';
+import { type RunFiles, readJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readPlan } from '../run/stored-run.ts';
 import { Comparison } from './comparison.ts';
 import { explainedPlan } from './explained-plan.ts';
 import { isSameOnset, isSameStep, type Observed, observed } from './onset.ts';
@@ -54,6 +57,8 @@ type Twin = Readonly<{
   byFiles: Standing | null;
   /** By the kind of a violation: the first difference between the builds before it. */
   differences: ReadonlyMap<string, BuildDifference>;
+  /** Its run of the same plan and seed. Null: that can show no new finding, so it is not kept. */
+  files: RunFiles | null;
   /** The kinds of violation that it has in the very same run, and those that it has at the same step of that plan and seed. */
   inSameRun: ReadonlySet<string>;
   atSameStep: ReadonlySet<string>;
@@ -74,6 +79,7 @@ const atSameStep: Standing = {
 export class Baseline {
   readonly #parts: BaselineParts;
   #open: OpenTest;
+  #change: Change | null = null;
   /** What its nodes have read in its first run. It stands in for a run that the time limit has cut off. */
   #firstInputs: Inputs | null = null;
   /** Its first run, which has no faults, and the kinds of violation that it has had all the same. */
@@ -97,6 +103,7 @@ export class Baseline {
   /** Makes one short run, which shows its programs to `change`. Returns a name that changes with any file of its programs; null: they are not known. @throws UsageError */
   async identify(calm: RunPlan, change: Change | null): Promise<string | null> {
     const { system, say } = this.#parts;
+    this.#change = change;
     const options = change === null ? {} : { coverage: change.baselineOption };
     let trial = await this.#trial(calm, options);
     if (trial?.judged === null) {
@@ -140,6 +147,14 @@ export class Baseline {
     const twin = await this.#twinOf(suspect);
     if (twin.byFiles !== null || this.#comparedSteps.has(failure)) return null;
     return this.#comparison(suspect, twin).secondLook(explainedPlan(suspect, failure));
+  }
+
+  /** Shows where a run that has got its standing first differs from that of the baseline. Null: that is not known. */
+  async show(tested: BuildRun, context: Omit<ShowingContext, 'change'>): Promise<ReportedDifference | null> {
+    const files = this.#twins.get(tested.files.directory)?.files ?? null;
+    if (files === null) return null;
+    const baseline = { files, plan: readPlan(files), open: async () => this.#open(tested.plan) };
+    return showDifference({ tested, baseline }, { ...context, change: this.#change });
   }
 
   /** Whether it has had such a violation with the steps of this run of the tested program. */
@@ -227,6 +242,7 @@ export class Baseline {
     for (const { kind } of violations) this.#kindsNow.add(kind);
     const { attempt, judged, inputs } = (await this.#trial(plan)) ?? {};
     const twin = {
+      files: judged?.files ?? null,
       differences: new Map<string, BuildDifference>(),
       inSameRun: new Set<string>(),
       atSameStep: new Set<string>(),
@@ -249,7 +265,13 @@ export class Baseline {
       if (difference.kind === 'none' && (await isSameOnset(plan, ...sightings))) twin.inSameRun.add(kind);
       else if (await isSameStep(plan, ...sightings)) twin.atSameStep.add(kind);
     }
-    lab.settle(attempt?.directory ?? null, false);
+    const mayShowNew = [...twin.differences].some(
+      ([kind, difference]) => 'parted' in difference && !twin.atSameStep.has(kind),
+    );
+    if (!mayShowNew) {
+      lab.settle(attempt?.directory ?? null, false);
+      twin.files = null;
+    }
     const builds = {
       now: { source: system.tested, inputs: inputsOf(files) },
       baseline: { source: system.source, inputs: inputs ?? this.#firstInputs },

@@ -2,6 +2,7 @@ import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/ex
 import { type Standing } from '../failure/sent-finding.ts';
 import { type Violation } from '../failure/violation.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
+import type { ReportedDifference } from '../report/builds-compared.ts';
 import type { Observed } from './onset.ts';
 
 /** A violation of a run, and the experiments that may be made on the tested program to find its standing. */
@@ -18,8 +19,9 @@ export type Suspect = Readonly<{
   alsoTest(plan: RunPlan): Promise<void>;
 }>;
 
-/** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. */
-export type Triaged = Violation & Readonly<{ standing?: Standing; failure?: ExplainedFailure }>;
+/** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. `shown`: only of a new one. */
+export type Triaged = Violation &
+  Readonly<{ standing?: Standing; failure?: ExplainedFailure; shown?: ReportedDifference }>;
 
 export function isNew({ standing }: Pick<Triaged, 'standing'>): boolean {
   return standing === undefined || standing.is === 'new';

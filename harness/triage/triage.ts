@@ -125,12 +125,15 @@ export class Triage {
       standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect, isBrief));
       this.#learn(violation, standing);
     }
+    const { store, deadline } = this.#parts;
+    const abandon = AbortSignal.any([deadline, runner.stop]);
+    const shown = standing.is === 'new' ? await baseline?.show(run, { store, abandon }) : null;
     const mayBeCause =
       standing.is === 'known' && all.some((other) => other !== violation && mayFollow(other, violation));
     const { after = [] } = violation;
     if (saysLittle(violation) && after.length > 0 && (namesTriggers || mayBeCause))
       await suspect.explain({ suspected: after, endsAtSuspect: true });
-    return { ...violation, standing, ...(failure !== null && { failure }) };
+    return { ...violation, standing, ...(failure !== null && { failure }), ...(shown && { shown }) };
   }
 
   /** A new finding is told at once, because its explanation may take the rest of the time. */

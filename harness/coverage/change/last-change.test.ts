@@ -13,11 +13,10 @@ const hits = [
 ];
 
 test('a changed line comes before the other lines of a changed function, and later code does not count', () => {
-  expect(lastChange(hits, { inputNs: 4, beforeNs: 9 })?.name).toBe('vote');
+  expect(lastChange(hits, { fromNs: 0, beforeNs: 9 })?.name).toBe('vote');
 });
 
-test('code that ran since the last input comes first', () => {
-  expect(lastChange(hits, { inputNs: 6, beforeNs: 9 })?.name).toBe('tick');
-  expect(lastChange(hits, { inputNs: 8, beforeNs: 9 })?.name).toBe('vote');
-  expect(lastChange(hits, { inputNs: 0, beforeNs: 1 })).toBeNull();
+test('a function counts if none of its changed lines has run', () => {
+  expect(lastChange(hits, { fromNs: 6, beforeNs: 9 })?.name).toBe('tick');
+  expect(lastChange(hits, { fromNs: 8, beforeNs: 9 })).toBeNull();
 });

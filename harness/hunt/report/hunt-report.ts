@@ -9,6 +9,7 @@ import { mayFollow } from '../../failure/violation.ts';
 import { faultSubject } from '../../judge/proofs.ts';
 import type { Attempt } from '../../lab/search.ts';
 import type { SideFailure } from '../../lab/side-failures.ts';
+import type { ReportedDifference } from '../../report/builds-compared.ts';
 import type { Explained } from '../../report/explained.ts';
 import type { RunDifference } from '../../run/run-difference.ts';
 import { hinderedIn, noEvidence } from '../../verdict/evidence.ts';
@@ -50,6 +51,8 @@ export type ReportedFailure = ReportedRun &
     /** The fingerprint under which `known` lists the finding, and its ticket. Absent: it has none. */
     knownAs?: string;
     ticket?: string;
+    /** Where the builds first differ in its run. Absent: it is not new, or they could not be compared. */
+    difference?: ReportedDifference;
     /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. Absent in the reports of earlier releases. */
     violations?: readonly SentFinding[];
   }>;
@@ -210,6 +213,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       explanations,
       alsoSeen: others.map(({ sentence }) => sentence),
       violations: [own, ...others],
+      ...(violation.shown !== undefined && { difference: violation.shown }),
       ...(knownAs !== undefined && { knownAs }),
       ...(ticket !== '' && { ticket }),
     };

@@ -101,9 +101,10 @@ function standingLines({ baseline, failures }: HuntedSystem): readonly string[] 
   const standings = failures.map(({ violations: [own] = [] }) => own?.standing ?? 'new');
   if (baseline === undefined && standings.every((standing) => standing === 'new')) return [];
   const width = (baseline === undefined ? standingLabels.undecided : standingLabels.baseline).length + 2;
-  return failures.flatMap(({ sentence, ticket, violations: [own] = [] }) => [
+  return failures.flatMap(({ sentence, ticket, difference, violations: [own] = [] }) => [
     `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${ticket === undefined ? '' : `${ticket}: `}${sentence}`,
     ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
+    ...(difference === undefined ? [] : ['', ...difference.lines, `Side by side: ${difference.page}`]),
   ]);
 }
 

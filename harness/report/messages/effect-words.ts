@@ -71,7 +71,9 @@ function sentDeed({ kind, to, size }: BuildEffect, { host, atNs }: Moment, { cap
   );
   if (packet === undefined) return { ...plain, words: `sends ${size} bytes to ${receiver}` };
   // A packet may be a part of a message.
-  const whole = messages.findLast(({ end, sentNs }) => end !== undefined && end === packet.end && sentNs <= atNs + 1);
+  const whole = messages.findLast(
+    ({ kind, end, sentNs }) => kind === 'DATA' && end === packet.end && sentNs <= atNs + 1,
+  );
   const data = whole?.data.includes(packet.data) === true ? whole.data : packet.data;
   const operation = to === clientsSender ? whole?.operation : null;
   const asked = operation && [operation.f, operation.key].filter((word) => word !== null).join(' ');

@@ -1,4 +1,4 @@
-import { relative, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanText, styleOf } from '#foundation';
 import { explainedList } from '../../../report/page/explained-section.ts';
 import { pageLink } from '../../../report/store-index.ts';
@@ -67,8 +67,9 @@ function findingSection(
   link: Content,
   linkTo: (run: string, text: string) => Content,
 ): Markup {
-  const { sentence, count, shrink, replay, explanations, alsoSeen } = failure;
+  const { sentence, count, shrink, replay, explanations, alsoSeen, difference } = failure;
   return markup`<section class="finding"><p><b>${sentence}</b></p>
+${difference !== undefined && markup`<pre>${difference.lines.join('\n')}</pre><p>${linkTo(dirname(difference.page), 'Both builds side by side')}</p>`}
 ${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
 ${alsoSeen.map((other) => markup`<p>Also seen: ${other}</p>`)}
 <p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
