@@ -54,6 +54,11 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     expect(changed.stdout).toMatch(
       /^INVALID: 1 new finding\.\nNew: .*\n +fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
     );
+    expect(changed.stdout).toMatch(
+      /\nBoth builds do the same until .* load \(changed\).*\n {2}your change .*404.*\n {2}the baseline .*200/,
+    );
+    const page = /^Side by side: (.*)#builds$/m.exec(changed.stdout)?.[1] ?? '';
+    expect(readFileSync(page, 'utf8')).toMatch(/<h3>Your change<.*404.*<h3>The baseline<.*200/s);
     expect([unchanged.status, changed.status]).toEqual([2, 1]);
   });
 

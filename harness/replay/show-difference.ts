@@ -13,7 +13,7 @@ import {
   shownDifferenceLines,
   watchedMs,
 } from '../report/builds-compared.ts';
-import { type BuildView, effectWords } from '../report/messages/effect-words.ts';
+import { type BuildView, effectWords, logReachMs } from '../report/messages/effect-words.ts';
 import { messagesOf } from '../report/messages/messages.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
 import { type Row, timelineOf } from '../report/messages/timeline.ts';
@@ -65,7 +65,7 @@ export async function showDifference(
   const sides = showsData
     ? twinsOf(
         { failing: unfolded(now.rows, first, calledNs), passing: unfolded(old.rows, first, calledNs) },
-        { difference: '', signMs: untilMs, nodes: tested.plan.nodes, partedMs: calledNs / 1e6 },
+        { difference: '', signMs: untilMs, nodes: tested.plan.nodes, partedMs: calledNs / 1e6 - logReachMs },
       )
     : null;
   writeJson(tested.files.builds, { version: 1, difference, sides } satisfies BuildsCompared);

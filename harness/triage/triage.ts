@@ -126,8 +126,10 @@ export class Triage {
       this.#learn(violation, standing);
     }
     const { store, deadline } = this.#parts;
-    const abandon = AbortSignal.any([deadline, runner.stop]);
-    const shown = standing.is === 'new' ? await baseline?.show(run, { store, abandon }) : null;
+    const shown =
+      standing.is === 'new'
+        ? await baseline?.show(run, { store, abandon: AbortSignal.any([deadline, runner.stop]) })
+        : null;
     const mayBeCause =
       standing.is === 'known' && all.some((other) => other !== violation && mayFollow(other, violation));
     const { after = [] } = violation;

@@ -25,6 +25,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
   const lines = [
     `${verdict.toUpperCase()}: ${sentence}`,
     ...standingLines(hunted),
+    ...failures.flatMap((failure) => buildsLines(failure, failures)),
     '',
     ...(alone.length > 0 ? [...alone, ''] : []),
     runsLine(hunted),
@@ -101,11 +102,16 @@ function standingLines({ baseline, failures }: HuntedSystem): readonly string[] 
   const standings = failures.map(({ violations: [own] = [] }) => own?.standing ?? 'new');
   if (baseline === undefined && standings.every((standing) => standing === 'new')) return [];
   const width = (baseline === undefined ? standingLabels.undecided : standingLabels.baseline).length + 2;
-  return failures.flatMap(({ sentence, ticket, difference, violations: [own] = [] }) => [
+  return failures.flatMap(({ sentence, ticket, violations: [own] = [] }) => [
     `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${ticket === undefined ? '' : `${ticket}: `}${sentence}`,
     ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
-    ...(difference === undefined ? [] : ['', ...difference.lines, `Side by side: ${difference.page}`]),
   ]);
+}
+
+function buildsLines({ sentence, difference }: ReportedFailure, all: readonly ReportedFailure[]): readonly string[] {
+  if (difference === undefined) return [];
+  const isOnly = all.filter((one) => one.difference !== undefined).length === 1;
+  return ['', ...(isOnly ? [] : [sentence]), ...difference.lines, `Side by side: ${difference.page}`];
 }
 
 /** The entries that would list the violations of a finding as known. */

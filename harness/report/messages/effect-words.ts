@@ -15,7 +15,7 @@ type Deed = Readonly<{ words: string; content: string | null; atNs: number }>;
 
 const shownLength = { content: 90, log: 70, shared: 24 } as const;
 /** Log lines have the time of the first of those that were written within 2 ms. */
-const logReachMs = 3;
+export const logReachMs = 3;
 
 /** `showsData` false: the words have nothing of a message or a file. `calledNs`: the time of the earlier of the two calls. */
 export function effectWords(

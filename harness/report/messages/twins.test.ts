@@ -49,3 +49,12 @@ test('the passing twin of a race does not show its own last hold as a difference
   const [before, after] = [note(1, 'is killed'), note(20, 'is killed')];
   expect(withoutSharedHold([before, note(5, 'waits'), after], [before, note(9, 'waits')], 9)).toEqual([before, after]);
 });
+
+test('runs that part at a known time share only the log lines that both have', () => {
+  const timelines = {
+    failing: [log(1, 'log:1 new line'), log(2, 'log:2 started'), message(5)],
+    passing: [log(2, 'log:1 started')],
+  };
+  const { shared, failing } = twinsOf(timelines, { difference: '', signMs: 9, nodes: ['n1', 'n2'], partedMs: 4 });
+  expect([shared, failing]).toMatchObject([[{ text: 'log:2 started' }], [{ text: 'append' }]]);
+});

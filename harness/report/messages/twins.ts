@@ -58,7 +58,10 @@ export function twinsOf(
       return { ...plain(row), ...(isOwn(row) && { isOwn: true }), ...(skipped > 0 && { skipped }) };
     });
   };
-  const before = failing.filter((row) => isShown(row) && row.atMs < partedMs).slice(-rowCounts.shared);
+  // Two builds may have different log lines before they part.
+  const logged = new Set(passing.flatMap((row) => (row.kind === 'log' ? logKey(row) : [])));
+  const isShared = (row: Row): boolean => knownMs === undefined || row.kind !== 'log' || logged.has(logKey(row));
+  const before = failing.filter((row) => isShown(row) && row.atMs < partedMs && isShared(row)).slice(-rowCounts.shared);
   return {
     version: 1,
     difference,
@@ -89,6 +92,10 @@ function partingMs(one: readonly Row[], other: readonly Row[], nodes: readonly s
   const place = own.findIndex((row, at) => !isSame(row, others[at]));
   const at = place < 0 ? own.length : place;
   return Math.min(own[at]?.atMs ?? Number.POSITIVE_INFINITY, others[at]?.atMs ?? Number.POSITIVE_INFINITY);
+}
+
+function logKey({ lane, text }: Row): string {
+  return `${lane} ${text.replace(/^log:\d+/, '')}`;
 }
 
 function plain({ atMs, kind, lane, to, text, fate, isBlamed }: Row): TwinRow {

@@ -33,7 +33,7 @@ ${sideBySide(twins, ['This run, which fails', 'The twin, which passes'])}`;
 
 export function buildsSection({ difference, sides }: BuildsCompared): Markup {
   return markup`<h2 id="builds">Your change beside the baseline</h2>
-<pre>${shownDifferenceLines(difference).join('\n')}</pre>
+<pre class="wrapped">${shownDifferenceLines(difference).join('\n')}</pre>
 ${
   sides !== null &&
   markup`<p>Both builds have the same plan and seed. A log line or a call to the disk is bold if the other build has none of its kind from then on.</p>

@@ -69,7 +69,7 @@ function findingSection(
 ): Markup {
   const { sentence, count, shrink, replay, explanations, alsoSeen, difference } = failure;
   return markup`<section class="finding"><p><b>${sentence}</b></p>
-${difference !== undefined && markup`<pre>${difference.lines.join('\n')}</pre><p>${linkTo(dirname(difference.page), 'Both builds side by side')}</p>`}
+${difference !== undefined && markup`<pre class="wrapped">${difference.lines.join('\n')}</pre><p>${linkTo(dirname(difference.page), 'Both builds side by side')}</p>`}
 ${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
 ${alsoSeen.map((other) => markup`<p>Also seen: ${other}</p>`)}
 <p>${link} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
