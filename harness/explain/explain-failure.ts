@@ -92,11 +92,11 @@ export async function openExperiments(
 ): Promise<Experiments> {
   const found = await failedRun({ files, plan }, request.violation);
   // If a run has several violations, or the answers decide whether it is new, the later violations of an experiment matter too.
-  const isOnly = (await storedViolations(run.files)).length === 1 && request.ignored.length === 0;
-  const endsEarly = run.plan.endsAtViolation !== true && isOnly && request.suspected === undefined;
+  const isOnly = (await storedViolations(files)).length === 1 && request.ignored.length === 0;
+  const endsEarly = plan.endsAtViolation !== true && isOnly && request.suspected === undefined;
   return new Experiments({
     ...request,
-    open: run.open,
+    open,
     found,
     endsEarly,
     budget: Math.max(budget.least, budget.runs * found.cost),
