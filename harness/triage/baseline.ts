@@ -90,7 +90,7 @@ export class Baseline {
   readonly #twins = new Map<string, Twin>();
   /** The kinds of violation that the tested program has had. */
   readonly #kindsNow = new Set<string>();
-  /** The kinds that a comparison on real nodes has found to be old. They too are excused only if the baseline fails at the same step. */
+  /** The kinds that pairs of runs have found to be old. On real nodes they need no second look, if the baseline fails at the same step. */
   readonly #compared = new Set<string>();
   /** The explanations whose steps both builds have run. */
   readonly #comparedSteps = new WeakSet<ExplainedFailure>();

@@ -157,9 +157,10 @@ export class Comparison {
     if (isAlike && of.mayExcuse && hasShownKind) return { is: 'baseline', evidence: ratesText(pairs) };
     if (of.kind === 'explained')
       return isAlike ? this.#giveUp('its steps are not known, so the baseline may fail for another reason') : null;
-    const { nowFirst, baselineKeptUp } = countsOf(pairs);
+    const { nowFirst, baselineFirst, baselineKeptUp } = countsOf(pairs);
+    const keepsUp = baselineFirst > 0 || baselineKeptUp > 1 || baselineKeptUp > nowFirst;
     // The baseline has some bug with these steps, and only fewer steps can tell whether it is this one.
-    if (isAlike || (!of.mayExcuse && 2 * baselineKeptUp > nowFirst)) this.#open = [];
+    if (isAlike || (!of.mayExcuse && keepsUp)) this.#open = [];
     return null;
   }
 
