@@ -9,6 +9,7 @@ export type PlannedFaults = Readonly<{
   timeLimitMs: number;
   nemesisIntervalMs: number;
   opTimeoutMs: number;
+  isComparable?: boolean;
 }>;
 
 /** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. `judgesProgress`: a dense run waits for a quorum that takes no write (default: false). */
@@ -24,7 +25,7 @@ const patience = { afterStartMs: 10_000, intervals: 20 } as const;
 
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
-  { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs }: PlannedFaults,
+  { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs, isComparable }: PlannedFaults,
   { isVirtual, judgesProgress = false, ...given }: FaultSurroundings,
 ): Promise<void> {
   const { ended } = given;
@@ -46,6 +47,6 @@ export function performFaults(
     2.5 * opTimeoutMs,
   );
   const progress = judgesProgress && quorums ? { quorums, patienceMs } : undefined;
-  const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames };
+  const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames, ignoresLog: isComparable === true };
   return performDense({ ...surroundings, ...timing, schedule, writes, burst, progress });
 }

@@ -69,6 +69,18 @@ test('without `leaderLog`, the first election shows which line announces a leade
   ]);
 });
 
+test('in a run that is compared with another build, log lines cause no questions', async () => {
+  const { cues, cluster, timed, emit } = watched(true);
+  await timed(cues.leader(false));
+  cluster.asked.length = 0;
+  const changed = cues.waitFor({ on: 'leader-change', nth: 1, withinMs: 1000, afterMs: 0 }, true);
+  emit({ kind: 'log-line', node: 'n3', line: 'INFO asking for votes' });
+  await vi.advanceTimersByTimeAsync(10);
+  cluster.leaders.push('n2');
+  emit({ kind: 'sync', node: 'n2' });
+  expect([(await timed(changed))[0].node, cluster.asked]).toEqual(['n2', ['n2']]);
+});
+
 test('a line that our own question causes does not cause questions without end', async () => {
   const { cues, cluster, timed, emit } = watched();
   await timed(cues.leader(false));
@@ -87,7 +99,7 @@ test('a line that our own question causes does not cause questions without end',
 });
 
 /** Three nodes in fake time. At first n1 leads. */
-function watched() {
+function watched(ignoresLog = false) {
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date', 'hrtime'] });
   onTestFinished(() => void vi.useRealTimers());
   const clock = new SystemClock();
@@ -119,6 +131,12 @@ function watched() {
     for (let ms = 0; ms < 5000; ms++) if (endMs === null) await vi.advanceTimersByTimeAsync(1);
     return [await work, Date.now() - startMs];
   };
-  const cues = new Cues({ cluster, writes: listen, intervalMs: 1000, signal: new AbortController().signal });
+  const cues = new Cues({
+    ignoresLog,
+    cluster,
+    writes: listen,
+    intervalMs: 1000,
+    signal: new AbortController().signal,
+  });
   return { cues, cluster, timed, emit: (event: NodeEvent) => listeners.forEach((listener) => listener(event)) };
 }

@@ -9,6 +9,8 @@ export type CuesParts = Readonly<{
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   intervalMs: number;
+  /** As in `LeaderWatchParts`. */
+  ignoresLog?: boolean;
   signal: AbortSignal;
 }>;
 

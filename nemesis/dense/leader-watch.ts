@@ -5,6 +5,8 @@ import { LeaderSigns } from './leader-signs.ts';
 export type LeaderWatchParts = Readonly<{
   cluster: Pick<Cluster, 'nodes' | 'status' | 'clock'>;
   intervalMs: number;
+  /** Whether only the line of `leaderLog` may lead to a question, so that a build with more lines gets the same run (default: false). */
+  ignoresLog?: boolean;
   onChange: (leader: string) => void;
 }>;
 
@@ -53,7 +55,9 @@ export class LeaderWatch {
 
   /** The events that `take` needs while somebody waits for the leader. It always needs exits and the lines of `leaderLog`. */
   get hints(): readonly NodeEvent['kind'][] {
-    return this.#hasLeaderLog ? [] : this.#signs.isKnown ? ['log-line'] : ['sync', 'log-line'];
+    if (this.#hasLeaderLog) return [];
+    if (this.#parts.ignoresLog === true) return ['sync'];
+    return this.#signs.isKnown ? ['log-line'] : ['sync', 'log-line'];
   }
 
   /** Asks all nodes again and again, until `signal` aborts. If the leader has just been removed, there is no successor to ask for yet. */
