@@ -50,7 +50,10 @@ export async function main(argv: readonly string[]): Promise<number> {
     const name = commandName(named);
     const guard = guardOf(name, named.opts());
     if (guard !== null) guards.use(guard);
-    if (slowCommands.test(name)) progress.use(await showProgress(name));
+    if (slowCommands.test(name)) {
+      progress.use(await showProgress(name));
+      progress.defer(async () => (await import('#harness/environments')).endIdleSupervisors());
+    }
     await announceBuiltIn(named);
   });
   using _store = endOnStoreError(() => store);

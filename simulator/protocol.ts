@@ -25,7 +25,7 @@ import type { Link, LinkCounts } from '#nemesis';
 import type { Hold, HoldLimits, HoldSummary, SitesQuestion } from './holds/site-list.ts';
 import type { UserFolders } from './user-folders.ts';
 
-/** The first line of the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
+/** The first line of a run in the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
   seed: number;
   branch?: Branch | undefined;
@@ -163,12 +163,13 @@ export type HostNetworks = Readonly<
   Record<string, Readonly<{ address?: string; ownLoopback: boolean; published?: Readonly<Record<number, number>> }>>
 >;
 
-/** A line of the supervisor's standard output. `message` comes from the controller, and `ended` is the last line. */
+/** A line of the supervisor's standard output. `message` comes from the controller, and `ended` is the last of a run. With `idle` the supervisor offers to take another one. */
 export type SupervisorMessage =
   | Readonly<{ kind: 'message'; message: unknown }>
   | NewProgram
   | SitesQuestion
-  | SimulationEnd;
+  | SimulationEnd
+  | Readonly<{ kind: 'idle' }>;
 
 export type SimulationEnd = Readonly<{
   kind: 'ended';
@@ -178,7 +179,7 @@ export type SimulationEnd = Readonly<{
   calls: number;
   packets: number;
   simulatedMs: number;
-  /** Of the supervisor and all its programs. */
+  /** Of the supervisor and all its programs, since its last run. */
   cpuMs: number;
   /** The resident memory of the supervisor after each simulated minute, and at the end. */
   memoryBytes: readonly number[];

@@ -31,4 +31,4 @@ export { clusterOptions } from './kubernetes/pod-api.ts';
 export { keepFailingRun } from './kubernetes/remote-pod-api.ts';
 export { hasProc, runDirectories } from './left-overs/index.ts';
 export { NodeFiles } from './node-files.ts';
-export { missingSupervision, SupervisedEnvironment } from './simulated/index.ts';
+export { endIdleSupervisors, missingSupervision, SupervisedEnvironment } from './simulated/index.ts';

@@ -189,7 +189,7 @@ async function simulate(
         inspection: { capture, stop: early?.stop, cores: early?.cores },
       }),
     },
-    { onMessage, onProgram: coverage, onSites: programSites, stop, abandon },
+    { onMessage, onProgram: coverage, onSites: programSites, stop, abandon, staysWarm: () => failures.length === 0 },
     { system, planFile: files.plan },
   );
   abandon.throwIfAborted();

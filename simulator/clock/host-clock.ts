@@ -42,6 +42,11 @@ export class HostClock {
     this.setOffset(0);
   }
 
+  /** The mapping would keep the files of the run in memory. Nobody may use the clock afterwards. */
+  close(): void {
+    syscall(SYS.munmap, this.page.address, page.size);
+  }
+
   get monotonicNs(): number {
     return this.#bootNs + this.#elapsedNs();
   }

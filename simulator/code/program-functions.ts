@@ -1,4 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
+import { perRun } from '#foundation';
 import { STT_FUNC, STT_OBJECT } from '#simulator/tracer/constants';
 import { Elf64_Sym } from '#simulator/tracer/structures';
 import type { Process } from '../processes/process.ts';
@@ -28,7 +29,7 @@ export const goLibrary: RegExp = new RegExp(
 );
 
 /** By device and inode. */
-const programs = new Map<string, ProgramFunctions>();
+const programs = perRun(() => new Map<string, ProgramFunctions>());
 
 /**
  * The functions of an ELF program that may get a breakpoint. They come from its symbols. For a stripped program they come from the
@@ -63,8 +64,8 @@ export function isGoProgram(path: string): boolean {
 export function programOf(process: Process): ProgramFunctions {
   const path = `${folderOf(process)}/exe`;
   const { dev, ino } = statSync(path);
-  const functions = programs.get(`${dev}/${ino}`) ?? programFunctions(path);
-  programs.set(`${dev}/${ino}`, functions);
+  const functions = programs().get(`${dev}/${ino}`) ?? programFunctions(path);
+  programs().set(`${dev}/${ino}`, functions);
   return functions;
 }
 

@@ -1,13 +1,13 @@
 /** Where the classes of a JVM are. All results are paths of the supervisor. */
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
-import { orElse } from '#foundation';
+import { orElse, perRun } from '#foundation';
 import { folderOf } from '../code/program-functions.ts';
 import type { Process } from '../processes/process.ts';
 import { jarEntries } from './jar.ts';
 
 /** By the origin of a root and the path of a jar. */
-const manifestPaths = new Map<string, readonly string[]>();
+const manifestPaths = perRun(() => new Map<string, readonly string[]>());
 
 /** The jars and folders that its command line names, and those that their manifests name, in the order in which it searches them. */
 export function classPathOf(process: Process): readonly string[] {
@@ -18,8 +18,8 @@ export function classPathOf(process: Process): readonly string[] {
     const outside = orElse(() => root.outside(path, true), '');
     if (found.has(outside) || !existsSync(outside)) return;
     found.add(outside);
-    const named = manifestPaths.get(`${root.origin}:${path}`) ?? orElse(() => namedInManifest(outside), []);
-    manifestPaths.set(`${root.origin}:${path}`, named);
+    const named = manifestPaths().get(`${root.origin}:${path}`) ?? orElse(() => namedInManifest(outside), []);
+    manifestPaths().set(`${root.origin}:${path}`, named);
     for (const other of named) add(posix.resolve(posix.dirname(path), other));
   };
   for (const path of givenPaths(process).map((one) => posix.resolve(folder, one))) {

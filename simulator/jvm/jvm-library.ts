@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { orElse } from '#foundation';
+import { orElse, perRun } from '#foundation';
 import { Elf64_Sym } from '#simulator/tracer/structures';
 import { rows, textAt, withSections } from '../code/elf-sections.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -14,7 +14,7 @@ export type JvmLibrary = Readonly<{
   addressOf(name: string): number;
 }>;
 
-const exportsByFile = new Map<string, ReadonlyMap<string, number>>();
+const exportsByFile = perRun(() => new Map<string, ReadonlyMap<string, number>>());
 
 /** Null: the process has not loaded it. */
 export function jvmLibrary({ tid, host }: Thread): JvmLibrary | null {
@@ -22,9 +22,9 @@ export function jvmLibrary({ tid, host }: Thread): JvmLibrary | null {
   const [, start, path] = /^(\w+)-\w+ \S+ 0+ \S+ \d+ +(\/.*\/libjvm\.so)$/m.exec(maps) ?? [];
   if (start === undefined || path === undefined) return null;
   const file = `${host.root.origin}:${path}`;
-  const exported = exportsByFile.get(file) ?? orElse(() => exportsOf(host.root.outside(path, true)), null);
+  const exported = exportsByFile().get(file) ?? orElse(() => exportsOf(host.root.outside(path, true)), null);
   if (exported === null) return null;
-  exportsByFile.set(file, exported);
+  exportsByFile().set(file, exported);
   const base = Number.parseInt(start, 16);
   return { file, base, addressOf: (name) => (exported.get(name) ? base + (exported.get(name) ?? 0) : 0) };
 }

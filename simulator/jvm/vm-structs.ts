@@ -1,4 +1,5 @@
 /** HotSpot describes its own structures in tables, for debuggers and profilers. So no offset in them is fixed here. */
+import { perRun } from '#foundation';
 import type { RemoteMemory } from '#simulator/tracer';
 import type { JvmLibrary } from './jvm-library.ts';
 
@@ -6,10 +7,10 @@ import type { JvmLibrary } from './jvm-library.ts';
 export type VmStructs = ReadonlyMap<string, number>;
 
 const rowsMax = 10_000;
-const byFile = new Map<string, VmStructs>();
+const byFile = perRun(() => new Map<string, VmStructs>());
 
 export function vmStructs({ file, base, addressOf }: JvmLibrary, memory: RemoteMemory): VmStructs {
-  const known = byFile.get(file);
+  const known = byFile().get(file);
   if (known !== undefined) return known;
   const variable = (name: string): number => memory.readWord(addressOf(`gHotSpotVM${name}`));
   const structs = new Map<string, number>();
@@ -31,6 +32,6 @@ export function vmStructs({ file, base, addressOf }: JvmLibrary, memory: RemoteM
     structs.set(name, column('Address') === 0 ? column('Offset') : column('Address') - base);
   });
   readTable('Type', (column) => void structs.set(memory.readText(column('TypeName')), column('Size')));
-  byFile.set(file, structs);
+  byFile().set(file, structs);
   return structs;
 }

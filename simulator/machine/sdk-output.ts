@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { constants, existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { fileTextOrNull, orElse } from '#foundation';
+import { fileTextOrNull, orElse, perRun } from '#foundation';
 import { AT_BASE, O_ACCMODE, O_CLOEXEC } from '#simulator/tracer/constants';
 import { nodePlaces, places } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -14,7 +14,7 @@ const sdkOutput = new RegExp(`${places.run}/nodes/[^/]+/assertions/(?:[^/]+/)?\\
 const variable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 
 /** By the origin of a root and the path. */
-const programsWithSdk = new Map<string, boolean>();
+const programsWithSdk = perRun(() => new Map<string, boolean>());
 
 /** Whether programs write their assertions to the file. Most SDKs empty it when they start, which would hide failures. So it only grows. */
 export function isAppendOnly(path: string): boolean {
@@ -44,8 +44,8 @@ export function lostSdkVariable(thread: Thread): string | null {
   if (!thread.host.isNode || givenFolder(thread) !== null) return null;
   const program = `/proc/${thread.tid}/exe`;
   const key = `${thread.host.root.origin}:${readlinkSync(program)}`;
-  const hasSdk = programsWithSdk.get(key) ?? orElse(() => readFileSync(program).includes(variable), false);
-  programsWithSdk.set(key, hasSdk);
+  const hasSdk = programsWithSdk().get(key) ?? orElse(() => readFileSync(program).includes(variable), false);
+  programsWithSdk().set(key, hasSdk);
   const path = `${usualFolder(thread)}/local.jsonl`;
   return hasSdk && existsSync(path) ? `${variable}=${path}` : null;
 }

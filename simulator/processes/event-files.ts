@@ -1,4 +1,5 @@
 import { readFileSync, writeSync } from 'node:fs';
+import { perRun } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { F_GETSIG, F_SETSIG, POLLIN, SYS } from '#simulator/tracer/constants';
 import { pollNow } from '../linux.ts';
@@ -14,7 +15,7 @@ const drained = new NativeBuffer(8);
 export class EventFiles<State> {
   readonly #mark: number;
   /** By the kernel's id of the eventfd, in the order of their making. */
-  readonly #states = new Map<string, State>();
+  readonly #states = perRun(() => new Map<string, State>());
 
   /** `mark` is set as the signal of each eventfd, where it has no effect. */
   constructor(mark: number) {
@@ -22,7 +23,7 @@ export class EventFiles<State> {
   }
 
   get states(): Iterable<State> {
-    return this.#states.values();
+    return this.#states().values();
   }
 
   /** Completes the call of the thread with a new descriptor. Returns the state of a closed file that had the same id. */
@@ -32,16 +33,16 @@ export class EventFiles<State> {
     const copy = thread.copyOf(descriptor);
     syscall(SYS.fcntl, copy, F_SETSIG, this.#mark);
     const id = idOf(copy);
-    const closed = this.#states.get(id);
-    this.#states.delete(id);
-    this.#states.set(id, stateOf(descriptor));
+    const closed = this.#states().get(id);
+    this.#states().delete(id);
+    this.#states().set(id, stateOf(descriptor));
     return closed;
   }
 
   /** Undefined: the descriptor is of another kind. */
   of(copy: number): State | undefined {
-    if (this.#states.size === 0 || syscall(SYS.fcntl, copy, F_GETSIG) !== this.#mark) return undefined;
-    return this.#states.get(idOf(copy));
+    if (this.#states().size === 0 || syscall(SYS.fcntl, copy, F_GETSIG) !== this.#mark) return undefined;
+    return this.#states().get(idOf(copy));
   }
 }
 

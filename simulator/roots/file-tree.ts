@@ -13,13 +13,13 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { posix } from 'node:path';
-import { makeFolder, orElse, pathInRoot } from '#foundation';
+import { makeFolder, orElse, pathInRoot, perRun } from '#foundation';
 import { bind, makeReadOnly, mountMemory, mountOverlay } from '../sandbox/mounts.ts';
 
 /** A node has its own of these. Container engines have many mounts that no server needs. */
 const leftOut = /^\/(?:proc|sys|dev|run|tmp|var\/tmp|var\/lib\/(?:docker|containerd|containers|kubelet))(?:\/|$)/;
 
-let mountPoints: readonly string[] | undefined;
+const mountPoints = perRun(readMountPoints);
 
 /** A tree of mounts in the supervisor's memory. Its paths are those of a program whose root is `top`. */
 export class FileTree {
@@ -131,14 +131,17 @@ export class FileTree {
 }
 
 function mountsIn(folder: string): readonly string[] {
-  mountPoints ??= [
+  return mountPoints().filter((path) => isInside(path, folder));
+}
+
+function readMountPoints(): readonly string[] {
+  return [
     ...new Set(
       Array.from(readFileSync('/proc/self/mountinfo', 'utf8').matchAll(/^(?:\S+ ){4}(\S+)/gm), ([, path = '']) =>
         path.replaceAll(/\\(\d{3})/g, (_, octal: string) => String.fromCodePoint(Number.parseInt(octal, 8))),
       ),
     ),
   ];
-  return mountPoints.filter((path) => isInside(path, folder));
 }
 
 export function isInside(path: string, folder: string): boolean {

@@ -1,6 +1,6 @@
 /** Opening a named pipe waits for its other end. The supervisor holds that end open during the call, so that the kernel does not wait. */
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
-import { orElse } from '#foundation';
+import { orElse, perRun } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { ERRNO, O_ACCMODE, O_PATH, POLLIN, SYS } from '#simulator/tracer/constants';
 import { statusAt } from '../disk/name-journal.ts';
@@ -10,21 +10,21 @@ import { isKernelPath, supervisorDescriptors } from '../roots/root.ts';
 import { scratch } from './scratch.ts';
 
 const nothing = new NativeBuffer(8);
-const waiters = new Set<Thread>();
+const waiters = perRun(() => new Set<Thread>());
 /** Until a program makes one, no `open` has to look for one. */
-let areThereFifos = false;
+const fifos = perRun(() => ({ areMade: false }));
 
 export function noteFifo(): void {
-  areThereFifos = true;
+  fifos().areMade = true;
 }
 
 /** Returns whether `path` is a named pipe. Then the call is handled. */
 export function openFifo(thread: Thread, path: string, flags: number): boolean {
-  if (!areThereFifos || isKernelPath(path) || (flags & (O_PATH | constants.O_EXCL | constants.O_DIRECTORY)) !== 0)
+  if (!fifos().areMade || isKernelPath(path) || (flags & (O_PATH | constants.O_EXCL | constants.O_DIRECTORY)) !== 0)
     return false;
   const fifo = thread.host.root.outside(path, (flags & constants.O_NOFOLLOW) === 0);
   if (statusAt(fifo)?.isFIFO() !== true) return false;
-  const wakeOthers = (): void => waiters.forEach((waiter) => waiter.wake());
+  const wakeOthers = (): void => waiters().forEach((waiter) => waiter.wake());
   const mode = flags & O_ACCMODE;
   wakeOthers();
   if (mode === constants.O_RDWR || (flags & constants.O_NONBLOCK) !== 0) {
@@ -40,10 +40,10 @@ export function openFifo(thread: Thread, path: string, flags: number): boolean {
   const reader = mode === constants.O_RDONLY ? openEnd(constants.O_RDONLY) : null;
   let writer: number | null = null;
   const leave = (): void => {
-    waiters.delete(thread);
+    waiters().delete(thread);
     for (const end of [place, reader, writer]) if (end !== null) closeSync(end);
   };
-  waiters.add(thread);
+  waiters().add(thread);
   thread.waitUntil({
     isReady: () => {
       if (reader === null || hasSeenWriter(reader)) writer = openEnd(constants.O_WRONLY);

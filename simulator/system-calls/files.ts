@@ -47,8 +47,9 @@ const creatFlags = constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC;
 const waitingLocks: readonly number[] = [F_SETLKW, F_OFD_SETLKW];
 /** A process may write these, without any effect. */
 const idleSettings = /^\/proc\/\w+\/(?:oom_score_adj|oom_adj|coredump_filter)$/;
+/** The times of files come from a coarse clock. */
+export const fileTimeErrorMs = 20;
 const realClock = new SystemClock();
-const realStartMs = realClock.wallMs();
 
 export const fileCalls: Handlers = handlers({
   'open openat': (thread, { folder = AT_FDCWD, nameAt, flags }) => open(thread, { folder, nameAt, flags }, true),
@@ -184,12 +185,12 @@ function readStatus(
     stat.st_nlink.set(status, stat.st_nlink.get(status) - host.disk.names.keptLinks(inode));
   } else if (host.isNode || !host.world.hosts.some(({ disk }) => disk?.device === device)) {
     // The faults of the controller name the files on the disk of a node by their real numbers.
-    host.identities.disguise(thread, status, timeMs(stat.st_ctim.offset) < realStartMs - 20);
+    host.identities.disguise(thread, status, timeMs(stat.st_ctim.offset) < host.world.realStartMs - fileTimeErrorMs);
   }
   const [seconds, nanoseconds] = timeWords(writtenAtNs ?? 0, 1, host.clock.epochSeconds);
   for (const { offset } of times) {
     const realMs = timeMs(offset);
-    if (realMs < realStartMs - 20 || realMs > realClock.wallMs() + 20) continue;
+    if (realMs < host.world.realStartMs - fileTimeErrorMs || realMs > realClock.wallMs() + fileTimeErrorMs) continue;
     timespec.tv_sec.set(status, seconds, offset);
     timespec.tv_nsec.set(status, nanoseconds, offset);
   }

@@ -1,4 +1,5 @@
 /** Semaphores and message queues. They are the kernel's own. A call that would wait there is tried again after each change. */
+import { perRun } from '#foundation';
 import type { Arguments } from '#simulator/tracer';
 import { ERRNO, IPC_NOWAIT, IPC_STAT, O_NONBLOCK, POLLIN, POLLOUT, SYS } from '#simulator/tracer/constants';
 import { type Field, msqid_ds, sembuf, semid_ds, timespec } from '#simulator/tracer/structures';
@@ -22,7 +23,7 @@ type Attempt = Readonly<{ object: string; run: () => number; deadline?: Deadline
 type Waiter = { readonly object: string; readonly deadline: Deadline | null; isDue: boolean };
 
 /** The threads whose last attempt has failed, in the order of their arrival. */
-const waiters = new Map<Thread, Waiter>();
+const waiters = perRun(() => new Map<Thread, Waiter>());
 const users = new WeakSet<Process>();
 
 export const ipcCalls: Handlers = handlers({
@@ -85,13 +86,13 @@ function operate(thread: Thread, { id, listAt, count, timeoutAt = 0 }: Arguments
 
 /** A thread cannot wait after `execute`. So it repeats its call, and waits there. */
 function attempt(thread: Thread, { object, run, deadline = null }: Attempt): void {
-  const waiter = waiters.get(thread);
+  const waiter = waiters().get(thread);
   const giveUp = (error: number) => (): void => {
-    waiters.delete(thread);
+    waiters().delete(thread);
     thread.answer(-error);
   };
   const tryNow = (): void => {
-    waiters.delete(thread);
+    waiters().delete(thread);
     const result = run();
     if (result >= 0) return wake(thread.host, object);
     if (result === -ERRNO.EINVAL && waiter !== undefined) return thread.answer(-ERRNO.EIDRM);
@@ -99,7 +100,7 @@ function attempt(thread: Thread, { object, run, deadline = null }: Attempt): voi
     if (result !== -ERRNO.EAGAIN && result !== -ERRNO.ENOMSG && result !== -ERRNO.EINTR) return;
     // The handler of a pending signal would run before the repeated call, and not end it.
     if (thread.isSignalled && canTakeSignal(thread, null)) return thread.answer(-ERRNO.EINTR);
-    waiters.set(thread, { object, deadline: waiter?.deadline ?? deadline, isDue: false });
+    waiters().set(thread, { object, deadline: waiter?.deadline ?? deadline, isDue: false });
     thread.repeatCall();
   };
   if (waiter === undefined) return tryNow();
@@ -110,13 +111,13 @@ function attempt(thread: Thread, { object, run, deadline = null }: Attempt): voi
     onTimeout: giveUp(ERRNO.EAGAIN),
     onSignal: giveUp(ERRNO.EINTR),
     ...(object.startsWith('set') && { onPause: giveUp(ERRNO.EINTR) }),
-    onEnd: () => waiters.delete(thread),
+    onEnd: () => waiters().delete(thread),
   });
 }
 
 /** `object` null: any may have changed. */
 function wake(host: Host, object: string | null): void {
-  for (const [thread, waiter] of waiters) {
+  for (const [thread, waiter] of waiters()) {
     if (thread.host !== host || (object !== null && waiter.object !== object)) continue;
     waiter.isDue = true;
     thread.wake();

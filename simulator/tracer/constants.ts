@@ -83,6 +83,7 @@ export const CLONE_VM = 0x100;
 export const CLONE_VFORK = 0x4000;
 export const CLONE_THREAD = 0x10000;
 export const CLONE_UNTRACED = 0x800000;
+export const CLONE_NEWNS = 0x20000;
 export const CLONE_NEWIPC = 0x8000000;
 export const CLONE_NEWNET = 0x40000000;
 

@@ -12,3 +12,4 @@ export { controllerVariables, namedVariables, passedVariables, upgradeVariable }
 export { runSupervisor } from './run-supervisor.ts';
 export { superviseWithOnce } from './supervise-with-once.ts';
 export { missingSupervision, SupervisedEnvironment } from './supervised-environment.ts';
+export { endIdleSupervisors } from './supervisor-process.ts';

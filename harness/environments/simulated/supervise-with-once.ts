@@ -102,7 +102,12 @@ async function simulateStep(request: SimulationRequest, watch: SupervisorWatch, 
   copyFileSync(planFile, planCopy);
   const failures: unknown[] = [];
   const abandon = AbortSignal.any([watch.stop, watch.abandon]);
-  const end = await runSupervisor(request, { ...watch, abandon, onMessage: (message) => failures.push(message) });
+  const end = await runSupervisor(request, {
+    ...watch,
+    abandon,
+    onMessage: (message) => failures.push(message),
+    staysWarm: () => failures.length === 0,
+  });
   abandon.throwIfAborted();
   for (const failure of failures) watch.onMessage(failure);
   const { reason, files, seen = [] } = end;

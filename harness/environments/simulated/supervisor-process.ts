@@ -1,0 +1,141 @@
+import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import type { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { fileTextOrNull, helperProgram, invariant, orElse } from '#foundation';
+import { type SupervisorMessage, supervisorProgram } from '#simulator';
+import { namespaces, unshare } from './namespaces.ts';
+
+type Status = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
+
+/** The time that an abandoned supervisor has to save the logs and the data. */
+const savingMs = 10_000;
+/** How long a supervisor waits for another run. */
+const idleMs = 30_000;
+/** Without these, V8 lets the heap grow for many minutes, and gains no speed by that. */
+const smallHeap = ['--max-semi-space-size=2', '--heap-growing-percent=20'];
+
+/** The warm supervisors, each with the timer that ends it. */
+const idle = new Map<SupervisorProcess, NodeJS.Timeout>();
+const ending = new Set<Promise<Status>>();
+
+/** A supervisor in its namespaces. It ends with this process, and does not keep that alive while it waits for a run. */
+export class SupervisorProcess {
+  readonly #surroundings: string;
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #reaper: ChildProcess;
+  readonly #lines: AsyncIterator<string>;
+  readonly #ended: Promise<Status>;
+  #isEnding = false;
+
+  /** A warm one if it is like a new one, or else a new one. */
+  static take(): SupervisorProcess {
+    const now = surroundings();
+    for (const supervisor of idle.keys()) {
+      if (supervisor.#surroundings === now) return supervisor.#wake();
+      void supervisor.end();
+    }
+    return new SupervisorProcess(now);
+  }
+
+  private constructor(inherited: string) {
+    const found = namespaces();
+    invariant('options' in found, 'the environment has checked the namespaces');
+    const program = [process.execPath, ...smallHeap, fileURLToPath(supervisorProgram)];
+    // Detached, so that Ctrl-C in the terminal reaches only the command.
+    const child = spawn(unshare, [...found.options, ...program], { detached: true, stdio: 'pipe' });
+    child.stdin.on('error', () => undefined); // it has ended, and its status says why
+    child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk));
+    child.once('exit', () => void this.end());
+    this.#surroundings = inherited;
+    this.#child = child;
+    this.#lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+    this.#reaper = reaperOf(child.pid);
+    const reaperEnd = statusOf(this.#reaper);
+    this.#ended = statusOf(child).finally(() => {
+      this.#reaper.kill('SIGKILL');
+      return reaperEnd;
+    });
+  }
+
+  send(line: string): void {
+    if (!this.#isEnding) this.#child.stdin.write(`${line}\n`);
+  }
+
+  /** Null: it has ended. */
+  async next(): Promise<SupervisorMessage | null> {
+    const line = await this.#lines.next();
+    return line.done === true ? null : (JSON.parse(line.value) as SupervisorMessage);
+  }
+
+  /** Our path for one of the current run. The child is `unshare`, whose /proc has the supervisor as its process 1. */
+  outside(path: string): string {
+    return `/proc/${this.#child.pid}/root/proc/1/root${path}`;
+  }
+
+  /** Lets it wait for the next `take`. */
+  keep(): void {
+    if (this.#isEnding) return;
+    idle.set(this, setTimeout(() => void this.end(), idleMs).unref());
+    for (const handle of this.#handles) handle.unref();
+  }
+
+  /** Like `end`, but nobody reads its further messages. */
+  async discard(): Promise<void> {
+    await this.#lines.return?.();
+    this.#child.stdout.resume();
+    await this.end();
+  }
+
+  /** Abandons its run, if it has one, and waits until it is gone. */
+  end(): Promise<Status> {
+    if (this.#isEnding) return this.#ended;
+    this.#isEnding = true;
+    this.#wake();
+    this.#child.stdin.end();
+    const deadline = setTimeout(() => this.#child.kill('SIGKILL'), savingMs);
+    ending.add(this.#ended);
+    void this.#ended.then(() => {
+      clearTimeout(deadline);
+      ending.delete(this.#ended);
+    });
+    return this.#ended;
+  }
+
+  #wake(): this {
+    clearTimeout(idle.get(this));
+    if (idle.delete(this)) for (const handle of this.#handles) handle.ref();
+    return this;
+  }
+
+  get #handles(): readonly (ChildProcess | Socket)[] {
+    return [this.#child, this.#reaper].flatMap((child) => [child, ...(child.stdio.filter(Boolean) as Socket[])]);
+  }
+}
+
+/** Ends the warm supervisors and waits for them, so that their CPU time counts as that of this process. */
+export async function endIdleSupervisors(): Promise<void> {
+  for (const supervisor of idle.keys()) void supervisor.end();
+  await Promise.all(ending);
+}
+
+/** What a new supervisor inherits. Its namespace does not get later mounts. */
+function surroundings(): string {
+  return JSON.stringify([orElse(() => process.cwd(), null), process.env, fileTextOrNull('/proc/self/mountinfo')]);
+}
+
+/**
+ * A supervisor ends by itself when this process is killed, unless it is stuck. Then this shell kills it. The shell works in the supervisor's
+ * folder of /proc, which stays empty if another process gets the id.
+ */
+function reaperOf(pid: number | undefined): ChildProcess {
+  const script = `cd /proc/$1 || exit; read -r _; n=0; while [ -e stat ]; do [ $((n += 1)) -gt $2 ] && { kill -KILL $1; exit; }; ${helperProgram('sleep')} 1; done`;
+  const args = ['-c', script, 'ballotproof-reaper', String(pid), String(savingMs / 1000)];
+  return spawn('/bin/sh', args, { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+}
+
+/** A program that cannot be started closes too, with the negated error number as its code. */
+function statusOf(child: ChildProcess): Promise<Status> {
+  child.on('error', () => undefined);
+  return new Promise((resolve) => child.once('close', (code, signal) => resolve({ code, signal })));
+}
