@@ -23,7 +23,7 @@ export async function definitionIn(path: string): Promise<SystemDefinition> {
   if (statSync(path).isDirectory()) throw new UsageError(`--system ${path} is a folder; ${expected}.`);
   const extension = extname(path);
   if (/^\.(ya?ml|json)$/i.test(extension)) {
-    return (await import('./yaml/load-yaml-definition.ts')).loadYamlDefinition(path);
+    return (await loadYamlReader()).loadYamlDefinition(path);
   }
   if (!/^(\.[cm]?[jt]s)?$/i.test(extension)) {
     throw new UsageError(`--system ${path}: the extension ${extension} is unknown; ${expected}.`);
@@ -32,4 +32,12 @@ export async function definitionIn(path: string): Promise<SystemDefinition> {
   throw new UsageError(
     `--system ${path}: Node loads a module only if its extension is ${extension.toLowerCase()}; rename the file.`,
   );
+}
+
+let yamlReader: Promise<typeof import('./yaml/load-yaml-definition.ts')> | undefined;
+
+/** After the first call, it needs no turn of the event loop. */
+export function loadYamlReader(): Promise<typeof import('./yaml/load-yaml-definition.ts')> {
+  yamlReader ??= import('./yaml/load-yaml-definition.ts');
+  return yamlReader;
 }

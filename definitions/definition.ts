@@ -67,6 +67,8 @@ export type SystemDefinition = DefinitionData &
     }>;
     /** @internal Whether its probes may start programs, and so need `removed` of their nodes. */
     startsPrograms?: boolean;
+    /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */
+    sendsOnlyRequests?: boolean;
     /** @internal Tells the HTTP clients of a YAML definition of a node to which they may go on. Its `ready` does that too. */
     addNode?: (at: ClusterNode) => void;
     /** @internal The key `prepare` of a YAML definition. */

@@ -21,7 +21,7 @@ export {
   type Settings,
   type SystemDefinition,
 } from './definition.ts';
-export { definitionIn, type LoadedDefinition } from './definition-file.ts';
+export { definitionIn, type LoadedDefinition, loadYamlReader } from './definition-file.ts';
 export { loadMaelstrom } from './maelstrom/load-maelstrom.ts';
 export { maelstromProfile } from './maelstrom/maelstrom-profile.ts';
 export { type MaelstromOptions, maelstromRun } from './maelstrom/maelstrom-run.ts';

@@ -132,6 +132,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
         profile: {
           ...definedProfile(plan, async () => custom, loaded.controller),
           ...(loaded.isBundled === true && { isBundled: true }),
+          ...(definition.sendsOnlyRequests === true && { sendsOnlyRequests: true }),
           version: () =>
             systemVersion(loaded, {
               settings,

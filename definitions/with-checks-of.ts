@@ -44,6 +44,7 @@ export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinitio
       failStatuses: [...new Set([baseline.failStatuses ?? [], failStatuses].flat())],
     }),
     ...(tested.startsPrograms === true && { startsPrograms: true }),
+    sendsOnlyRequests: baseline.sendsOnlyRequests === true && tested.sendsOnlyRequests === true,
     secrets: [...new Set([baseline.secrets ?? [], tested.secrets ?? []].flat())],
     customWorkloads,
     workloads: { ...baseline.workloads, ...Object.fromEntries(clients) },

@@ -98,4 +98,6 @@ export type SystemProfile = Readonly<{
   simulation?(): Promise<Environment>;
   /** The module that controls a run in `sim` from inside the simulation; absent: the command itself does. */
   controller?: URL;
+  /** Whether that module needs nothing but plain HTTP requests; absent: it may need more. */
+  sendsOnlyRequests?: boolean;
 }>;

@@ -1,6 +1,7 @@
 /**
  * Three processes take part in a simulated run. The command starts the supervisor, and the supervisor starts the controller and the
  * nodes. The controller runs the clients and the faults as in any run, but it is supervised too, so its time is virtual.
+ * A controller that sends only HTTP requests needs no process, and runs inside the supervisor.
  */
 
 import type { Branch, Secrets } from '#foundation';
@@ -88,6 +89,8 @@ export type SimulationRequest = Readonly<{
   /** The file for the trace, in `directory`. */
   trace: string;
   controller: Command;
+  /** With it, the controller runs inside the supervisor. `module` exports an `InnerProgram`, which gets `args` and the variables of `controller`. */
+  inner?: Readonly<{ module: string; args: readonly string[] }>;
   /** They never reach a log. */
   secrets: Secrets;
   /** Ends all programs at this time since `Control.beginHistory`; null: the controller decides. */
@@ -268,8 +271,8 @@ export type Gap = Readonly<{ host: string; sentence: string; isNotable: boolean 
 /** `refused`: a program did something that is not simulated, which `sentence` names. `abandoned`: the standard input ended. */
 export type EndReason =
   | Readonly<{ kind: 'exited'; exit: Exit }>
-  /** `timesItself`: a longer `clockStepNs` may help. `isBesideHold`: a thread has spun while another was held. */
-  | Readonly<{ kind: 'refused'; sentence: string; timesItself?: true; isBesideHold?: true }>
+  /** `timesItself`: a longer `clockStepNs` may help. `isBesideHold`: a thread has spun while another was held. `needsTracing`: a traced controller may help. */
+  | Readonly<{ kind: 'refused'; sentence: string; timesItself?: true; isBesideHold?: true; needsTracing?: true }>
   | Readonly<{ kind: 'until' | 'abandoned' }>;
 
 /** A line of the controller's standard input. `crashed`: a server that is not the main process has died. */

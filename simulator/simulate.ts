@@ -4,6 +4,7 @@ import { type Field, rusage, timeval } from '#simulator/tracer/structures';
 import { ReachedCode } from './code/reached-code.ts';
 import type { CommandInput } from './control/command-input.ts';
 import { Controller, tellCommand } from './control/control.ts';
+import { type InnerProgram, NeedsTracing } from './inner/inner-controller.ts';
 import { MS, SECOND } from './linux.ts';
 import { lowLimits } from './machine/limits.ts';
 import { killProcesses } from './processes/lifecycle.ts';
@@ -15,8 +16,13 @@ import { runWorld } from './run-world.ts';
 import type { CoreChoice } from './sandbox/core-choice.ts';
 import { World } from './world.ts';
 
-/** What lasts from run to run. `cpuBeforeMs`: the time of the earlier runs. */
-export type Supervisor = Readonly<{ input: CommandInput; core: CoreChoice; cpuBeforeMs: number }>;
+/** What lasts from run to run. `cpuBeforeMs`: the time of the earlier runs. `program`: that of `inner` in the request. */
+export type Supervisor = Readonly<{
+  input: CommandInput;
+  core: CoreChoice;
+  cpuBeforeMs: number;
+  program: InnerProgram | null;
+}>;
 
 /** Unwinds the supervisor from a wait for a thread. */
 class Abandoned extends Error {}
@@ -24,8 +30,8 @@ class Abandoned extends Error {}
 const lookEveryNs = 50 * MS;
 
 /** Performs one run in a prepared sandbox. Afterwards its programs have ended, and its files are saved. */
-export function simulate(request: SimulationRequest, { input, core, cpuBeforeMs }: Supervisor): SimulationEnd {
-  const world = newWorld(request, input);
+export function simulate(request: SimulationRequest, { input, core, cpuBeforeMs, program }: Supervisor): SimulationEnd {
+  const world = newWorld(request, input, program);
   const memoryBytes: number[] = [];
   every(world, lookEveryNs, () => {
     processor.speedUpSwitches?.();
@@ -40,14 +46,14 @@ export function simulate(request: SimulationRequest, { input, core, cpuBeforeMs 
   return { ...end, cpuMs: cpuMs() - cpuBeforeMs, memoryBytes: [...memoryBytes, process.memoryUsage.rss()] };
 }
 
-function newWorld(request: SimulationRequest, input: CommandInput): World {
+function newWorld(request: SimulationRequest, input: CommandInput, inner: InnerProgram | null): World {
   const watchdog = new Watchdog(() => {
     if (input.look().hasEnded) throw new Abandoned();
   });
   const world = new World(
     request,
     watchdog,
-    (own) => new Controller(own),
+    (own) => new Controller(own, inner),
     (question) => {
       tellCommand(question);
       return input.answer() !== null;
@@ -67,6 +73,7 @@ function run(world: World): EndReason {
     return world.end ?? { kind: 'abandoned' };
   } catch (error) {
     if (error instanceof Abandoned) return { kind: 'abandoned' };
+    if (error instanceof NeedsTracing) return { kind: 'refused', sentence: error.message, needsTracing: true };
     if (error instanceof TimingSpin) return { kind: 'refused', sentence: error.message, timesItself: true };
     if (error instanceof Spin && error.isBesideHold)
       return { kind: 'refused', sentence: error.message, isBesideHold: true };

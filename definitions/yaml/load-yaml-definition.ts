@@ -14,6 +14,7 @@ import { nodeFields } from './node-fields.ts';
 import { prepareField } from './prepare-field.ts';
 import { isRequestLine } from './request-line.ts';
 import { roleFields } from './role-fields.ts';
+import { sendsOnlyRequests } from './sends-only-requests.ts';
 import { namesFile, textsIn } from './template.ts';
 
 /** The workloads whose clients can be HTTP requests. */
@@ -42,6 +43,7 @@ export function loadYamlDefinition(path: string): SystemDefinition {
     ...actionFields(source),
     ...clientFields(source),
     startsPrograms: true,
+    sendsOnlyRequests: sendsOnlyRequests(keys),
     ...roleFields(source, clientFields),
   };
   return { ...definition, folder: source.folder, ...prepareField(source, definition.ready) };

@@ -15,6 +15,8 @@ export type SimulationRecord = Omit<
     version: 1;
     /** The `simulationModel` that made the run. Absent: 1. */
     model?: number;
+    /** Whether the controller ran inside the supervisor. Absent: it was a traced process. */
+    hasInnerController?: true;
     /** The time that a reading of the clock took. Absent: the usual one. */
     clockStepNs?: number;
     /** That of its programs, in Node's naming. Absent: `x64`. */

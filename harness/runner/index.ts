@@ -6,6 +6,7 @@
  * Invariant: the cluster is always removed, and the files are always kept.
  */
 
+export { linkToSupervisor, type SupervisorLink } from '#simulator';
 export { timeStamp } from '../run/time-stamp.ts';
 export { controlSimulation } from './control-simulation.ts';
 export { defaultEnvironment, environmentFor, environmentNamed, faultsOfPlan } from './environment-named.ts';

@@ -53,8 +53,14 @@ export type ControllerMessage =
 /** `untilMs`: a time of the history. */
 export type EarlyEnd = Pick<Inspection, 'stop' | 'cores'> & Readonly<{ untilMs?: number }>;
 
+/** What earlier attempts at a run have shown. */
+type Attempt = Readonly<{ mayBeInner: boolean; longerStepNs?: number }>;
+
 /** With `off`, the classes of a JVM get no probes in new runs. A stored run repeats as it was made. */
 const probesVariable = 'BALLOTPROOF_JVM_PROBES';
+
+/** With `on`, new runs have a traced controller. */
+const tracingVariable = 'BALLOTPROOF_TRACE_CONTROLLER';
 
 /** A program did something that the supervisor does not simulate. */
 export class NotSimulated extends UsageError {}
@@ -64,6 +70,9 @@ export class SpinBesideHold extends NotSimulated {}
 
 /** Computing takes no simulated time. So a loop that grows until it has taken some time ends only if one reading of the clock takes that long. */
 class TimesItself extends NotSimulated {}
+
+/** The controller inside the supervisor has met something that it cannot do. The run starts again with a traced one. */
+class NeedsTracing extends Error {}
 
 /** A run with such a loop starts again with each of these. They are not the default, because they distort the timing of other programs. */
 const longerClockStepsNs = [25_000, 2_500_000];
@@ -85,12 +94,14 @@ export async function superviseRun(
 ): Promise<SimulationEnd> {
   const { directory, history, nodes } = run.files;
   const before = readdirSync(directory);
-  for (let stepNs: number | undefined; ; ) {
+  for (let attempt: Attempt = { mayBeInner: true }; ; ) {
     try {
-      return await simulate(run, execution, early, stepNs);
+      return await simulate(run, execution, early, attempt);
     } catch (error) {
-      stepNs = longerClockStepsNs.find((ns) => ns > (stepNs ?? 0));
-      if (!(error instanceof TimesItself) || stepNs === undefined) throw error;
+      const longerStepNs = longerClockStepsNs.find((ns) => ns > (attempt.longerStepNs ?? 0));
+      if (error instanceof NeedsTracing) attempt = { ...attempt, mayBeInner: false };
+      else if (error instanceof TimesItself && longerStepNs !== undefined) attempt = { ...attempt, longerStepNs };
+      else throw error;
     }
     const made = readdirSync(directory).filter((name) => !before.includes(name));
     for (const path of [...made.map((name) => join(directory, name)), nodes])
@@ -104,7 +115,7 @@ async function simulate(
   { files }: StoredRun,
   { plan, system, profile, simulation = {}, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
   early: EarlyEnd | null,
-  longerStepNs: number | undefined,
+  { mayBeInner, longerStepNs }: Attempt,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const { repeats, earlierFiles, hasNewImages = false, capture, coverage, onPaths, listsPlaces = false } = simulation;
@@ -118,15 +129,20 @@ async function simulate(
   // The search paths and the images of another architecture lead to programs that cannot run here.
   const isForeign = stored !== null && architectureOf(stored) !== process.arch;
   const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, isForeign ? null : stored);
+  const module = fileURLToPath(profile.controller);
+  const ownArgs = [
+    place === null ? profile.source : join(places.project, place.definition),
+    insidePath(process.cwd(), folders),
+  ];
+  const isInner = mayBeInner && hasInnerController({ plan, system, profile }, stored);
   const args = [
     // One thread and one seed, so that the clients repeat too. With `--single-threaded`, Node would compile its own modules again.
     '--single-threaded-gc',
     '--no-concurrent-recompilation',
     '--no-concurrent-sparkplug',
     `--random-seed=${(plan.seed % 2 ** 30) + 1}`,
-    fileURLToPath(profile.controller),
-    place === null ? profile.source : join(places.project, place.definition),
-    insidePath(process.cwd(), folders),
+    module,
+    ...ownArgs,
   ];
   const failures: Extract<ControllerMessage, { kind: 'failed' }>[] = [];
   let hasUpgraded = false;
@@ -183,6 +199,7 @@ async function simulate(
         args,
         env: controllerVariables({ ...variables, ...ofUpgrade }),
       },
+      ...(isInner && { inner: { module, args: ownArgs } }),
       secrets: system.secrets ?? {},
       untilNs: early?.untilMs === undefined ? null : Math.round(early.untilMs * 1e6),
       ...((early ?? capture) !== undefined && {
@@ -193,6 +210,7 @@ async function simulate(
     { system, planFile: files.plan },
   );
   abandon.throwIfAborted();
+  if (end.reason.kind === 'refused' && end.reason.needsTracing === true) throw new NeedsTracing(end.reason.sentence);
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
   const ofVersions = [unpacked, upgrade].flatMap((version) => (version ? [version.folder, ...version.programs] : []));
   onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions], readByNodes: real(end.nodeFiles) });
@@ -235,13 +253,27 @@ async function simulate(
   }
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
-  writeJson(files.simulation, { ...record, clockStepNs, ...(isOfModel6 && { model: 6 }) });
+  writeJson(files.simulation, {
+    ...record,
+    clockStepNs,
+    ...(isInner && { hasInnerController: true }),
+    ...(isOfModel6 && { model: 6 }),
+  });
   if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
   if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
   if (place !== null && profile.isBundled !== true && profile.keepsScripts !== false)
     keepScripts(files, place, { system, seen: end.files, record });
   if (refusal !== null) throw refusal;
   return end;
+}
+
+/** Whether the controller runs inside the supervisor. A repeated run keeps the kind of `stored`. A measurement has other work than a test. */
+function hasInnerController(
+  { plan, system, profile }: Pick<PlannedTest, 'plan' | 'system' | 'profile'>,
+  stored: SimulationRecord | null,
+): boolean {
+  if (profile.sendsOnlyRequests !== true || system.process === undefined || 'observation' in plan) return false;
+  return stored === null ? process.env[tracingVariable] !== 'on' : stored.hasInnerController === true;
 }
 
 /** `stored`: the run that is repeated. */

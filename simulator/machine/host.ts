@@ -166,12 +166,13 @@ export class Host {
     this.watchers.forget();
   }
 
-  /** Sends what its programs have written, and wakes the threads whose descriptors are ready. */
-  settle(): void {
-    if (!this.#hasChanged) return;
+  /** Sends what its programs have written, and wakes the threads whose descriptors are ready. False: nothing has changed since the last call. */
+  settle(): boolean {
+    if (!this.#hasChanged) return false;
     if (this.pipes?.exchange() === true) this.watchers.forget();
     this.watchers.settle();
     this.#hasChanged = false;
+    return true;
   }
 
   /** Tells the controller of an event, if it listens. */

@@ -161,7 +161,12 @@ export class Ports {
     const listened = this.#listened.get(port) ?? [];
     if (host.hasOwnLoopback || listened.includes(host)) return host;
     if (!this.isKnown(port)) world.gaps.noteStranger(thread, address, isDatagram);
-    return this.#assigned.get(port) ?? listened.find((other) => !other.hasOwnLoopback) ?? host;
+    return this.hostOfPort(port) ?? host;
+  }
+
+  /** The host to which a port on the shared loopback address leads; null: none has it. */
+  hostOfPort(port: number): Host | null {
+    return this.#assigned.get(port) ?? this.#listened.get(port)?.find((other) => !other.hasOwnLoopback) ?? null;
   }
 
   #noteListener(host: Host, port: number): void {

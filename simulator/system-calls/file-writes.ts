@@ -1,4 +1,5 @@
 /** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
+
 import { constants, readlinkSync } from 'node:fs';
 import { type Arguments, lengthOf, pathAt, spansOf } from '#simulator/tracer';
 import {
@@ -14,6 +15,7 @@ import {
   RWF_SYNC,
   SYS,
 } from '#simulator/tracer/constants';
+import type { Disk } from '../disk/disk.ts';
 import { sectorBytes } from '../disk/file-content.ts';
 import { statusAt } from '../disk/name-journal.ts';
 import { isAppendOnly } from '../machine/sdk-output.ts';
@@ -71,9 +73,7 @@ export function writeFile(
   const from = (flags & O_APPEND) === 0 ? (offset ?? file.offset) : file.size;
   const isAligned = from % sectorBytes === 0 && length % sectorBytes === 0;
   if ((flags & constants.O_DIRECT) !== 0 && !isAligned) return thread.answer(-ERRNO.EINVAL);
-  const room = disk.trouble === 'full' ? disk.roomIn(file, { from, to: from + length }) : length;
-  const isShort = room > 0 && room < length && mayBeShort;
-  const error = disk.errorOf(room < length && !isShort);
+  const { error, room, isShort } = admitWrite(disk, file, { from, length, mayBeShort });
   if (error !== 0) return thread.answer(-error);
   const isData = thread.world.request.isComparable === true && !isLogText(thread);
   const run = (): number => thread.execute(isShort ? { size: room } : undefined);
@@ -90,6 +90,17 @@ export function writeFile(
 function writtenBytes({ callName, memory, args }: Thread): Buffer {
   const spans = callName.includes('write') ? spansOf(memory, args) : [];
   return Buffer.concat(spans.map(({ address, length }) => memory.read(address, length)));
+}
+
+/** How a disk meets a write. `error` 0: it takes all of it, or with `isShort` only `room` bytes. */
+export function admitWrite(
+  disk: Disk,
+  file: Descriptor,
+  { from, length, mayBeShort }: Readonly<{ from: number; length: number; mayBeShort: boolean }>,
+): Readonly<{ error: number; room: number; isShort: boolean }> {
+  const room = disk.trouble === 'full' ? disk.roomIn(file, { from, to: from + length }) : length;
+  const isShort = room > 0 && room < length && mayBeShort;
+  return { error: disk.errorOf(room < length && !isShort), room, isShort };
 }
 
 /** Whether the kernel copies between two file systems depends on its version. Here it never does. */

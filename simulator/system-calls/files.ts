@@ -114,7 +114,7 @@ function openElsewhere(thread: Thread, path: string, flags: number): void {
 }
 
 /** Of the files that the controller reads, only these are inputs of the run. */
-function isOfDefinition(path: string): boolean {
+export function isOfDefinition(path: string): boolean {
   return path.startsWith(`${places.project}/`) && !path.includes('/node_modules/ballotproof/');
 }
 

@@ -11,18 +11,24 @@ export function mayFail(socket: Socket | null): boolean {
   return socket !== null && socket.inbox === null && (isUnconnected(socket) || socket.end?.error !== 0);
 }
 
-/** Lets a read or write of a stream fail if it would on Linux. Returns whether it has. Data that has arrived is read first. */
+/** Lets a read or write of a stream fail if it would on Linux. Returns whether it has. */
 export function answerError(thread: Thread, stream: Descriptor, direction: 'in' | 'out'): boolean {
   const socket = thread.world.network.socketOf(stream);
-  if (socket === null || !mayFail(socket) || (direction === 'in' && stream.unreadBytes > 0)) return false;
+  const error = socket === null ? 0 : errorOfStream(socket, stream, direction);
+  if (error !== 0) thread.answer(-error);
+  return error !== 0;
+}
+
+/** Takes the error of the next read or write; 0: the kernel runs the call. Data that has arrived is read first. */
+export function errorOfStream(socket: Socket, stream: Descriptor, direction: 'in' | 'out'): number {
+  if (!mayFail(socket) || (direction === 'in' && stream.unreadBytes > 0)) return 0;
   // After a FIN and a reset, reads end in order. A write gets its EPIPE from the kernel, with the signal.
   if (socket.end?.error === ERRNO.EPIPE) {
     if (direction === 'out') takeError(socket, stream);
     else clearKernelError(stream);
-    return false;
+    return 0;
   }
-  thread.answer(-(takeError(socket, stream) || (direction === 'in' ? ERRNO.ENOTCONN : ERRNO.EPIPE)));
-  return true;
+  return takeError(socket, stream) || (direction === 'in' ? ERRNO.ENOTCONN : ERRNO.EPIPE);
 }
 
 /** A program gets each error once; 0: there is none. */

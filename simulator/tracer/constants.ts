@@ -101,6 +101,7 @@ export const ELFCLASS64 = 2;
 export const EPOLLIN = 1;
 export const EPOLL_CTL_ADD = 1;
 export const EPOLL_CTL_DEL = 2;
+export const EPOLL_CTL_MOD = 3;
 
 export const ET_DYN = 3;
 export const ET_CORE = 4;

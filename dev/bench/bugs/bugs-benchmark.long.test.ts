@@ -29,7 +29,7 @@ describe('a definition that is given by its path', { tags: ['simulator', 'python
   test('gets the phases, the processes and the steps of its finding', async () => {
     const output = await benchmarked('5m');
     expect(output).toMatch(/Phases: +start .*, other runs .*, failing run .*, explanation /);
-    expect(output).toMatch(/Processes: +command (?!0\.0).*, supervisor (?!0\.0).*, controller (?!0\.0).*others \d/);
+    expect(output).toMatch(/Processes: +command (?!0\.0).*, supervisor (?!0\.0).*, controller 0\.0.*others \d/);
     expect(output).toMatch(/Steps: +0, after/);
     expect(output).not.toContain('stopped');
   });
