@@ -4,10 +4,15 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { packageRoot } from '#foundation';
 
+/** The code that this process has loaded does not change, so git is asked once. */
+let ofCheckout: Promise<string | null> | undefined;
+
 /** The commit of Ballotproof's own sources, as `commitOf` writes it. An installed package contains the commit that it was built from. */
 export async function sourceCommit(): Promise<string | null> {
   // An installed package is inside another project, whose commit would be wrong.
-  return existsSync(new URL('.git', packageRoot)) ? commitOf(fileURLToPath(packageRoot)) : packedCommit();
+  if (!existsSync(new URL('.git', packageRoot))) return packedCommit();
+  ofCheckout ??= commitOf(fileURLToPath(packageRoot));
+  return ofCheckout;
 }
 
 /** The commit of the repository that tracks `folder`, followed by `+` if tracked files have changed; null: git does not know it. */

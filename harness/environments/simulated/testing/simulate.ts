@@ -43,8 +43,6 @@ export type Options = Readonly<{
   /** Default: true. */
   weavesClasses?: boolean;
   namedFunctions?: readonly string[];
-  /** Whether the supervisor waits for the next run (default: false). */
-  staysWarm?: boolean;
 }>;
 
 let interpreter: string | undefined;
@@ -65,7 +63,6 @@ export async function simulate(program: string, options: Options = {}): Promise<
     networks = {},
     sources = {},
     coverage,
-    staysWarm = false,
     ...limits
   } = options;
   const missing = missingSupervision();
@@ -106,7 +103,6 @@ export async function simulate(program: string, options: Options = {}): Promise<
         onMessage: (event) => void events.push(event),
         onProgram: coverage,
         onSites: programSites,
-        staysWarm: () => staysWarm,
         stop: new AbortController().signal,
         abandon: AbortSignal.timeout(300_000),
       },
