@@ -50,10 +50,9 @@ export class InnerController {
       listen: (onEvent) => void (this.#onEvent = onEvent),
     };
     this.loop.immediates.push(() => {
-      program(inner?.args ?? [], link).then(
-        () => void (world.end ??= { kind: 'exited', exit: { code: 0 } }),
-        this.#noteCrash,
-      );
+      program(inner?.args ?? [], link)
+        .then(() => this.outside(() => this.#exit()))
+        .catch(this.#noteCrash);
     });
   }
 
@@ -137,6 +136,14 @@ export class InnerController {
     if (nextMs !== null && !(this.#alarm.isSet && this.#alarm.atNs === nextMs * MS))
       world.agenda.set(this.#alarm, nextMs * MS);
     return turns > 0;
+  }
+
+  /** A traced controller waits for its threads when it exits, so its last packets leave. */
+  #exit(): void {
+    const { world } = this;
+    world.clients.noteChange();
+    world.clients.settle();
+    world.end ??= { kind: 'exited', exit: { code: 0 } };
   }
 
   /** A traced controller will report the same error, unless it comes from a difference between the two. */
