@@ -18,7 +18,8 @@ function supervisors(): readonly string[] {
 describe('a warm supervisor', { tags: ['simulator', 'cc'] }, () => {
   let store: TinyStore;
   let system: string;
-  beforeAll(() => {
+  beforeAll(async () => {
+    await endIdleSupervisors(); // those of other files
     store = tinyStore();
     system = store.build('plain', []);
   });

@@ -7,6 +7,7 @@ import { wholeFile } from '../disk/file-content.ts';
 import { nodePlaces } from '../places.ts';
 import { Descriptor } from '../processes/descriptor.ts';
 import { admitWrite } from '../system-calls/file-writes.ts';
+import { runningSync } from '../system-calls/syncs.ts';
 import type { InnerController } from './inner-controller.ts';
 
 type Call = (...values: readonly unknown[]) => unknown;
@@ -71,17 +72,12 @@ export class InnerFile {
     const disk = this.#disk;
     if (disk === null) return this.#controller.inPool(() => undefined);
     const request = { parts: [{ inode: fs.fstatSync(this.#descriptor).ino, range: wholeFile }], isDataOnly: true };
-    let end: (isDone: boolean) => void;
+    let sync: ReturnType<typeof runningSync>;
     const begin = (): number => {
-      end = disk.beginSync(request);
-      return disk.drawSyncNs();
+      sync = runningSync(disk, request, disk.beginSync(request));
+      return sync.ns;
     };
-    return this.#controller.inPool(() => {
-      const error = disk.errorOf(false);
-      end(error === 0);
-      if (error !== 0) disk.failSync(request);
-      throwIfFailed(error);
-    }, begin);
+    return this.#controller.inPool(() => throwIfFailed(sync.finish()), begin);
   }
 
   close(): Promise<void> {

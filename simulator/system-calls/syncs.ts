@@ -59,19 +59,34 @@ export function sync(
     noteEnd?.(isDone);
   };
   const onEnd = (): void => end(false);
-  const proceed = (): void =>
+  const proceed = (): void => {
+    const { ns, finish } = runningSync(disk, request, end);
     thread.waitUntil({
-      deadline: thread.host.clock.after(disk.drawSyncNs()),
+      deadline: thread.host.clock.after(ns),
       onTimeout: () => {
-        const error = disk.errorOf(false);
-        end(error === 0);
-        if (error !== 0) disk.failSync(request);
+        const error = finish();
         thread.answer(error === 0 || !reportsError ? result : -error);
       },
       onEnd,
     });
+  };
   if (thread.host.stall === null) proceed();
   else thread.host.stall.atSync(thread, proceed, onEnd);
+}
+
+/** A sync that has reached the disk takes `ns`. Then `finish` calls `end`, and returns its error; 0: none. */
+export function runningSync(
+  disk: Disk,
+  request: SyncRequest,
+  end: (isDone: boolean) => void,
+): Readonly<{ ns: number; finish: () => number }> {
+  const finish = (): number => {
+    const error = disk.errorOf(false);
+    end(error === 0);
+    if (error !== 0) disk.failSync(request);
+    return error;
+  };
+  return { ns: disk.drawSyncNs(), finish };
 }
 
 /** Lets the call of a thread fail for a fault. If it is a sync, the pages of its file are not written. */
