@@ -4,7 +4,13 @@ import { runFiles } from '../../harness/run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../../harness/run/simulation-record.ts';
 import type { TinyStore } from './tiny-store.ts';
 
-const faults = ['kill,pause', 'power,disk', 'clock,disk:torn,disk:flipped', 'crash,delay,error', 'stall,starve,restart'];
+const faults = [
+  'kill,pause',
+  'power,disk',
+  'clock,disk:torn,disk:flipped',
+  'crash,delay,error',
+  'stall,starve,restart',
+];
 
 /** A short simulated run in this process, so that it may get a warm supervisor. The seed also chooses the faults. */
 export async function tinyRun(

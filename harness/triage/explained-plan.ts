@@ -2,7 +2,7 @@ import type { ExplainedFailure } from '../explain/explain-failure.ts';
 import { saysLittle } from '../failure/violation.ts';
 import { faultSubject } from '../judge/proofs.ts';
 import { withPortableHolds } from '../plan/held-functions.ts';
-import { type RunPlan } from '../plan/run-plan.ts';
+import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type RunResults } from '../report/write-report.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
@@ -23,7 +23,7 @@ export type ExplainedPlan = Readonly<{
 export function explainedPlan({ violation, run }: Suspect, failure: ExplainedFailure | null): ExplainedPlan {
   const { directories, enough = null, needsNoFault = false } = failure?.explained ?? {};
   const files = runFiles(directories?.result ?? run.files.directory);
-  const plan: RunPlan = { ...withPortableHolds(readPlan(files)), isEdited: true };
+  const plan: RunPlan = { ...withoutEarlyEnd(withPortableHolds(readPlan(files))), isEdited: true };
   const isReduced = enough !== null || needsNoFault || plan.when === undefined;
   const { proved } = readJson(files.results) as RunResults;
   return {

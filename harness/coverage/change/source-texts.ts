@@ -30,7 +30,7 @@ export class SourceTexts {
 
   /** The files that `of` has looked into. */
   get paths(): readonly string[] {
-    return [...this.#tokens].flatMap(([path, tokens]) => (tokens.length > 0 ? path : []));
+    return [...this.#tokens].flatMap(([path, tokens]) => (tokens.texts.length > 0 ? path : []));
   }
 
   /** The text of a function and its overloads, without comments and layout; null: it was not found. */
