@@ -54,7 +54,7 @@ function branchPlans(found: Failed, difference: Exclude<BuildDifference, { kind:
   const between = before.filter(({ effectMs }) => effectMs > atMs).length;
   if (atMs <= 0 || between > stepsMax.toTry) return [];
   const next = steps.find(({ window }) => window.injectedNs / 1e6 > (course.signMs ?? Number.POSITIVE_INFINITY));
-  const cut = endingWith(plan, next?.index ?? plan.schedule.length);
+  const cut = { ...endingWith(plan, next?.index ?? plan.schedule.length), isEdited: true };
   const causeMs = before.findLast(({ effectMs }) => effectMs <= atMs)?.effectMs ?? atMs;
   const controls = controlIntervals.map((intervals) => ({
     ...cut,
@@ -68,7 +68,7 @@ function shortPlans(found: Failed): readonly PairPlan[] {
   const { plan } = found;
   const steps = likelySteps(guesses(courseOf(found))[0]);
   if (steps.length === 0)
-    return [{ kind: 'short', planOf: (seed) => ({ ...endingWith(plan, 0), seed }), mayExcuse: false }];
+    return [{ kind: 'short', planOf: (seed) => ({ ...endingWith(plan, 0), seed, isEdited: true }), mayExcuse: false }];
   return withWaits(candidateRounds(plan, steps, null), found)
     .map(asHappened)
     .map((round) => ({
