@@ -16,3 +16,7 @@ test('no options of run give the plans of a comparison, also if no step is cut o
   const plans = plansOf().flatMap(({ planOf, controls = [] }) => [planOf(2, null), ...controls]);
   expect(plans.map(({ isEdited }) => isEdited)).toEqual([true, true, true, true, true]);
 });
+
+test('a run with a branch gets no second one, which would lack its beginning', () => {
+  expect(plansOf({ branch: { atMs: 500, seed: 2 } }).map(({ kind }) => kind)).toEqual(['short']);
+});

@@ -46,6 +46,8 @@ export function firstPairPlans(found: Failed, difference: BuildDifference): read
 
 function branchPlans(found: Failed, difference: Exclude<BuildDifference, { kind: 'unknown' }>): readonly PairPlan[] {
   const { plan, steps, violation } = found;
+  // A plan has only one branch, and with another one it would not begin like this run.
+  if (plan.branch !== undefined) return [];
   // The same deed at another time is how a harmless change brings other luck. Without a difference, only a log shows the violation.
   if (difference.kind !== 'none' && difference.isOnlyTime) return [];
   const atMs = (difference.kind === 'none' ? (violation.atMs ?? 0) : difference.atMs) - leadMs;
