@@ -24,7 +24,7 @@ export type FirstDifference = Readonly<{
   parted: Readonly<{ atMs: number; node: string }>;
 }>;
 
-/** `none`: the builds do the same until `untilMs`. `unknown`: the runs are not both simulated with `--timing comparable` and the same hosts. */
+/** `none`: the builds do the same until `untilMs`. `unknown`: the runs are not both simulated with `--timing comparable`, the same hosts and the same kind of controller. */
 export type BuildDifference =
   | FirstDifference
   | Readonly<{ kind: 'none'; untilMs: number }>
@@ -42,6 +42,7 @@ export function buildDifference(
 ): BuildDifference {
   const [one, other] = [readSimulationRecord(tested), readSimulationRecord(baseline)];
   if (one?.hosts === undefined || other?.hosts?.join() !== one.hosts.join()) return { kind: 'unknown' };
+  if (one.hasInnerController !== other.hasInnerController) return { kind: 'unknown' };
   const shorterNs = Math.round(Math.min(one.simulatedMs, other.simulatedMs) * 1e6);
   const endNs = (beganNs: number | null): number => Math.min(shorterNs, (beganNs ?? shorterNs) + untilMs * 1e6);
   const { beganNs, parted, first } = compared([tested.trace, baseline.trace], endNs);
