@@ -148,7 +148,7 @@ export class HuntExplainer implements Disposable {
         tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind) && (goesOn || !isNew(violation));
       const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
       const isOld = violation.standing?.is === 'baseline';
-      const isDue = isOld ? this.#isInTheWay(finding) : finding.first === run;
+      const isDue = isOld ? this.#isOldOneDue(finding, violation) : finding.first === run;
       const isWanted = (isDue || hasReturned) && !isKnown && tries < explanationsMax;
       const isOwnPage = violation.kind === run.kind && finding.first === run;
       // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
@@ -166,10 +166,14 @@ export class HuntExplainer implements Disposable {
     }
   }
 
-  /** An explanation takes the time of many runs, so a finding of the baseline gets one only when it returns, or if the runs are counted. */
-  #isInTheWay({ runs, explanations }: Finding): boolean {
+  /**
+   * An explanation takes the time of many runs. So a finding that the baseline has in the very same run gets one only when it returns, or
+   * if the runs are counted. If the builds have differed, the change may have made its trigger easier, and only an explanation shows that.
+   */
+  #isOldOneDue({ runs, explanations }: Finding, { standing }: Triaged): boolean {
     const { runsMax, hasTimeForRun } = this.#parts;
-    return explanations.length === 0 && (runs.length > 1 || runsMax !== null) && hasTimeForRun();
+    if (explanations.length > 0) return false;
+    return standing?.difference?.kind !== 'none' || ((runs.length > 1 || runsMax !== null) && hasTimeForRun());
   }
 
   /** The explanation of an old violation. Null: the baseline lacks its trigger, so it belongs to another finding. */

@@ -78,7 +78,8 @@ export class Comparison {
     if (!(await this.#everFailsAlone(explained))) return null;
     const standing = await this.last({ ...explained, mayExcuse: true });
     const { nowFirst, baselineKeptUp } = countsOf(this.#pairs);
-    const isDoubtful = standing.is === 'undecided' && nowFirst > baselineKeptUp;
+    // The tested build has just failed alone, so without any pair nothing speaks for the baseline.
+    const isDoubtful = standing.is === 'undecided' && (nowFirst > baselineKeptUp || this.#pairs.length === 0);
     return standing.is === 'new' || isDoubtful ? standing : null;
   }
 
