@@ -20,7 +20,7 @@ function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6 }) {
     `const values = new Map(), elements = [];
      let writes = 0, gaps = 0;
      const register = async (f, value, key) => {
-       if (f === 'write' && writes >= ${takenWrites}) throw new Error('it is stuck');
+       if (writes >= ${takenWrites} && f !== 'read') throw new Error('it is stuck');
        return f === 'write' ? void (++writes > ${keptWrites} || values.set(key, value)) : (values.get(key) ?? null);
      };
      const set = async (f, value) =>
