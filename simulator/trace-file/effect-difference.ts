@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { MS } from '../linux.ts';
 import { type LocalEffect, localEffects, noReceiver, onOwnHost, packetKinds, record } from './trace-record.ts';
 
 /** Something that a host does and that others can notice. Hosts are indexes. `size`: of its data, or the status or signal of an exit. */
@@ -24,7 +23,7 @@ export type EffectDifference = Readonly<{
 }>;
 
 /** One more system call shifts everything after it by a microsecond. An effect is late only if it is later than this. */
-const toleranceNs = MS;
+const toleranceNs = 1e6;
 
 /** Compares what the hosts of two comparable runs have done before `untilNs`. @throws if a file cannot be read */
 export function effectDifference(
