@@ -160,7 +160,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     const definition = { process: server(folder, `${deed} middle 0`), register };
     const { child, ended } = simulateDefined(folder, definition, `${calm} 3600`);
     await expect.poll(() => globSync('*/*/nodes/n1/marked', { cwd: folder }), patience).not.toEqual([]);
-    expect(processesOf(folder).length).toBeGreaterThan(3);
+    expect(processesOf(folder).length, 'the command, the supervisor and the server').toBeGreaterThanOrEqual(3);
     child.kill(signal);
     await ended;
     await expect.poll(() => processesOf(folder), patience).toEqual([]);
