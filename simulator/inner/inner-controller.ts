@@ -105,7 +105,7 @@ export class InnerController {
           const result = work();
           this.#results.push(() => resolve(result));
         } catch (error) {
-          this.#results.push(() => reject(error as Error));
+          this.#results.push(() => reject(error instanceof Error ? error : new Error(String(error))));
         }
         this.#ringForResults();
         this.world.clients.noteChange();

@@ -23,6 +23,6 @@ export function writesLog(thread: Thread): boolean {
 /** Whether the call writes text with a time of day. */
 export function isLogText({ registers, memory, args }: Thread): boolean {
   if (!writes.includes(registers.call)) return false;
-  const [{ address = 0, length = 0 } = {}] = spansOf(memory, args);
+  const { address, length } = spansOf(memory, args).at(0) ?? { address: 0, length: 0 };
   return logText.test(memory.read(address, Math.min(length, readBytes)).toString('latin1'));
 }

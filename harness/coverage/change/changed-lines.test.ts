@@ -3,7 +3,7 @@ import { changedLines } from './changed-lines.ts';
 
 /** Each letter is a line. */
 function changed(old: string, now: string): string {
-  const linesOf = (letters: string) => [...letters].map((text, at) => ({ file: 'a.c', line: at + 1, text }));
+  const linesOf = (letters: string) => Array.from(letters, (text, at) => ({ file: 'a.c', line: at + 1, text }));
   return changedLines(linesOf(old), linesOf(now))
     .map(({ line, isEdited }) => `${isEdited ? 'edited' : 'after removal'} ${line}`)
     .join(', ');

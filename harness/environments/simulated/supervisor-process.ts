@@ -52,9 +52,10 @@ export class SupervisorProcess {
     this.#lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     this.#reaper = reaperOf(child.pid);
     const reaperEnd = statusOf(this.#reaper);
-    this.#ended = statusOf(child).finally(() => {
+    this.#ended = statusOf(child).then(async (status) => {
       this.#reaper.kill('SIGKILL');
-      return reaperEnd;
+      await reaperEnd;
+      return status;
     });
   }
 
