@@ -18,7 +18,7 @@ const computing = [
   'harness/environments/compose/read-project',
   'harness/environments/simulated/{crashes-and-limits,native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
-  'harness/{report,search}/page/*',
+  'harness/{report,hunt/report}/page/*',
   'harness/run/data-bugs',
   'harness/runner/violation-watch',
   'systems/simulated-systems',
