@@ -18,12 +18,12 @@ export type LoadedDefinition = Readonly<{
 }>;
 
 /** The definition in a YAML file or a module. Their readers load only now, because `check` must start without zod. @throws UsageError */
-export async function definitionIn(path: string): Promise<SystemDefinition> {
+export async function definitionIn(path: string, routes?: SystemDefinition['routes']): Promise<SystemDefinition> {
   const expected = 'a definition is a .yaml, .json, .mts or .mjs file';
   if (statSync(path).isDirectory()) throw new UsageError(`--system ${path} is a folder; ${expected}.`);
   const extension = extname(path);
   if (/^\.(ya?ml|json)$/i.test(extension)) {
-    return (await loadYamlReader()).loadYamlDefinition(path);
+    return (await loadYamlReader()).loadYamlDefinition(path, routes);
   }
   if (!/^(\.[cm]?[jt]s)?$/i.test(extension)) {
     throw new UsageError(`--system ${path}: the extension ${extension} is unknown; ${expected}.`);

@@ -3,6 +3,7 @@ import type { ClaimsDefinition } from './claims/defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
 import type { DefinitionData, RoleData } from './schema/key-types.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
+import type { HttpRoutes } from './yaml/http-routes.ts';
 
 /** The values of `--set key=value`, merged over the definition's defaults. */
 export type Settings = Readonly<Record<string, string>>;
@@ -69,8 +70,8 @@ export type SystemDefinition = DefinitionData &
     startsPrograms?: boolean;
     /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */
     sendsOnlyRequests?: boolean;
-    /** @internal Tells the HTTP clients of a YAML definition of a node to which they may go on. Its `ready` does that too. */
-    addNode?: (at: ClusterNode) => void;
+    /** @internal What the HTTP clients of a YAML definition share: the nodes to which they may go on, and idle connections. */
+    routes?: HttpRoutes;
     /** @internal The key `prepare` of a YAML definition. */
     firstSteps?: DefinedSteps;
     /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */

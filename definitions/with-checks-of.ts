@@ -18,14 +18,15 @@ const checkKeys: readonly string[] = [...ruleKeys, 'finalCheck', 'digest', 'loca
 
 /**
  * The nodes of a baseline, with the workloads and checks of the `tested` definition. `set`: the values of `--set` for that one. The
- * baseline keeps its clients of bundled workloads, because a change may alter the protocol, or add a bug to a client.
+ * baseline keeps its clients of bundled workloads, because a change may alter the protocol, or add a bug to a client. Load `tested` with
+ * the `routes` of the baseline. Otherwise its requests open connections of their own, and no run is the same on both builds.
  */
 export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinition, set: Settings): SystemDefinition {
   const settings = { ...defaultSettings(tested), ...set };
   const asTested =
     <Rest extends readonly unknown[], Result>(call: (at: ClusterNode, s: Settings, ...rest: Rest) => Result) =>
     (at: ClusterNode, s: Settings, ...rest: Rest): Result => {
-      for (const node of at.cluster ?? [at]) tested.addNode?.(node);
+      for (const node of at.cluster ?? [at]) tested.routes?.nodes.add(node);
       return call(at, { ...s, ...settings }, ...rest);
     };
   const { finalCheck, digest, localRead, failStatuses } = tested;

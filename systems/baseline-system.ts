@@ -19,7 +19,8 @@ export async function baselineSystem(
 ): Promise<BaselineSystem> {
   if (systemNamed(source).huntsScenarios)
     throw new UsageError('--baseline needs a definition, and the built-in node has none; give the file of one.');
-  const [old, now] = [await loadDefinition(source), await loadDefinition(tested)];
+  const old = await loadDefinition(source);
+  const now = await loadDefinition(tested, old);
   const alone = await loadSystem(old);
   const isShared = (setting: string): boolean => {
     const [key = ''] = setting.split('=');

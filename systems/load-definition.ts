@@ -18,17 +18,18 @@ import { knownSystems } from './known-systems.ts';
 export const controller: URL = moduleUrl('systems/simulated-controller.ts');
 
 /**
- * The definition that `--system` names: a bundled system (`etcd`, also `systems/etcd`), or a file.
+ * The definition that `--system` names: a bundled system (`etcd`, also `systems/etcd`), or a file. Its HTTP clients share the connections
+ * of the definition `beside` it.
  * @throws UsageError with a description of the problem
  */
-export async function loadDefinition(source: string): Promise<LoadedDefinition> {
+export async function loadDefinition(source: string, beside?: LoadedDefinition): Promise<LoadedDefinition> {
   if (isMaelstromSource(source)) return { ...loadMaelstrom(source), controller };
   const known = source.replace(/^(\.\/)?systems\//, '').replace(/\/$/, '');
   const load = Object.hasOwn(knownSystems, known) ? knownSystems[known] : undefined;
   if (load !== undefined) return { name: known, source: known, definition: await load(), isBundled: true, controller };
   if (!existsSync(source)) throw new UsageError(unknownSystem(source));
   const name = basename(source, extname(source));
-  return { name, source, definition: await definitionIn(source), controller };
+  return { name, source, definition: await definitionIn(source, beside?.definition.routes), controller };
 }
 
 /** The system of a plan, whose definition or set-up is now at `source`. @throws UsageError */
@@ -40,7 +41,7 @@ export async function plannedSystem(
   if (isSetUp) return plannedSetUp(plan, source, controller);
   const loaded = await loadDefinition(source);
   if (checksOf === undefined) return testedDefinition(loaded);
-  const { definition: tested } = await loadDefinition(checksOf.source);
+  const { definition: tested } = await loadDefinition(checksOf.source, loaded);
   return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });
 }
 

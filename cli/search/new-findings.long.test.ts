@@ -112,3 +112,27 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     });
   });
 });
+
+test('both builds make the same run although the requests come from both definitions', {
+  tags: ['simulator'],
+}, async () => {
+  const { store } = inNewFolder();
+  const server = readFileSync(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'), 'utf8');
+  const keys = [
+    'nodes: 1',
+    'process: exec python3 server.py {node} {port} {nodes} {data}',
+    'leader: GET /kv/leader -> role == leader',
+    'operations: { put: "PUT /kv/a {unique}" }',
+    'eventually: { command: "! grep -q put {history} || { echo wrong; false; }", within: 1 }',
+  ];
+  const [tested = '', baseline = ''] = ['tested', 'baseline'].map((name) => {
+    const folder = join(dirname(store), name);
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'server.py'), `${server}# ${name}\n`);
+    writeFileSync(join(folder, 'kv.yaml'), `${keys.join('\n')}\n`);
+    return join(folder, 'kv.yaml');
+  });
+  const words = `hunt --system ${tested} --baseline ${baseline} --environment sim --seed 1 --seeds 1 --no-explain`;
+  const { stdout, stderr } = await startBallotproof(...words.split(' '), '--store', store).ended;
+  expect(stdout, stderr).toContain('The builds behaved alike in 1 of 1 compared run');
+});

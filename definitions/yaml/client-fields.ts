@@ -32,7 +32,7 @@ export function clientFields(source: YamlSource): ClientFields {
     ...eventuallyField(source),
     ...((program === null || keys.fail !== undefined) && { failStatuses: keys.fail ?? [] }),
     workloads: { ...own?.workloads, ...bundled?.workloads },
-    addNode: (at) => http.cluster.routes.nodes.add(at),
+    routes: http.cluster.routes,
     ready: (at, s) => {
       http.cluster.routes.nodes.add(at);
       if (ready !== undefined) return ready(at, s);

@@ -24,7 +24,7 @@ const requestKeys = ['register', 'log', 'leases'] as const;
  * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/reference.md lists its keys.
  * @throws UsageError with the file, the line and the expected value
  */
-export function loadYamlDefinition(path: string): SystemDefinition {
+export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRoutes()): SystemDefinition {
   const file = YamlValue.read(path);
   if (file.hasMap('services') && !requestKeys.some((key) => file.hasMap(key)))
     throw file.error(
@@ -36,7 +36,7 @@ export function loadYamlDefinition(path: string): SystemDefinition {
     warnOnce(file.at(...steps).place, message);
   }
   checkKeysInUse(file, keys);
-  const source = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes: new HttpRoutes() };
+  const source = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes };
   const definition = {
     ...resolvedData(source.keys, source.folder, file.at('quorums').place),
     ...nodeFields(source),
