@@ -32,6 +32,8 @@ export type Questions = Readonly<{
   suspected?: readonly string[];
   /** Whether the questions end as soon as the trigger is shown to be a suspected one (default: false). */
   endsAtSuspect?: boolean;
+  /** Steps that fail in a fresh cluster, and not on the baseline. The questions begin with them (default: none). */
+  newRound?: Round | undefined;
 }>;
 
 /** Milder twins leave enough of the budget for `freshRuns` in a fresh cluster. The trigger of a short run takes about `shortTwins` runs of it. */
@@ -67,7 +69,7 @@ async function askOfFaults(questions: Questions, answers: Answers, lab: Experime
     answers.calm = await withoutFault(courseOf(questions.found), lab);
     return answers.calm.outcome === 'fails';
   };
-  if (questions.suspected !== undefined && (await askWithoutFault())) return;
+  if (questions.suspected !== undefined && questions.newRound === undefined && (await askWithoutFault())) return;
   if (!(await askOfLastEpisodes(questions, answers, lab))) await askOfWholeRun(questions, answers, lab);
   const { fresh, stored } = answers;
   // Any step shifts the timing, so a rare failure that needs no fault has a passing twin too.
@@ -75,10 +77,15 @@ async function askOfFaults(questions: Questions, answers: Answers, lab: Experime
 }
 
 /** The search in a fresh cluster with which the explanation of a long run begins. Null: it begins with the run itself. */
-export function shortcut({ found, suspected }: Questions, lab: Experimenter): EnoughSteps | null {
+export function shortcut({ found, suspected, newRound }: Questions, lab: Experimenter): EnoughSteps | null {
   const { plan, cost, violation } = found;
   const steps = likelySteps(guesses(courseOf(found))[0]);
   const last = steps.at(-1)?.index;
+  const guess = (rounds: readonly Round[], step: number): EnoughSteps =>
+    new EnoughSteps({ stored: withUsualLoad(plan), rounds, last: step, lab, isGuess: true });
+  // These steps need not fail in every run, so they get two.
+  if (newRound !== undefined && last !== undefined && violation.isAtStart !== true)
+    return guess([newRound, newRound], last);
   // Only twins show whether the words of a failed start matter. A list of operations fits only its own run.
   if (suspected !== undefined || violation.isAtStart === true || plan.operations !== undefined) return null;
   // A user's check runs only at the end, so a fresh cluster would cost all its rounds, and its message would be about another operation.
@@ -88,9 +95,7 @@ export function shortcut({ found, suspected }: Questions, lab: Experimenter): En
     ({ live }) => live.length <= likelySteps(courseOf(found)).length * long.share,
   );
   const rounds = withWaits(short.slice(0, long.tries), found);
-  return rounds.length === 0
-    ? null
-    : new EnoughSteps({ stored: withUsualLoad(plan), rounds, last, lab, isGuess: true });
+  return rounds.length === 0 ? null : guess(rounds, last);
 }
 
 /** False: the last episodes alone have not failed. */

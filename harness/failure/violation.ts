@@ -54,6 +54,14 @@ export function saysLittle({ place = null }: Pick<Violation, 'place'>): boolean 
   return place === null;
 }
 
+/** Whether it is a start that fails only after the loss of unsynced data. That leaves any garbage, so one such bug has many messages. */
+export function isDamagedStart(
+  { isAtStart }: Pick<Violation, 'isAtStart'>,
+  explained: Readonly<{ needsDataLoss?: boolean }> | null | undefined,
+): boolean {
+  return isAtStart === true && explained?.needsDataLoss === true;
+}
+
 /** Wrong data is the usual consequence of wrong data, and of two leaders. A crash excuses no wrong answer, and nothing excuses a crash. */
 export function mayFollow({ family, isCustom = false }: Violation, cause: Violation): boolean {
   return family === 'data' && !isCustom && ['data', 'leaders'].includes(cause.family);

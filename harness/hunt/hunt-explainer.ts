@@ -187,7 +187,7 @@ export class HuntExplainer implements Disposable {
   async #explain(
     run: HuntedPlan,
     finding: Finding,
-    { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Violation }>,
+    { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Triaged }>,
   ): Promise<ExplainedFailure | null> {
     const { record, runner, store, workers, deadline, say } = this.#parts;
     if (run.directory === null) return null;
@@ -211,6 +211,7 @@ export class HuntExplainer implements Disposable {
       workers,
       isOwnPage,
       begun,
+      newRound: violation.newRound,
       deadline: AbortSignal.any([deadline, ...share]),
       ignored: record.findings.unavoidable,
       knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,

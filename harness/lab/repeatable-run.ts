@@ -1,5 +1,5 @@
 import { isObject, shellQuoted, UsageError } from '#foundation';
-import { type Violation, type WantedViolation } from '../failure/violation.ts';
+import { isDamagedStart, type Violation, type WantedViolation } from '../failure/violation.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
 import { causeOf } from '../report/cause/cause.ts';
@@ -28,7 +28,7 @@ export async function storedFailure(files: RunFiles): Promise<(Violation & Wante
   const violations = await storedViolations(files);
   const wanted = violations.find(({ kind }) => kind === explained?.kind) ?? violations[0];
   if (wanted === undefined) return null;
-  return { ...wanted, isAnyFailedStart: wanted.isAtStart === true && explained?.needsDataLoss === true };
+  return { ...wanted, isAnyFailedStart: isDamagedStart(wanted, explained) };
 }
 
 /** The violations of a stored run, the earliest first. @throws UsageError if the run has no verdict */

@@ -68,12 +68,19 @@ type Twin = Readonly<{
   seen: Set<string>;
   /** The runs of comparisons, by build and plan. The violations of one run ask for many of the same. */
   runs: Map<string, Observed | null>;
+  /** By the kind of a new violation, as in `Comparison`. */
+  newRounds: Map<string, Comparison['newRound']>;
 }>;
 
 const inSameRun: Standing = { is: 'baseline', evidence: 'the baseline makes the same run, with the same violation' };
 const atSameStep: Standing = {
   is: 'baseline',
   evidence: 'the baseline fails at the same step of the same plan and seed',
+};
+
+const sameDamage: Standing = {
+  is: 'baseline',
+  evidence: 'the baseline has it too, and both builds fail alike to start after the loss of unsynced data',
 };
 
 export class Baseline {
@@ -90,6 +97,10 @@ export class Baseline {
   readonly #twins = new Map<string, Twin>();
   /** The kinds of violation that the tested program has had. */
   readonly #kindsNow = new Set<string>();
+  /** The kinds that the baseline has had in any run. */
+  readonly #kindsOld = new Set<string>();
+  /** Whether pairs of runs have shown that both builds fail alike to start after the loss of unsynced data. */
+  #sharesDamagedStart = false;
   /** The kinds that pairs of runs have found to be old. On real nodes they need no second look, if the baseline fails at the same step. */
   readonly #compared = new Set<string>();
   /** The explanations whose steps both builds have run. */
@@ -162,6 +173,11 @@ export class Baseline {
     return this.#twins.get(directory)?.seen.has(kind) === true;
   }
 
+  /** The steps that have shown a violation of this run to be new. Undefined: they were those of the whole run. */
+  newRound({ kind }: Violation, directory: string): Comparison['newRound'] {
+    return this.#twins.get(directory)?.newRounds.get(kind);
+  }
+
   /** Takes what experiments have shown about one of its findings. */
   learn(needs: readonly string[]): void {
     for (const sort of tellingSorts(needs)) this.#sorts.add(sort);
@@ -186,30 +202,61 @@ export class Baseline {
   }
 
   async #byPairs(suspect: Suspect, twin: Twin, difference: BuildDifference): Promise<Standing> {
-    const { leftMs } = this.#parts;
     const { violation, run } = suspect;
     const comparison = this.#comparison(suspect, twin);
-    const first = await comparison.first(firstPairPlans(await failedRun(run, violation), difference));
+    // If the baseline has the same crash, only its trigger can be new, and the explanation finds that sooner.
+    const isLikelyOld = !saysLittle(violation) && this.#kindsOld.has(violation.kind) && suspect.canExplain;
+    const plans = isLikelyOld ? [] : firstPairPlans(await failedRun(run, violation), difference);
+    const first = await comparison.first(plans);
+    if (first?.is === 'new' && comparison.dependsOnBranch) return (await this.#rechecked(suspect, comparison)) ?? first;
+    if (first?.is === 'new') twin.newRounds.set(violation.kind, comparison.newRound);
     if (first !== null) return first;
     // The counts decide the status of the hunt, so the explanation must leave time for them.
-    const deadline = AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, leftMs() / 2), 2 ** 31 - 1)));
-    const failure = await suspect.explain({ suspected: saysLittle(violation) ? [...this.#sorts] : [], deadline });
+    const deadline = this.#afterShare(1 / 2);
+    const knowsDamagedStart = this.#sharesDamagedStart && this.#kindsOld.has(violation.kind);
+    const suspected = saysLittle(violation) ? [...this.#sorts] : [];
+    const failure = await suspect.explain({ suspected, knowsDamagedStart, deadline });
     if (failure !== null) this.#comparedSteps.add(failure);
-    const standing = await comparison.last(explainedPlan(suspect, failure));
+    const explained = explainedPlan(suspect, failure);
+    const standing = knowsDamagedStart && explained.isDamagedStart ? sameDamage : await comparison.last(explained);
     if (standing.is === 'baseline') this.#compared.add(violation.kind);
+    this.#sharesDamagedStart ||= standing.is === 'baseline' && explained.isDamagedStart;
     return standing;
+  }
+
+  /** A new finding is explained in any case, so this costs only two runs of the baseline. Null: it stays new, also if the time ends. */
+  async #rechecked(suspect: Suspect, comparison: Comparison): Promise<Standing | null> {
+    this.#parts.say(
+      '  from the moment at which the builds part, only this one fails; experiments now look for the steps',
+    );
+    const hasOld = saysLittle(suspect.violation) && this.#sorts.size > 0;
+    const question = { ...(hasOld && { suspected: [...this.#sorts] }), newRound: comparison.newRound };
+    const failure = await suspect.explain({ ...question, deadline: this.#afterShare(3 / 4) });
+    if (!failure?.explained.enough && failure?.explained.needsNoFault !== true) return null;
+    this.#comparedSteps.add(failure);
+    return comparison.recheck(explainedPlan(suspect, failure));
+  }
+
+  /** Aborts after a share of the time that is left. */
+  #afterShare(share: number): AbortSignal {
+    return AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, this.#parts.leftMs() * share), 2 ** 31 - 1)));
   }
 
   #comparison({ violation, run: { plan }, attempt }: Suspect, { runs, seen, violations }: Twin): Comparison {
     const { say, log, canEndEarly } = this.#parts;
     const isAlone = violations.every((one) => isSameViolation(violation, one) || mayFollow(one, violation));
-    const endsEarly = canEndEarly && isAlone && traitsOf(plan.environment).isVirtual;
+    const isSimulated = traitsOf(plan.environment).isVirtual;
+    const earlyEnd = {
+      ...(isSimulated && canEndEarly && isAlone && { endsAtViolation: true }),
+      ...(isSimulated && violation.family === 'stuck' && { endsAtOutage: true }),
+    };
     return new Comparison({
       violation,
       plan,
+      isSimulated,
       say,
       log,
-      shortened: (one) => (endsEarly ? { ...one, endsAtViolation: true } : one),
+      shortened: (one) => ({ ...one, ...earlyEnd }),
       run: async (build, one) => {
         const key = JSON.stringify([build, one]);
         const ended = runs.get(key) ?? (await (build === 'now' ? attempt(one) : this.#run(one)));
@@ -217,6 +264,7 @@ export class Baseline {
         for (const { kind } of (build === 'baseline' && ended?.violations) || []) seen.add(kind);
         return ended;
       },
+      isOnBaseline: () => seen.has(violation.kind),
       // A bug that only the baseline has may end its runs before they get that far. A user's check comes last, and hides only its own messages.
       mayHide: ({ kind, isCustom = false }) => !this.#kindsNow.has(kind) && (!isCustom || violation.isCustom === true),
     });
@@ -249,6 +297,7 @@ export class Baseline {
       seen: new Set(attempt?.violations?.map(({ kind }) => kind)),
       violations: [...violations, ...(attempt?.violations ?? [])],
       runs: new Map(),
+      newRounds: new Map(),
     };
     for (const violation of violations) {
       if (!judged) break;
@@ -299,6 +348,7 @@ export class Baseline {
     let read: readonly string[] = [];
     const watched: SimulationOptions = { ...options, onPaths: ({ readByNodes = [] }) => void (read = readByNodes) };
     const trial = await this.#parts.lab.run(plan, async (one) => simulatedWith(await this.#open(one), watched));
+    for (const { kind } of trial?.attempt.violations ?? []) this.#kindsOld.add(kind);
     return trial && { ...trial, inputs: trial.judged && inputsOf(trial.judged.files, read) };
   }
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Standing } from '../failure/sent-finding.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { faultSubject } from '../judge/proofs.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Comparison } from './comparison.ts';
 import type { ExplainedPlan } from './explained-plan.ts';
@@ -8,22 +9,31 @@ import type { Observed } from './onset.ts';
 import type { PairPlan } from './pair-plans.ts';
 
 const planNamed = (scenario: string, seed = 1): RunPlan => ({ scenario, seed }) as RunPlan;
+const round = { steps: [], live: [0], spanMs: 1 };
 const pairPlan = (kind: PairPlan['kind'], mayExcuse = false): PairPlan => ({
   kind,
   mayExcuse,
   planOf: (seed) => planNamed(kind, seed),
-  ...(kind === 'branch' ? { controls: [planNamed('control')] } : { steps: ['kill n1'] }),
+  ...(kind === 'branch' ? { controls: [planNamed('control')] } : { steps: ['kill n1'], round }),
 });
-const explained: ExplainedPlan = { plan: planNamed('explained'), faults: [], mayExcuse: true, isOwnSeedNew: false };
+const explained: ExplainedPlan = {
+  plan: planNamed('explained'),
+  faults: [],
+  mayExcuse: true,
+  isDamagedStart: false,
+  isOwnSeedNew: false,
+};
 
 /** `failing`: such as "now short", for a build and a plan that always lose a write. `other`: those that have other wrong data. */
-function comparison(failing: readonly string[], other: readonly string[] = []) {
+function comparison(failing: readonly string[], other: readonly string[] = [], isOnBaseline = false) {
   const [runs, said] = [[] as string[], [] as string[]];
   const made = new Comparison({
     violation: violationOfKind('lost'),
     plan: planNamed('found'),
+    isSimulated: true,
     shortened: (plan) => plan,
     mayHide: () => true,
+    isOnBaseline: () => isOnBaseline,
     say: (line) => said.push(line),
     log: () => undefined,
     run: async (build, { scenario }) => {
@@ -34,7 +44,7 @@ function comparison(failing: readonly string[], other: readonly string[] = []) {
       const ended: Partial<Observed> = {
         verdict: 'valid',
         proved: [],
-        violations: kinds.map((kind) => violationOfKind(kind)),
+        violations: kinds.map((kind) => ({ ...violationOfKind(kind), isAtStart: true })),
         onsets,
       };
       return ended as Observed;
@@ -62,9 +72,27 @@ test('a change that only has worse luck from its first difference is not new', a
   });
 });
 
+test('a finding that only a branch has shown to be new is old if the baseline fails with the explained steps', async () => {
+  const rechecked = async (failing: readonly string[]): Promise<Standing | null> => {
+    const { made } = comparison(['now branch', 'now explained', ...failing]);
+    expect(await made.first([pairPlan('short'), pairPlan('branch')])).toMatchObject({ is: 'new' });
+    expect(made.dependsOnBranch).toBe(true);
+    return made.recheck(explained);
+  };
+  expect(await rechecked([])).toBeNull();
+  expect(await rechecked(['baseline explained'])).toMatchObject({ is: 'baseline' });
+});
+
+test('a baseline that never looks at its clock survives a wrong one, but any other step has to take effect', async () => {
+  const standing = async (fault: string): Promise<string> =>
+    (await comparison(['now explained']).made.last({ ...explained, faults: [faultSubject(fault)] })).is;
+  expect([await standing('clock'), await standing('kill')]).toEqual(['new', 'undecided']);
+});
+
 test('the first short sequence that fails is printed, and that run does not count', async () => {
   const { made, runs, said } = comparison(['now short']);
   expect(await made.first([pairPlan('short')])).toMatchObject({ is: 'new' });
+  expect(made.newRound).toBe(round);
   expect(runs.filter((run) => run === 'now short')).toHaveLength(6);
   expect(said.join('\n')).toMatch(/fail in a fresh cluster.*\n +1\. kill n1$/);
 });
@@ -73,6 +101,7 @@ test('an old bug in the same steps excuses nothing until the steps are explained
   const { made } = comparison(['now short', 'baseline short', 'now explained']);
   expect(await made.first([pairPlan('short')])).toBeNull();
   expect(await made.last(explained)).toMatchObject({ is: 'new' });
+  expect(made.newRound).toBeUndefined();
 });
 
 test('a baseline that fails alike just after the difference excuses only its own kind of violation', async () => {
@@ -80,6 +109,17 @@ test('a baseline that fails alike just after the difference excuses only its own
     comparison(...given).made.first([pairPlan('branch', true)]);
   expect(await standing(['now branch', 'baseline branch'])).toMatchObject({ is: 'baseline' });
   expect(await standing(['now branch'], ['baseline branch'])).toBeNull();
+});
+
+test('a damaged start is old if the baseline has its message, and fails to start as often with any message', async () => {
+  const standing = async (failing: readonly string[], isOnBaseline: boolean): Promise<string> => {
+    const { made } = comparison(failing, ['now explained', 'baseline explained'], isOnBaseline);
+    return (await made.last({ ...explained, isDamagedStart: true })).is;
+  };
+  expect(await standing([], true)).toBe('baseline');
+  expect(await standing([], false)).toBe('undecided');
+  // Each start of the tested build has this message, and no start of the baseline.
+  expect(await standing(['now explained'], true)).not.toBe('baseline');
 });
 
 test('a failure that never comes again stays undecided', async () => {

@@ -15,22 +15,29 @@ export type ComparisonParts = Readonly<{
   violation: Violation;
   /** Of the run that has it. */
   plan: RunPlan;
+  isSimulated: boolean;
   /** Null: the time is over. */
   run(build: keyof Pair, plan: RunPlan): Promise<Observed | null>;
   /** Whether another violation of the baseline may have kept it from showing this one. */
   mayHide(other: Violation): boolean;
+  /** Whether the baseline has had this very violation with any steps of that run. */
+  isOnBaseline(): boolean;
   /** The plan that ends at its first violation, if no other one is to be expected. */
   shortened(plan: RunPlan): RunPlan;
   say(line: string): void;
   log(line: string): void;
 }>;
 
-/** The runs of one `PairPlan`. `tested`: the onset in each run of the tested build. `inVain`: the last runs of the baseline that said nothing. */
+/**
+ * The runs of one `PairPlan`. `tested`: the onset in each run of the tested build. `inVain`: the last runs of the baseline that said nothing.
+ * `starts`: for a damaged start, all pairs. In `any` each failed start counts, and in `own` only those with its message.
+ */
 type Series = {
   of: PairPlan;
   readonly faults: readonly string[] | null;
   readonly tested: (Onset | null)[];
   pairs: Pair[];
+  starts: Record<'any' | 'own', Pair[]> | null;
   inVain: number;
   hasShownKind: boolean;
 };
@@ -64,8 +71,9 @@ export class Comparison {
   }
 
   /** Goes on with the steps that an explanation has left. */
-  async last({ plan, faults, mayExcuse }: ExplainedPlan): Promise<Standing> {
+  async last({ plan, faults, mayExcuse, isDamagedStart }: ExplainedPlan): Promise<Standing> {
     const explained = this.#begin({ kind: 'explained', planOf: (seed) => ({ ...plan, seed }), mayExcuse }, faults);
+    if (isDamagedStart) explained.starts = { any: [], own: [] };
     this.#open = [explained, ...this.#open];
     for (;;) {
       const standing = await this.#turn(this.#best ?? explained);
@@ -83,6 +91,32 @@ export class Comparison {
     return standing.is === 'new' || isDoubtful ? standing : null;
   }
 
+  /** Whether the counts need the pairs of a branch. */
+  get dependsOnBranch(): boolean {
+    return !failsMoreOften(this.#all.flatMap(({ of, pairs }) => (of.kind === 'branch' ? [] : pairs)));
+  }
+
+  /** For a violation that a branch has shown to be new. The change may only have turned the luck towards an old bug. Null: it stays new. */
+  async recheck(explained: ExplainedPlan): Promise<Standing | null> {
+    const { run, shortened, log } = this.#parts;
+    for (const seed of [explained.plan.seed, this.#nextSeed()]) {
+      if (this.#onsetIn(await run('baseline', shortened({ ...explained.plan, seed })), 'explained') === null) continue;
+      log('  the baseline fails with the explained steps too, so the comparison begins again with them');
+      for (const series of this.#all) series.pairs = [];
+      this.#open = [];
+      return this.last(explained);
+    }
+    return null;
+  }
+
+  /** The short steps with which the tested build has failed most often, and the baseline never. */
+  get newRound(): PairPlan['round'] {
+    const counted = this.#all.map(({ of, pairs }) => ({ round: of.round, ...countsOf(pairs) }));
+    return counted
+      .filter(({ round, now, baseline }) => round !== undefined && now > 0 && baseline === 0)
+      .toSorted((one, other) => other.now - one.now)[0]?.round;
+  }
+
   get #pairs(): readonly Pair[] {
     return this.#all.flatMap(({ pairs }) => pairs);
   }
@@ -92,7 +126,7 @@ export class Comparison {
   }
 
   #begin(of: PairPlan, faults: Series['faults']): Series {
-    const series = { of, faults, tested: [], pairs: [], inVain: 0, hasShownKind: false };
+    const series = { of, faults, tested: [], pairs: [], starts: null, inVain: 0, hasShownKind: false };
     this.#all.push(series);
     return series;
   }
@@ -135,6 +169,10 @@ export class Comparison {
       return null;
     }
     const baseline = this.#onsetIn(old, of.kind);
+    series.starts?.any.push({ now: failedStartIn(now), baseline: failedStartIn(old) });
+    series.starts?.own.push({ now: onset, baseline });
+    const asStarts = this.#byStarts(series);
+    if (asStarts !== null) return asStarts;
     const faults = series.faults ?? now.proved.filter((subject) => subject.startsWith(faultSubject('')));
     const doubt = baseline === null ? this.#doubt(old, faults) : null;
     series.inVain = doubt === null ? 0 : series.inVain + 1;
@@ -149,6 +187,14 @@ export class Comparison {
     series.hasShownKind ||= (old.violations ?? []).some((one) => isSameViolation(violation, one));
     log(`  it ${this.#evidence}`);
     return this.#answer(series);
+  }
+
+  /** Which message a damaged start has is chance. It is old if the baseline has that message too, and fails to start about as often. */
+  #byStarts({ starts }: Series): Standing | null {
+    if (starts === null || !failsAlike(starts.any) || !this.#parts.isOnBaseline()) return null;
+    const { nowFirst, baselineKeptUp } = countsOf(starts.own);
+    const evidence = `the baseline has it too; with any message, a start ${ratesText(starts.any)}`;
+    return nowFirst > baselineKeptUp + 1 ? null : { is: 'baseline', evidence };
   }
 
   async #answer(series: Series): Promise<Standing | null> {
@@ -168,8 +214,7 @@ export class Comparison {
   /** A branch begins in a state that was selected for a failure. Null: the baseline fails near that state too, so only other pairs count. */
   async #afterControls(): Promise<Standing | null> {
     const branch = this.#all.find(({ of, pairs }) => of.controls !== undefined && pairs.length > 0);
-    const isNeeded = !failsMoreOften(this.#all.flatMap((series) => (series === branch ? [] : series.pairs)));
-    for (const control of isNeeded ? (branch?.of.controls ?? []) : []) {
+    for (const control of this.dependsOnBranch ? (branch?.of.controls ?? []) : []) {
       const old = await this.#parts.run('baseline', this.#parts.shortened(control));
       if (old === null) return this.#giveUp('the time ended before the baseline had run from an earlier moment');
       if (branch === undefined || this.#onsetIn(old, 'branch') === null) continue;
@@ -202,7 +247,11 @@ export class Comparison {
     faults: readonly string[],
   ): string | null {
     if (verdict === 'unknown' || hasEndedEarly || violations.some(this.#parts.mayHide)) return sentence;
-    return faults.every((subject) => proved.includes(subject)) ? null : 'a step took no effect there';
+    // The simulator sees every look at a clock. A build that never looks survives a wrong one.
+    const isImmune = (subject: string): boolean => this.#parts.isSimulated && subject === faultSubject('clock');
+    return faults.every((subject) => proved.includes(subject) || isImmune(subject))
+      ? null
+      : 'a step took no effect there';
   }
 
   #tell({ steps = [] }: PairPlan, hasFailed: boolean): void {
@@ -225,6 +274,10 @@ export class Comparison {
   #nextSeed(): number {
     return laterSeed(this.#parts.plan, this.#seeds++);
   }
+}
+
+function failedStartIn({ violations = [], onsets }: Observed): Onset | null {
+  return onsets[violations.findIndex(({ isAtStart }) => isAtStart === true)] ?? null;
 }
 
 /** By the rule of succession, so a plan that has not run yet has one half. */

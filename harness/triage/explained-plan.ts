@@ -1,5 +1,5 @@
 import type { ExplainedFailure } from '../explain/explain-failure.ts';
-import { saysLittle } from '../failure/violation.ts';
+import { isDamagedStart, saysLittle } from '../failure/violation.ts';
 import { faultSubject } from '../judge/proofs.ts';
 import { withPortableHolds } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
@@ -15,6 +15,8 @@ export type ExplainedPlan = Readonly<{
   faults: readonly string[];
   /** As in `PairPlan`. */
   mayExcuse: boolean;
+  /** As in `isDamagedStart`. */
+  isDamagedStart: boolean;
   /** Whether the tested build has failed with this very plan and seed, and the baseline has not run them yet. */
   isOwnSeedNew: boolean;
 }>;
@@ -30,6 +32,7 @@ export function explainedPlan({ violation, run }: Suspect, failure: ExplainedFai
     plan,
     faults: isReduced ? proved.filter((subject) => subject.startsWith(faultSubject(''))) : [],
     mayExcuse: isReduced || !saysLittle(violation),
+    isDamagedStart: isDamagedStart(violation, failure?.explained),
     // A race was found at one instruction, which the baseline lacks.
     isOwnSeedNew: files.directory !== run.files.directory && plan.races === undefined,
   };

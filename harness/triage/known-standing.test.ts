@@ -21,6 +21,7 @@ async function standingOf(violation: Violation, entry: string, { needs, tested }
     {
       violation,
       run,
+      canExplain: true,
       explain: async () =>
         needs === undefined ? null : ({ isSettled: true, explained: { needs } } as ExplainedFailure),
       attempt: async () => null,
@@ -78,6 +79,7 @@ async function withHolds(
     {
       violation,
       run: { plan: { ...densePlan([on('pause', 'n2')]), races: 'all' } } as FailingRun,
+      canExplain: true,
       explain: async () => (explained ? ({ isSettled: true, explained } as ExplainedFailure) : null),
       attempt: async () => null,
       alsoTest: async (plan) => void tested.push(plan),

@@ -2,7 +2,7 @@
 
 import { candidateRounds } from '../explain/candidate-rounds.ts';
 import type { Failed } from '../explain/experimenter.ts';
-import { freshPlan, withUsualLoad } from '../explain/fresh-plans.ts';
+import { freshPlan, type Round, withUsualLoad } from '../explain/fresh-plans.ts';
 import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { withWaits } from '../explain/questions.ts';
 import { roundWords } from '../explain/step-words.ts';
@@ -18,6 +18,8 @@ export type PairPlan = Readonly<{
   planOf(seed: number, lastStep: number | null): RunPlan;
   /** Whether it has so few steps that a baseline which fails as often has the same bug. */
   mayExcuse: boolean;
+  /** The steps that a short plan repeats. */
+  round?: Round;
   /** Its steps in words (default: none). */
   steps?: readonly string[];
   /** Each has to pass on the baseline before the pairs may make a finding new (default: none). */
@@ -41,7 +43,9 @@ export function firstPairPlans(found: Failed, difference: BuildDifference): read
   // Each build has its own places for holds, and only an explanation names their functions. Scenes are reduced in their own way.
   if (difference.kind === 'unknown' || holds !== null || plan.races !== undefined) return [];
   if (plan.schedule.some((step) => step.plan.on === 'quorums')) return [];
-  return [...branchPlans(found, difference), ...shortPlans(found)];
+  // The last episode alone costs a fraction of a branch, and its result does not depend on the luck of one state.
+  const short = shortPlans(found);
+  return [...short.slice(0, 1), ...branchPlans(found, difference), ...short.slice(1)];
 }
 
 function branchPlans(found: Failed, difference: Exclude<BuildDifference, { kind: 'unknown' }>): readonly PairPlan[] {
@@ -76,6 +80,7 @@ function shortPlans(found: Failed): readonly PairPlan[] {
     .map((round) => ({
       kind: 'short',
       mayExcuse: false,
+      round,
       steps: roundWords(round, plan),
       planOf: (seed, lastStep) => {
         const fresh = freshPlan(withUsualLoad(plan), round, seed).plan;

@@ -9,9 +9,13 @@ import type { Observed } from './onset.ts';
 export type Suspect = Readonly<{
   violation: Violation;
   run: FailingRun;
+  /** False: `explain` makes no experiments. */
+  canExplain: boolean;
   /** Only the first call makes experiments. Null: the run does not repeat, or experiments are switched off. */
   explain(
-    question: Partial<Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'deadline'>>,
+    question: Partial<
+      Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'knowsDamagedStart' | 'newRound' | 'deadline'>
+    >,
   ): Promise<ExplainedFailure | null>;
   /** Runs another plan, whose other violations get a standing too. Null: the time is over. */
   attempt(plan: RunPlan): Promise<Observed | null>;
@@ -19,9 +23,10 @@ export type Suspect = Readonly<{
   alsoTest(plan: RunPlan): Promise<void>;
 }>;
 
-/** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. `shown`: only of a new one. */
+/** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. `shown` and `newRound`: only of a new one. */
 export type Triaged = Violation &
-  Readonly<{ standing?: Standing; failure?: ExplainedFailure; shown?: ReportedDifference }>;
+  Readonly<{ standing?: Standing; failure?: ExplainedFailure; shown?: ReportedDifference }> &
+  Pick<ExplainRequest, 'newRound'>;
 
 export function isNew({ standing }: Pick<Triaged, 'standing'>): boolean {
   return standing === undefined || standing.is === 'new';

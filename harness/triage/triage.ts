@@ -75,7 +75,13 @@ export class Triage {
 
   /** Whether the baseline also has the trigger that explains one of its violations. Otherwise the run of that trigger is the next stray. */
   async sharesTrigger(run: FailingRun, violation: Violation, failure: ExplainedFailure): Promise<boolean> {
-    const suspect = { violation, run, explain: async () => failure, ...this.#attempts(violation, [violation]) };
+    const suspect = {
+      violation,
+      run,
+      canExplain: true,
+      explain: async () => failure,
+      ...this.#attempts(violation, [violation]),
+    };
     const standing = (await this.#parts.baseline?.standingOfTrigger(suspect, failure)) ?? null;
     if (standing === null) return true;
     this.#learn(violation, standing);
@@ -109,6 +115,7 @@ export class Triage {
     const suspect: Suspect = {
       violation,
       run,
+      canExplain: explains,
       explain: async (question) => {
         if (!explains || lab.isOver || failure !== null) return failure;
         (runner.log ?? runner.say)(visibleText(`  experiments look for the trigger of: ${violation.sentence}`));
@@ -135,7 +142,14 @@ export class Triage {
     const { after = [] } = violation;
     if (saysLittle(violation) && after.length > 0 && (namesTriggers || mayBeCause))
       await suspect.explain({ suspected: after, endsAtSuspect: true });
-    return { ...violation, standing, ...(failure !== null && { failure }), ...(shown && { shown }) };
+    const newRound = baseline?.newRound(violation, run.files.directory);
+    return {
+      ...violation,
+      standing,
+      ...(failure !== null && { failure }),
+      ...(shown && { shown }),
+      ...(newRound && { newRound }),
+    };
   }
 
   /** A new finding is told at once, because its explanation may take the rest of the time. */

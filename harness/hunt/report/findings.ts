@@ -4,7 +4,14 @@
  * merged with another kind, because it would excuse that one.
  */
 
-import { failureKey, isSameViolation, mayFollow, saysLittle, type Violation } from '../../failure/violation.ts';
+import {
+  failureKey,
+  isDamagedStart,
+  isSameViolation,
+  mayFollow,
+  saysLittle,
+  type Violation,
+} from '../../failure/violation.ts';
 import type { Explained } from '../../report/explained.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';
@@ -71,7 +78,7 @@ export class Findings {
 
   /** Whether a finding is a start that fails only after the loss of unsynced data. */
   get hasDamagedStart(): boolean {
-    return this.#all.some(({ violation, explanations }) => isDamagedStart(violation, explanations));
+    return this.#all.some(hasDamagedStart);
   }
 
   ofKind(kind: string): Finding | undefined {
@@ -167,10 +174,9 @@ export class Findings {
           ? explained.needsNoFault
           : !this.#isUnavoidable(other) && together.some(({ kind }) => other.kinds.has(kind))));
     // So have the files that a power failure leaves.
-    const isDamaged = isDamagedStart(violation, [explained]);
+    const isDamaged = isDamagedStart(violation, explained);
     const same = this.#all.find(
-      (other) =>
-        other !== finding && (isSameData(other) || (isDamaged && isDamagedStart(other.violation, other.explanations))),
+      (other) => other !== finding && (isSameData(other) || (isDamaged && hasDamagedStart(other))),
     );
     const owner = same ?? finding;
     const isRepeated = isDamaged && same !== undefined;
@@ -279,8 +285,8 @@ function needsNoFault({ explanations }: Finding): boolean {
   return explanations.some((explained) => explained.needsNoFault);
 }
 
-function isDamagedStart({ isAtStart }: Violation, explanations: readonly Explained[]): boolean {
-  return isAtStart === true && explanations.some(({ needsDataLoss }) => needsDataLoss === true);
+function hasDamagedStart({ violation, explanations }: Finding): boolean {
+  return explanations.some((explained) => isDamagedStart(violation, explained));
 }
 
 /** Whether both are races that share a function. Null: neither is a race, or the experiments have not shown what one of them needs. */
