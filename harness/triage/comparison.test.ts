@@ -122,6 +122,13 @@ test('a damaged start is old if the baseline has its message, and fails to start
   expect(await standing(['now explained'], true)).not.toBe('baseline');
 });
 
+test('a damaged start is new if only the tested build fails to start, whatever its messages are', async () => {
+  const last = async (isDamagedStart: boolean): Promise<Standing> =>
+    comparison([], ['now explained']).made.last({ ...explained, isDamagedStart });
+  expect(await last(true)).toMatchObject({ is: 'new', evidence: expect.stringContaining('5 of 5') });
+  expect(await last(false)).toMatchObject({ is: 'undecided' });
+});
+
 test('a failure that never comes again stays undecided', async () => {
   const { made } = comparison([]);
   expect(await made.first([pairPlan('branch'), pairPlan('short')])).toBeNull();

@@ -169,12 +169,14 @@ export class Comparison {
       return null;
     }
     const baseline = this.#onsetIn(old, of.kind);
-    series.starts?.any.push({ now: failedStartIn(now), baseline: failedStartIn(old) });
-    series.starts?.own.push({ now: onset, baseline });
-    const asStarts = this.#byStarts(series);
-    if (asStarts !== null) return asStarts;
     const faults = series.faults ?? now.proved.filter((subject) => subject.startsWith(faultSubject('')));
     const doubt = baseline === null ? this.#doubt(old, faults) : null;
+    if (doubt === null || failedStartIn(old) !== null) {
+      series.starts?.any.push({ now: failedStartIn(now), baseline: failedStartIn(old) });
+      series.starts?.own.push({ now: onset, baseline });
+    }
+    const asStarts = this.#byStarts(series);
+    if (asStarts !== null) return asStarts;
     series.inVain = doubt === null ? 0 : series.inVain + 1;
     if (of.kind === 'explained' && series.inVain >= limits.inVain.explained)
       return this.#giveUp(`${counted(series.inVain, 'run')} of the baseline did not count: ${doubt}`);
@@ -189,12 +191,14 @@ export class Comparison {
     return this.#answer(series);
   }
 
-  /** Which message a damaged start has is chance. It is old if the baseline has that message too, and fails to start about as often. */
+  /** Which message a damaged start has is chance, so all count. But only a baseline that has had this very message can excuse it. */
   #byStarts({ starts }: Series): Standing | null {
-    if (starts === null || !failsAlike(starts.any) || !this.#parts.isOnBaseline()) return null;
+    if (starts === null) return null;
+    const evidence = `${ratesText(starts.any)}, counting each start that fails`;
+    if (failsMoreOften(starts.any) && countsOf(starts.any).baseline === 0) return { is: 'new', evidence };
     const { nowFirst, baselineKeptUp } = countsOf(starts.own);
-    const evidence = `the baseline has it too; with any message, a start ${ratesText(starts.any)}`;
-    return nowFirst > baselineKeptUp + 1 ? null : { is: 'baseline', evidence };
+    const isOld = failsAlike(starts.any) && this.#parts.isOnBaseline() && nowFirst <= baselineKeptUp + 1;
+    return isOld ? { is: 'baseline', evidence } : null;
   }
 
   async #answer(series: Series): Promise<Standing | null> {
@@ -232,10 +236,12 @@ export class Comparison {
     return `${ratesText(this.#pairs)}${isBranched ? ', from the moment at which the builds part' : ''}`;
   }
 
-  /** Which check sees wrong data first is chance. So until the steps are explained, all wrong data counts, in both builds. */
+  /** Which check sees wrong data first is chance. So until the steps are explained, all wrong data counts, in both builds. So does each failed start. */
   #onsetIn(observed: Observed | null, kind: PairPlan['kind']): Onset | null {
     const { violation } = this.#parts;
-    const isKin = (one: Violation): boolean => mayFollow(one, violation) && mayFollow(violation, one);
+    const isKin = (one: Violation): boolean =>
+      (mayFollow(one, violation) && mayFollow(violation, one)) ||
+      (one.isAtStart === true && violation.isAtStart === true);
     const { violations = [], onsets = [] } = observed ?? {};
     const at = violations.findIndex((one) => isSameViolation(violation, one) || (kind !== 'explained' && isKin(one)));
     return onsets[at] ?? null;
