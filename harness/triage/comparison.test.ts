@@ -3,7 +3,7 @@ import type { Standing } from '../failure/sent-finding.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { faultSubject } from '../judge/proofs.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { Comparison } from './comparison.ts';
+import { Comparison, type ComparisonParts } from './comparison.ts';
 import type { ExplainedPlan } from './explained-plan.ts';
 import type { Observed } from './onset.ts';
 import type { PairPlan } from './pair-plans.ts';
@@ -25,7 +25,12 @@ const explained: ExplainedPlan = {
 };
 
 /** `failing`: such as "now short", for a build and a plan that always lose a write. `other`: those that have other wrong data. */
-function comparison(failing: readonly string[], other: readonly string[] = [], isOnBaseline = false) {
+function comparison(
+  failing: readonly string[],
+  other: readonly string[] = [],
+  isOnBaseline = false,
+  parts: Partial<ComparisonParts> = {},
+) {
   const [runs, said] = [[] as string[], [] as string[]];
   const made = new Comparison({
     violation: violationOfKind('lost'),
@@ -49,6 +54,7 @@ function comparison(failing: readonly string[], other: readonly string[] = [], i
       };
       return ended as Observed;
     },
+    ...parts,
   });
   return { made, runs, said };
 }
@@ -127,6 +133,14 @@ test('a damaged start is new if only the tested build fails to start, whatever i
     comparison([], ['now explained']).made.last({ ...explained, isDamagedStart });
   expect(await last(true)).toMatchObject({ is: 'new', evidence: expect.stringContaining('5 of 5') });
   expect(await last(false)).toMatchObject({ is: 'undecided' });
+});
+
+test('wrong data of the baseline may hide other wrong data, but no crash', async () => {
+  const standing = async (family: 'data' | 'report'): Promise<string> => {
+    const violation = violationOfKind('lost', family);
+    return (await comparison(['now explained'], ['baseline explained'], false, { violation }).made.last(explained)).is;
+  };
+  expect([await standing('data'), await standing('report')]).toEqual(['undecided', 'new']);
 });
 
 test('a failure that never comes again stays undecided', async () => {

@@ -252,7 +252,10 @@ export class Comparison {
     { verdict, violations = [], proved, sentence, hasEndedEarly }: Observed,
     faults: readonly string[],
   ): string | null {
-    if (verdict === 'unknown' || hasEndedEarly || violations.some(this.#parts.mayHide)) return sentence;
+    const { violation, mayHide } = this.#parts;
+    // A run goes on after a wrong answer, so a crash would still have shown.
+    const others = violations.filter(({ family }) => family !== 'data' || violation.family !== 'report');
+    if (verdict === 'unknown' || hasEndedEarly || others.some(mayHide)) return sentence;
     // The simulator sees every look at a clock. A build that never looks survives a wrong one.
     const isImmune = (subject: string): boolean => this.#parts.isSimulated && subject === faultSubject('clock');
     return faults.every((subject) => proved.includes(subject) || isImmune(subject))
