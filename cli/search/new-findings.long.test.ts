@@ -62,6 +62,15 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     expect([unchanged.status, changed.status]).toEqual([2, 1]);
   });
 
+  test('calls an abort new and shows it as the first difference, although the baseline loses data at that start', async () => {
+    const { store, built } = inNewFolder();
+    const systems = `--system ${built('forgets', 'abortsAtRestart')} --baseline ${built('forgets')}`;
+    const words = `hunt ${systems} ${load} --nemesis kill --no-explain --seed 1 --seeds 1 --workers 1`;
+    const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
+    expect(stdout).toMatch(/^INVALID: 1 new finding\.\nNew: .*SIGABRT/);
+    expect(stdout).toMatch(/\nBoth builds do the same until .*\n {2}your change +ends with status 134/);
+  });
+
   test('has a check of the tested definition on its baseline too, unless that runs the tested file', async () => {
     const { store, built, copied } = inNewFolder();
     const tested = built();

@@ -83,6 +83,9 @@ const sameDamage: Standing = {
   evidence: 'the baseline has it too, and both builds fail alike to start after the loss of unsynced data',
 };
 
+/** An exit has the very time of its violation, and is a difference only if the other build has none in the next millisecond. */
+const afterExitMs = 2;
+
 export class Baseline {
   readonly #parts: BaselineParts;
   #open: OpenTest;
@@ -301,9 +304,8 @@ export class Baseline {
     };
     for (const violation of violations) {
       if (!judged) break;
-      const { kind, atMs, isCustom = false } = violation;
-      // A user's check gives the time of an operation, and the harm may come much later.
-      const difference = buildDifference(files, judged.files, isCustom ? undefined : (atMs ?? undefined));
+      const { kind } = violation;
+      const difference = buildDifference(files, judged.files, comparedUntilMs(violation));
       twin.differences.set(kind, difference);
       const same = attempt?.violations?.find((one) => isSameViolation(violation, one));
       if (same === undefined) continue;
@@ -351,4 +353,10 @@ export class Baseline {
     for (const { kind } of trial?.attempt.violations ?? []) this.#kindsOld.add(kind);
     return trial && { ...trial, inputs: trial.judged && inputsOf(trial.judged.files, read) };
   }
+}
+
+/** Undefined: the whole run. A user's check gives the time of an operation, and the harm may come much later. */
+function comparedUntilMs({ atMs, family, isCustom = false }: Violation): number | undefined {
+  if (atMs === null || isCustom) return undefined;
+  return family === 'report' ? atMs + afterExitMs : atMs;
 }
