@@ -45,7 +45,7 @@ export type ExplainerParts = Readonly<{
   /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
   takeOther: (other: SideFailure) => boolean;
   /** As in `Triage`. */
-  sharesTrigger: (run: FailingRun, violation: Violation, failure: ExplainedFailure) => Promise<boolean>;
+  sharesTrigger: (run: FailingRun, violation: Violation, failure: ExplainedFailure | null) => Promise<boolean>;
   hasTimeForRun: () => boolean;
   memory: MemoryFolders | undefined;
   say: (line: string) => void;
@@ -157,7 +157,8 @@ export class HuntExplainer implements Disposable {
       const mayExplain = isWanted && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
       const made =
         violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
-      const failure = made !== null && isOld && goesOn ? await this.#shared(run.directory, violation, made) : made;
+      const needsLook = isOld && goesOn && (made !== null || (isWanted && this.#isOver));
+      const failure = needsLook ? await this.#shared(run.directory, violation, made) : made;
       if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
       if (isOld && goesOn) this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
       const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
@@ -176,12 +177,19 @@ export class HuntExplainer implements Disposable {
     return standing?.difference?.kind !== 'none' || ((runs.length > 1 || runsMax !== null) && hasTimeForRun());
   }
 
-  /** The explanation of an old violation. Null: the baseline lacks its trigger, so it belongs to another finding. */
-  async #shared(directory: string, violation: Violation, failure: ExplainedFailure): Promise<ExplainedFailure | null> {
-    const { sharesTrigger, runner, deadline } = this.#parts;
-    if (!(await sharesTrigger(this.#failingRun(directory), violation, failure))) return null;
+  get #isOver(): boolean {
+    return this.#parts.runner.stop.aborted || this.#parts.deadline.aborted;
+  }
+
+  /** The explanation of an old violation. Null: it has none, or the baseline lacks its trigger, so it belongs to another finding. */
+  async #shared(
+    directory: string,
+    violation: Violation,
+    failure: ExplainedFailure | null,
+  ): Promise<ExplainedFailure | null> {
+    if (!(await this.#parts.sharesTrigger(this.#failingRun(directory), violation, failure))) return null;
     // The memory must not keep a trigger that the baseline had no time to try.
-    return runner.stop.aborted || deadline.aborted ? { ...failure, avoided: null } : failure;
+    return failure !== null && this.#isOver ? { ...failure, avoided: null } : failure;
   }
 
   async #explain(
@@ -192,7 +200,7 @@ export class HuntExplainer implements Disposable {
     const { record, runner, store, workers, deadline, say } = this.#parts;
     if (run.directory === null) return null;
     const begun = this.#begun.get(run.directory);
-    const isOver = runner.stop.aborted || deadline.aborted;
+    const isOver = this.#isOver;
     if (isOver && begun === undefined) return null;
     const tries = this.#tries.get(finding) ?? 0;
     this.#tries.set(finding, tries + 1);

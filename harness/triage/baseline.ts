@@ -77,6 +77,10 @@ const atSameStep: Standing = {
   is: 'baseline',
   evidence: 'the baseline fails at the same step of the same plan and seed',
 };
+const untriedTrigger: Standing = {
+  is: 'undecided',
+  evidence: 'the builds differ before it, and the time ended before the baseline had run its trigger',
+};
 
 const sameDamage: Standing = {
   is: 'baseline',
@@ -157,10 +161,15 @@ export class Baseline {
   }
 
   /** Later runs avoid the trigger of an old violation, and that may be milder than the steps which the baseline has had. Null: it is old too. */
-  async standingOfTrigger(suspect: Suspect, failure: ExplainedFailure): Promise<Standing | null> {
+  async standingOfTrigger(suspect: Suspect, failure: ExplainedFailure | null): Promise<Standing | null> {
+    const { kind } = suspect.violation;
     const twin = await this.#twinOf(suspect);
-    if (twin.byFiles !== null || this.#comparedSteps.has(failure)) return null;
-    return this.#comparison(suspect, twin).secondLook(explainedPlan(suspect, failure));
+    if (twin.byFiles !== null || (failure !== null && this.#comparedSteps.has(failure))) return null;
+    // The builds have differed, and only one run of the baseline speaks for the change.
+    const ifLate = twin.atSameStep.has(kind) && !this.#compared.has(kind) ? untriedTrigger : null;
+    const standing = await this.#comparison(suspect, twin).secondLook(explainedPlan(suspect, failure), ifLate);
+    if (standing === null) this.#compared.add(kind);
+    return standing;
   }
 
   /** Shows where a run that has got its standing first differs from that of the baseline. Null: that is not known. */

@@ -153,3 +153,11 @@ test('the trigger of an old violation is new if only the tested build fails with
   expect(await comparison(['now explained', 'baseline explained']).made.secondLook(explained)).toBeNull();
   expect(await comparison(['now explained']).made.secondLook(explained)).toMatchObject({ is: 'new' });
 });
+
+test('a second look says so if the time ends before the baseline has run the trigger', async () => {
+  const ifLate: Standing = { is: 'undecided' };
+  const { made: late } = comparison([], [], false, { run: async () => null });
+  expect(await late.secondLook(explained, ifLate)).toBe(ifLate);
+  expect(await late.secondLook({ ...explained, isOwnSeedNew: true }, ifLate)).toBe(ifLate);
+  expect(await comparison(['now explained', 'baseline explained']).made.secondLook(explained, ifLate)).toBeNull();
+});

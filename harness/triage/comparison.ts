@@ -81,9 +81,13 @@ export class Comparison {
     }
   }
 
-  /** For a violation that the baseline has at the same step. That may be chance, and the explained steps may be an easier trigger. Null: it stays old. */
-  async secondLook(explained: ExplainedPlan): Promise<Standing | null> {
-    if (!(await this.#everFailsAlone(explained))) return null;
+  /**
+   * For a violation that the baseline has at the same step. That may be chance, and the explained steps may be an easier trigger. Null: it
+   * stays old. `ifLate`: the answer if the time ends before the baseline has run those steps.
+   */
+  async secondLook(explained: ExplainedPlan, ifLate: Standing | null = null): Promise<Standing | null> {
+    const look = await this.#look(explained);
+    if (look !== 'alone') return look === 'late' ? ifLate : null;
     const standing = await this.last({ ...explained, mayExcuse: true });
     const { nowFirst, baselineKeptUp } = countsOf(this.#pairs);
     // The tested build has just failed alone, so without any pair nothing speaks for the baseline.
@@ -131,17 +135,19 @@ export class Comparison {
     return series;
   }
 
-  /** The baseline runs only after a failure, so these pairs do not count. */
-  async #everFailsAlone({ plan, isOwnSeedNew }: ExplainedPlan): Promise<boolean> {
+  /** Whether the tested build ever fails alone. The baseline runs only after a failure, so these pairs do not count. */
+  async #look({ plan, isOwnSeedNew }: ExplainedPlan): Promise<'alone' | 'never' | 'late'> {
     const { run, shortened } = this.#parts;
     for (let look = isOwnSeedNew ? 0 : 1, shared = 0; look <= looks.most && shared < looks.shared; look++) {
       const seeded = shortened(look === 0 ? plan : { ...plan, seed: this.#nextSeed() });
-      if (look > 0 && this.#onsetIn(await run('now', seeded), 'explained') === null) continue;
-      const old = await run('baseline', seeded);
-      if (old !== null && this.#onsetIn(old, 'explained') === null) return true;
+      const now = look === 0 ? undefined : await run('now', seeded);
+      if (now && this.#onsetIn(now, 'explained') === null) continue;
+      const old = now === null ? null : await run('baseline', seeded);
+      if (old === null) return shared === 0 ? 'late' : 'never';
+      if (this.#onsetIn(old, 'explained') === null) return 'alone';
       shared += 1;
     }
-    return false;
+    return 'never';
   }
 
   /** One more seed. Null: nothing is decided yet. */

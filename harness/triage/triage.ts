@@ -73,8 +73,8 @@ export class Triage {
     return violations.flatMap((violation) => done.get(violation) ?? []);
   }
 
-  /** Whether the baseline also has the trigger that explains one of its violations. Otherwise the run of that trigger is the next stray. */
-  async sharesTrigger(run: FailingRun, violation: Violation, failure: ExplainedFailure): Promise<boolean> {
+  /** Whether the baseline also has the trigger that explains one of its violations. Otherwise the run of that trigger is the next stray. `failure` null: the time has ended. */
+  async sharesTrigger(run: FailingRun, violation: Violation, failure: ExplainedFailure | null): Promise<boolean> {
     const suspect = {
       violation,
       run,
@@ -85,9 +85,9 @@ export class Triage {
     const standing = (await this.#parts.baseline?.standingOfTrigger(suspect, failure)) ?? null;
     if (standing === null) return true;
     this.#learn(violation, standing);
-    const directory = failure.explained.directories.result ?? run.files.directory;
+    const directory = failure?.explained.directories.result ?? run.files.directory;
     const own = (await storedViolations(runFiles(directory))).find((one) => isSameViolation(violation, one));
-    this.#unshared.push({ directory, violations: [{ ...(own ?? violation), standing, failure }] });
+    this.#unshared.push({ directory, violations: [{ ...(own ?? violation), standing, ...(failure && { failure }) }] });
     return false;
   }
 
