@@ -122,9 +122,11 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
   });
 });
 
-test('both builds make the same run although the requests come from both definitions', {
-  tags: ['simulator'],
-}, async () => {
+test.for([
+  // On the baseline, the operations come from the tested definition, and the question for the leader from its own.
+  ['a violation', '! grep -q put {history}', /The builds behaved alike in 1 of 1 compared run/],
+  ['a complaint', 'false', /^UNKNOWN: (?!a run ended unknown)/],
+] as const)('%s is old if both builds make the same run', { tags: ['simulator'] }, async ([, check, expected]) => {
   const { store } = inNewFolder();
   const server = readFileSync(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'), 'utf8');
   const keys = [
@@ -132,7 +134,7 @@ test('both builds make the same run although the requests come from both definit
     'process: exec python3 server.py {node} {port} {nodes} {data}',
     'leader: GET /kv/leader -> role == leader',
     'operations: { put: "PUT /kv/a {unique}" }',
-    'eventually: { command: "! grep -q put {history} || { echo wrong; false; }", within: 1 }',
+    `eventually: { command: "${check} || { echo wrong; false; }", within: 1 }`,
   ];
   const [tested = '', baseline = ''] = ['tested', 'baseline'].map((name) => {
     const folder = join(dirname(store), name);
@@ -143,5 +145,5 @@ test('both builds make the same run although the requests come from both definit
   });
   const words = `hunt --system ${tested} --baseline ${baseline} --environment sim --seed 1 --seeds 1 --no-explain`;
   const { stdout, stderr } = await startBallotproof(...words.split(' '), '--store', store).ended;
-  expect(stdout, stderr).toContain('The builds behaved alike in 1 of 1 compared run');
+  expect(stdout, stderr).toMatch(expected);
 });

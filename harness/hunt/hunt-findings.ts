@@ -11,6 +11,8 @@ import { type SideFailure } from '../lab/side-failures.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readPlan } from '../run/stored-run.ts';
 import { Baseline } from '../triage/baseline.ts';
 import { isNew } from '../triage/suspect.ts';
 import { Triage } from '../triage/triage.ts';
@@ -43,6 +45,7 @@ export class HuntFindings implements Disposable {
   readonly #avoidingRuns = new Set<number>();
   /** The run that has ended the hunt. It is explained when the others have stopped. */
   #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
+  #hasFinished = false;
 
   /** @throws UsageError if the baseline cannot run */
   static async open(parts: HuntFindingsParts, change: Change | null): Promise<HuntFindings> {
@@ -120,10 +123,25 @@ export class HuntFindings implements Disposable {
   }
 
   /** The run, in which each violation has its standing. */
-  async triaged(run: HuntedPlan): Promise<HuntedPlan> {
+  async triaged(ended: HuntedPlan): Promise<HuntedPlan> {
+    const run = await this.#withoutOldComplaint(ended);
     const { directory, violations = [] } = run;
     if (this.#triage === null || directory === null || violations.length === 0) return run;
     return { ...run, violations: await this.#triage.sort({ directory, violations }) };
+  }
+
+  /** A complaint makes a hunt `unknown`, unless the baseline makes the very same run. The run still shows nothing. */
+  async #withoutOldComplaint(run: HuntedPlan): Promise<HuntedPlan> {
+    const { directory, evidence } = run;
+    const { system, isSimulated } = this.#parts;
+    if (this.#baseline === null || !isSimulated || directory === null || !evidence?.complaint) return run;
+    const files = runFiles(directory);
+    const isOld = await this.#baseline.makesSameRun({
+      files,
+      plan: readPlan(files),
+      open: async (plan) => system.open(plan),
+    });
+    return isOld ? { ...run, evidence: { ...evidence, complaint: null } } : run;
   }
 
   /** Takes the findings of a run that the record has counted. */
@@ -136,7 +154,8 @@ export class HuntFindings implements Disposable {
     const ends = ({ violation }: Finding): boolean =>
       isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
     if (!continues && findings.some(ends)) this.#last ??= { run, findings };
-    else await this.#explainer?.explain(run, findings, true);
+    // Once the hunt has its answer, the time belongs to the explanation of that.
+    else if (this.goesOn || this.#hasFinished) await this.#explainer?.explain(run, findings, true);
     for (const { violation, explanations } of findings)
       if (violation.standing?.is === 'baseline') this.#baseline?.learn(explanations[0]?.needs ?? []);
     // If the program does not repeat, the second run of a plan may have had another bug.
@@ -157,6 +176,7 @@ export class HuntFindings implements Disposable {
       ({ violation }, at) => (at === 0 && isNew(violation)) || violation.failure !== undefined,
     );
     await this.#explainer?.explain(run, explained, false);
+    this.#hasFinished = true;
     // The hunt may have ended at the known finding that it expected. What it has set aside must not pass for known too.
     if (!findings.some(({ violation }) => isNew(violation))) await this.follow(run, []);
   }

@@ -16,17 +16,18 @@ import { type RunPlan } from '../plan/run-plan.ts';
 import { type SimulationOptions, simulatedWith } from '../plan/tested-system.ts';
 import { type BuildRun, type ShowingContext, showDifference } from '../replay/show-difference.ts';
 import type { ReportedDifference } from '../report/builds-compared.ts';
-import { type BuildDifference, buildDifference } from '../run/build-difference.ts';
+import { type BuildDifference } from '../run/build-difference.ts';
 import { programsOf } from '../run/kept-programs.ts';
-import { type RunFiles, readJson } from '../run/run-store.ts';
+import { readJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { Comparison } from './comparison.ts';
 import { explainedPlan } from './explained-plan.ts';
-import { isSameOnset, isSameStep, type Observed, observed } from './onset.ts';
+import { type Observed, observed } from './onset.ts';
 import { firstPairPlans } from './pair-plans.ts';
-import { type Build, type Inputs, inputsOf, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
+import { type Build, type Inputs, inputsOf, type SharedLaunch } from './same-build.ts';
 import { type Suspect } from './suspect.ts';
+import { comparedTwin, standingByFiles, type Twin } from './twin.ts';
 
 /** An earlier build. Its functions take a plan of the tested program. */
 export type BaselineSystem = Readonly<{
@@ -51,27 +52,6 @@ export type BaselineParts = Readonly<
   >
 >;
 
-/** What the baseline has shown for one failing run. */
-type Twin = Readonly<{
-  /** The standing that the files of the two builds give to each violation; null: they give none. */
-  byFiles: Standing | null;
-  /** By the kind of a violation: the first difference between the builds before it. */
-  differences: ReadonlyMap<string, BuildDifference>;
-  /** Its run of the same plan and seed. Null: that can show no new finding, so it is not kept. */
-  files: RunFiles | null;
-  /** The kinds of violation that it has in the very same run, and those that it has at the same step of that plan and seed. */
-  inSameRun: ReadonlySet<string>;
-  atSameStep: ReadonlySet<string>;
-  /** Of both builds, with that plan and seed. */
-  violations: readonly Violation[];
-  /** The kinds that it has had with any steps of that run. */
-  seen: Set<string>;
-  /** The runs of comparisons, by build and plan. The violations of one run ask for many of the same. */
-  runs: Map<string, Observed | null>;
-  /** By the kind of a new violation, as in `Comparison`. */
-  newRounds: Map<string, Comparison['newRound']>;
-}>;
-
 const inSameRun: Standing = { is: 'baseline', evidence: 'the baseline makes the same run, with the same violation' };
 const atSameStep: Standing = {
   is: 'baseline',
@@ -86,9 +66,6 @@ const sameDamage: Standing = {
   is: 'baseline',
   evidence: 'the baseline has it too, and both builds fail alike to start after the loss of unsynced data',
 };
-
-/** An exit has the very time of its violation, and is a difference only if the other build has none in the next millisecond. */
-const afterExitMs = 2;
 
 export class Baseline {
   readonly #parts: BaselineParts;
@@ -178,6 +155,11 @@ export class Baseline {
     if (files === null) return null;
     const baseline = { files, plan: readPlan(files), open: async () => this.#open(tested.plan) };
     return showDifference({ tested, baseline }, { ...context, change: this.#change });
+  }
+
+  /** Whether it makes the very same run, to its end. Then nothing in that run can hide a bug of the change. */
+  async makesSameRun(run: Suspect['run']): Promise<boolean> {
+    return (await this.#twinOf({ run })).isWhollySame;
   }
 
   /** Whether it has had such a violation with the steps of this run of the tested program. */
@@ -290,62 +272,25 @@ export class Baseline {
     return true;
   }
 
-  async #twinOf({ run }: Suspect): Promise<Twin> {
+  async #twinOf({ run }: Pick<Suspect, 'run'>): Promise<Twin> {
     const twin = this.#twins.get(run.files.directory) ?? (await this.#runTwin(run));
     this.#twins.set(run.files.directory, twin);
     return twin;
   }
 
-  async #runTwin({ files, plan }: Suspect['run']): Promise<Twin> {
+  async #runTwin(run: Suspect['run']): Promise<Twin> {
     const { system, lab } = this.#parts;
-    const violations = await storedViolations(files);
+    const violations = await storedViolations(run.files);
     for (const { kind } of violations) this.#kindsNow.add(kind);
-    const { attempt, judged, inputs } = (await this.#trial(plan)) ?? {};
-    const twin = {
-      files: judged?.files ?? null,
-      differences: new Map<string, BuildDifference>(),
-      inSameRun: new Set<string>(),
-      atSameStep: new Set<string>(),
-      seen: new Set(attempt?.violations?.map(({ kind }) => kind)),
-      violations: [...violations, ...(attempt?.violations ?? [])],
-      runs: new Map(),
-      newRounds: new Map(),
-    };
-    for (const violation of violations) {
-      if (!judged) break;
-      const { kind } = violation;
-      const difference = buildDifference(files, judged.files, comparedUntilMs(violation));
-      twin.differences.set(kind, difference);
-      const same = attempt?.violations?.find((one) => isSameViolation(violation, one));
-      if (same === undefined) continue;
-      const sightings = [
-        { files, violation },
-        { files: judged.files, violation: same },
-      ] as const;
-      if (difference.kind === 'none' && (await isSameOnset(plan, ...sightings))) twin.inSameRun.add(kind);
-      else if (await isSameStep(plan, ...sightings)) twin.atSameStep.add(kind);
-    }
-    const mayShowNew = [...twin.differences].some(
-      ([kind, difference]) => 'parted' in difference && !twin.atSameStep.has(kind),
-    );
-    if (!mayShowNew) {
-      lab.settle(attempt?.directory ?? null, false);
-      twin.files = null;
-    }
+    const trial = await this.#trial(run.plan);
+    const twin = await comparedTwin({ ...run, violations }, trial);
+    if (twin.files === null) lab.settle(trial?.attempt.directory ?? null, false);
     const builds = {
-      now: { source: system.tested, inputs: inputsOf(files) },
-      baseline: { source: system.source, inputs: inputs ?? this.#firstInputs },
+      now: { source: system.tested, inputs: inputsOf(run.files) },
+      baseline: { source: system.source, inputs: trial?.inputs ?? this.#firstInputs },
     };
-    const launch = system.sharedLaunch(plan);
-    if (runsTestedFiles(builds, launch)) {
-      const evidence = `${system.source} runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build`;
-      return { ...twin, byFiles: { is: 'undecided', evidence } };
-    }
-    const isCopy = launch !== null && (await isEqualCopy(builds));
-    return {
-      ...twin,
-      byFiles: isCopy ? { is: 'baseline', evidence: 'the baseline is an equal copy of this build' } : null,
-    };
+    const byFiles = await standingByFiles(builds, system.sharedLaunch(run.plan));
+    return { ...twin, byFiles, isWhollySame: twin.isWhollySame && byFiles?.is !== 'undecided' };
   }
 
   async #run(plan: RunPlan): Promise<Observed | null> {
@@ -362,10 +307,4 @@ export class Baseline {
     for (const { kind } of trial?.attempt.violations ?? []) this.#kindsOld.add(kind);
     return trial && { ...trial, inputs: trial.judged && inputsOf(trial.judged.files, read) };
   }
-}
-
-/** Undefined: the whole run. A user's check gives the time of an operation, and the harm may come much later. */
-function comparedUntilMs({ atMs, family, isCustom = false }: Violation): number | undefined {
-  if (atMs === null || isCustom) return undefined;
-  return family === 'report' ? atMs + afterExitMs : atMs;
 }
