@@ -29,6 +29,7 @@ import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
+import { fixedAddress } from './nodes/fixed-address.ts';
 import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-origins.ts';
@@ -191,6 +192,8 @@ export function capabilitiesOf(
   const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
   const hasMachines = isVirtual || isOwn;
   const hasProcess = hasPrograms(definition) && start !== 'first-alone';
+  // Docker keeps the names of other containers in /etc/hosts, where they cannot change.
+  const hasNames = form === 'image' && (isVirtual || (definition.compose !== undefined && !isRemote));
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
     simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
@@ -212,6 +215,10 @@ export function capabilitiesOf(
     members: definition.members !== undefined && definition.claims === undefined && isOwn && (hasData || !isRemote),
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
+    'half-open': isVirtual || (hasContainers && !isRemote),
+    // Each of several roles has its own answer.
+    'new-address':
+      hasNames && (roles.length > 1 || roles.every((role) => fixedAddress(role, settings, found) === null)),
     // Quorum faults also work without these two, so the plan has to know whether this machine has them.
     gate: !hasContainers || (isOwn && !isRemote && missingTunnels() === null),
     power: hasData && (isVirtual || (isOwn && !isRemote && missingDisks() === null)),

@@ -22,6 +22,8 @@ export type Capability =
   | 'members'
   | 'upgrade'
   | 'bad-links'
+  | 'half-open'
+  | 'new-address'
   | 'gate'
   | 'power'
   | 'supervision'

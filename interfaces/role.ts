@@ -25,6 +25,8 @@ export type Role = Readonly<{
   isPortless?: boolean;
   /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */
   isDataless?: boolean;
+  /** Why its containers cannot get another address, as a clause. Absent: nothing in the role forbids that. */
+  fixedAddress?: string;
 }>;
 
 /** The nodes of a cluster, in the order of their roles. Without `roles` they are equal, and `rolesOf` gives their one role. */

@@ -24,10 +24,13 @@ export function usualVictims(cluster: NodesInRoles, hazard: Hazard): readonly st
 }
 
 /** Why the fault must not hit the role; null: it may. */
-export function protectionOf({ name, faults, isDataless, servesClients }: Role, hazard: Hazard): string | null {
+export function protectionOf(role: Role, hazard: Hazard): string | null {
+  const { name, faults, isDataless, servesClients, fixedAddress } = role;
   const missing = faults && permits(hazard).find((words) => !words.some((word) => faults.includes(word)));
   if (missing !== undefined) return `"faults" of the role ${name} does not list ${missing[0]}`;
   if (isDataless === true && needsDisk(hazard)) return `the role ${name} keeps no data`;
+  if (fixedAddress !== undefined && hazard.kind === 'kill' && hazard.variant === 'move')
+    return `the role ${name} has to keep its address, because ${fixedAddress}`;
   const cutsClients = hazard.kind === 'partition' && hazard.variant === 'clients';
   return cutsClients && !servesClients ? `the role ${name} serves no clients` : null;
 }

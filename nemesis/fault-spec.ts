@@ -50,9 +50,11 @@ export function partsOf(spec: FaultSpec): readonly SingleSpec[] {
 }
 
 /** The capabilities that a fault and its target need. */
-export function needsOf({ kind, target, ending }: SingleSpec): readonly Capability[] {
+export function needsOf({ kind, variants, target, ending }: SingleSpec): readonly Capability[] {
+  const { needs, variantNeeds = {} } = faultSource(kind);
+  const ofVariants = variants?.flatMap((variant) => variantNeeds[variant] ?? []) ?? [];
   const ofEnding = ending === undefined ? [] : faultSource(ending).needs;
-  return [...faultSource(kind).needs, ...ofEnding, ...(isWord(target, 'leader') ? (['leader'] as const) : [])];
+  return [...needs, ...ofVariants, ...ofEnding, ...(isWord(target, 'leader') ? (['leader'] as const) : [])];
 }
 
 /** Whether two faults can be in force, and be observed, at the same time. */
@@ -71,6 +73,8 @@ function withEnding(parts: readonly SingleSpec[]): readonly SingleSpec[] {
   const end = parts.find((part) => (part.kind === 'kill' || part.kind === 'power') && !canOverlap(atCalls, part));
   if (end === undefined) return parts;
   const text = `${atCalls.text}+${end.text}`;
+  if (end.variants !== null)
+    throw new FaultPlanError(`"${text}": a fault at system calls ends with a plain kill; write "," instead of "+".`);
   if (atCalls.target !== null && end.target !== null && JSON.stringify(atCalls.target) !== JSON.stringify(end.target)) {
     throw new FaultPlanError(`"${text}": both hit the same nodes; give only one target.`);
   }
@@ -171,8 +175,8 @@ function parseArgument(
 
 function parseVariant(word: string, { text, kind, name }: Omit<SingleSpec, 'variants' | 'target'>): readonly string[] {
   const { variants, namedVariants = [], shorthands = {} } = faultSource(kind);
-  if (variants.length === 0) throw new FaultPlanError(`"${text}": ${name} has no variants.`);
   const known = [...variants, ...namedVariants, ...Object.keys(shorthands)];
+  if (known.length === 0) throw new FaultPlanError(`"${text}": ${name} has no variants.`);
   if (!known.includes(word)) throw unknownWord(`${name} fault`, word, known);
   return shorthands[word] ?? [word];
 }

@@ -375,6 +375,17 @@ export interface Control {
   beginEnd(node: string): void;
   /** Comes before the kill of a power failure. If the seed says so, other nodes hear nothing of the node until it starts again. */
   unplug(node: string): void;
+  /** Comes before a kill. Other nodes hear nothing of the node until `endSilence`, at which it forgets their connections. */
+  silence(node: string): void;
+  /** Sends a packet to each other node, and counts the connections to the node that those have seen no end of. */
+  silenceEffect(node: string): Readonly<{ isSilent: boolean; halfOpen: number }>;
+  endSilence(node: string): void;
+  /** Gives a container that is down another address, also in the /etc/hosts of all. */
+  move(node: string, address: string): void;
+  /** Those of all hosts. */
+  addresses(): readonly string[];
+  /** All that the nodes get when they look a name up. */
+  addressesOfName(name: string): readonly string[];
   /** The process that `start` made, and the number of that start; null: it has ended. */
   life(node: string): Readonly<{ pid: number; start: number; isPaused: boolean }> | null;
   /** Of a process of the node; null: it has ended. */

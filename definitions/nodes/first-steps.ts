@@ -17,6 +17,8 @@ export type FirstStep = Readonly<{
   at?: 'leader' | 'all' | 'others' | undefined;
   /** Whether it runs once for each other node. */
   namesOther: boolean;
+  /** Whether it has the IP address of its node (default: false). */
+  namesAddress?: boolean;
   /** Whether one attempt may take all the time of the step. */
   isSlow: boolean;
   /** One attempt. `started`: the node as its command got it, with the addresses at which it reaches the others. */

@@ -5,13 +5,15 @@ import { localProcesses } from './named-processes.ts';
 
 /** The data directory of the process in `sampleLaunch`. */
 export const sampleData = '/data-directory-of-the-node';
+/** The address of the node in `sampleLaunch`. */
+export const sampleAddress = '127.0.0.77';
 
 /** All that a definition gives a node at a restart, as one text. Empty if a function fails, which the start of the nodes reports. */
 export function sampleLaunch(definition: SystemDefinition, form: NodeForm, settings: Settings): string {
   const { ports: namedPorts = {}, process, command, files, localFiles, processes = {}, environment } = definition;
   const advertised = Object.fromEntries(Object.keys(namedPorts).map((name) => [name, { n1: '127.0.0.1:1' }]));
   const roles = Object.fromEntries(Object.keys(definition.roles ?? {}).map((name) => [name, ['n1']]));
-  const node = { name: 'n1', index: 0, all: ['n1'], roles, address: '127.0.0.1', namedPorts, advertised };
+  const node = { name: 'n1', index: 0, all: ['n1'], roles, address: sampleAddress, namedPorts, advertised };
   const at: LocalNode = { ...node, port: 1, peers: {}, data: sampleData };
   try {
     if (form === 'program')

@@ -5,6 +5,7 @@ import type { Role } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem } from '#quorums';
 import type { Settings, SystemDefinition } from '../definition.ts';
+import { fixedAddress } from '../nodes/fixed-address.ts';
 import { keepsData } from '../nodes/keeps-data.ts';
 import { inOrderOf } from '../quorums/plan-declared-quorums.ts';
 import { type DeclaredRole, declaredRoles } from './declared-roles.ts';
@@ -112,6 +113,8 @@ function plannedRole(
   // Without the key `roles`, each node gets the faults of disks and the actions.
   const isImplied = definition.roles === undefined;
   const isDataKnown = !isImplied && (external === null || definition.compose !== undefined);
+  const ofRole = found.filter((one) => nodes.includes(one.node));
+  const fixed = form === 'image' ? fixedAddress(role, settings, ofRole) : null;
   return {
     name,
     nodes,
@@ -125,5 +128,6 @@ function plannedRole(
     ...(faults !== undefined && { faults }),
     ...(own.port === 'none' && !isContacted && { isPortless: true }),
     ...(isDataKnown && !keepsData(definition, form, settings) && !hasVolumes(role, found) && { isDataless: true }),
+    ...(fixed !== null && { fixedAddress: fixed }),
   };
 }

@@ -51,7 +51,13 @@ function stepOf(given: GivenStep, place: YamlValue, source: YamlSource): FirstSt
   const known = [...placeholdersOfNode(keys), ...placeholdersOf(keys), 'otherAddress'];
   checkPlaceholders(text.place, template, isCommand ? known : [...known, 'requestId']);
   const namesOther = placeholdersIn(template).some((name) => /^other(Index|Number|Address)?$/.test(name));
-  const step = { place: text.place.place, at, namesOther, isSlow: isCommand };
+  const step = {
+    place: text.place.place,
+    at,
+    namesOther,
+    isSlow: isCommand,
+    namesAddress: /\{address}/.test(template),
+  };
   if (!isCommand) {
     const send = requestSender(text, source);
     const mayPassOn = at === undefined && !namesOther;

@@ -114,6 +114,7 @@ class NodeCluster implements Cluster {
       links,
       badLinks,
       packets,
+      networks: resources.networks,
       interferences: resources.interferences,
       traps: resources.traps,
       readyTimeoutMs,

@@ -107,7 +107,7 @@ export interface NodeDriver
 /** The nodes of a cluster before their first start, and the links between them. */
 export type ClusterResources = Pick<
   NodeFaultInjectorParts,
-  'links' | 'badLinks' | 'packets' | 'interferences' | 'traps'
+  'links' | 'badLinks' | 'packets' | 'networks' | 'interferences' | 'traps'
 > &
   Pick<Cluster, 'gate'> &
   Readonly<{

@@ -15,6 +15,8 @@ export type StepTraits = Readonly<{
   /** As in the pairs of a hunt: `down` for all that end a node, `partition`, or the name of an action. */
   family: string;
   losesPower: boolean;
+  /** The variant of a kill; absent: it has none. */
+  killVariant?: string | undefined;
   /** Null: it is not aimed by the leader. */
   hitsLeader: boolean | null;
   /** The kind of call at which it strikes, and the printed place; null: any. */
@@ -35,6 +37,7 @@ export const avoidedSchema: z.ZodMiniType<Avoided> = z.object({
   trigger: z.object({
     family: z.string(),
     losesPower: z.boolean(),
+    killVariant: z.optional(z.string()),
     hitsLeader: z.nullable(z.boolean()),
     call: z.nullable(z.string()),
     place: z.nullable(z.string()),
@@ -134,6 +137,7 @@ function isLike(own: StepTraits, trigger: StepTraits): boolean {
   return (
     own.family === trigger.family &&
     (own.losesPower || !trigger.losesPower) &&
+    (trigger.killVariant === undefined || own.killVariant === trigger.killVariant) &&
     (own.roles?.some((role) => trigger.roles?.includes(role) ?? true) ?? true) &&
     agrees(own.hitsLeader, trigger.hitsLeader) &&
     (trigger.call === null || own.call === trigger.call) &&
@@ -158,6 +162,7 @@ function traitsOf({ plan, aim, cue, standIn }: FaultStep, cluster: NodesInRoles)
     ...(roles.length > 0 && { roles: roles.map(({ name }) => name) }),
     family: familyOf(namesIn(plan).at(-1) ?? ''),
     losesPower: ('kind' in fault && fault.kind === 'power') || ('ending' in fault && fault.ending === 'power'),
+    ...('variant' in fault && fault.kind === 'kill' && { killVariant: fault.variant }),
     hitsLeader: plan.on === 'leader' ? true : isByLeader && hit !== null ? hit.includes(top ?? '') : null,
     call:
       place?.kind === 'call'

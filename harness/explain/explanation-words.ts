@@ -51,6 +51,8 @@ export function differenceWords(difference: Difference): string {
       return `With only the ${difference.fault} of these faults`;
     case 'kill':
       return 'With a kill in place of the power failure';
+    case 'plain-kill':
+      return `With a plain kill, which ${difference.variant === 'move' ? 'keeps the address' : 'closes the connections'}`;
     case 'one-role':
       return `With only ${difference.role} hit`;
     case 'two-roles': {
@@ -131,6 +133,8 @@ function sparedWords(spared: Spared): string {
       return `the holds at ${counted(spared.count, 'other place')}`;
     case 'one-part':
       return 'the fault that overlapped it';
+    case 'plain-kill':
+      return spared.variant === 'move' ? 'the new address' : 'the half-open connections';
     case 'one-role':
       return 'the same fault on the other roles';
     case 'two-roles':

@@ -27,6 +27,7 @@ export type Milder =
   | Readonly<{ kind: 'one-part'; fault: string }>
   | Readonly<{ kind: 'one-role'; role: string }>
   | Readonly<{ kind: 'two-roles'; ends: readonly string[] }>
+  | Readonly<{ kind: 'plain-kill'; variant: string }>
   | Readonly<{ kind: 'one-node' | 'error-once' }>;
 
 export type Twin<Run = Passed | Failed> = Readonly<{ difference: Difference; run: Run }>;
@@ -92,6 +93,7 @@ type RoleOf = (node: string) => string | undefined;
 const respects: readonly ((plan: FaultPlan, roleOf: RoleOf) => readonly Candidate[])[] = [
   oneOfOverlap,
   killForPower,
+  plainKill,
   oneRole,
   twoRoles,
   oneNode,
@@ -108,6 +110,23 @@ function oneOfOverlap(plan: FaultPlan): readonly Candidate[] {
 
 function killForPower(plan: FaultPlan): readonly Candidate[] {
   return losesData({ plan }) ? [{ plan: asKill(plan), difference: { kind: 'kill' } }] : [];
+}
+
+function plainKill(plan: FaultPlan): readonly Candidate[] {
+  if (plan.on === 'overlap')
+    return plan.parts.flatMap((part, at) =>
+      plainKill(part).map((one) => ({
+        ...one,
+        plan: { ...plan, parts: plan.parts.with(at, one.plan as typeof part) },
+      })),
+    );
+  const { kind, variant, nodes = [] } = troubleOf(plan) ?? {};
+  if (kind !== 'kill' || variant === undefined || plan.on === 'quorums') return [];
+  const plain: FaultPlan =
+    plan.on === 'nodes'
+      ? { ...plan, fault: { kind, nodes } }
+      : { on: 'leader', kind, ...(plan.role !== undefined && { role: plan.role }) };
+  return [{ plan: plain, difference: { kind: 'plain-kill', variant } }];
 }
 
 export function losesData({ plan, isMuted }: Pick<FaultStep, 'plan' | 'isMuted'>): boolean {

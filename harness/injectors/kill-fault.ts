@@ -52,6 +52,10 @@ export class KillFault implements ActiveFault {
     await Promise.all([...this.#killed.keys()].map((node) => node.start(this.#readyTimeoutMs, signal)));
   }
 
+  hasKilled(node: FaultyNode): boolean {
+    return this.#killed.has(node);
+  }
+
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const killed = this.#killed.get(node);
     if (killed === undefined) {

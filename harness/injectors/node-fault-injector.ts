@@ -1,4 +1,4 @@
-import { invariant } from '#foundation';
+import { invariant, UsageError } from '#foundation';
 import type {
   ActiveFault,
   Clock,
@@ -27,7 +27,9 @@ import { LinkFault, type PacketLinks, type TroubledLinks } from './links/link-fa
 import { PartitionFault } from './links/partition-fault.ts';
 import type { MemberChange } from './member-change.ts';
 import { finalPatienceMs, MemberFault } from './member-fault.ts';
+import { MoveFault } from './move-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
+import type { NodeNetworks } from './node-networks.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PlaceFault } from './place-fault.ts';
 import { PowerFault } from './power-fault.ts';
@@ -37,6 +39,7 @@ import { RestartFault } from './restart-fault.ts';
 import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';
 import { StarveFault } from './starve-fault.ts';
 import { UpgradeFault } from './upgrade-fault.ts';
+import { VanishFault } from './vanish-fault.ts';
 
 export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (RollingNode & StatedNode)[];
@@ -51,6 +54,8 @@ export type NodeFaultInjectorParts = Readonly<{
   badLinks?: TroubledLinks | null;
   /** Null or absent: bad links affect messages. */
   packets?: PacketLinks | null;
+  /** Absent: the nodes share one network. */
+  networks?: NodeNetworks | undefined;
   /** Only a simulation has them. */
   interferences?: Interferences | undefined;
   traps?: Traps | undefined;
@@ -120,7 +125,14 @@ function injectors(
   };
   return {
     partition: (fault) => new PartitionFault(fault, links),
-    kill: (fault) => new KillFault(on(fault)),
+    kill: (fault) => {
+      const { silence, move } = parts.networks ?? {};
+      if (fault.variant === undefined) return new KillFault(on(fault));
+      if (fault.variant === 'vanish' && silence !== undefined) return new VanishFault(on(fault), silence);
+      if (fault.variant === 'move' && move !== undefined) return new MoveFault(on(fault), move);
+      // A stored plan may come from another environment.
+      throw new UsageError(`these nodes cannot get "kill:${fault.variant}"; use --environment sim.`);
+    },
     stop: (fault) => new KillFault({ ...on(fault), graceMs: stopGraceMs }),
     pause: (fault) => new PauseFault(on(fault)),
     restart: (fault) => new RestartFault(on(fault)),

@@ -64,6 +64,14 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no links here whose packets can be relayed',
     'Use --environment docker, with "dockerfile", "image" or "packages" in its definition, or --environment sim',
   ],
+  'half-open': [
+    'has no nodes here with a network of their own, so their connections cannot stay half-open',
+    'Use a definition (--system) with --environment sim or docker',
+  ],
+  'new-address': [
+    'has no node here that can get another address',
+    'That needs "compose", or an image with --environment sim, and nodes without "ipv4_address" and without {address}',
+  ],
   gate: [
     'has no links here whose messages a scene can hold',
     'Scenes need a definition (--system) in the simulator, as processes, or in Docker with /dev/net/tun and without "compose" and "containers"',

@@ -52,6 +52,7 @@ function atNamedPlace({ plan, cue }: FaultStep, { cluster, rng }: DenseRequest):
   if (fault.kind === 'crash')
     return ['text', 'entry', 'within'].includes(placeRuleOf(fault)?.place.kind ?? '') ? plan : null;
   if ((fault.kind !== 'kill' && fault.kind !== 'power') || cue?.text === undefined || cue.on === 'answer') return null;
+  if ('variant' in fault) return null; // a crash would be a plain kill
   const ending = fault.kind === 'power' ? 'power' : 'crash';
   const nodes = target === null ? cluster.nodes : fault.nodes;
   const atPlace =

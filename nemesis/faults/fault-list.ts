@@ -4,6 +4,7 @@ import { clock } from './clock.ts';
 import { connection } from './connection.ts';
 import { custom } from './custom.ts';
 import { downTraits } from './fault-traits.ts';
+import { kill } from './kill.ts';
 import { link } from './link.ts';
 import { type MemberFaultType, memberFault } from './member.ts';
 import { type NodeFaultType, nodeFault } from './node-fault.ts';
@@ -14,7 +15,7 @@ import { stall } from './stall.ts';
 /** The type of each kind of fault. `Fault`, `FaultKind` and the types of plans follow from it. */
 export type FaultList = Readonly<{
   partition: typeof partition;
-  kill: NodeFaultType<'kill'>;
+  kill: typeof kill;
   stop: NodeFaultType<'stop'>;
   pause: NodeFaultType<'pause'>;
   restart: NodeFaultType<'restart', 'rolling' | 'storm' | 'early' | 'swizzle'>;
@@ -39,12 +40,7 @@ export type FaultList = Readonly<{
 /** Every kind of fault, by its name in stored files. Each has an injector in `harness/injectors/node-fault-injector.ts`. */
 export const faultList: FaultList = {
   partition,
-  kill: nodeFault('kill', {
-    effect: 'down',
-    state: 'down',
-    traits: { ...downTraits, uses: ['removal', 'crash'], noun: 'a kill' },
-    risk: () => 'memory',
-  }),
+  kill,
   // SIGTERM, so the nodes run their code for a clean end.
   stop: nodeFault('stop', {
     effect: 'down',

@@ -30,6 +30,8 @@ export interface FaultSource<Plan> {
   readonly percentsMax?: Readonly<Record<string, number>>;
   /** The capabilities that the system must have. The environment prepares `disks` and `bad-links` only if a fault needs them. */
   readonly needs: readonly Capability[];
+  /** What some variants need besides (default: nothing). */
+  readonly variantNeeds?: Readonly<Record<string, Capability>>;
   /** Decides overlaps. `links` and `nothing`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
   readonly hits: 'links' | 'nothing' | 'nodes' | 'cluster';
   /** Whether it hits system calls, and so takes `=FILES` and an ending (default: false). */

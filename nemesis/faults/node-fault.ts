@@ -14,11 +14,13 @@ export type TypeOn<Trouble> = FaultType<OnVictims<Trouble>, OnLeader<Trouble>>;
 type OnVictims<Trouble> = Trouble & Readonly<{ nodes: readonly string[] }>;
 type OnLeader<Trouble> = Trouble & Readonly<{ on: 'leader' }>;
 
-export type NodeFaultOptions<Variant> = Readonly<{
+export type NodeFaultOptions<Variant extends string> = Readonly<{
   /** Default: none. */
   variants?: readonly Variant[];
   /** Variants that are drawn only if `--nemesis` names them. */
   onlyByName?: readonly NoInfer<Variant>[];
+  /** For a kind that is usually plain: the variants that an entry may name, each with what it needs (default: none). */
+  variantNeeds?: Readonly<Record<Variant, Capability>>;
   /** The targets to draw from if `--nemesis` names none (default: all target words). */
   targets?: (variant: Variant) => readonly TargetWord[];
   /** Whether the nodes are hit in a random order (default: false). */
@@ -46,19 +48,25 @@ export function nodeFault(
 ): TypeOn<Readonly<{ kind: string; variant?: string }>> {
   const { variants = [], onlyByName = [], needs = [], isOrdered = false, effect, state, note, risk } = options;
   const { targets = () => ['one', 'minority', 'leader', 'majority', 'all'] } = options;
+  const { variantNeeds = {} } = options;
+  const namedVariants = Object.keys(variantNeeds);
   const usual = variants.filter((variant) => !onlyByName.includes(variant));
   return {
     variants,
+    namedVariants,
+    variantNeeds,
     needs,
     hits: 'nodes',
     traits: options.traits,
     ...(risk !== undefined && { risk }),
     deck: (entry, cluster, rng) => {
-      const cards = (variants.length === 0 ? [''] : variantsOf(entry, variants, usual)).flatMap((variant) => {
-        const trouble = { kind, ...(variant !== '' && { variant }) };
-        const how = { nodes: cluster.nodes, isOrdered, isNamed: entry.target !== null };
-        return targetsOf(entry, targets(variant), cluster, variant).map((aim) => nodeCard(trouble, aim, how));
-      });
+      const cards = variantsOf(entry, [...variants, ...namedVariants], variants.length === 0 ? [''] : usual).flatMap(
+        (variant) => {
+          const trouble = { kind, ...(variant !== '' && { variant }) };
+          const how = { nodes: cluster.nodes, isOrdered, isNamed: entry.target !== null };
+          return targetsOf(entry, targets(variant), cluster, variant).map((aim) => nodeCard(trouble, aim, how));
+        },
+      );
       return targetDeck(cards, cluster, rng);
     },
     onLeader: ({ on: _on, ...trouble }, leader) => ({ ...trouble, nodes: [leader] }),

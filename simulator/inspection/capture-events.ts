@@ -37,6 +37,9 @@ export type CapturedPacket = Readonly<{
   to: number;
   fromPort: number;
   toPort: number;
+  /** Absent: it is the first address of the host. */
+  fromIp?: number;
+  toIp?: number;
   /** TCP: the end that sends it. The other end of the connection has the same number, but for its lowest bit. */
   end?: number;
   /** In base64. */

@@ -5,6 +5,7 @@ import type { RoutedMessage } from '#interfaces';
 import { spansOf } from '#simulator/tracer';
 import type { Visit } from '../aim/place-of-call.ts';
 import type { Host } from '../machine/host.ts';
+import { type Address, isLoopback } from '../network/addresses.ts';
 import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -13,7 +14,7 @@ import type { World } from '../world.ts';
 import type { CapturedPacket, CaptureEvent, Fate } from './capture-events.ts';
 
 /** One side of a packet. `id`: that of its end of a TCP connection. */
-export type Endpoint = Readonly<{ host: Host; address: Readonly<{ port: number }>; id?: number }>;
+export type Endpoint = Readonly<{ host: Host; address: Address; id?: number }>;
 
 export type Write = Required<Pick<CapturedPacket, 'write' | 'writtenNs'>>;
 
@@ -53,6 +54,8 @@ export class Capture {
       to: to.host.index,
       fromPort: from.address.port,
       toPort: to.address.port,
+      ...(isMoved(from) && { fromIp: from.address.ip }),
+      ...(isMoved(to) && { toIp: to.address.ip }),
       data: data.toString('base64'),
       ...(from.id !== undefined && { end: from.id }),
       ...(write !== undefined && data.length > 0 && write),
@@ -113,6 +116,10 @@ export class Capture {
     this.#lines += `${JSON.stringify(event)}\n`;
     if (this.#lines.length > blockBytes) this.flush();
   }
+}
+
+function isMoved({ host, address: { ip } }: Endpoint): boolean {
+  return host.formerIps.size > 0 && ip !== host.firstIp && !isLoopback(ip);
 }
 
 function pathOf({ name }: Host, { copy }: Descriptor): string {

@@ -40,8 +40,11 @@ export class Host {
   /** Nodes count from 0, and the clients come last. */
   readonly index: number;
   readonly isNode: boolean;
-  /** The address of its `eth0`. */
-  readonly ip: number;
+  /** The address of its `eth0`, at the start of the run and now. */
+  readonly firstIp: number;
+  ip: number;
+  /** The addresses that it has left. Nothing answers there. */
+  readonly formerIps: Set<number> = new Set();
   readonly hasOwnLoopback: boolean;
   readonly sockets: UnixSockets = new UnixSockets();
   readonly clock: HostClock;
@@ -91,7 +94,8 @@ export class Host {
     this.name = name;
     this.index = index;
     this.isNode = index < world.request.nodes.length;
-    this.ip = ipOf(hostAddress(name, index, world.request.networks));
+    this.firstIp = ipOf(hostAddress(name, index, world.request.networks));
+    this.ip = this.firstIp;
     this.hasOwnLoopback = world.request.networks?.[name]?.ownLoopback === true;
     this.rng = world.rng.fork(`threads of ${name}`);
     const bootNs = (index + 1) * 1000 * SECOND;

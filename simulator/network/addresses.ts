@@ -43,9 +43,14 @@ export function ipOf(text: string): number {
   return text.split('.').reduce((ip, part) => 256 * ip + Number(part), 0);
 }
 
+/** The reverse of `ipOf`. */
+export function ipText(ip: number): string {
+  return ipBytes(ip, AF_INET).join('.');
+}
+
 export function addressText({ ip, port }: Address): string {
   if (isIpv6(ip)) return ip === IPV6.LOOPBACK ? `[::1]:${port}` : `port ${port} of an IPv6 address`;
-  return `${ipBytes(ip, AF_INET).join('.')}:${port}`;
+  return `${ipText(ip)}:${port}`;
 }
 
 /** A `struct in_addr`, or a `struct in6_addr`. */

@@ -17,18 +17,14 @@ const TYPE_A = 1;
 const recordStart = Buffer.from('c00c00010001000002580004', 'hex');
 
 /** Null: it is no query. */
-export function nameAnswer({ root }: Host, query: Buffer): Buffer | null {
+export function nameAnswer(host: Host, query: Buffer): Buffer | null {
   const labels: string[] = [];
   let at = headerBytes;
   for (let size = query[at] ?? 0; size > 0; at += 1 + size, size = query[at] ?? 0)
     labels.push(query.toString('latin1', at + 1, at + 1 + size));
   const end = at + 5; // the last label is empty; the type and the class follow
   if (query.length < end || (query.readUInt16BE(flagsAt) & DNS.ANSWER) !== 0) return null;
-  const hosts = fileTextOrNull(root.outside(root.replacement('/etc/hosts') ?? '', true)) ?? '';
-  const addresses = hosts.split('\n').flatMap((line) => {
-    const [address = '', ...names] = line.replace(/#.*/, '').toLowerCase().split(/\s+/);
-    return /^[\d.]+$/.test(address) && names.includes(labels.join('.').toLowerCase()) ? [address] : [];
-  });
+  const addresses = addressesOfName(host, labels.join('.'));
   const given = query.readUInt16BE(at + 1) === TYPE_A ? addresses : [];
   const records = given.flatMap((address) => [recordStart, Buffer.from(address.split('.').map(Number))]);
   const answer = Buffer.concat([query.subarray(0, end), ...records]).fill(0, answerCountAt, headerBytes);
@@ -36,4 +32,13 @@ export function nameAnswer({ root }: Host, query: Buffer): Buffer | null {
   answer.writeUInt16BE(kept | DNS.ANSWER | DNS.HAS_RECURSION | (addresses.length > 0 ? 0 : DNS.NO_SUCH_NAME), flagsAt);
   answer.writeUInt16BE(given.length, answerCountAt);
   return answer;
+}
+
+/** The IPv4 addresses that the /etc/hosts of a host has for a name. */
+export function addressesOfName({ root }: Host, name: string): readonly string[] {
+  const hosts = fileTextOrNull(root.outside(root.replacement('/etc/hosts') ?? '', true)) ?? '';
+  return hosts.split('\n').flatMap((line) => {
+    const [address = '', ...names] = line.replace(/#.*/, '').toLowerCase().split(/\s+/);
+    return /^[\d.]+$/.test(address) && names.includes(name.toLowerCase()) ? [address] : [];
+  });
 }

@@ -41,7 +41,9 @@ export class Network {
   /** The open ends of all connections, each with the port from which it was dialled. */
   readonly #open = new Map<ConnectionEnd, number>();
   readonly #powerRng: Rng;
+  /** The nodes that answer no other node: until they start after a power failure, and until `endSilence`. */
   readonly #dark = new Set<Host>();
+  readonly #silent = new Set<Host>();
   #ends = 0;
 
   constructor({ hosts, rng }: World) {
@@ -66,9 +68,9 @@ export class Network {
   }
 
   /** Tries a link with a packet, which is delivered in the same way as those of programs. */
-  passes(from: Host, to: Host): boolean {
+  passes(from: Host, to: Host, { heedsDarkness = false }: Readonly<{ heedsDarkness?: boolean }> = {}): boolean {
     const endOn = (host: Host): ConnectionEnd => new ConnectionEnd(-1, host, { ip: 0, port: 0 });
-    return endOn(to).isReachedFrom(endOn(from));
+    return endOn(to).isReachedFrom(endOn(from), heedsDarkness);
   }
 
   /** Null: it is a real socket, such as one half of a pair, or no socket. */
@@ -140,6 +142,29 @@ export class Network {
     this.#darken(node);
   }
 
+  /** As in `Control`. Clients see the end, as in `unplug`. */
+  silence(node: Host): void {
+    this.#silent.add(node);
+    this.#darken(node);
+  }
+
+  silenceEffect(node: Host): Readonly<{ isSilent: boolean; halfOpen: number }> {
+    const others = node.world.nodes.filter((other) => other !== node);
+    const ends = [...this.#open.keys()].filter((end) => others.includes(end.host) && end.peer.host === node);
+    return {
+      isSilent: !others.some((other) => this.passes(node, other, { heedsDarkness: true })),
+      halfOpen: ends.filter((end) => end.expectsData).length,
+    };
+  }
+
+  endSilence(node: Host): void {
+    this.#silent.delete(node);
+    // An end that is closed may still have a reset on its way. One that has not got its SYN does not exist yet.
+    const ends = [...this.#open.keys()].flatMap((end) => (end.peer.isClosed ? [end, end.peer] : end));
+    for (const end of ends) if (end.host === node && end.peer.host.isNode) end.forget();
+    this.#darken(node);
+  }
+
   watch(end: ConnectionEnd, half: number, isWatched: boolean): void {
     const { bytes, address } = this.#change;
     epoll_event.events.set(bytes, EPOLLIN);
@@ -183,7 +208,7 @@ export class Network {
 
   #darken(node: Host): void {
     for (const other of node.world.nodes) {
-      const isDark = this.#dark.has(node) || this.#dark.has(other);
+      const isDark = [node, other].some((host) => this.#dark.has(host) || this.#silent.has(host));
       [this.route(node, other).isDark, this.route(other, node).isDark] = [isDark, isDark];
     }
   }

@@ -143,8 +143,9 @@ export class Ports {
     return all.filter((one) => distance(one, ip) === least).map(({ socket }) => socket);
   }
 
+  /** The host that has the address, or else one that has had it. */
   hostWith(ip: number): Host | undefined {
-    return this.#hosts.find((host) => host.ip === ip);
+    return this.#hosts.find((host) => host.ip === ip) ?? this.#hosts.find(({ formerIps }) => formerIps.has(ip));
   }
 
   /** The host that a thread reaches at an address. @throws Refusal if that is outside the cluster */

@@ -18,6 +18,10 @@ const SECOND = 1e9;
 const retryNs = { min: 200 * MS, max: 120 * SECOND } as const;
 /** The default of `tcp_retries2` gives this. */
 const kernelLimitNs = 924_600 * MS;
+/** Linux sends the last packets of a closed socket again after 0.2, 0.6, 1.4, … seconds. With the default of `tcp_orphan_retries`, this is the last time. */
+export const orphanLimitNs: number = 51 * SECOND;
+/** A connect fails when three ARP requests have got no answer. */
+export const arpLimitNs: number = 3 * SECOND;
 
 /** Decides when Linux gives up on a peer: while it connects, while data is not acknowledged, or after keepalive probes. */
 export class Timeouts {
@@ -34,6 +38,11 @@ export class Timeouts {
   constructor(agenda: Agenda, connection: TimedConnection) {
     this.#agenda = agenda;
     this.#connection = connection;
+  }
+
+  /** Whether Linux would send something of this end again. */
+  get awaitsAcknowledgement(): boolean {
+    return this.#stuckSinceNs !== null;
   }
 
   /** A packet of this end, or its acknowledgement, did not get through. */

@@ -71,6 +71,12 @@ export function networksOf({
   return isList(networks) ? Object.fromEntries(networks.map((name) => [name, null])) : networks;
 }
 
+/** Whether the service has an address of the file's choice, or a network in which no name leads to it. */
+export function hasFixedAddress(service: ComposeService): boolean {
+  const networks = Object.values(networksOf(service));
+  return networks.length === 0 || networks.some((network) => network?.ipv4_address !== undefined);
+}
+
 function isList(value: NonNullable<ComposeService['networks']>): value is readonly string[] {
   return Array.isArray(value);
 }

@@ -2,11 +2,13 @@ import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender, type Link, rolesOf } from '#nemesis';
+import type { NodeNetworks } from '../../injectors/node-networks.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
 import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
 import type { EngineClusterParts } from '../docker/docker-cluster.ts';
+import { filteredSilence } from '../docker/filtered-silence.ts';
 import { clusterLabel } from '../docker/labels.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
@@ -14,9 +16,11 @@ import { recordImages } from '../docker/record-images.ts';
 import { removeCluster } from '../docker/remove-cluster.ts';
 import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { NodeFiles } from '../node-files.ts';
+import { SpareAddresses } from '../spare-addresses.ts';
 import { startProject } from './compose-project.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { ExternalNode } from './external-node.ts';
+import { moveContainer } from './move-container.ts';
 import { NodeNetwork } from './node-network.ts';
 
 export type ExternalClusterParts = EngineClusterParts &
@@ -79,7 +83,16 @@ export class ExternalCluster implements ClusterDriver {
       throw error;
     }
     await recordImages(place.directory, drivers);
-    return { drivers, links };
+    const spare = new SpareAddresses();
+    const silence: NodeNetworks['silence'] = (node) => filteredSilence(links, node, false);
+    const move: NodeNetworks['move'] = async (node) => {
+      const network = networks.find((one) => one.node === node) as NodeNetwork;
+      const moved = await moveContainer(docker, network.container, spare);
+      network.expect(moved.addresses);
+      await links.open(); // so that a partition holds from its first packet
+      return moved;
+    };
+    return { drivers, links, networks: { silence, ...(!isAttached && { move }) } };
   }
 
   remove(): Promise<void> {

@@ -1,6 +1,7 @@
 import type { Secrets } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
 import { engineOrThrow } from '../docker/engine.ts';
+import { hasFixedAddress } from './compose-file.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { imageOrigin, isContacted, projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
@@ -13,6 +14,8 @@ export type FoundNode = Readonly<{
   origin: string;
   hasVolumes: boolean;
   isContacted: boolean;
+  /** Whether its Compose file gives it an address, or a network without names (default: false). */
+  hasFixedAddress?: boolean;
 }>;
 
 /**
@@ -35,6 +38,7 @@ export async function externalNodeNames(
       origin: imageOrigin(file.services[node] ?? {}, file),
       hasVolumes: stateVolumes(file, node).length > 0,
       isContacted: isContacted(node, file),
+      hasFixedAddress: hasFixedAddress(file.services[node] ?? {}),
     }));
     return { nodes, found };
   }

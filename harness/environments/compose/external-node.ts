@@ -14,10 +14,10 @@ import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
 import { logText } from '../docker/stamped-lines.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { exitText } from '../exit.ts';
+import { FollowingEndpoint } from '../following-endpoint.ts';
 import type { LogMark } from '../log-times.ts';
 import type { NodeFiles } from '../node-files.ts';
 import { savedLogTail } from '../node-log.ts';
-import { FollowingEndpoint } from './following-endpoint.ts';
 import type { NodeNetwork } from './node-network.ts';
 
 export type ExternalNodeParts = Readonly<{

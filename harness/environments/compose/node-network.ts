@@ -106,6 +106,11 @@ export class NodeNetwork implements FilteredNetwork {
     this.#address = '';
   }
 
+  /** The stopped container will start with these addresses. */
+  expect(addresses: readonly string[]): void {
+    this.#sources = addresses;
+  }
+
   /** Joins the network of the running container and restores the rules. */
   async join(): Promise<void> {
     await this.locate();
@@ -152,6 +157,10 @@ export class NodeNetwork implements FilteredNetwork {
 
   async listeningPorts(): Promise<readonly number[]> {
     return (await this.#ask((agent) => agent.listeningPorts())) ?? [];
+  }
+
+  async connectedPeers(): Promise<readonly string[]> {
+    return (await this.#ask((agent) => agent.connectedPeers())) ?? [];
   }
 
   async dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {

@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import { addressText } from '../docker/subnet.ts';
+import { addressText, type HostRange, hostRange } from '../docker/subnet.ts';
 import { type AddressPool, type ComposeFile, instancesOf, networksOf } from './compose-file.ts';
 
 /** The addresses in one network of a project. */
@@ -25,13 +25,13 @@ export function projectAddresses(
   const members = Object.entries(services)
     .filter(([, service]) => key in networksOf(service))
     .map(([name, service]) => ({ name, count: instancesOf(service), given: networksOf(service)[key]?.ipv4_address }));
-  const subnet = rangeOf(pool.subnet);
+  const subnet = hostRange(pool.subnet);
   const givens = members.flatMap(({ given }) => given ?? []);
   const taken = new Set([...Object.values(pool.aux_addresses ?? {}), ...givens].map(numberOf));
   const gateway = pool.gateway ?? addressText(freeAddresses(subnet, taken, 0).next().value ?? subnet.first);
   taken.add(numberOf(gateway));
   const replicas = members.reduce((sum, { count }) => sum + (count > 1 ? count : 0), 0);
-  const free = freeAddresses(rangeOf(pool.ip_range ?? pool.subnet), taken, firstHost - 1 + replicas);
+  const free = freeAddresses(hostRange(pool.ip_range ?? pool.subnet), taken, firstHost - 1 + replicas);
   const fixed: Record<string, string> = {};
   for (const { name, given } of members.filter(({ count }) => count === 1)) {
     const address = given === undefined ? free.next().value : numberOf(given);
@@ -42,9 +42,6 @@ export function projectAddresses(
   const range = replicas === 0 ? undefined : (pool.ip_range ?? freeBlock(subnet, taken, replicas));
   return { fixed, pool: { ...pool, gateway, ...(range !== undefined && { ip_range: range }) } };
 }
-
-/** The addresses that a container can have, as numbers. */
-type HostRange = Readonly<{ first: number; last: number }>;
 
 /** The addresses that are not taken, in order, but the first `spared` ones of the range come last. */
 function* freeAddresses(
@@ -66,13 +63,6 @@ function freeBlock({ first, last }: HostRange, taken: ReadonlySet<number>, count
       return `${addressText(start)}/${32 - bits}`;
   }
   return undefined;
-}
-
-function rangeOf(cidr: string): HostRange {
-  const [address = '', prefix = '32'] = cidr.split('/');
-  const size = 2 ** (32 - Number(prefix));
-  const start = numberOf(address) - (numberOf(address) % size);
-  return { first: start + 1, last: start + size - 2 };
 }
 
 function numberOf(address: string): number {

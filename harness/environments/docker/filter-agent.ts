@@ -60,6 +60,11 @@ export class FilterAgent<More = never> {
     return JSON.parse(await this.ask({ kind: 'ports' })) as readonly number[];
   }
 
+  /** The other address of each TCP connection that can still send something. @throws OperatingError HOLDER_FAILED */
+  async connectedPeers(): Promise<readonly string[]> {
+    return JSON.parse(await this.ask({ kind: 'peers' })) as readonly string[];
+  }
+
   /** Opens and closes a connection from the node's network. @throws OperatingError HOLDER_FAILED */
   async dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
     const outcome = await this.ask({ kind: 'dial', host, port, timeoutMs });

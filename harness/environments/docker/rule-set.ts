@@ -7,6 +7,8 @@ export type RuleSetRequest = Readonly<{
   cutSenders: readonly string[];
   /** The ports of the links; null: a link is everything that comes from its sender. */
   ports: Readonly<{ peer: number; client: number }> | null;
+  /** What happens to the TCP packets of the node for its peers. `reset` also ends the socket that sends one. Absent: they pass. */
+  silence?: 'drop' | 'reset' | undefined;
   /** The UDP port of a tunnel, whose packets come from the controller but not from clients. */
   tunnelPort?: number | null;
   /** The TCP port at which the controller talks to the holder. */
@@ -20,18 +22,36 @@ export type LinkCounters = Readonly<{ passed: number; dropped: number; probes?: 
 export const probePort = 9;
 /** Probes of bad links dial this unassigned port. A bad link disturbs them, unlike those to `probePort`. */
 export const badLinkProbePort = 8;
+/** The packets that `silence` has dropped are counted under this name, which no node can have. */
+export const silenceCounter = '(silence)';
 
 /**
  * All rules of a node's packet filter, for `iptables-restore`. Each link to the node has a rule that counts passing packets. A cut
  * link has two more before it: they drop incoming packets, and the node's responses on the same connections, which are therefore
  * silent in both directions. Connections that the node itself dials belong to other links.
  */
-export function ruleSet({ peers, cutSenders, ports, tunnelPort = null, controlPort = null }: RuleSetRequest): string {
+export function ruleSet(request: RuleSetRequest): string {
+  const { peers, cutSenders, ports, tunnelPort = null, controlPort = null } = request;
   const rules = ports === null ? rulesByAddress(peers, cutSenders) : rulesByPort(peers, cutSenders, ports);
   const tunnel = tunnelPort === null ? [] : [`-A INPUT -p udp --dport ${tunnelPort} -j ACCEPT`];
   const control = controlPort === null ? [] : [`-A INPUT -p tcp --dport ${controlPort} -j ACCEPT`];
   const chains = ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `:${chain} ACCEPT [0:0]`);
-  return `${['*filter', ...chains, ...tunnel, ...control, ...rules, 'COMMIT'].join('\n')}\n`;
+  return `${['*filter', ...chains, ...tunnel, ...control, ...silenceRules(request), ...rules, 'COMMIT'].join('\n')}\n`;
+}
+
+/** The probes of partitions pass. So do datagrams, because their sender would get an error. */
+function silenceRules({ peers, silence }: RuleSetRequest): readonly string[] {
+  if (silence === undefined) return [];
+  const action = silence === 'drop' ? 'DROP' : 'REJECT --reject-with tcp-reset';
+  const counted = `-m comment --comment dropped:${silenceCounter}`;
+  return [
+    '-A INPUT -i lo -j ACCEPT', // such a reset has the address of the peer
+    `-A OUTPUT -p tcp --dport ${badLinkProbePort}:${probePort} -j ACCEPT`,
+    ...Object.values(peers).flatMap((address) => [
+      `-A OUTPUT -d ${address} -p tcp ${counted} -j ${action}`,
+      `-A OUTPUT -d ${address} -p icmp -j DROP`,
+    ]),
+  ];
 }
 
 /**
@@ -76,7 +96,7 @@ function rulesByPort(
 export function linkCounters(saved: string): ReadonlyMap<string, LinkCounters> {
   const counters = new Map<string, { passed: number; dropped: number; probes?: number }>();
   const pattern =
-    /^\[(?<packets>\d+):\d+\] -A INPUT .*--comment "?(?<what>passed|dropped|probes):(?<sender>[^"\s]+)"?/gm;
+    /^\[(?<packets>\d+):\d+\] -A (?:IN|OUT)PUT .*--comment "?(?<what>passed|dropped|probes):(?<sender>[^"\s]+)"?/gm;
   for (const { groups } of saved.matchAll(pattern)) {
     const { packets, what, sender = '' } = groups ?? {};
     const link = counters.get(sender) ?? { passed: 0, dropped: 0 };

@@ -41,6 +41,15 @@ export function nodeAddress(subnet: string, index: number): string {
   return subnet.replace(/\.0\/24$/, `.${firstHost + index}`);
 }
 
+/** The addresses that a container can have, as numbers. */
+export type HostRange = Readonly<{ first: number; last: number }>;
+
+/** It is empty for anything but an IPv4 range. */
+export function hostRange(cidr: string): HostRange {
+  const { start = 0, end = 0 } = rangeOf(cidr) ?? {};
+  return { first: start + 1, last: end - 2 };
+}
+
 /** Null for anything but an IPv4 range, for example the IPv6 range of a network. */
 function rangeOf(cidr: string): AddressRange | null {
   const [, address = '', length = ''] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(cidr) ?? [];

@@ -27,7 +27,7 @@ import {
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
 
-type Host = Pick<Service, 'name' | 'hostname' | 'address' | 'aliases'>;
+type Host = Pick<Service, 'name' | 'hostname' | 'address' | 'subnet' | 'aliases'>;
 
 /** @throws UsageError */
 export async function composeServices(
@@ -94,12 +94,12 @@ export async function composeServices(
 function hostsOf({ file, path }: UserProject, all: readonly (readonly [string, ComposeService])[]): readonly Host[] {
   const inSubnets = Object.entries(file.networks ?? {}).flatMap(([key, network]) => {
     const subnet = network?.ipam?.config?.find((range) => range.subnet?.includes('.'))?.subnet;
-    return subnet === undefined ? [] : [projectAddresses(file, { key, pool: { subnet }, path }).fixed];
+    return subnet === undefined ? [] : [projectAddresses(file, { key, pool: { subnet }, path })];
   });
   const fixed = Object.fromEntries(
     all.flatMap(([name, service]) => {
       const given = Object.values(networksOf(service)).map((network) => network?.ipv4_address);
-      const address = [...given, ...inSubnets.map((addresses) => addresses[name])].find((one) => one !== undefined);
+      const address = [...given, ...inSubnets.map((network) => network.fixed[name])].find((one) => one !== undefined);
       return address === undefined ? [] : [[name, { address, ownLoopback: true }]];
     }),
   );
@@ -118,7 +118,9 @@ function hostsOf({ file, path }: UserProject, all: readonly (readonly [string, C
       ...networks.flatMap(([, network]) => network?.aliases ?? []),
       ...[...numbered, ...inNetworks].filter((alias) => words.has(alias)),
     ];
-    return { name, hostname: String(hostname), address: hostAddress(name, index, fixed), aliases };
+    const subnet = inSubnets.find((network) => name in network.fixed)?.pool.subnet;
+    const address = hostAddress(name, index, fixed);
+    return { name, hostname: String(hostname), address, ...(subnet !== undefined && { subnet }), aliases };
   });
 }
 

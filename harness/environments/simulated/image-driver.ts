@@ -1,11 +1,21 @@
 import { readFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { OperatingError, UsageError } from '#foundation';
-import type { ClusterNode, ContainerSetup, Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
+import type {
+  ClusterNode,
+  ContainerSetup,
+  Endpoint,
+  Exit,
+  NodeAddress,
+  NodeFile,
+  StartOccasion,
+  System,
+} from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import { ask } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
+import { FollowingEndpoint } from '../following-endpoint.ts';
 import { progressIn } from '../revival.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import type { Additions, SupervisedContainer } from './supervised-container.ts';
@@ -24,28 +34,35 @@ const scriptTimeoutMs = 30_000;
 export class ImageDriver extends SupervisedDriver {
   readonly kind: 'container' | 'external';
   readonly container: SupervisedContainer;
-  readonly address: NodeAddress;
   readonly restartTimeoutMs?: number;
   readonly #parts: ImageDriverParts;
   readonly #place: ClusterNode;
 
   constructor(parts: ImageDriverParts) {
     const { container, system, setup, events } = parts;
-    const { name, address, hostname, aliases, published, image, restart } = container.service;
+    const { name, address, image, restart } = container.service;
     super(name, events);
     this.#parts = parts;
     this.container = container;
     this.kind = 'compose' in setup.image ? 'external' : 'container';
-    const ofCompose = { ports: image.settings.ports, aliases: [hostname, ...aliases], published };
-    this.address = {
-      node: name,
-      client: { host: address, port: 0 },
-      adminPort: null,
-      ...(this.kind === 'external' && ofCompose),
-    };
     this.#place = { name, index: system.nodes.indexOf(name), address, all: system.nodes, hasShell: image.hasShell };
     if (restart !== null) this.restartTimeoutMs = 15_000;
     container.install(this.#additions());
+  }
+
+  get address(): NodeAddress {
+    const { hostname, aliases, published, image } = this.container.service;
+    return {
+      node: this.node,
+      client: { host: this.container.address, port: 0 },
+      adminPort: null,
+      ...(this.kind === 'external' && { ports: image.settings.ports, aliases: [hostname, ...aliases], published }),
+    };
+  }
+
+  connect(address: () => NodeAddress): Endpoint {
+    const { system } = this.#parts;
+    return new FollowingEndpoint({ node: this.node, address, connect: (at) => system.connect(at), keyPrefix: '' });
   }
 
   /** A service of a Compose file runs already at its first start, and after a restart by its policy. */

@@ -18,6 +18,8 @@ export type Service = Readonly<{
   upgrade?: ServiceImage;
   hostname: string;
   address: string;
+  /** The subnet of that address, if its Compose file names one. */
+  subnet?: string;
   /** Its other host names. */
   aliases: readonly string[];
   mounts: readonly ContainerMount[];

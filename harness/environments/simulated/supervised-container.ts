@@ -21,6 +21,8 @@ export class SupervisedContainer implements RunningService {
   readonly name: string;
   readonly directory: string;
   readonly service: Service;
+  /** That of `service`, until it moves. */
+  address: string;
   /** The end of its latest start; null: it has never started. */
   exited: Promise<Exit> | null = null;
   /** How it has ended for good; null: it runs, will start again, or has never started. */
@@ -39,6 +41,7 @@ export class SupervisedContainer implements RunningService {
     this.name = service.name;
     this.directory = nodePlaces(service.name).directory;
     this.service = service;
+    this.address = service.address;
     this.#events = events;
     this.#additions = { image: service.image, files: {}, variables: {} };
     // The driver of a node takes this over.

@@ -22,9 +22,11 @@ import {
   supervisedLinks,
   supervisedTraps,
 } from './supervised-faults.ts';
+import { supervisedNetworks } from './supervised-networks.ts';
 
 /** `clients`: the services that are clients of the nodes. */
-type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone'> & Readonly<{ clients?: readonly string[] }>;
+type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone' | 'networks'> &
+  Readonly<{ clients?: readonly string[] }>;
 
 /** Node n1 has port 20100, and its named ports follow. Adding 10000, as Redis Cluster does, gives no other node's port. */
 const portsFrom = 20_000;
@@ -79,6 +81,7 @@ export class SupervisedEnvironment implements Environment {
         setup === undefined
           ? await imageNodes(system, { events, readyTimeoutMs, assertions }, signal)
           : {
+              networks: supervisedNetworks(),
               drivers: nodes.map(
                 (node) => new ProgramDriver({ node, setup, ports, events, upgrade: system.upgrade, router }),
               ),
@@ -141,14 +144,15 @@ async function imageNodes(
   const drivers = containers
     .slice(0, nodes.length)
     .map((container) => new ImageDriver({ container, system, setup, events }));
+  const networks = supervisedNetworks(containers);
   await recordVersions(drivers, setup);
   if ('compose' in setup.image) {
     await composeUp(containers, signal);
     using _checks = runHealthChecks(containers);
-    if (hooks !== undefined) return { drivers, clients: await hooks.settle(containers, signal) };
+    if (hooks !== undefined) return { drivers, networks, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
   }
-  return { drivers, startsFirstAlone: setup.startsFirstAlone };
+  return { drivers, networks, startsFirstAlone: setup.startsFirstAlone };
 }
 
 function withVariables(service: Service, variables: Readonly<Record<string, string>>): Service {

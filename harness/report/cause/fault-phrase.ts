@@ -4,6 +4,11 @@ import { describeFault, faultTraits, hitLinks, placeText } from '#nemesis';
 /** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
 export type NodeWords = (nodes: readonly string[]) => string;
 
+const killWords = {
+  vanish: 'that leaves connections half-open',
+  move: 'with a restart at another address',
+} as const;
+
 /** A fault as a noun, such as `a power failure of n1`. `hasRoles`: the nodes differ, so both ends of its links matter. */
 export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false): string {
   if (fault.kind === 'quorum') return `the staged fault "quorum ${fault.variant}"`;
@@ -32,6 +37,8 @@ export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false
     return `${what},${where() || ` from ${who(senders)} to ${who(receivers)}`}`;
   }
   if (fault.kind === 'partition') return partitionPhrase(fault, who);
+  if (fault.kind === 'kill' && fault.variant !== undefined)
+    return `a kill of ${who(fault.nodes)} ${killWords[fault.variant]}`;
   const { noun } = faultTraits(fault.kind);
   return noun === undefined || !('nodes' in fault) ? describeFault(fault).text : `${noun} of ${who(fault.nodes)}`;
 }

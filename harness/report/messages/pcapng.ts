@@ -36,8 +36,10 @@ type Sent = Readonly<{ next: number; arrivedNs: number }>[];
 export function* pcapngBlocks({ hosts, wallNs, packets }: Capture): Generator<Buffer> {
   yield block(BLOCK.SECTION, [words(0x1a2b3c4d, 1, 0xffffffff, 0xffffffff)]);
   yield block(BLOCK.INTERFACE, [words(LINKTYPE_IPV4, 0), option(OPTION.TIME_RESOLUTION, Buffer.from([9])), words(0)]);
-  const names = hosts.map(({ name, ip }) =>
-    option(OPTION.IPV4_NAME, Buffer.concat([words(ip).swap32(), Buffer.from(`${name}\0`)])),
+  const moved = new Map(packets.flatMap(({ to, toIp }) => (toIp === undefined ? [] : [[toIp, to] as const])));
+  for (const { from, fromIp } of packets) if (fromIp !== undefined) moved.set(fromIp, from);
+  const names = [...hosts, ...Array.from(moved, ([ip, host]) => ({ name: hosts[host]?.name, ip }))].map(
+    ({ name, ip }) => option(OPTION.IPV4_NAME, Buffer.concat([words(ip).swap32(), Buffer.from(`${name}\0`)])),
   );
   yield block(BLOCK.NAMES, [...names, words(0)]);
   const ends = new Map<number, Sent>();
@@ -48,7 +50,8 @@ export function* pcapngBlocks({ hosts, wallNs, packets }: Capture): Generator<Bu
     const packet =
       port === undefined ? given : { ...given, [(given.end ?? 0) % 2 === 0 ? 'toPort' : 'fromPort']: port };
     const isMoved = given.kind === 'SYN' && packet.toPort !== given.toPort;
-    const addresses = words(hosts[packet.from]?.ip ?? 0, hosts[packet.to]?.ip ?? 0).swap32();
+    const { fromIp = hosts[packet.from]?.ip ?? 0, toIp = hosts[packet.to]?.ip ?? 0 } = packet;
+    const addresses = words(fromIp, toIp).swap32();
     const timeNs = wallNs + BigInt(Math.round(packet.sentNs));
     const comment = [fateText(packet), isMoved ? `the real port is ${given.toPort}` : ''].filter(Boolean).join(', ');
     for (const segment of packet.kind === 'ICMP' ? [] : packet.kind === 'UDP' ? [udp(packet)] : tcp(packet, ends)) {

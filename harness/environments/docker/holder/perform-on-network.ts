@@ -14,6 +14,8 @@ export async function performOnNetwork(request: HolderRequest, packetFilter: str
       return dial(request.host, request.port, request.timeoutMs);
     case 'ports':
       return listeningPorts();
+    case 'peers':
+      return connectedPeers();
   }
 }
 
@@ -45,14 +47,22 @@ function run(file: string, args: readonly string[], input: string): Promise<stri
 
 /** The TCP ports on which the node listens for other hosts, from the kernel's tables. */
 async function listeningPorts(): Promise<string> {
-  const tables = await Promise.all(
-    ['tcp', 'tcp6'].map((name) => readFile(`/proc/net/${name}`, 'utf8').catch(() => '')),
-  );
-  const listening = tables.join('\n').matchAll(/^\s*\d+: (?<address>[0-9A-F]+):(?<port>[0-9A-F]{4}) \S+ 0A /gm);
+  const listening = (await tcpTables()).matchAll(/^\s*\d+: (?<address>[0-9A-F]+):(?<port>[0-9A-F]{4}) \S+ 0A /gm);
   const ports = Array.from(listening, ({ groups }) =>
     groups?.['address']?.endsWith('7F') === true ? 0 : Number.parseInt(groups?.['port'] ?? '0', 16),
   );
   return JSON.stringify([...new Set(ports)].filter((port) => port > 0));
+}
+
+/** The IPv4 address at the other end of each TCP connection that has not ended, or whose FIN is not acknowledged. */
+async function connectedPeers(): Promise<string> {
+  const open = (await tcpTables()).matchAll(/^\s*\d+: \S+ [0-9A-F]*([0-9A-F]{8}):\w{4} 0[1489B] /gm);
+  return JSON.stringify(Array.from(open, ([, hex = '']) => Buffer.from(hex, 'hex').toReversed().join('.')));
+}
+
+async function tcpTables(): Promise<string> {
+  const tables = ['tcp', 'tcp6'].map((name) => readFile(`/proc/net/${name}`, 'utf8').catch(() => ''));
+  return (await Promise.all(tables)).join('\n');
 }
 
 function dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {

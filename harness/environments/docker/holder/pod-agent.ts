@@ -96,6 +96,7 @@ async function perform(request: PodRequest | HolderRequest): Promise<string> {
     case 'counters':
     case 'dial':
     case 'ports':
+    case 'peers':
       return performOnNetwork(request, 'nft');
   }
 }

@@ -6,11 +6,11 @@ export type HolderRequest =
   | Readonly<{ id: number; kind: 'rules'; ruleSet: string }>
   | Readonly<{ id: number; kind: 'counters' }>
   | Readonly<{ id: number; kind: 'dial'; host: string; port: number; timeoutMs: number }>
-  | Readonly<{ id: number; kind: 'ports' }>;
+  | Readonly<{ id: number; kind: 'ports' | 'peers' }>;
 
 /** `connected` and `refused`: packets passed in both directions; `silent`: there was no response in time. */
 export type DialOutcome = 'connected' | 'refused' | 'silent';
 
 /** The response to a request: a JSON line, in any order. `text`: the counters, the outcome of a dial, or the
- * ports as JSON. */
+ * ports or peers as JSON. */
 export type HolderAnswer = Readonly<{ id: number; text: string }> | Readonly<{ id: number; error: string }>;

@@ -23,13 +23,16 @@ export class FollowingEndpoint implements Endpoint {
     this.#parts = parts;
   }
 
-  async attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
+  /** While the node stays, it adds no turn of the event loop, which could change the order of simulated clients. */
+  attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
     const address = this.#parts.address();
     const { host } = address.client;
-    if (this.#current?.host !== host) await this[Symbol.asyncDispose]();
+    if (this.#current !== null && this.#current.host !== host)
+      return this[Symbol.asyncDispose]().then(() => this.attempt(attempt, timeoutMs));
     if (host === '') {
       const receipt = { node: null, isPassedOn: false, answers: [] };
-      return { kind: 'indefinite', error: `${this.node} is not running`, sent: false, refusedBy: 'node', receipt };
+      const error = `${this.node} is not running`;
+      return Promise.resolve({ kind: 'indefinite', error, sent: false, refusedBy: 'node', receipt });
     }
     this.#current ??= { host, endpoint: this.#parts.connect(address) };
     const { key } = attempt;
@@ -37,9 +40,9 @@ export class FollowingEndpoint implements Endpoint {
     return this.#current.endpoint.attempt(own, timeoutMs);
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
     const { endpoint } = this.#current ?? {};
     this.#current = null;
-    await endpoint?.[Symbol.asyncDispose]();
+    return Promise.resolve(endpoint?.[Symbol.asyncDispose]());
   }
 }

@@ -1,0 +1,28 @@
+import { statSync, writeFileSync } from 'node:fs';
+import { fileTextOrNull } from '#foundation';
+import type { Host } from '../machine/host.ts';
+import { ipOf, ipText } from './addresses.ts';
+
+/** Gives a container that is down another address. Its names lead there, and its old address answers nothing. */
+export function moveHost(host: Host, ip: number): void {
+  const moves = new Map([[host.ip, ip]]);
+  host.formerIps.add(host.ip).delete(ip);
+  host.ip = ip;
+  for (const node of host.world.nodes) updateHostsFile(node, moves);
+}
+
+/** Replaces addresses in the /etc/hosts of a container. */
+export function updateHostsFile(host: Host, moves: ReadonlyMap<number, number>): void {
+  if (!host.root.isContainer) return;
+  const path = host.root.outside('/etc/hosts', true);
+  const before = fileTextOrNull(path) ?? '';
+  const text = before.replaceAll(/^[\d.]+(?=\s)/gm, (address) => {
+    const ip = moves.get(ipOf(address));
+    return ip === undefined ? address : ipText(ip);
+  });
+  if (text === before) return;
+  writeFileSync(path, text);
+  // The resolvers of Go and others read the file again only if its time has changed.
+  const { dev, ino } = statSync(path);
+  host.touch(dev, ino);
+}
