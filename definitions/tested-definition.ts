@@ -27,6 +27,7 @@ import { actionTargets } from './defined-actions.ts';
 import { definedProfile } from './defined-profile.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
+import { cutPort } from './nodes/cut-port.ts';
 import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
 import { fixedAddress } from './nodes/fixed-address.ts';
@@ -125,6 +126,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           workload,
           image: system.image,
           runsImage: isVirtual && form === 'image',
+          portOf: (node, word) => cutPort({ definition, nodes, roles, form, isVirtual }, node, word),
           unpackedVersion,
           rules: system,
           quorums: declaredQuorums(system),
@@ -318,6 +320,7 @@ function planned(
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
     ...(definition.delivery !== undefined && { delivery: definition.delivery }),
+    portOf: (node, word) => cutPort({ definition, ...cluster, form, isVirtual }, node, word),
     actions: actionTargets(definition),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
     portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),

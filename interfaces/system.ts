@@ -4,6 +4,7 @@ import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
+import type { PortId } from './cuttable-links.ts';
 import type { CheckAttempts, FinalCheckRequest } from './final-check.ts';
 import type { LineRouter, RouterContext } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
@@ -176,6 +177,8 @@ export interface System extends NodesInRoles {
   readonly steering?: SteeringSupport;
   /** Absent: the quorums of the system cannot be changed while it runs. */
   readonly quorumControl?: QuorumControl;
+  /** The port of a node that a partition means by a number or a name. Absent: partitions take none. @throws UsageError */
+  readonly portOf?: (node: string, name: string) => PortId;
   /** Sets the quorums for the next starts of a node. Absent: they are the same for every start. */
   readonly assignQuorums?: (node: string, quorums: QuorumSystem) => void;
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */

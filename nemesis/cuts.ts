@@ -1,11 +1,11 @@
-import type { Link } from './grudge.ts';
+import type { CutLink } from '#interfaces';
 
 /** Tracks the cut links by owner. Two faults may cut the same link; it is restored when both have ended. */
 export class Cuts {
-  readonly #linksOf = new Map<object, readonly Link[]>();
+  readonly #linksOf = new Map<object, readonly CutLink[]>();
 
   /** Cuts `links` until `owner` ends the cut. */
-  begin(owner: object, links: readonly Link[]): void {
+  begin(owner: object, links: readonly CutLink[]): void {
     this.#linksOf.set(owner, links);
   }
 
@@ -13,8 +13,14 @@ export class Cuts {
     this.#linksOf.delete(owner);
   }
 
-  /** Whether the link is cut. */
-  include({ from, to }: Link): boolean {
-    return [...this.#linksOf.values()].flat().some((cut) => cut.from === from && cut.to === to);
+  get all(): readonly CutLink[] {
+    return [...this.#linksOf.values()].flat();
+  }
+
+  /** Whether the link is cut, as a whole or at its port. */
+  include({ from, to, port }: CutLink): boolean {
+    const covers = (cut: CutLink): boolean =>
+      cut.port === undefined || (cut.port.at === port?.at && cut.port.id === port.id);
+    return this.all.some((cut) => cut.from === from && cut.to === to && covers(cut));
   }
 }

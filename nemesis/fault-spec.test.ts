@@ -43,7 +43,7 @@ describe('the list of faults on the command line', () => {
     ['partition:constructor', 'unknown partition fault "constructor"'],
     ['kill@leeder', 'unknown target "leeder"; did you mean "leader"?'],
     ['kill@n6', 'unknown target "n6"; did you mean "n1"?'],
-    ['kill:bridge', '"kill:bridge": kill has no variants'],
+    ['pause:bridge', '"pause:bridge": pause has no variants'],
     ['restart:roling', 'unknown restart fault "roling"; did you mean "rolling"?'],
     ['link:los', 'unknown link fault "los"; did you mean "loss"?'],
     ['link=20', 'only link:loss, link:duplicate, link:reorder take a rate, such as link:loss=20'],
@@ -93,7 +93,7 @@ test('faults can hit one zone, any zone, or one link', () => {
   expect(parseFaultSpecs('kill@zone:us,pause@zone,link:delay@n1>n2', nodes, { zones })).toMatchObject([
     { kind: 'kill', target: { kind: 'zone', among: [{ name: 'us' }] } },
     { kind: 'pause', target: { kind: 'zone', among: zones } },
-    { kind: 'link', variants: ['delay'], target: { kind: 'link', from: 'n1', to: 'n2' } },
+    { kind: 'link', variants: ['delay'], target: { kind: 'link', links: { n2: ['n1'] } } },
   ]);
   expect(() => parseFaultSpecs('kill@zone:uk', nodes, { zones })).toThrow('unknown zone "uk"; did you mean');
 });

@@ -4,6 +4,7 @@ import { faultSource, kindOfWord, namedFaults, type SingleKind } from './fault-k
 import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
 import type { FaultEntry } from './faults/fault-type.ts';
 import { changesMembers } from './faults/member.ts';
+import { withSpacedSides } from './link-sides.ts';
 import { parseTarget } from './parse-target.ts';
 import { isWord, namedNodes } from './target.ts';
 
@@ -35,7 +36,14 @@ export type FaultNames = Readonly<{
  * @throws FaultPlanError with the entry and the nearest valid word
  */
 export function parseFaultSpecs(text: string, nodes: readonly string[], names: FaultNames = {}): readonly FaultSpec[] {
-  const entries = text.split(',').map((entry) => entry.trim());
+  const { customFaults = [], actions = {}, roles = [] } = names;
+  const isName = (word: string): boolean =>
+    [...nodes, ...roles.map(({ name }) => name)].includes(word) &&
+    kindOfWord(word) === null &&
+    ![...customFaults, ...Object.keys(actions)].includes(word);
+  const entries = withSpacedSides(text, isName)
+    .split(',')
+    .map((entry) => entry.trim());
   if (entries.length === 1 && entries[0] === 'none') return [];
   return entries.map((entry) => {
     const parts = withEnding(entry.split('+').map((part) => parseFault(part.trim(), nodes, names)));
@@ -112,13 +120,16 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   const source = faultSource(kind);
   const variant = variantWord ?? names.usualVariants?.[kind];
   const variants = variant === undefined ? null : parseVariant(variant, { text, kind, name: kindWord });
-  const plain = { text, kind, name: kindWord, variants, target };
+  const isolates = target?.kind === 'link' && kind === 'partition' && variant === 'isolate';
+  const plain = { text, kind, name: kindWord, variants, target: isolates ? { ...target, isMutual: true } : target };
   const spec = argument === undefined ? plain : { ...plain, ...parseArgument(argument, plain) };
   const objection = source.objection?.(spec, nodes.length) ?? null;
   if (objection !== null) throw new FaultPlanError(`"${text}": ${objection}.`);
   if (target?.kind === 'link' && source.hits !== 'links') {
     throw new FaultPlanError(`"${text}": only partition, link and connection can hit a single link.`);
   }
+  if (target?.kind === 'link' && target.port !== undefined && kind !== 'partition')
+    throw new FaultPlanError(`"${text}": only partition takes a port; leave out ":${target.port.name}".`);
   return spec;
 }
 

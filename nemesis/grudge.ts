@@ -74,6 +74,12 @@ export function mute(nodes: readonly string[], victims: readonly string[]): Grud
   );
 }
 
+/** The links, and those in the opposite direction. */
+export function bothWays(links: Grudge, nodes: readonly string[]): Grudge {
+  const isCut = (from: string, to: string): boolean => links[to]?.includes(from) === true;
+  return grudgeOf(nodes.map((node) => [node, nodes.filter((other) => isCut(node, other) || isCut(other, node))]));
+}
+
 /** Cuts the links from clients to `victims`. Links between nodes stay. */
 export function cutClients(victims: readonly string[]): Grudge {
   return grudgeOf(victims.map((node) => [node, [clientsSender]]));

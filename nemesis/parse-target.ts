@@ -1,7 +1,8 @@
 import type { NodesInRoles, Role } from '#interfaces';
 import type { Zone } from '#quorums';
 import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
-import { grudgeLinks, grudgeOf, without } from './grudge.ts';
+import { bothWays, grudgeLinks, grudgeOf, without } from './grudge.ts';
+import { linkSides, namesLinks, type Side } from './link-sides.ts';
 import { leaderNodes } from './roles.ts';
 import { type LinkTarget, type Target, target, targetWords } from './target.ts';
 
@@ -11,8 +12,7 @@ export function parseTarget(text: string, cluster: NodesInRoles, zones: readonly
   if (word !== undefined) return target(word);
   if (cluster.nodes.includes(text)) return { kind: 'node', node: text };
   if (text === 'zone' || text.startsWith('zone:')) return zoneTarget(text, zones);
-  const [from = '', to, ...more] = text.split('>');
-  if (to !== undefined && more.length === 0) return linkTarget(from, to, cluster);
+  if (namesLinks(text)) return linkTarget(text, cluster);
   const [, name = '', part] = /^([^:]*)(?::(.*))?$/s.exec(text) ?? [];
   const role = cluster.roles?.find((one) => one.name === name);
   if (role !== undefined) return roleTarget(role, part ?? 'one', cluster);
@@ -22,6 +22,10 @@ export function parseTarget(text: string, cluster: NodesInRoles, zones: readonly
 
 function roleTarget({ name, nodes, hasLeader }: Role, part: string, cluster: NodesInRoles): Target {
   const word = targetWords.find((candidate) => candidate === part);
+  if (/^\d+$/.test(part))
+    throw new FaultPlanError(
+      `"@${name}:${part}": a port needs both sides of a partition, as in "partition@CALLER>${name}:${part}".`,
+    );
   if (word === undefined)
     throw unknownWord(
       'target',
@@ -34,15 +38,23 @@ function roleTarget({ name, nodes, hasLeader }: Role, part: string, cluster: Nod
   return { kind: 'word', word, among: nodes, ...(!isUsualLeader && { role: name }) };
 }
 
-function linkTarget(from: string, to: string, cluster: NodesInRoles): LinkTarget {
-  const [senders = [], receivers = []] = [from, to].map((end) => {
-    const nodes = cluster.nodes.includes(end) ? [end] : cluster.roles?.find(({ name }) => name === end)?.nodes;
-    if (nodes !== undefined) return nodes;
-    throw unknownWord(cluster.roles === undefined ? 'node' : 'role or node', end, namesOf(cluster));
-  });
-  const links = grudgeOf(receivers.map((node) => [node, without(senders, [node])]));
-  if (grudgeLinks(links).length === 0) throw new FaultPlanError(`"@${from}>${to}": a link needs two different nodes.`);
-  return { kind: 'link', from, to, links };
+function linkTarget(text: string, cluster: NodesInRoles): LinkTarget {
+  const { from, to, isMutual } = linkSides(text);
+  const nodesOf = ({ words }: Side): readonly string[] => [...new Set(words.flatMap((word) => endOf(word, cluster)))];
+  const [senders, receivers] = [nodesOf(from), nodesOf(to)];
+  const forth = grudgeOf(receivers.map((node) => [node, without(senders, [node])]));
+  if (grudgeLinks(forth).length === 0) throw new FaultPlanError(`"@${text}": a link needs two different nodes.`);
+  const name = from.port ?? to.port;
+  const of = [...new Set([from, to].flatMap((side) => (side.port === null ? [] : nodesOf(side))))];
+  const links = isMutual ? bothWays(forth, cluster.nodes) : forth;
+  return { kind: 'link', text, links, isMutual, ...(name !== null && { port: { name, of } }) };
+}
+
+function endOf(word: string, cluster: NodesInRoles): readonly string[] {
+  if (cluster.nodes.includes(word)) return [word];
+  const role = cluster.roles?.find(({ name }) => word === name || word === `${name}:all`);
+  if (role !== undefined) return role.nodes;
+  throw unknownWord(cluster.roles === undefined ? 'node' : 'role or node', word, namesOf(cluster));
 }
 
 function zoneTarget(word: string, zones: readonly Zone[]): Target {

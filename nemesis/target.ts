@@ -17,8 +17,11 @@ export type Target =
   | Readonly<{ kind: 'node'; node: string }>
   | Readonly<{ kind: 'zone'; among: readonly Zone[] }>;
 
-/** The links in one direction between two nodes or roles: `n1>n2`, `api>db`. */
-export type LinkTarget = Readonly<{ kind: 'link'; from: string; to: string; links: Grudge }>;
+/** The links between two sides: `n1>n2`, `api worker<>db:5432`. `isMutual`: in both directions. */
+export type LinkTarget = Readonly<{ kind: 'link'; text: string; links: Grudge; isMutual: boolean; port?: CutPort }>;
+
+/** The only port whose traffic is cut: its number or its name, and the nodes at which it counts. */
+export type CutPort = Readonly<{ name: string; of: readonly string[] }>;
 
 /** The nodes that a fault hits. `leader` is resolved in the running cluster. */
 export type Victims = readonly string[] | 'leader';
@@ -41,7 +44,7 @@ export function printTarget(target: Target | LinkTarget): string {
     case 'zone':
       return ['zone', ...(target.among.length === 1 ? target.among.map(({ name }) => name) : [])].join(' ');
     case 'link':
-      return `${target.from}>${target.to}`;
+      return target.text;
     default:
       return assertNever(target);
   }

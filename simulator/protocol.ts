@@ -334,6 +334,9 @@ export type ContainerMount = Readonly<{ target: string }> &
       }>
   );
 
+/** With `port`, it stands only for the packets that have this port at one of its ends. */
+export type NumberedLink = Link & Readonly<{ port?: Readonly<{ at: 'from' | 'to'; id: number }> }>;
+
 /** What the controller can ask of the supervisor. It takes no virtual time. */
 export interface Control {
   /** `ports`: those of each node. `delaysMs`: the extra delay of each link between nodes, by sender and receiver. */
@@ -396,10 +399,10 @@ export interface Control {
   /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
   saveLog(node: string): readonly (readonly [number, number])[];
   /** Each cut of a link needs a restore. */
-  cut(links: readonly Link[]): void;
-  restore(links: readonly Link[]): void;
+  cut(links: readonly NumberedLink[]): void;
+  restore(links: readonly NumberedLink[]): void;
   /** Sends a packet over each link, and tells whether it has arrived. */
-  passes(links: readonly Link[]): readonly boolean[];
+  passes(links: readonly NumberedLink[]): readonly boolean[];
   /** How often each link has held back packets of programs since it was cut. */
   held(links: readonly Link[]): readonly number[];
   /** As in `BadLinks`. `fault` is any number that stands for the fault. */

@@ -37,6 +37,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     chromium: unless(findBrowser() !== null, 'apt-get install chromium'),
     python3: fromDebian('python3', 'python3'),
     openssl: fromDebian('openssl', 'openssl'),
+    iproute2: fromDebian('iproute2 iptables', '/usr/sbin/ip', '/usr/sbin/iptables'),
     ps: fromDebian('procps', 'ps'),
     cc: fromDebian('gcc libc6-dev', 'cc', '/usr/include/stdio.h'),
     'c++': fromDebian('g++', 'c++'),

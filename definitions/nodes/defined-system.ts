@@ -47,6 +47,7 @@ export type DefinedSystemParts = NodesInRoles &
     unpackedVersion?: string | undefined;
     /** The declared quorums with which the nodes start (default: none). */
     quorums?: QuorumSystem | null;
+    portOf?: NonNullable<System['portOf']>;
     /** Default: those of earlier releases. */
     rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
     /** Default: none. */
@@ -242,6 +243,7 @@ export function definedSystem(given: DefinedSystemParts): System {
           ),
       },
     }),
+    ...(parts.portOf !== undefined && { portOf: parts.portOf }),
     act: (request) => attemptAction(request, acting),
     ...(members !== undefined && {
       members: {

@@ -29,6 +29,14 @@ test('a milder fault that passes becomes the nearest twin', async () => {
   });
 });
 
+test('a kill loses its variant if the failure does not need it', async () => {
+  const vanish: Fault = { kind: 'kill', variant: 'vanish', nodes: ['n1'] };
+  const plain = { kind: 'plain-kill', variant: 'vanish' };
+  expect(await twinsOf(vanish, (fault) => 'variant' in fault)).toMatchObject({ nearest: { difference: plain } });
+  const { mildest, notNeeded } = await twinsOf(vanish, () => true);
+  expect([mildest, notNeeded]).toEqual([on('kill', 'n1'), [plain]]);
+});
+
 test('a crash is moved across its call', async () => {
   const rules = [{ call: 'rename', outcome: 'halt-after' }];
   const crash = { kind: 'crash', variant: 'after-rename', nodes: ['n1'], ending: 'kill', rules } as unknown as Fault;

@@ -44,7 +44,7 @@ import { VanishFault } from './vanish-fault.ts';
 export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (RollingNode & StatedNode)[];
   /** Custom faults from the system's definition, and their view of the nodes. */
-  system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums' | 'members' | 'upgrade'>;
+  system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums' | 'members' | 'upgrade' | 'portOf'>;
   places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */
   quorumNodes?: readonly QuorumNode[];
@@ -124,7 +124,7 @@ function injectors(
     return rule === null ? new CallFault(on(fault)) : new PlaceFault({ ...on(fault), rule, traps: parts.traps });
   };
   return {
-    partition: (fault) => new PartitionFault(fault, links),
+    partition: (fault) => new PartitionFault(fault, links, parts.system?.portOf),
     kill: (fault) => {
       const { silence, move } = parts.networks ?? {};
       if (fault.variant === undefined) return new KillFault(on(fault));

@@ -1,6 +1,7 @@
 import { seededRng, UsageError } from '#foundation';
 import type { ClockMode } from '#interfaces';
 import {
+  type CutPort,
   clockModeFor,
   type FaultNames,
   FaultPlanError,
@@ -48,6 +49,7 @@ export function planFaults(
       requireCapabilities(system, needs, `--nemesis ${spec.text}`);
       if (spec.kind === 'quorum' && spec.variants?.includes('scenes') === true)
         requireCapabilities(system, ['gate'], `--nemesis ${spec.text}`);
+      if (spec.target?.kind === 'link') checkPort(spec.target.port, system);
       const objection = spec.kind === 'own' ? (customFaults[spec.name] ?? null) : null;
       if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
     }
@@ -90,6 +92,13 @@ export function planFaults(
     if (error instanceof FaultPlanError) throw new UsageError(`--nemesis: ${error.message}`); // contains the cause
     throw error;
   }
+}
+
+/** @throws UsageError unless each node that a partition names with this port can have it */
+export function checkPort(port: CutPort | undefined, { name, portOf }: SystemPlan<unknown>): void {
+  if (port === undefined) return;
+  if (portOf === undefined) throw new UsageError(`a partition of ${name} takes no port; leave out ":${port.name}".`);
+  for (const node of port.of) portOf(node, port.name);
 }
 
 /** @throws UsageError */

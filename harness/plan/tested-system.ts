@@ -110,6 +110,8 @@ export type SystemPlan<Own> = Readonly<{
   nodesMax?: number;
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
+  /** As in `System`. */
+  portOf?: System['portOf'];
   /** The operator actions of its definition, each with its usual target; null: any. */
   actions?: Readonly<Record<string, 'leader' | null>>;
   /** The custom faults of its definition, each with the reason why it cannot work with these settings, or null. */

@@ -10,6 +10,7 @@ import {
   hitLinks,
   hitNodes,
   isAllowed,
+  namesLinks,
   peersOf,
   placeFault,
   placeOutcomes,
@@ -17,10 +18,10 @@ import {
   targetWords,
   zonesOfRun,
 } from '#nemesis';
-import { planFaults } from '../plan/plan-faults.ts';
+import { checkPort, planFaults } from '../plan/plan-faults.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
 import { readPlace } from '../retest/reach/written-place.ts';
-import { type Aim, aimOf, type Cast, isName, linksOf, nodeOf, nodesOf, shapes, wordsOf } from './targets.ts';
+import { type Aim, aimOf, type Cast, isName, linksOf, nodeOf, nodesOf, portOf, shapes, wordsOf } from './targets.ts';
 import type { WrittenStep } from './test-file.ts';
 
 /** `zones`: the value of `--zones`. `hasWindows`: the schedule is not dense, so its only anchor is the leader. */
@@ -120,20 +121,24 @@ function partOf(text: string, setting: FaultSetting): Part {
   if (target === undefined) return { entry: text, words: null };
   if (hasWindows && wordsOf(target).includes('leader') && (target === 'leader' || /^(link|connection)/.test(head)))
     return { entry: `${head}${sign}leader`, words: null };
-  const isDrawn = /^zone\b/.test(target) || /^[^\s>]+:(leader|majority|minority)$/.test(target);
+  const isDrawn = /^zone\b/.test(target) || /^[^\s<>|]+:(leader|majority|minority)$/.test(target);
   if (isDrawn || (target !== 'leader' && targetWords.some((word) => word === target)))
     return { entry: text, words: null };
-  const first = target.includes('>') ? nodes[0] : nodesOf(wordsOf(target)[0] ?? '', setting)[0];
+  const first = namesLinks(target) ? nodes[0] : nodesOf(wordsOf(target)[0] ?? '', setting)[0];
   return { entry: `${head === 'partition' ? 'partition:isolate' : head}${sign}${first}`, words: target };
 }
 
-function onTarget(fault: Fault, words: string, cast: Cast): Fault {
+function onTarget(fault: Fault, words: string, cast: FaultSetting): Fault {
+  const port = namesLinks(words) ? portOf(words, cast) : undefined;
+  if (port !== undefined && fault.kind !== 'partition')
+    throw new UsageError(`"${words}": only partition takes a port; leave out ":${port.name}".`);
+  checkPort(port, cast.system);
   if ('links' in fault) return { ...fault, links: linksOf(words, cast) };
-  if (words.includes('>')) {
+  if (namesLinks(words)) {
     if (!('grudge' in fault)) throw new UsageError(`"${words}": only partition, link and connection can hit links.`);
     const grudge = linksOf(words, cast);
     const isMutual = grudgeLinks(grudge).every(({ from, to }) => grudge[from]?.includes(to));
-    return { ...fault, variant: isMutual ? 'bridge' : 'deaf', grudge };
+    return { ...fault, variant: isMutual ? 'bridge' : 'deaf', grudge, ...(port !== undefined && { port }) };
   }
   const victims = [...new Set(wordsOf(words).flatMap((word) => nodesOf(word, cast)))];
   if ('grudge' in fault) {

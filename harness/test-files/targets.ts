@@ -1,7 +1,19 @@
 /** The targets of a step, in words that hold for any seed. A dense plan names a stand-in in place of the node at which it is aimed. */
 import { nearestWord, UsageError } from '#foundation';
 import type { Grudge, NodesInRoles } from '#interfaces';
-import { aimedGrudge, clientsSender, type FaultStep, grudgeLinks, type Link, peersOf } from '#nemesis';
+import {
+  aimedGrudge,
+  allLinkSides,
+  type CutPort,
+  clientsSender,
+  type FaultStep,
+  grudgeLinks,
+  type Link,
+  namesLinks,
+  peersOf,
+  type Side,
+  wordsOfTarget,
+} from '#nemesis';
 
 export type Aim = FaultStep['aim'];
 
@@ -65,30 +77,48 @@ export function aimOf(words: readonly string[]): Aim {
   return words.some((word) => /^(same|other\d*)$/.test(word)) ? 'same' : undefined;
 }
 
-export function wordsOf(target: string): readonly string[] {
-  return target.split(/[\s<>]+/).filter((word) => word !== '');
-}
+export const wordsOf: (target: string) => readonly string[] = wordsOfTarget;
 
 /**
  * The links of a target: `a>b` is one, `a<>b` two, `*` stands for each other node, and a role for all its nodes. Plain nodes give
  * their links to the rest.
- * @throws UsageError
+ * @throws UsageError, FaultPlanError
  */
 export function linksOf(target: string, cast: Cast): Grudge {
-  const { nodes } = cast;
-  const ends = (word: string): readonly string[] =>
-    word === '*' ? nodes : word === clientsSender ? [word] : nodesOf(word, cast);
-  const all = (word: string): readonly string[] => cast.roles?.find(({ name }) => name === word)?.nodes ?? ends(word);
-  if (!target.includes('>')) return aimedGrudge('isolate', nodes, wordsOf(target).flatMap(ends));
-  const links = target.split(/\s+/).flatMap((text): readonly Link[] => {
-    const [, one, arrow, other] = /^([^<>]+)(<?>)([^<>]+)$/.exec(text) ?? [];
-    if (one === undefined || other === undefined || (one === other && (one === '*' || all(one).length === 1)))
-      throw new UsageError(`"${text}" is not a link; write one such as leader>follower1.`);
-    const forth = all(one).flatMap((from) => all(other).flatMap((to) => (from === to ? [] : { from, to })));
-    return arrow === '>' ? forth : [...forth, ...forth.map(({ from, to }) => ({ from: to, to: from }))];
+  if (!namesLinks(target))
+    return aimedGrudge(
+      'isolate',
+      cast.nodes,
+      wordsOf(target).flatMap((word) => endsOf(word, cast)),
+    );
+  const links = allLinkSides(target).flatMap(({ from: one, to: other, isMutual }): readonly Link[] => {
+    const forth = sideOf(one, cast).flatMap((from) =>
+      sideOf(other, cast).flatMap((to) => (from === to ? [] : { from, to })),
+    );
+    const isSame = one.words.join() === other.words.join();
+    if (isSame && (forth.length === 0 || one.words.includes('*')))
+      throw new UsageError(`"${target}" is not a link; write one such as leader>follower1.`);
+    return isMutual ? [...forth, ...forth.map(({ from, to }) => ({ from: to, to: from }))] : forth;
   });
   const byReceiver = [...Map.groupBy(links, ({ to }) => to)];
   return Object.fromEntries(byReceiver.map(([to, own]) => [to, [...new Set(own.map(({ from }) => from))]]));
+}
+
+/** The port that a target with links names; undefined: none. @throws UsageError, FaultPlanError */
+export function portOf(target: string, cast: Cast): CutPort | undefined {
+  const sides = allLinkSides(target).flatMap(({ from, to }) => [from, to].filter(({ port }) => port !== null));
+  const name = sides[0]?.port ?? null;
+  if (name === null) return undefined;
+  if (wordsOf(target).includes(clientsSender)) throw new UsageError(`"${target}": a port works only between nodes.`);
+  return { name, of: [...new Set(sides.flatMap((side) => sideOf(side, cast)))] };
+}
+
+function sideOf({ words }: Side, cast: Cast): readonly string[] {
+  return words.flatMap((word) => cast.roles?.find(({ name }) => name === word)?.nodes ?? endsOf(word, cast));
+}
+
+function endsOf(word: string, cast: Cast): readonly string[] {
+  return word === '*' ? cast.nodes : word === clientsSender ? [word] : nodesOf(word, cast);
 }
 
 export const shapes = ['isolate', 'deaf', 'mute', 'clients'] as const;
@@ -126,20 +156,27 @@ export function wordsFor(
 }
 
 /** The text that `linksOf` reads. */
-export function linksText(grudge: Grudge, cluster: NodesInRoles, wordOf: (node: string) => string): string {
-  const { shape, victims = [] } = shapeOf(grudge, cluster.nodes) ?? {};
+export function linksText(
+  grudge: Grudge,
+  cluster: NodesInRoles,
+  wordOf: (node: string) => string,
+  port?: CutPort,
+): string {
+  const { shape, victims = [] } = (port === undefined && shapeOf(grudge, cluster.nodes)) || {};
   const named = (): string => wordsFor(victims, cluster, wordOf).join(' ');
   if (shape === 'isolate') return named();
   if (victims.length === 1 && shape !== 'clients') return shape === 'deaf' ? `*>${named()}` : `${named()}>*`;
   const isCut = (from: string, to: string): boolean => grudge[to]?.includes(from) === true;
+  const portAt = (node: string): string => (port?.of.includes(node) === true ? `:${port.name}` : '');
   // The nodes of a role that have the same links are one end.
   const endOf = (node: string): string => {
     const isAlike = (peer: string): boolean =>
+      portAt(peer) === portAt(node) &&
       [clientsSender, ...cluster.nodes].every(
         (end) => isCut(end, peer) === isCut(end, node) && isCut(peer, end) === isCut(node, end),
       );
     const role = cluster.roles?.find(({ nodes }) => nodes.length > 1 && nodes.includes(node) && nodes.every(isAlike));
-    return role?.name ?? wordOf(node);
+    return `${role?.name ?? wordOf(node)}${portAt(node)}`;
   };
   const texts = grudgeLinks(grudge).flatMap(({ from, to }) => {
     const isMutual = isCut(to, from);

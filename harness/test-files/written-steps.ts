@@ -155,9 +155,11 @@ function ofFault(fault: Fault, cluster: NodesInRoles, wordOf: (node: string) => 
   const on = (some: readonly string[]): string =>
     some.length === nodes.length ? 'all' : wordsFor(some, cluster, wordOf).join(' ');
   if ('grudge' in fault) {
-    const found = shapeOf(fault.grudge, nodes);
+    const found = fault.port === undefined ? shapeOf(fault.grudge, nodes) : null;
     const rest =
-      found === null ? `@${linksText(fault.grudge, cluster, wordOf)}` : `:${found.shape}@${on(found.victims)}`;
+      found === null
+        ? `@${linksText(fault.grudge, cluster, wordOf, fault.port)}`
+        : `:${found.shape}@${on(found.victims)}`;
     return { fault: `partition${rest}` };
   }
   if ('links' in fault) {

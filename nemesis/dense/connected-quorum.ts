@@ -42,7 +42,8 @@ export function votesOf(group: readonly string[], cluster: NodesInRoles): number
  */
 export function connectedQuorum(state: ClusterState, quorums: QuorumFamily): readonly string[] | null {
   const { nodes, faults } = state;
-  if (faults.some(({ kind }) => faultTraits(kind).sort !== 'removing')) return null;
+  if (faults.some((fault) => faultTraits(fault.kind).sort !== 'removing' || effectOf(fault).isUnsteady === true))
+    return null;
   const isWhole = (group: readonly string[]): boolean =>
     group.every((node) => [clientsSender, ...group].every((other) => hears(faults, node, other)));
   const isQuorum = (group: readonly string[]): boolean =>

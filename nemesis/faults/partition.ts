@@ -2,12 +2,12 @@ import { assertNever } from '#foundation';
 import type { Grudge, Rng } from '#interfaces';
 import { exposedNodes } from '../exposed-nodes.ts';
 import {
+  bothWays,
   bridge,
   cutClients,
   deafen,
   grudgeEnds,
   grudgeLinks,
-  grudgeOf,
   halves,
   isolate,
   majoritiesRing,
@@ -15,11 +15,11 @@ import {
   randomHalves,
 } from '../grudge.ts';
 import { partitionText } from '../partition-text.ts';
-import { drawVictims, printTarget } from '../target.ts';
+import { type CutPort, drawVictims, printTarget } from '../target.ts';
 import type { ClusterShape, FaultEntry, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
-type Partition = Readonly<{ kind: 'partition'; variant: string; grudge: Grudge }>;
+type Partition = Readonly<{ kind: 'partition'; variant: string; grudge: Grudge; port?: CutPort }>;
 type OnLeader = Readonly<{ on: 'leader'; kind: 'partition'; variant: AimedVariant }>;
 
 const variants = ['isolate', 'halves', 'random-halves', 'ring', 'bridge', 'deaf', 'mute', 'clients'] as const;
@@ -71,19 +71,26 @@ export const partition: FaultType<Partition, OnLeader> = {
     return targetDeck(cards, cluster, rng);
   },
   onLeader: ({ kind, variant }, leader, nodes) => ({ kind, variant, grudge: aimedGrudge(variant, nodes, [leader]) }),
-  describe: ({ variant, grudge }) => {
+  describe: ({ variant, grudge, port }) => {
+    const only = port === undefined ? '' : `, only ${portText(port.name)} of ${port.of.join(' ')}`;
     const links = grudgeLinks(grudge).map(({ from, to }) => `${from}→${to}`);
     return {
       text: `partition ${variant}`,
-      targets: partitionText(grudge),
+      targets: `${partitionText(grudge)}${only}`,
       lanes: Object.entries(grudge)
         .filter(([, senders]) => senders.length > 0)
-        .map(([node, senders]) => ({ nodes: [node], words: `receives nothing from ${senders.join(', ')}` })),
-      lines: [{ nodes: grudgeEnds(grudge), words: `cut off: ${links.join(' ')}` }],
+        .map(([node, senders]) => ({ nodes: [node], words: `receives nothing from ${senders.join(', ')}${only}` })),
+      lines: [{ nodes: grudgeEnds(grudge), words: `cut off: ${links.join(' ')}${only}` }],
     };
   },
-  effect: ({ grudge }) => ({ cut: grudge }),
+  // Nobody knows what the nodes can still do through their other ports.
+  effect: ({ grudge, port }) => (port === undefined ? { cut: grudge } : { isUnsteady: true }),
 };
+
+/** For example `port 5432`. The name `port` stands for the one that has no other. */
+export function portText(name: string): string {
+  return name === 'port' ? 'the main port' : `port ${name}`;
+}
 
 function cardsOf(
   variant: Variant,
@@ -108,8 +115,15 @@ function cardsOf(
   }
   if (entry.target?.kind === 'link') {
     const { target } = entry;
-    const grudge = variant === 'isolate' ? bothWays(target.links, nodes) : target.links;
-    return [{ target, rank, draw: () => planned(printTarget(target), grudge) }];
+    const { links, isMutual, port } = target;
+    // A dense run draws a variant too, but the target says the direction.
+    const fault: Partition = {
+      kind,
+      variant: isMutual ? 'isolate' : variant === 'mute' ? 'mute' : 'deaf',
+      grudge: isMutual ? bothWays(links, nodes) : links,
+      ...(port !== undefined && { port }),
+    };
+    return [{ target, rank, draw: () => ({ on: 'nodes', target: printTarget(target), fault }) }];
   }
   return targetsOf(entry, ['one', 'minority', 'leader'], cluster, variant).map((target) => ({
     target,
@@ -120,11 +134,6 @@ function cardsOf(
       return planned(printTarget(target), aimedGrudge(variant, nodes, victims));
     },
   }));
-}
-
-function bothWays(links: Grudge, nodes: readonly string[]): Grudge {
-  const isCut = (from: string, to: string): boolean => links[to]?.includes(from) === true;
-  return grudgeOf(nodes.map((node) => [node, nodes.filter((other) => isCut(node, other) || isCut(other, node))]));
 }
 
 function isAimed(variant: Variant): variant is AimedVariant {

@@ -45,12 +45,13 @@ export class ConnectionTrouble {
     if (!this.#resets && this.#hit.has(receiver)) return 'hold';
     if (kind !== 'DATA' || receiver.isClosed) return 'pass';
     const isFirst = !this.#hitRoutes.has(route);
+    const isOpen = route.isOpen(receiver.peer.address, receiver.address);
     if (this.#variant === 'reset') {
-      const isReset = route.isOpen && (isFirst || this.#rng.fraction() < this.#resetChance);
+      const isReset = isOpen && (isFirst || this.#rng.fraction() < this.#resetChance);
       return isReset ? this.#strike(receiver, route, this.#rng.pick(['reset-before', 'reset-after'])) : 'pass';
     }
     if (!isFirst) return 'pass';
-    if (this.#variant === 'lose') return route.isOpen ? this.#strike(receiver, route, 'reset-before') : 'pass';
+    if (this.#variant === 'lose') return isOpen ? this.#strike(receiver, route, 'reset-before') : 'pass';
     if (this.#variant === 'overtake') {
       const delayNs = Math.round(drawBetween(this.#rng, overtakeNs));
       this.#world.agenda.after(delayNs, () => this.#hasEnded || receiver.peer.sever());

@@ -49,14 +49,14 @@ export function multicastRefusal(thread: Thread): Error {
 
 /** `arrive` runs for each copy that gets through, and returns whether a socket took it. */
 function transmit(ends: readonly [Endpoint, Endpoint], kind: PacketKind, data: Buffer, arrive: () => boolean): void {
-  const [{ host: from }, { host: to, address }] = ends;
+  const [{ host: from, address: source }, { host: to, address }] = ends;
   const { agenda, network, trace, inspector } = from.world;
   const route = network.route(from, to);
   trace.addPacket(from, to, kind, data);
   from.world.chatter.notePacket(from, to, data.length);
   const captured = inspector?.capture?.packet(kind, ends, data, { write: inspector.lastWriteOf(ends[0]) });
   const note = (fate: Fate): void => inspector?.capture?.fate(captured, fate);
-  const passes = (): boolean => route.admits() && !to.formerIps.has(address.ip);
+  const passes = (): boolean => route.admits(source, address) && !to.formerIps.has(address.ip);
   if (!passes()) return note('cut');
   const deliver = (): void => note(passes() ? (arrive() ? 'delivered' : 'closed') : 'cut');
   if (kind === 'UDP' && network.isGated(from, to)) {

@@ -11,7 +11,7 @@ import { ConnectionEnd } from './connection-end.ts';
 import { Conversation } from './exchanges.ts';
 import { Inbox } from './inbox.ts';
 import { Ports } from './ports.ts';
-import { Route } from './route.ts';
+import { type PortCut, Route } from './route.ts';
 import { Socket } from './socket.ts';
 
 export type SocketKind = Readonly<{ family: number; isDatagram: boolean }>;
@@ -68,9 +68,14 @@ export class Network {
   }
 
   /** Tries a link with a packet, which is delivered in the same way as those of programs. */
-  passes(from: Host, to: Host, { heedsDarkness = false }: Readonly<{ heedsDarkness?: boolean }> = {}): boolean {
-    const endOn = (host: Host): ConnectionEnd => new ConnectionEnd(-1, host, { ip: 0, port: 0 });
-    return endOn(to).isReachedFrom(endOn(from), heedsDarkness);
+  passes(
+    from: Host,
+    to: Host,
+    { port, heedsDarkness = false }: Readonly<{ port?: PortCut; heedsDarkness?: boolean }>,
+  ): boolean {
+    const endOn = (host: Host, at: 'from' | 'to'): ConnectionEnd =>
+      new ConnectionEnd(-1, host, { ip: 0, port: port?.at === at ? port.id : 0 });
+    return endOn(to, 'to').isReachedFrom(endOn(from, 'from'), heedsDarkness);
   }
 
   /** Null: it is a real socket, such as one half of a pair, or no socket. */

@@ -1,8 +1,13 @@
-import type { Rng } from '#foundation';
+import { invariant, type Rng } from '#foundation';
 import type { BadLinks, Link } from '#nemesis';
 import { MS, US } from '../linux.ts';
+import type { NumberedLink } from '../protocol.ts';
+import type { Address } from './addresses.ts';
 import type { ConnectionTrouble } from './connection-trouble.ts';
 import { segmentsOf } from './segments.ts';
+
+/** The only port that a cut concerns; undefined: all. */
+export type PortCut = NumberedLink['port'];
 
 const headerBytes = 40;
 const troubleNsMax = 6000 * MS;
@@ -28,7 +33,7 @@ export class Route {
   readonly #badLinks: BadLinks;
   readonly #baseNs: number;
   readonly #isLocal: boolean;
-  #cuts = 0;
+  readonly #cuts: PortCut[] = [];
   #lastDatagramNs = 0;
 
   constructor(link: Link, rng: Rng, badLinks: BadLinks) {
@@ -39,26 +44,25 @@ export class Route {
     this.#baseNs = this.#isLocal ? 20 * US : this.#rng.int(200 * US, 2200 * US);
   }
 
-  get isCut(): boolean {
-    return this.#cuts > 0;
+  /** For packets from the port of `from` to that of `to`. */
+  isOpen(from: Address, to: Address): boolean {
+    return !this.#isCut(from, to) && !this.isDark;
   }
 
-  get isOpen(): boolean {
-    return !this.isCut && !this.isDark;
+  cut(port?: PortCut): void {
+    if (this.#cuts.push(port) === 1) this.held = 0;
   }
 
-  cut(): void {
-    if (this.#cuts++ === 0) this.held = 0;
+  restore(port?: PortCut): void {
+    const index = this.#cuts.findIndex((cut) => cut?.at === port?.at && cut?.id === port?.id);
+    invariant(index >= 0, 'only a link that is cut is restored');
+    this.#cuts.splice(index, 1);
   }
 
-  restore(): void {
-    this.#cuts -= 1;
-  }
-
-  /** Whether a packet gets through now. */
-  admits(): boolean {
-    if (this.isCut) this.held += 1;
-    return this.isOpen;
+  /** Whether such a packet gets through now. */
+  admits(from: Address, to: Address): boolean {
+    if (this.#isCut(from, to)) this.held += 1;
+    return this.isOpen(from, to);
   }
 
   /** `isIdle`: no earlier data of the connection is on its way. */
@@ -86,6 +90,11 @@ export class Route {
     this.#lastDatagramNs = Math.max(this.#lastDatagramNs, nowNs + Math.round(this.#usualNs()));
     const delaysMs = this.#badLinks.delaysOf(this.#link, () => sizeBytes + headerBytes, nowNs / MS) ?? [0];
     return delaysMs.map((delayMs) => this.#lastDatagramNs - nowNs + Math.round(delayMs * MS));
+  }
+
+  #isCut(from: Address, to: Address): boolean {
+    if (this.#cuts.length === 0) return false;
+    return this.#cuts.some((cut) => cut === undefined || cut.id === (cut.at === 'from' ? from : to).port);
   }
 
   /** Once or twice the base delay. One packet in 200 between two hosts takes up to 30 ms more. */

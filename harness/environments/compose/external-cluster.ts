@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
-import type { ExternalNodes, LinkObservation } from '#interfaces';
-import { clientsSender, type Link, rolesOf } from '#nemesis';
+import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
+import { clientsSender, rolesOf } from '#nemesis';
 import type { NodeNetworks } from '../../injectors/node-networks.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
@@ -137,7 +137,7 @@ class ExternalLinks extends LinkFilter {
   }
 
   /** Nothing passes on a link of a stopped container. Its rules are restored when it starts. */
-  override async observe(links: readonly Link[]): Promise<readonly LinkObservation[]> {
+  override async observe(links: readonly CutLink[]): Promise<readonly LinkObservation[]> {
     const runs = (end: string): boolean => end === clientsSender || this.holderOf(end).address !== '';
     const dialled = links.filter(({ from, to }) => runs(from) && runs(to));
     const seen = await super.observe(dialled);

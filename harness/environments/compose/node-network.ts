@@ -163,8 +163,8 @@ export class NodeNetwork implements FilteredNetwork {
     return (await this.#ask((agent) => agent.connectedPeers())) ?? [];
   }
 
-  async dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
-    return (await this.#ask((agent) => agent.dial(host, port, timeoutMs))) ?? 'silent';
+  async dial(host: string, port: number, timeoutMs: number, localPort?: number): Promise<DialOutcome> {
+    return (await this.#ask((agent) => agent.dial(host, port, timeoutMs, localPort))) ?? 'silent';
   }
 
   /** A restart may replace the agent before it answers. Then the new one is asked. */

@@ -66,8 +66,8 @@ export class FilterAgent<More = never> {
   }
 
   /** Opens and closes a connection from the node's network. @throws OperatingError HOLDER_FAILED */
-  async dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
-    const outcome = await this.ask({ kind: 'dial', host, port, timeoutMs });
+  async dial(host: string, port: number, timeoutMs: number, localPort?: number): Promise<DialOutcome> {
+    const outcome = await this.ask({ kind: 'dial', host, port, timeoutMs, localPort });
     return outcome === 'connected' || outcome === 'refused' ? outcome : 'silent';
   }
 

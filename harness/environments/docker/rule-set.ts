@@ -1,3 +1,4 @@
+import type { CutLink } from '#interfaces';
 import { clientsSender } from '#nemesis';
 
 export type RuleSetRequest = Readonly<{
@@ -5,6 +6,8 @@ export type RuleSetRequest = Readonly<{
   peers: Readonly<Record<string, string>>;
   /** Senders whose messages are dropped: peers, or `clients`. */
   cutSenders: readonly string[];
+  /** The links to the node that are cut only at a port (default: none). */
+  cutPorts?: readonly CutLink[];
   /** The ports of the links; null: a link is everything that comes from its sender. */
   ports: Readonly<{ peer: number; client: number }> | null;
   /** What happens to the TCP packets of the node for its peers. `reset` also ends the socket that sends one. Absent: they pass. */
@@ -22,6 +25,8 @@ export type LinkCounters = Readonly<{ passed: number; dropped: number; probes?: 
 export const probePort = 9;
 /** Probes of bad links dial this unassigned port. A bad link disturbs them, unlike those to `probePort`. */
 export const badLinkProbePort = 8;
+/** The probes of a single port come from these ports, which lie above the ephemeral ones of Linux. */
+export const probeSources = { first: 61_000, count: 1000 } as const;
 /** The packets that `silence` has dropped are counted under this name, which no node can have. */
 export const silenceCounter = '(silence)';
 
@@ -36,7 +41,25 @@ export function ruleSet(request: RuleSetRequest): string {
   const tunnel = tunnelPort === null ? [] : [`-A INPUT -p udp --dport ${tunnelPort} -j ACCEPT`];
   const control = controlPort === null ? [] : [`-A INPUT -p tcp --dport ${controlPort} -j ACCEPT`];
   const chains = ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `:${chain} ACCEPT [0:0]`);
-  return `${['*filter', ...chains, ...tunnel, ...control, ...silenceRules(request), ...rules, 'COMMIT'].join('\n')}\n`;
+  return `${['*filter', ...chains, ...tunnel, ...control, ...silenceRules(request), ...portRules(request), ...rules, 'COMMIT'].join('\n')}\n`;
+}
+
+/** The name under which the receiver counts the packets of a link. */
+export function counterName({ from, port }: CutLink): string {
+  return port === undefined ? from : `${from}:${port.at}:${port.id}`;
+}
+
+/** A link that is cut as a whole has to count all its packets, so it gets none of these. */
+function portRules({ peers, cutSenders, cutPorts = [] }: RuleSetRequest): readonly string[] {
+  const probes = `${probeSources.first}:${probeSources.first + probeSources.count - 1}`;
+  return cutPorts.flatMap((link) => {
+    const { from, port } = link;
+    if (port === undefined || cutSenders.includes(from)) return [];
+    const [own, other] = port.at === 'to' ? ['--dport', '--sport'] : ['--sport', '--dport'];
+    const rule = (protocol: string, counter: string, more = ''): string =>
+      `-A INPUT -s ${peers[from]} -p ${protocol} ${own} ${port.id}${more} -m comment --comment ${counter}:${counterName(link)} -j DROP`;
+    return [rule('tcp', 'probes', ` ${other} ${probes}`), rule('tcp', 'dropped'), rule('udp', 'dropped')];
+  });
 }
 
 /** The probes of partitions pass. So do datagrams, because their sender would get an error. */

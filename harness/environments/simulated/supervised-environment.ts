@@ -64,6 +64,10 @@ export class SupervisedEnvironment implements Environment {
     if (events === null)
       throw new UsageError(`this command cannot simulate ${system.name}; use --environment process or docker.`);
     const ports = new Map(setup && nodes.map((node, index) => [node, portsOf(index, setup.portNames ?? [])]));
+    const numberOf = (node: string, name: string): number => {
+      const { port, named } = ports.get(node) as SupervisedPorts;
+      return named[name] ?? port;
+    };
     const delays = linkDelays(nodes, place);
     const create = async (_: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources> => {
       const all = [...ports].map(([node, { port, named }]) => [node, [port, ...Object.values(named)]] as const);
@@ -77,7 +81,7 @@ export class SupervisedEnvironment implements Environment {
         isVirtual: true,
         ...(ask('isCapturing') && { capture: (message) => ask('captureMessage', message) }),
       });
-      const { clients, ...members }: Members =
+      const { clients = [], ...members }: Members =
         setup === undefined
           ? await imageNodes(system, { events, readyTimeoutMs, assertions }, signal)
           : {
@@ -89,7 +93,7 @@ export class SupervisedEnvironment implements Environment {
       ask('beginHistory'); // the cluster starts its clock next
       return {
         ...members,
-        links: router ?? supervisedLinks(clients),
+        links: router ?? supervisedLinks(clients, numberOf),
         router,
         listeners: events.listeners,
         interferences: supervisedInterferences,

@@ -1,21 +1,32 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
-import type { CuttableLinks, Interferences, MessageGate, NodeCalls, Traps } from '#interfaces';
-import { clientsSender, type Link } from '#nemesis';
-import { ask, type DiskTrouble, nodePlaces } from '#simulator';
+import type { CutLink, CuttableLinks, Interferences, MessageGate, NodeCalls, Traps } from '#interfaces';
+import { clientsSender } from '#nemesis';
+import { ask, type DiskTrouble, type NumberedLink, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../../injectors/clock/index.ts';
 import { type FaultyDisk, tryWrite } from '../../injectors/disk/index.ts';
 import type { PacketLinks, TroubledLinks } from '../../injectors/links/link-fault.ts';
 import type { ControllerEvents } from './controller-events.ts';
 
-/** `clients`: the services that a cut of the clients hits too. */
-export function supervisedLinks(clients: readonly string[] = []): CuttableLinks {
+/** `clients`: the services that a cut of the clients hits too. `numberOf`: the number of a port that a program knows by name. */
+export function supervisedLinks(
+  clients: readonly string[],
+  numberOf: (node: string, name: string) => number,
+): CuttableLinks {
+  const numbered = ({ port, ...link }: CutLink): NumberedLink =>
+    port === undefined
+      ? link
+      : { ...link, port: { ...port, id: typeof port.id === 'number' ? port.id : numberOf(link[port.at], port.id) } };
   const hostsOf = (end: string): readonly string[] => (end === clientsSender ? [end, ...clients] : [end]);
-  const between = (links: readonly Link[]): readonly Link[] =>
-    links.flatMap((link) =>
-      hostsOf(link.from).flatMap((from) => hostsOf(link.to).flatMap((to) => (from === to ? [] : { from, to }))),
-    );
-  const cuts = new Map<object, readonly Link[]>();
+  const between = (links: readonly CutLink[]): readonly NumberedLink[] =>
+    links
+      .map(numbered)
+      .flatMap((link) =>
+        hostsOf(link.from).flatMap((from) =>
+          hostsOf(link.to).flatMap((to) => (from === to ? [] : { ...link, from, to })),
+        ),
+      );
+  const cuts = new Map<object, readonly NumberedLink[]>();
   return {
     cut: async (owner, links) => {
       cuts.set(owner, between(links));
@@ -25,7 +36,7 @@ export function supervisedLinks(clients: readonly string[] = []): CuttableLinks 
       ask('restore', cuts.get(owner) ?? []);
       cuts.delete(owner);
     },
-    observe: async (links) => ask('passes', links).map((passes) => (passes ? 'passes' : 'cut')),
+    observe: async (links) => ask('passes', links.map(numbered)).map((passes) => (passes ? 'passes' : 'cut')),
     // There is no way past a link.
     traffic: async (links) => ({
       stopped: ask('held', between(links)).reduce((sum, held) => sum + held, 0),

@@ -1,16 +1,17 @@
-import type { ActiveFault, CuttableLinks, Fault, LinkObservation, ProbeResult } from '#interfaces';
-import { grudgeLinks, type Link } from '#nemesis';
+import { invariant } from '#foundation';
+import type { ActiveFault, CutLink, CuttableLinks, Fault, LinkObservation, ProbeResult, System } from '#interfaces';
+import { grudgeLinks } from '#nemesis';
 
 /** Cuts the links of a grudge. The proof is that each link was used and let nothing pass, and that the nodes tried to use one. */
 export class PartitionFault implements ActiveFault {
   readonly fault: Extract<Fault, { kind: 'partition' }>;
-  readonly #cut: readonly Link[];
+  readonly #cut: readonly CutLink[];
   readonly #links: CuttableLinks;
   #hasStoppedTraffic = false;
 
-  constructor(fault: Extract<Fault, { kind: 'partition' }>, links: CuttableLinks) {
+  constructor(fault: Extract<Fault, { kind: 'partition' }>, links: CuttableLinks, portOf?: System['portOf']) {
     this.fault = fault;
-    this.#cut = grudgeLinks(fault.grudge);
+    this.#cut = cutLinks(fault, portOf);
     this.#links = links;
   }
 
@@ -45,6 +46,16 @@ export class PartitionFault implements ActiveFault {
   async heal(): Promise<void> {
     await this.#links.restore(this, this.#cut);
   }
+}
+
+function cutLinks({ grudge, port }: PartitionFault['fault'], portOf: System['portOf']): readonly CutLink[] {
+  if (port === undefined) return grudgeLinks(grudge);
+  invariant(portOf !== undefined, 'the plan has checked that partitions take a port');
+  return grudgeLinks(grudge).flatMap((link) =>
+    (['from', 'to'] as const)
+      .filter((at) => port.of.includes(link[at]))
+      .map((at) => ({ ...link, port: { at, id: portOf(link[at], port.name) } })),
+  );
 }
 
 function listing(what: string, names: readonly string[]): readonly string[] {

@@ -1,5 +1,5 @@
 import type { Fault, WindowFault } from '#interfaces';
-import { describeFault, faultTraits, hitLinks, placeText } from '#nemesis';
+import { describeFault, faultTraits, hitLinks, placeText, portText } from '#nemesis';
 
 /** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
 export type NodeWords = (nodes: readonly string[]) => string;
@@ -18,6 +18,10 @@ export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false
   if (fault.kind === 'action' || fault.kind === 'own')
     return `the action "${fault.name}" on ${who(fault.nodes)}${'other' in fault && fault.other !== undefined ? `, with ${who([fault.other])} as the other node` : ''}`;
   if (fault.kind === 'clock') return `a wrong clock on ${who(Object.keys(fault.skews))}`;
+  if (fault.kind === 'partition' && fault.port !== undefined) {
+    const { port, ...whole } = fault;
+    return `${faultPhrase(whole, who, true)}, only at ${portText(port.name)} of ${who(port.of)}`;
+  }
   const sides = hasRoles ? sidesOf(fault) : null;
   if (sides?.isMutual === true && fault.kind === 'partition')
     return `a partition that cuts ${who(sides.from)} off from ${who(sides.to)}`;

@@ -11,7 +11,7 @@ export async function performOnNetwork(request: HolderRequest, packetFilter: str
     case 'counters':
       return run(`iptables-${packetFilter}-save`, ['--counters', '--table', 'filter'], '');
     case 'dial':
-      return dial(request.host, request.port, request.timeoutMs);
+      return dial(request);
     case 'ports':
       return listeningPorts();
     case 'peers':
@@ -65,9 +65,9 @@ async function tcpTables(): Promise<string> {
   return (await Promise.all(tables)).join('\n');
 }
 
-function dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
+function dial({ host, port, timeoutMs, localPort }: Extract<HolderRequest, { kind: 'dial' }>): Promise<DialOutcome> {
   return new Promise((resolve) => {
-    const socket = connect({ host, port });
+    const socket = connect({ host, port, ...(localPort !== undefined && { localPort }) });
     const end = (outcome: DialOutcome): void => {
       clearTimeout(timer);
       socket.destroy();

@@ -5,7 +5,14 @@ export type PacketFilter = 'nft' | 'legacy';
 export type HolderRequest =
   | Readonly<{ id: number; kind: 'rules'; ruleSet: string }>
   | Readonly<{ id: number; kind: 'counters' }>
-  | Readonly<{ id: number; kind: 'dial'; host: string; port: number; timeoutMs: number }>
+  | Readonly<{
+      id: number;
+      kind: 'dial';
+      host: string;
+      port: number;
+      timeoutMs: number;
+      localPort?: number | undefined;
+    }>
   | Readonly<{ id: number; kind: 'ports' | 'peers' }>;
 
 /** `connected` and `refused`: packets passed in both directions; `silent`: there was no response in time. */

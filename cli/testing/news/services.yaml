@@ -1,0 +1,9 @@
+compose: compose.yaml
+roles:
+  hub: {}
+  api: { clients: true }
+promisesRecovery: true
+startSeconds: 10
+alarms: [PANIC]
+operations: { ask: GET /news }
+eventually: "true"
