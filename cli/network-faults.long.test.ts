@@ -26,7 +26,7 @@ describe('programs', { tags: ['python3'] }, () => {
     onePort,
     ['deaf', 'kill@hub', valid],
     ['hasty', 'partition@api<>hub', valid],
-    ['none', 'kill:vanish@hub,kill:vanish@api,partition@api>hub:news', valid],
+    ['none', 'kill:vanish@hub,kill:vanish@api,partition@api<>hub:news', valid],
   ])('simulated, %s with %s', { tags: ['simulator'] }, (...row) => expectVerdict('programs', 'sim', row));
 
   test.each<Row>([onePort, ['none', 'partition@api>hub:news', valid]])('as processes, %s with %s', (...row) =>

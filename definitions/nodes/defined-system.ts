@@ -108,6 +108,9 @@ export function definedSystem(given: DefinedSystemParts): System {
       ...(definition.startsPrograms === true && { removed: removal.signal }),
       all: nodes,
     };
+    // A node may get clients at a new address before anybody has asked whether it is ready.
+    for (const other of place.cluster ?? [])
+      for (const known of [directory, definition.routes?.nodes]) known?.follow(other);
     return inRole(place, parts);
   };
   const refusals = new Map<string, string>();

@@ -27,3 +27,11 @@ test('a client may call a node by its name, or by any of its ports', () => {
   const said = ['n2', '127.0.0.1:101', '127.0.0.1:200', '127.0.0.1:9', 'n7'];
   expect(said.map((text) => directory.called(text)?.name)).toEqual(['n2', 'n2', 'n1', undefined, undefined]);
 });
+
+test('a node that has moved is found at both addresses', () => {
+  const moving = new NodeDirectory();
+  moving.add({ name: 'a', index: 0, address: '198.18.0.2', all });
+  for (const name of all) moving.follow({ name, index: 0, address: '198.18.0.254', all });
+  expect([moving.named('a')?.address, moving.named('b')]).toEqual(['198.18.0.254', null]);
+  expect(['198.18.0.2', '198.18.0.254'].map((host) => moving.at(host, 80)?.name)).toEqual(['a', 'a']);
+});

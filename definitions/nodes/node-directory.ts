@@ -6,10 +6,20 @@ const thisMachine = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\]|host\.do
 export class NodeDirectory {
   /** The latest entry comes last: a container may get the address that another one had. */
   readonly #nodes = new Map<string, ClusterNode>();
+  /** The names of the nodes by the addresses that they have left. A request may still be on its way there. */
+  readonly #former = new Map<string, string>();
 
   add(node: ClusterNode): void {
+    const { address = node.address } = this.#nodes.get(node.name) ?? {};
+    if (address !== node.address) this.#former.set(address, node.name);
     this.#nodes.delete(node.name);
     this.#nodes.set(node.name, node);
+  }
+
+  /** Takes the new address of a node that it knows. */
+  follow({ name, address, aliases = [] }: ClusterNode): void {
+    const known = this.#nodes.get(name);
+    if (known !== undefined && known.address !== address) this.add({ ...known, address, aliases });
   }
 
   named(name: string): ClusterNode | null {
@@ -29,7 +39,10 @@ export class NodeDirectory {
   /** The node that a client reaches at this address. Processes share their host, and differ in their ports. */
   at(host: string, port: number | null): ClusterNode | null {
     const onHost = [...this.#nodes.values()].filter(({ address }) => address === host);
-    return onHost.findLast((node) => node.port === undefined || node.port === port) ?? null;
+    return (
+      onHost.findLast((node) => node.port === undefined || node.port === port) ??
+      this.named(this.#former.get(host) ?? '')
+    );
   }
 
   /** The node that its peers know by this host and port, with the port at which a client reaches it; null: none, or several. */
