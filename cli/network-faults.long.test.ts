@@ -17,7 +17,7 @@ const onePort: Row = ['hasty', 'partition@api<>hub:7001', /^INVALID: api raised 
 const vanishing: Row = ['deaf', 'kill:vanish@hub', stuck];
 const moving: readonly Row[] = [
   ['cached', 'kill:move@hub', stuck],
-  ['none', 'kill:move@hub,kill:move@api,kill:vanish@hub,partition@hub:7001>api', valid],
+  ['none', 'kill:move@hub,kill:move@api:all,kill:move@hub:all,kill:vanish@hub,partition@hub:7001>api', valid],
 ];
 
 describe('programs', { tags: ['python3'] }, () => {

@@ -3,6 +3,8 @@ import type { FaultyNode } from './faulty-node.ts';
 import { KillFault, type KillParts } from './kill-fault.ts';
 import type { Move, NodeNetworks } from './node-networks.ts';
 
+type SeenMove = Readonly<{ isThere: boolean; text: string }>;
+
 /** Kills each node, and gives it another address, which it keeps. The proof is that of a kill, and that the network has that address. */
 export class MoveFault implements ActiveFault {
   readonly fault: Fault;
@@ -10,6 +12,8 @@ export class MoveFault implements ActiveFault {
   readonly #kill: KillFault;
   readonly #move: NonNullable<NodeNetworks['move']>;
   readonly #moves = new Map<string, Move>();
+  /** A later fault may move a node again. */
+  #atHeal: readonly SeenMove[] | null = null;
 
   constructor(parts: KillParts, move: NonNullable<NodeNetworks['move']>) {
     this.fault = parts.fault;
@@ -28,12 +32,7 @@ export class MoveFault implements ActiveFault {
 
   async probe(): Promise<ProbeResult> {
     const { effective, healed, isUnready = false, evidence } = await this.#kill.probe();
-    const seen = await Promise.all(
-      Array.from(this.#moves, async ([node, { from, to, hasMoved }]) => {
-        const isThere = await hasMoved();
-        return { isThere, text: `${node} has ${isThere ? '' : 'not '}moved from ${from} to ${to}` };
-      }),
-    );
+    const seen = this.#atHeal ?? (await this.#observe());
     const areThere = seen.every(({ isThere }) => isThere);
     return {
       effective: effective && areThere && seen.length === this.#nodes.length,
@@ -43,7 +42,20 @@ export class MoveFault implements ActiveFault {
     };
   }
 
-  heal(signal: AbortSignal): Promise<void> {
-    return this.#kill.heal(signal);
+  async heal(signal: AbortSignal): Promise<void> {
+    try {
+      await this.#kill.heal(signal);
+    } finally {
+      this.#atHeal = await this.#observe();
+    }
+  }
+
+  #observe(): Promise<readonly SeenMove[]> {
+    return Promise.all(
+      Array.from(this.#moves, async ([node, { from, to, hasMoved }]) => {
+        const isThere = await hasMoved();
+        return { isThere, text: `${node} has ${isThere ? '' : 'not '}moved from ${from} to ${to}` };
+      }),
+    );
   }
 }
