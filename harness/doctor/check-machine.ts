@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { errorLine, isCheckout, NoRoute } from '#foundation';
-import type { Environment } from '#interfaces';
+import { type Capabilities, type Environment } from '#interfaces';
 import { namedFaults } from '#nemesis';
 import type { SimulationEnd } from '#simulator';
 import { exitText } from '../environments/exit.ts';
@@ -25,12 +25,15 @@ import {
 import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
 import { missingSupervision, runSupervisor } from '../environments/simulated/index.ts';
 import { tryClockPatch, tryTracing } from '../injectors/index.ts';
+import { supportedFaults } from '../injectors/supported-faults.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import { environments } from '../runner/environment-named.ts';
 
 /** `absent`: only some features need it. `missing`: nothing works without it. `untried`: trying it would change the machine. */
 export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent' | 'untried'; detail: string }>;
+
+type Faults = Pick<Capabilities, 'faults' | 'missing'>;
 
 const addresses = 'container addresses';
 
@@ -40,16 +43,17 @@ const addresses = 'container addresses';
  */
 export async function checkMachine(builtInSimulation: Environment): Promise<readonly Requirement[]> {
   const ofEngine = await checkEngine();
+  const tracer = await checkTracer();
   return [
     { what: 'node', state: 'ok', detail: process.version },
     checkProc(ofEngine[0]?.state === 'ok'),
     ...ofEngine,
     checkRelay(),
-    await checkTracer(),
+    tracer,
     await checkClockPatch(),
     await checkSupervisor(),
     await checkCompose(),
-    ...(await checkEnvironments(ofEngine, builtInSimulation)),
+    ...(await checkEnvironments(ofEngine, builtInSimulation, tracer)),
     { what: 'environment kubernetes', state: 'absent', detail: 'not checked; add --namespace NAME' },
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
   ];
@@ -116,6 +120,7 @@ async function checkAddress({ docker }: Engine, image: string): Promise<Requirem
 async function checkEnvironments(
   ofEngine: readonly Requirement[],
   builtInSimulation: Environment,
+  tracer: Requirement,
 ): Promise<readonly Requirement[]> {
   const lacking = ofEngine.find(({ state }) => state === 'absent');
   const isUntried = ofEngine.some(({ state }) => state === 'untried');
@@ -125,9 +130,10 @@ async function checkEnvironments(
       new SupervisedEnvironment(),
       builtInSimulation,
     ].map(async (environment): Promise<Requirement> => {
-      const { available, remedies, faults, missing } = await environment.capabilities();
+      const { available, remedies, ...offered } = await environment.capabilities();
       const what = `environment ${environment.name}${environment === builtInSimulation ? ', built-in node' : ''}`;
       const { hasContainers, isVirtual } = traitsOf(environment.name);
+      const { faults, missing } = isVirtual || tracer.state === 'ok' ? offered : withoutTracer(offered);
       if (!available && isVirtual && (await whyNoSimulatingContainer()) === null) return { what, ...movedSimulation() };
       if (available && hasContainers && lacking !== undefined) {
         const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
@@ -142,6 +148,16 @@ async function checkEnvironments(
         : { what, state: 'absent', detail: remedies.join(' ') };
     }),
   );
+}
+
+/** An environment knows only the usual obstacles to tracing. The probe has tried it. */
+function withoutTracer({ faults, missing }: Faults): Faults {
+  const untraced = supportedFaults({ lacks: { calls: 'see "tracer" above' } });
+  const lost = Object.entries(untraced.missing).filter(([word]) => faults.some((kind) => kind === word.split(':')[0]));
+  return {
+    faults: faults.filter((kind) => untraced.faults.includes(kind)),
+    missing: { ...Object.fromEntries(lost), ...missing },
+  };
 }
 
 /** Only a run may start a privileged container, so it is not tried. */

@@ -15,7 +15,8 @@ export async function tryTracing(): Promise<string | null> {
     await calls.arm([{ call: 'sync', files: null, nth: 1, delayMs: 0, outcome: 'run' }]);
     return null;
   } catch (error) {
-    return errorLine(error);
+    const line = errorLine(error);
+    return line.includes('EPERM') ? `${line} A container needs --cap-add SYS_PTRACE.` : line;
   } finally {
     child.kill('SIGKILL');
     await child;
