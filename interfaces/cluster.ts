@@ -104,12 +104,12 @@ export type CollectedNode = Readonly<{
 
 /**
  * Something that a node has just done. `write`: it has acknowledged one to a client. `leader-line`: it has logged the text of `leaderLog`.
- * `answer`: the answer of `callee` to a request with these `words` is on its way to the node. Only a simulator sees syncs, renames, lines and
- * answers.
+ * `answer`: the answer of `callee` to a request with these `words` is on its way to the node. Its `firstWords` may have arguments, so they
+ * are only compared. Only a simulator sees syncs, renames, lines and answers.
  */
 export type NodeEvent =
   | Readonly<{ kind: 'start' | 'exit' | 'write' | 'sync' | 'rename' | 'leader-line'; node: string }>
-  | Readonly<{ kind: 'answer'; node: string; callee: string; words: string }>
+  | Readonly<{ kind: 'answer'; node: string; callee: string; words: string; firstWords?: string }>
   | Readonly<{ kind: 'log-line'; node: string; line: string }>;
 
 /** Calls `listener` for each event of these kinds, until the result is disposed. */

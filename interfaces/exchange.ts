@@ -1,6 +1,6 @@
 /**
- * A kind of request that one program sends to another, which answers it. `caller` has opened the connection. `words` are the first words
- * of the request, such as `insert into orders`. They are empty if it has none, or is encrypted.
+ * A kind of request that one program sends to another, which answers it. `caller` has opened the connection. `words` are the name of the
+ * request without its arguments, such as `insert into orders`. They are empty if its protocol is unknown or encrypted.
  */
 export type Exchange = Readonly<{ caller: string; callee: string; words: string }>;
 

@@ -24,7 +24,9 @@ const keptMax = 100;
 
 /** The triggers that earlier hunts of a system have left in a folder of memory. A damaged file has none. */
 export function readKnownTriggers(folder: string, system: string): readonly KnownTrigger[] {
-  return fileSchema.safeParse(jsonOrNull(fileTextOrNull(knownTriggersPath(folder, system)) ?? '')).data?.findings ?? [];
+  // Earlier releases have the password in the name of this request.
+  const text = fileTextOrNull(knownTriggersPath(folder, system))?.replaceAll(/(?<=\bAUTH)(?: (?!then\b)[\w-]+)+/g, '');
+  return fileSchema.safeParse(jsonOrNull(text ?? '')).data?.findings ?? [];
 }
 
 /** The fingerprints of those `known` bugs whose triggers a hunt avoids from its start. `folder` null: it starts afresh. */

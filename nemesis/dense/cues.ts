@@ -56,7 +56,10 @@ export class Cues implements Disposable {
       if ('line' in event && !(text === undefined ? this.#isRare(event.line) : event.line.includes(text))) return false;
       if (event.kind === 'answer') {
         exchange = { caller: event.node, callee: event.callee, words: event.words };
-        if (wanted !== null && !isWantedExchange(exchange, wanted, cluster)) return false;
+        if (wanted !== null && !isWantedExchange(exchange, wanted, cluster)) {
+          if (!isWantedExchange({ ...exchange, words: event.firstWords ?? '' }, wanted, cluster)) return false;
+          exchange = { ...exchange, words: wanted.words };
+        }
       }
       return ++count >= nth;
     };

@@ -1,11 +1,13 @@
+import { hiddenSecrets } from '#foundation';
 import type { CountedExchange } from '#interfaces';
 import type { Host } from '../machine/host.ts';
+import { requestName } from './request-name.ts';
 import { requestWords } from './request-words.ts';
 
-const keptBytes = 160;
+const keptBytes = 1024;
 /** A request of at most this size, such as COMMIT, says little without the one before it. */
 const shortBytes = 16;
-/** Keys and values may make each request a new kind. Beyond this number on one link, they count without their words. */
+/** Ids in a path may make each request a new kind. Beyond this number on one link, they count without their words. */
 const kindsMax = 64;
 
 /** The requests and answers on one connection between two nodes. What the callee sends first after a request is taken for its answer. */
@@ -51,13 +53,14 @@ export class Conversation {
     const earlier = request.length <= shortBytes ? this.#earlier : null;
     [this.#request, this.#earlier] = [null, request.length <= shortBytes ? null : request];
     if (exchanges === null && !control.wanted.has('answer')) return;
-    const parts = [earlier, request].map(
-      (bytes) => bytes && requestWords(bytes.subarray(0, keptBytes), secrets).join(' '),
-    );
-    const words = parts.filter(Boolean).join(' then ');
+    const both = (wordsOf: (bytes: Buffer) => string): string =>
+      [earlier && wordsOf(earlier), wordsOf(request)].filter(Boolean).join(' then ');
+    const words = both((bytes) => requestName(hiddenSecrets(bytes.toString('latin1', 0, keptBytes), secrets)));
     const [caller, callee] = [this.#caller.name, this.#callee.name];
     exchanges?.add({ caller, callee, words, count: 1, synced: Number(this.#callee.syncs > this.#syncsBefore) });
-    if (control.wanted.has('answer')) control.send({ kind: 'answer', node: caller, callee, words });
+    if (!control.wanted.has('answer')) return;
+    const firstWords = both((bytes) => requestWords(bytes, secrets).join(' '));
+    control.send({ kind: 'answer', node: caller, callee, words, firstWords });
   }
 }
 

@@ -170,3 +170,17 @@ test('a place in a function that differs from the baseline comes first and most 
   });
   expect(names.join('')).toMatch(/^aa(?:a*b){3,4}a*$/);
 });
+
+test('the memory of an earlier release is kept without the words that may be a password', () => {
+  const exchanges = [{ caller: 'api', callee: 'db', words: 'AUTH sesame', count: 9, synced: 0 }];
+  const line = { ...seen('b'), place: { kind: 'line', words: 'password sesame' } } as const;
+  const places = [{ ...seen('a'), causes: ['answer:kill:api:db:AUTH+sesame'] }, line];
+  const { hidesSecrets, ...earlier } = taught({ exchanges, places }).save();
+  const adopted = (saved: object): string => {
+    const memory = new HuntMemory();
+    expect([memory.adopt(saved), memory.runs]).toEqual([true, 1]);
+    return JSON.stringify(memory.save());
+  };
+  expect(adopted({ ...earlier, hidesSecrets }).match(/sesame/g)).toHaveLength(3);
+  expect(adopted(earlier)).not.toContain('sesame');
+});

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { policy } from '#nemesis';
+import { aimOfAnswer, policy } from '#nemesis';
 import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
 import type { RunStatistics } from '../runs/run-statistics.ts';
 import { ChangeRuns } from './change-runs.ts';
@@ -10,6 +10,8 @@ import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
 /** The content of a file in `store/memory`. */
 export type SavedMemory = Readonly<{
   version: 1;
+  /** Absent in a file of an earlier release, whose requests and log lines may have passwords. */
+  hidesSecrets: true;
   runs: number;
   episodes: number;
   failoversMs: readonly number[];
@@ -21,6 +23,7 @@ export type SavedMemory = Readonly<{
 
 const schema = z.object({
   version: z.literal(1),
+  hidesSecrets: z.optional(z.boolean()),
   runs: z.number(),
   episodes: z.number(),
   failoversMs: z.array(z.number()),
@@ -54,8 +57,10 @@ export class HuntMemory {
     if (known === undefined) return false;
     this.coverage.merge(known.coverage);
     this.pairs = new PairTable(known.pairs);
-    this.places = new PlaceTable(known.places);
-    this.exchanges = new ExchangeTable(known.exchanges);
+    // The next run shows the requests and the lines again.
+    const isSafe = known.hidesSecrets === true;
+    this.places = new PlaceTable(isSafe ? known.places : withoutWords(known.places));
+    this.exchanges = new ExchangeTable(isSafe ? known.exchanges : []);
     ({ runs: this.runs, episodes: this.episodes, failoversMs: this.failoversMs } = known);
     return true;
   }
@@ -74,6 +79,15 @@ export class HuntMemory {
   save(): SavedMemory {
     const { runs, episodes, failoversMs } = this;
     const tables = { pairs: this.pairs.save(), places: this.places.save(), coverage: this.coverage.save() };
-    return { version: 1, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
+    return { version: 1, hidesSecrets: true, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
   }
+}
+
+function withoutWords(places: readonly PlaceCell[]): readonly PlaceCell[] {
+  return places
+    .filter(({ place }) => place.kind !== 'line')
+    .map((cell) => ({
+      ...cell,
+      causes: Object.fromEntries(Object.entries(cell.causes).filter(([name]) => aimOfAnswer(name) === null)),
+    }));
 }
