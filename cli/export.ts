@@ -115,7 +115,7 @@ function refuseOut(out: string | undefined): void {
 
 const exportHelp: HelpPage = {
   notes: [
-    'The archive has a page of Markdown for a tracker, the logs, the diagram, the capture, and the plan and scripts that repeat the run. Binaries are only named, with their hash. Your folders, user name, host name and the "secrets" of the definition are left out. Nothing is sent anywhere.',
+    'The archive has a page of Markdown for a tracker, the logs, the diagram, the capture, and the plan and scripts that repeat the run. Binaries are only named, with their hash. Your folders, user name, host name and secrets are left out. Nothing is sent anywhere.',
     'Shrink the run first. A simulated run is replayed once, to see that its cleaned copy repeats.',
     'A test file has only the steps that bring the failure about, and is meant to be committed. Write it before you fix the bug: it is run several times, to record how often it fails and what those runs reach.',
   ],

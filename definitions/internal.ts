@@ -30,6 +30,7 @@ export { networkLogName } from './maelstrom/traffic.ts';
 export { definedSystem } from './nodes/defined-system.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
+export { storedSetting } from './nodes/stored-settings.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';

@@ -1,4 +1,4 @@
-import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
+import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
 import { type FoundNode, missingTunnels } from '#harness/environments';
 import { knownBugOf } from '#harness/failure';
 import { missingDisks } from '#harness/injectors';
@@ -29,11 +29,15 @@ import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
+import { type SecretSources } from './nodes/found-secrets.ts';
 import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-origins.ts';
+import { secretsOfRun } from './nodes/secrets-of-run.ts';
 import type { Launch } from './nodes/shared-launch.ts';
+import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
+import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
@@ -57,7 +61,11 @@ export type DefinitionOptions = Readonly<{
 
 /** `nodes`: the names of nodes that are defined elsewhere. `found`: what is known about them. */
 export type DefinitionToRun = LoadedDefinition &
+  KnownSecrets &
   Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[] }>;
+
+/** `composed`: what its Compose project may hold secrets in. `secrets`: all of them, in the controller of a simulation, which searches no files. */
+export type KnownSecrets = Readonly<{ composed?: SecretSources | undefined; secrets?: Secrets | undefined }>;
 
 type DefinedFields = Readonly<{ system: PlannedDefinition }>;
 type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
@@ -101,9 +109,12 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
-    open: (plan) => {
-      const { system, nodes, roles, workload } = plan;
-      const settings = { ...defaultSettings(definition), ...system.set };
+    open: (given) => {
+      const { system, nodes, roles, workload } = given;
+      const set = settingsWithSecrets(system.set);
+      const settings = { ...settingsWithSecrets(defaultSettings(definition)), ...set };
+      const secrets = loaded.secrets ?? secretsOfRun(loaded, { set, nodes, composed: loaded.composed });
+      const plan = withoutSecretWords(given, secrets);
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
       if (definition.needsFolderSync === true && !isVirtual)
@@ -119,6 +130,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           name,
           definition,
           settings,
+          secrets,
           nodes,
           roles,
           workload,
@@ -374,7 +386,7 @@ function chosenSettings(
   const known = Object.keys(defaultSettings(definition));
   return Object.fromEntries(
     given.map((text) => {
-      const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+      const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(storedSetting(text, definition)) ?? [];
       if (key === '') throw new UsageError(`--set takes key=value, not "${text}".`);
       if (known.includes(key)) return [key, chosenValue(key, value, choices[key])];
       throw new UsageError(

@@ -1,5 +1,6 @@
 import type { ClusterNode } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
+import { settingsWithSecrets } from './nodes/stored-settings.ts';
 import { defaultSettings } from './nodes/versions.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
@@ -22,7 +23,7 @@ const checkKeys: readonly string[] = [...ruleKeys, 'finalCheck', 'digest', 'loca
  * the `routes` of the baseline. Otherwise its requests open connections of their own, and no run is the same on both builds.
  */
 export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinition, set: Settings): SystemDefinition {
-  const settings = { ...defaultSettings(tested), ...set };
+  const settings = settingsWithSecrets({ ...defaultSettings(tested), ...set });
   const asTested =
     <Rest extends readonly unknown[], Result>(call: (at: ClusterNode, s: Settings, ...rest: Rest) => Result) =>
     (at: ClusterNode, s: Settings, ...rest: Rest): Result => {

@@ -1,4 +1,5 @@
 import type { Probes } from '#checker';
+import type { Secrets } from '#foundation';
 import type { PaxosPlace, QuorumFamily, QuorumSystem } from '#quorums';
 import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
@@ -124,8 +125,8 @@ export interface System extends NodesInRoles {
   readonly logBytes?: number;
   /** Whether a simulated disk saves a new name only with a sync of its folder (default: false). */
   readonly needsFolderSync?: boolean;
-  /** Values to hide in logs, by name (default: none). */
-  readonly secrets?: Readonly<Record<string, string>>;
+  /** Values to hide in all that is stored or printed (default: none). */
+  readonly secrets?: Secrets;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */
   readonly stopCodes?: readonly number[];
   /** The statuses with which a node may end by itself. It is then started again (default: none). */

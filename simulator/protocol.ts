@@ -354,6 +354,8 @@ export interface Control {
   listen(kinds: readonly NodeEvent['kind'][]): void;
   /** `SimulationRequest.prepared`. */
   prepared(): unknown;
+  /** `SimulationRequest.secrets`. */
+  secrets(): Secrets;
   /** Gives a node that is down a new root. Without that, it has a copy of the machine. */
   install(node: string, container: Container): void;
   /** `hasPipes`: its standard input and output lead to the controller (default: false). */

@@ -1,6 +1,13 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type DefinedRunPlan, type LoadedDefinition, launchOf, sharedLaunch, withChecksOf } from '#definitions';
+import {
+  type DefinedRunPlan,
+  type LoadedDefinition,
+  launchOf,
+  sharedLaunch,
+  storedSetting,
+  withChecksOf,
+} from '#definitions';
 import { UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import type { BaselineSystem } from '#harness/triage';
@@ -49,7 +56,7 @@ export async function baselineSystem(
   return {
     source,
     tested,
-    title: [source, ...given.filter(isShared)].join(' --set '),
+    title: [source, ...given.filter(isShared).map((setting) => storedSetting(setting, now.definition))].join(' --set '),
     openAlone,
     open: async (one) => {
       // An adapter has workloads and checks of its own.

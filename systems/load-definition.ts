@@ -10,7 +10,7 @@ import {
   testedDefinition,
   withChecksOf,
 } from '#definitions';
-import { moduleUrl, nearestWord, UsageError } from '#foundation';
+import { moduleUrl, nearestWord, type Secrets, UsageError } from '#foundation';
 import { findDefinition, type RunFiles } from '#harness/run';
 import { knownSystems } from './known-systems.ts';
 
@@ -32,14 +32,15 @@ export async function loadDefinition(source: string, beside?: LoadedDefinition):
   return { name, source, definition: await definitionIn(source, beside?.definition.routes), controller };
 }
 
-/** The system of a plan, whose definition or set-up is now at `source`. @throws UsageError */
+/** The system of a plan, whose definition or set-up is now at `source`. `secrets`: as in `KnownSecrets`. @throws UsageError */
 export async function plannedSystem(
   plan: DefinedRunPlan,
   source: string,
+  secrets?: Secrets,
 ): Promise<ReturnType<typeof testedDefinition>> {
   const { isSetUp = false, checksOf } = plan.system;
-  if (isSetUp) return plannedSetUp(plan, source, controller);
-  const loaded = await loadDefinition(source);
+  if (isSetUp) return plannedSetUp(plan, source, { controller, secrets });
+  const loaded = { ...(await loadDefinition(source)), secrets };
   if (checksOf === undefined) return testedDefinition(loaded);
   const { definition: tested } = await loadDefinition(checksOf.source, loaded);
   return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });

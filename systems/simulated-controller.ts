@@ -30,9 +30,9 @@ function control([source = '', folder = '.']: readonly string[]): Promise<void> 
   process.env['BALLOTPROOF_WARNED'] = 'all'; // the command has loaded the definition before
   orElse(() => process.chdir(folder), undefined);
   return controlSimulation(
-    async (stored) => {
+    async (stored, secrets) => {
       const plan = stored as DefinedRunPlan;
-      return (await plannedSystem(plan, source)).open(plan);
+      return (await plannedSystem(plan, source, secrets)).open(plan);
     },
     (stored) => {
       const plan = stored as DefinedRunPlan;

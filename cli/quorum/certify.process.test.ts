@@ -44,7 +44,7 @@ test('an unsafe rolling restart is ruled out before anything runs', async () => 
   const options = ['--today', '5/3/3', '--system', example, '--store', join(store, 'rolling')];
   const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
   expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: .*rolling restart.*pass through 5\/4\/3 /)]);
-  expect(readdirSync(join(store, 'rolling'))).toEqual(['certificates']);
+  expect(readdirSync(join(store, 'rolling'))).toEqual(['.gitignore', 'certificates']);
 });
 
 test('a gate that requires a contested pick does not pass once the claims are deleted', async () => {

@@ -130,7 +130,7 @@ describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium',
     expect([status, stderr.trimEnd().split('\n').at(-1)]).toEqual([254, expect.stringContaining(sentence)]);
   });
 
-  test('gets no messages from shrink if it has secrets', async () => {
+  test('gets its messages from shrink also if it has secrets', async () => {
     vi.stubEnv('STORE_PASSWORD', 'open-sesame-1');
     onTestFinished(() => void vi.unstubAllEnvs());
     const { status, stdout, stderr } = await call(
@@ -140,7 +140,7 @@ describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium',
       '--store',
       store,
     );
-    expect([status, stderr]).toEqual([1, expect.stringContaining('only "replay --messages" writes them')]);
-    expect(existsSync(join(JSON.parse(stdout).shrunk.directory, 'capture.gz'))).toBe(false);
+    expect(status, stderr).toBe(1);
+    expect(existsSync(join(JSON.parse(stdout).shrunk.directory, 'capture.gz'))).toBe(true);
   });
 });

@@ -57,13 +57,8 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
   if (messages === true && 'tries' in options) throw new UsageError('--messages and --tries cannot be combined.');
   if (run.isSupervised) await moveEarlyToSimulate();
   if (stopping !== null || messages === true) refuseOtherArchitecture(run.files, stopping ?? '--messages');
-  if (
-    (messages === true || core !== undefined) &&
-    Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0
-  )
-    say(
-      `the ${core === undefined ? 'messages' : 'cores'} may hold the secrets of the definition, so do not pass them on`,
-    );
+  if (core !== undefined && Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0)
+    say('a core may hold secrets in a form that cannot be masked, so do not pass it on');
   if (stopping !== null) return replayUntilCommand(run, options);
   const architecture = otherArchitecture(run.files);
   const isSearch = architecture !== null && existsSync(run.files.results) && (await storedFailure(run.files)) !== null;

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { type LoadedDefinition, testedDefinition } from '#definitions';
+import { type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
 import { counted, NodeLost, shellQuoted, UsageError, visibleText } from '#foundation';
 import {
   type CheckFinding,
@@ -16,7 +16,7 @@ import {
 import { clusterOptions } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
-import { newDirectory, workloadOfRun } from '#harness/run';
+import { maskData, newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
 import { loadDefinition } from '#systems';
 import { CommandGuard } from '../guard/command-guard.ts';
@@ -89,6 +89,8 @@ export async function checkSystemCommand(
       if (!(error instanceof NodeLost)) throw error;
       process.stdout.write(`UNKNOWN: ${error.message}.\n`);
       return exitStatus.unknown;
+    } finally {
+      maskData(directory, test.system.secrets);
     }
   }
   if (hasRun) {
@@ -119,13 +121,14 @@ export async function checkSystemCommand(
   }
   rmSync(directory, { recursive: true, force: true });
   CommandGuard.current?.releaseStore();
-  for (const folder of created) if (readdirSync(folder).length === 0) rmdirSync(folder);
+  for (const folder of created)
+    if (readdirSync(folder).every((entry) => entry === '.gitignore')) rmSync(folder, { recursive: true });
   const next = [
     'npx ballotproof hunt',
     '--system',
     shellQuoted(source),
     ...(asked === undefined ? [] : ['--environment', plan.environment]),
-    ...(set ?? []).map((one) => `--set ${shellQuoted(one)}`),
+    ...(set ?? []).map((one) => `--set ${shellQuoted(storedSetting(one, loaded.definition))}`),
     ...(quorumOptions.quorums === undefined ? [] : ['--quorums', shellQuoted(quorumOptions.quorums)]),
     ...(quorumOptions.unsafeQuorums === true ? ['--unsafe-quorums'] : []),
     ...(store === storeDefault ? [] : ['--store', shellQuoted(store)]),

@@ -1,6 +1,6 @@
 import { rmdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { orElse, UsageError } from '#foundation';
+import { orElse, type Secrets, UsageError } from '#foundation';
 import { externalNodeNames, type FoundNode } from '#harness/environments';
 import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, traitsOf } from '#harness/plan';
 import { createRun, readJson, type StoredRun, writeJson } from '#harness/run';
@@ -8,8 +8,14 @@ import { type RunExecution, superviseRun, timeStamp } from '#harness/runner';
 import type { NodesInRoles } from '#interfaces';
 import type { SystemDefinition } from '../definition.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
+import { composeSources } from '../nodes/secrets-of-run.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
-import { type DefinedRunPlan, type DefinitionOptions, testedDefinition } from '../tested-definition.ts';
+import {
+  type DefinedRunPlan,
+  type DefinitionOptions,
+  type KnownSecrets,
+  testedDefinition,
+} from '../tested-definition.ts';
 import { commandsWorkload } from './commands-workload.ts';
 import { setUpRoles } from './set-up-roles.ts';
 import { isSuccess, SetUpServices } from './set-up-services.ts';
@@ -38,7 +44,7 @@ export const setUpOptions: Readonly<Record<keyof SetUpOptions, OptionHelp>> = {
 };
 
 type SetUpSystem = TestedSystem<DefinitionOptions, Readonly<{ system: PlannedDefinition }>>;
-type SetUp = NodesInRoles & Readonly<{ source: string; definition: SystemDefinition; controller: URL }>;
+type SetUp = NodesInRoles & KnownSecrets & Readonly<{ source: string; definition: SystemDefinition; controller: URL }>;
 
 /** `environment`: the simulator. `say` gets the choice of the nodes. */
 export type SetUpContext = Readonly<{
@@ -56,7 +62,7 @@ export async function loadSetUp(options: SetUpOptions, place: SetUpContext): Pro
   refuseRealNodes(environment);
   const source = composeFileOf(options.antithesis);
   const definition = definitionOf(source, options.allow ?? []);
-  const setUp = { source, definition, controller };
+  const setUp = { source, definition, controller, composed: await composeSources(source, definition) };
   const names = options.services?.split(',').map((name) => name.trim()) ?? (await chooseNodes(setUp, place));
   const { nodes, found } = await externalNodeNames(externalNodes(definition) ?? { compose: [] }, {}, [
     ...new Set(names),
@@ -65,15 +71,15 @@ export async function loadSetUp(options: SetUpOptions, place: SetUpContext): Pro
 }
 
 /** The system of a planned run of a set-up, whose Compose file is now at `source`. Starts nothing. @throws UsageError */
-export function plannedSetUp({ system, nodes, roles }: DefinedRunPlan, source: string, controller: URL): SetUpSystem {
+export async function plannedSetUp(
+  { system, nodes, roles }: DefinedRunPlan,
+  source: string,
+  { controller, secrets }: Readonly<{ controller: URL; secrets?: Secrets | undefined }>,
+): Promise<SetUpSystem> {
   const file = composeFileOf(source);
-  return setUpSystem({
-    source: file,
-    definition: definitionOf(file, system.allowedAssertions ?? []),
-    controller,
-    nodes,
-    roles,
-  });
+  const definition = definitionOf(file, system.allowedAssertions ?? []);
+  const composed = secrets === undefined ? await composeSources(file, definition) : undefined;
+  return setUpSystem({ source: file, definition, controller, nodes, roles, composed, secrets });
 }
 
 /** The work of the simulated controller for the plan of a set-up. */

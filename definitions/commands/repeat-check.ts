@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
+import { opHider } from '#harness/run';
 import type { CheckAttempts, CommandEnd, FinalCheckRequest } from '#interfaces';
 import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
 import { runScript } from './run-script.ts';
@@ -27,6 +28,8 @@ export async function repeatCheck(
   const runs = new CommandRuns({ directory });
   const history = join(directory, outputFolder, `history${suffix}.json`);
   writeFileSync(history, historyText(ops));
+  // The check gets the true answers.
+  using _hidden = { [Symbol.dispose]: () => hideAnswers(history, ops, secrets) };
   const nowMs = (): number => clock.nowNs() / 1e6;
   const startMs = nowMs();
   const leftMs = (): number => startMs + withinMs - nowMs();
@@ -50,6 +53,11 @@ export async function repeatCheck(
     await clock.sleep(Math.max(0, Math.min(pauseMs, leftMs())), signal).catch(() => undefined);
   }
   return null;
+}
+
+function hideAnswers(history: string, ops: readonly Op[], secrets: Secrets): void {
+  const hidden = ops.map(opHider(secrets));
+  if (hidden.some((op, at) => op !== ops[at])) writeFileSync(history, historyText(hidden));
 }
 
 type AttemptParts = Pick<FinalCheckRequest, 'clock' | 'signal'> &

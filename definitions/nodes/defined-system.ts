@@ -1,5 +1,5 @@
 import type { ProbeKey } from '#checker';
-import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { localReadWorkload } from '#harness/run';
 import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
 import { leaderNodes } from '#nemesis';
@@ -49,6 +49,8 @@ export type DefinedSystemParts = NodesInRoles &
     quorums?: QuorumSystem | null;
     /** Default: those of earlier releases. */
     rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
+    /** Those that the definition does not declare (default: none). */
+    secrets?: Secrets;
     /** Default: none. */
     upgrade?: DefinedUpgrade | null;
   }>;
@@ -64,9 +66,10 @@ export function definedSystem(given: DefinedSystemParts): System {
   const { name, definition, nodes, roles } = parts;
   const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
   const [firstWorkload = ''] = parts.workload.split(',');
-  const secrets = readSecrets(name, definition);
-  refuseHiddenAlarms(parts, secrets);
-  const settings = { ...parts.settings, ...secrets };
+  const variables = readSecrets(name, definition);
+  refuseHiddenAlarms(parts, variables);
+  const secrets = { ...parts.secrets, ...variables };
+  const settings = { ...parts.settings, ...variables };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
   const joined = new Set<string>();
@@ -130,7 +133,7 @@ export function definedSystem(given: DefinedSystemParts): System {
   const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
     const session = await openSession({ definition, probeErrors }, workload, at(address), {
       ...chosenOf(address.node),
-      ...secrets,
+      ...variables,
     });
     if (session.hasRevisions === true) declared.add('revision');
     return session;
@@ -304,7 +307,7 @@ async function prepareAt(
 ): Promise<void> {
   if (prepare === undefined) return;
   try {
-    await prepare(first, { ...settings, ...secrets });
+    await prepare(first, { ...settings, ...declaredSecrets(secrets) });
   } catch (error) {
     const why = hiddenSecrets(textOf(error), secrets);
     throw new UsageError(error instanceof UsageError ? why : `${name}: "prepare" failed at ${first.name}: ${why}`);

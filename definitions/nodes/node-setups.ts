@@ -1,4 +1,4 @@
-import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import type { ClusterNode, Command, ContainerSetup, LocalNode, ProcessSetup, ProcessStart } from '#interfaces';
 import { textOf } from '../clients/session-endpoint.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
@@ -20,7 +20,7 @@ export function containerSetup(
   chosenOf: (node: string) => Settings,
 ): ContainerSetup | null {
   const { name, definition, image } = parts;
-  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secrets });
+  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...declaredSecrets(secrets) });
   const inCommands = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secretMarks(secrets) });
   const inShell = (script: string): string => withSecretVariables(script, secrets);
   const { progress, start } = definition;
@@ -87,7 +87,7 @@ export function processSetup(
   const inShell = (script: string, start: ProcessStart): Command => {
     const { environment } = roleOf(start);
     const variables = called('environment', () =>
-      environment?.({ ...chosenOf(start.node), ...secrets }, nodeOf(start)),
+      environment?.({ ...chosenOf(start.node), ...declaredSecrets(secrets) }, nodeOf(start)),
     );
     return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
   };
@@ -96,7 +96,10 @@ export function processSetup(
     hasNamedProcesses: processes.length > 0,
     portNames: Object.keys(definition.ports ?? {}),
     files: (start) =>
-      called('files', () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...secrets }) ?? {}),
+      called(
+        'files',
+        () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...declaredSecrets(secrets) }) ?? {},
+      ),
     command: (start) => {
       const { isFirst, as = 'restart', mayEndFile = '' } = start;
       const at = nodeOf(start);

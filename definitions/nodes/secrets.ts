@@ -1,11 +1,11 @@
-import { hiddenSecrets, type Secrets, secretPartLength, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, type Secrets, secretPartLength, UsageError } from '#foundation';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { replacedInShell } from './shell-words.ts';
 
 const excerptLengthMax = 200;
 
 /** The values of a definition's secrets, from the environment of this program. @throws UsageError for one that is not set */
-export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinition, 'secrets'>): Secrets {
+export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinition, 'secrets'>): Settings {
   return Object.fromEntries(
     secrets.map((variable) => {
       const value = process.env[variable];
@@ -32,9 +32,9 @@ export function excerpt(text: string, secrets: Secrets): string {
   return hiddenSecrets(text, secrets).replaceAll(/\s+/g, ' ').trim().slice(0, excerptLengthMax);
 }
 
-/** A client's answer without secrets. Short secrets stay, because a correct value may contain them by chance. */
+/** A client's answer without declared secrets. Short secrets stay, because a correct value may contain them by chance. */
 export function hiddenInValue(value: unknown, secrets: Secrets): unknown {
-  const long = Object.entries(secrets).filter(([, secret]) => secret.length >= secretPartLength);
+  const long = Object.entries(declaredSecrets(secrets)).filter(([, secret]) => secret.length >= secretPartLength);
   if (long.length === 0 || value === undefined || typeof value === 'number') return value;
   const among = long.length === Object.keys(secrets).length ? secrets : Object.fromEntries(long);
   return JSON.parse(JSON.stringify(value), (_key, part: unknown) =>
@@ -48,7 +48,7 @@ export function hiddenInValue(value: unknown, secrets: Secrets): unknown {
  */
 export function secretMarks(secrets: Secrets): Settings {
   return Object.fromEntries(
-    Object.keys(secrets).flatMap((name) => [
+    Object.keys(declaredSecrets(secrets)).flatMap((name) => [
       [name, markOf(name)],
       [`${name}|base64`, markOf(base64Variable(name))],
     ]),
@@ -58,7 +58,7 @@ export function secretMarks(secrets: Secrets): Settings {
 /** The environment variables that the marks refer to. */
 export function secretVariables(secrets: Secrets): Settings {
   return Object.fromEntries(
-    Object.entries(secrets).flatMap(([name, secret]) => [
+    Object.entries(declaredSecrets(secrets)).flatMap(([name, secret]) => [
       [name, secret],
       [base64Variable(name), Buffer.from(secret).toString('base64')],
     ]),

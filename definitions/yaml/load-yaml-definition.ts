@@ -1,6 +1,7 @@
 import { basename, dirname, resolve } from 'node:path';
-import { warnOnce, YamlValue } from '#harness/yaml';
+import { textIn, warnOnce, YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
+import { withSecretsBack } from '../nodes/stored-settings.ts';
 import { yamlSchema } from '../schema/definition-schema.ts';
 import { isExternal } from '../schema/is-external.ts';
 import { brokenRules, origins } from '../schema/key-rules.ts';
@@ -25,7 +26,7 @@ const requestKeys = ['register', 'log', 'leases'] as const;
  * @throws UsageError with the file, the line and the expected value
  */
 export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRoutes()): SystemDefinition {
-  const file = YamlValue.read(path);
+  const file = YamlValue.read(path, withSecretsBack(textIn(path), path));
   if (file.hasMap('services') && !requestKeys.some((key) => file.hasMap(key)))
     throw file.error(
       `this is a Compose file. Write a definition beside it, with "compose: ./${basename(path)}" and the requests of the clients.`,

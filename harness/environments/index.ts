@@ -9,7 +9,7 @@
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, assertionRecords, withAssertionVariables } from './assertion-files.ts';
 export type { FoundNode } from './compose/external-node-names.ts';
-export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';
+export { composeRemedy, externalNodeNames, findCompose, readProject } from './compose/index.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentFile, consentVariable, rememberConsent } from './docker/controller/consent.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';

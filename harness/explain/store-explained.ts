@@ -32,16 +32,14 @@ export async function storeExplained(
   const [failing, passing] = [failingTwin, passingTwin].map((directory) =>
     directory === null ? null : runFiles(directory),
   );
-  // Messages may hold secrets, so only "replay --messages" writes those.
-  const showsMessages = Object.keys((await open(plan)).system.secrets ?? {}).length === 0;
-  if (showsMessages && failing && passing && difference !== null) {
+  if (failing && passing && difference !== null) {
     const [own, all] = [await timelineIn(failing), await timelineIn(passing)];
     const other = explained.trigger?.window === 0 ? withoutSharedHold(all, own, explained.trigger.atMs) : all;
     const { symptoms } = readJson(failing.results) as RunResults;
     const signMs = symptoms?.find(({ kind }) => kind === explained.kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
     writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes: plan.nodes }));
   }
-  if (showsMessages && failing) renameSync(rawCapture(failing), failing.messages.capture);
+  if (failing) renameSync(rawCapture(failing), failing.messages.capture);
   const explaining = [failingTwin, result, isOwnPage ? original.directory : null];
   for (const directory of new Set([passingTwin, ...others, ...explaining])) {
     if (directory === null) continue;

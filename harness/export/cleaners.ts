@@ -1,5 +1,13 @@
 import { dirname, isAbsolute, relative } from 'node:path';
-import { base64Forms, hiddenSecrets, type Secrets, secretPartLength } from '#foundation';
+import {
+  base64Forms,
+  declaredSecrets,
+  foundSecretsOf,
+  hiddenSecrets,
+  type Secrets,
+  secretPartLength,
+  withStandIns,
+} from '#foundation';
 import { places } from '#simulator';
 import { type Replacement, type Replacer, replacer } from './replacer.ts';
 
@@ -74,15 +82,23 @@ export function cleanersFor(texts: PrivateTexts, { definition, planWords, isSimu
     [...new Set(list)].filter((name) => name.length >= nameLengthMin && !commonNames.includes(name));
   const named = (list: readonly string[], by: string): readonly Replacement[] =>
     telling(list).flatMap((text) => (isInPlan(text) ? [] : { text, by, as: 'word' }));
-  const hidden = secretReplacements(secrets);
+  const declared = declaredSecrets(secrets);
+  const found = foundSecretsOf(secrets, 'rare', 'short', 'public');
+  const unpublished = foundSecretsOf(secrets, 'rare', 'short');
+  const rare = foundSecretsOf(secrets, 'rare');
+  const hidden = secretReplacements(declared);
   const words = [...hidden, ...named(hosts, 'some-host'), ...named(users, 'someone')];
   const output = replacer([...paths, ...words]);
-  const long = Object.fromEntries(Object.entries(secrets).filter(([, { length }]) => length >= secretPartLength));
+  const long = Object.fromEntries(Object.entries(declared).filter(([, { length }]) => length >= secretPartLength));
+  const input = replacer([...workingPaths, ...words]);
+  const ofPaths = replacer([...paths, ...hidden.filter(({ as }) => as === 'part')]);
+  const inLogs = { ...found, ...long };
+  // A run of an earlier release still has the secrets that nobody has declared.
   return {
-    input: replacer([...workingPaths, ...words]),
-    output,
-    log: (text) => hiddenSecrets(output(text), long),
-    paths: replacer([...paths, ...hidden.filter(({ as }) => as === 'part')]),
+    input: (text) => input(withStandIns(text, unpublished).text),
+    output: (text) => output(hiddenSecrets(text, rare)),
+    log: (text) => hiddenSecrets(output(text), inLogs),
+    paths: (text) => ofPaths(hiddenSecrets(text, rare)),
     keptNames: telling([...users, ...hosts]).filter(isInPlan),
   };
 }
@@ -111,7 +127,7 @@ function isOwn(folder: string): boolean {
 }
 
 /** A short secret may be a part of any word by chance. Base64 has no words. */
-function secretReplacements(secrets: Secrets): readonly Replacement[] {
+function secretReplacements(secrets: Readonly<Record<string, string>>): readonly Replacement[] {
   return Object.entries(secrets).flatMap(([name, secret]) => {
     const by = `[${name}]`;
     const lines = secret.split('\n').map((line) => line.trim());

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { readHistory, type VerdictKind } from '#checker';
-import { fileTextOrNull, isObject, OperatingError, orElse } from '#foundation';
+import { declaredSecrets, fileTextOrNull, isObject, OperatingError, orElse } from '#foundation';
 import { anomalyName } from '../failure/anomaly-name.ts';
 import { gistOfLine } from '../judge/first-error-line.ts';
 import type { JudgedRun } from '../judge/judge-run.ts';
@@ -71,7 +71,8 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
   const { files, plan } = copy;
   const judged = { ...staged.results, reproduce: reproduceLine(copy, null, archived.run) };
   const repeatable = record === null ? null : await copy.repeatable('replay', staged.source);
-  const hasSecrets = Object.keys(secrets).length > 0;
+  const declared = Object.keys(declaredSecrets(secrets));
+  const hasSecrets = declared.length > 0;
   const tried =
     repeatable &&
     (await tryCopy(stage, { stored: run, copy: repeatable }, { runner, hasSecrets, clean: clean.output }));
@@ -117,7 +118,7 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
     images: imagesOf(files),
     workloads: parts.map(({ name: workload, description }) => clean.output(`${workload}: ${description}`)),
     hasProject: staged.hasProject,
-    secrets: Object.keys(secrets),
+    secrets: [...declared, ...staged.standIns],
   });
   stage.put(pageName, clean.paths(page));
   await writeArchive(stage, name, archive);

@@ -20,7 +20,7 @@ export function exportedText(exported: ExportedRun, given: string, directory: st
     ...contents.map(({ name, purpose }) => `  - ${name}: ${purpose}`),
     '',
     'It leaves out',
-    '  - your folders, user name, host name and declared secrets',
+    '  - your folders, user name, host name and secrets',
     ...(missing.length === 0
       ? []
       : [

@@ -221,7 +221,7 @@ function archive({ contents, leftOut }: PageParts): readonly string[] {
       ),
       ...cut(leftOut, shownMax.leftOut, item, null),
     ]),
-    "The reporter's folders, user name, host name and declared secrets are replaced, for example by `~`, `[folder]` or `someone`.",
+    "The reporter's folders, user name, host name and secrets are replaced, for example by `~`, `[folder]` or `someone`.",
   ];
 }
 

@@ -1,6 +1,14 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileTextOrNull, packageRoot, type Secrets, shellQuoted, UsageError } from '#foundation';
+import {
+  fileTextOrNull,
+  packageRoot,
+  type Secrets,
+  shellQuoted,
+  standInVariables,
+  UsageError,
+  withoutStandIns,
+} from '#foundation';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunResults } from '../report/write-report.ts';
@@ -28,7 +36,9 @@ export type StagedRun = Readonly<{
   missing: readonly InputFile[];
   hasProject: boolean;
   secrets: Secrets;
-  /** Whether the definition or a setting seems to have a password that is no declared secret. */
+  /** The variables for which the definition and the settings have stand-ins. */
+  standIns: readonly string[];
+  /** Whether the definition or a setting still seems to have a password. */
   showsCredential: boolean;
 }>;
 
@@ -100,7 +110,8 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
     missing,
     hasProject: place !== null,
     secrets,
-    showsCredential: credential.test(written),
+    standIns: standInVariables(written),
+    showsCredential: credential.test(withoutStandIns(written, () => '[]')),
   };
 }
 

@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, w
 import { join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder } from '#foundation';
 import { listInIndex } from '../report/store-index.ts';
+import { makeStore } from '../run/make-store.ts';
 import { readJson, writeJson } from '../run/run-store.ts';
 import type { NightRecord, NightSummary } from './night.ts';
 import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
@@ -30,6 +31,7 @@ export class NightFiles {
       if (isOpen && fileTextOrNull(files.suitePath) === suiteText) return files;
     }
     const files = new NightFiles(store, nameAt(now));
+    makeStore(store);
     makeFolder(files.directory);
     writeFileSync(files.suitePath, suiteText);
     writeFileSync(join(files.directory, 'night.jsonl'), '');

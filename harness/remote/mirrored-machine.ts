@@ -23,6 +23,7 @@ import type { BaselineSystem } from '../triage/baseline.ts';
 import { inTurns } from './in-turns.ts';
 import { HuntPlans, ownRuns, type Planner } from './own-plans.ts';
 import { ownPrograms } from './own-programs.ts';
+import { secretVariables } from './secret-variables.ts';
 import { withLinks } from './sent-files.ts';
 import { WorkerFiles } from './worker-files.ts';
 
@@ -74,7 +75,7 @@ export class MirroredMachine implements AsyncDisposable {
           `${test.profile.source} reads the variable ${named}, which workers do not get. Make it a setting, or list it under "secrets".`,
         );
       for (const name of [...Object.keys(searchPaths), 'XDG_CACHE_HOME']) inherit(name);
-      Object.assign(this.variables, test.system.secrets);
+      Object.assign(this.variables, secretVariables(test.system));
       read.push(...paths.read);
       // It marks the project.
       seen.push(...paths.seen, ...(folders?.project ? [join(folders.project, '.git')] : []));

@@ -10,6 +10,7 @@ import { triesFolder } from '../environments/left-overs/index.ts';
 import { ownedFileName } from '../environments/left-overs/owned-processes.ts';
 import { addToIndex } from '../report/store-index.ts';
 import type { RunResults } from '../report/write-report.ts';
+import { makeStore } from '../run/make-store.ts';
 import { pointLatest, readJson, runFiles } from '../run/run-store.ts';
 import { refused } from './refused.ts';
 
@@ -50,7 +51,7 @@ export class ReceivedRuns {
     const parts = extract();
     const reading = pipeline(archive, createGunzip(), parts);
     reading.catch(() => null); // the loop fails too
-    makeFolder(this.store);
+    makeStore(this.store);
     try {
       for await (const part of parts) {
         const { name, type, linkname } = part.header;

@@ -12,6 +12,7 @@ import { OwnedPods } from './owned-pods.ts';
 import { ReceivedRuns } from './received-runs.ts';
 import { refused } from './refused.ts';
 import { openNamespace } from './rights.ts';
+import { secretVariables } from './secret-variables.ts';
 import { sentFiles } from './sent-files.ts';
 
 export type ClusterRequest = Omit<RemoteCommand, 'interrupts' | 'send'> &
@@ -67,7 +68,7 @@ export async function runInCluster(request: ClusterRequest): Promise<number> {
     if (isObject(message) && message['kind'] === 'pod-call') void pods.answer(message, keep).then(reply);
     else results.push(message);
   };
-  const variables = { ...system.secrets, [podVariable]: JSON.stringify(placeOptions(place)) };
+  const variables = { ...secretVariables(system), [podVariable]: JSON.stringify(placeOptions(place)) };
   try {
     const status = await pod.run({ args, interrupts: [stop, abandon], write, send }, variables);
     await alone(() => pod.fetch(received, null));

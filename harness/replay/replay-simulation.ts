@@ -7,9 +7,15 @@ import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { tallyOf } from '../lab/tally.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
-import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
+import {
+  changedInputs,
+  differenceLines,
+  missingSecrets,
+  type RunDifference,
+  runDifference,
+} from '../run/run-difference.ts';
 import type { RunFiles } from '../run/run-store.ts';
-import { modelOf, readSimulationRecord, simulationModel } from '../run/simulation-record.ts';
+import { modelOf, readSimulationRecord, secretDigests, simulationModel } from '../run/simulation-record.ts';
 import { readObservations, readPlan } from '../run/stored-run.ts';
 import type { ReplayedPlan } from './replay-plan.ts';
 
@@ -34,6 +40,9 @@ export async function replaySimulation(
   const other = otherArchitecture(files);
   const isComparable = other === null && isWholeSimulation(files);
   const wanted = existsSync(files.results) ? await storedFailure(files) : null;
+  // The nodes may not even start without them.
+  const missing = missingSecrets(readSimulationRecord(files) ?? {}, secretDigests((await open(plan)).system.secrets));
+  if (missing.length > 0) runner.say(`the stored run had the secret ${missing.join(', ')}, which is not set now`);
   using lab = new Laboratory({ runner, store });
   const runs: Attempt[] = [];
   let comparison: Comparison = { difference: null, changed: [] };

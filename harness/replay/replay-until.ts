@@ -68,7 +68,11 @@ export async function replayUntil(
   const test = await open(plan);
   await environmentNamed(plan.environment, faultsOfPlan(plan), test.profile);
   const name = `${timeStamp(new Date())}-${plan.seed}-at-${moment.name}`;
-  const run = createRun({ storeDirectory: store, plan, source: test.profile.source }, 'moments', name);
+  const run = createRun(
+    { storeDirectory: store, plan, source: test.profile.source, secrets: test.system.secrets },
+    'moments',
+    name,
+  );
   const { files } = run;
   let kept: readonly string[] = [];
   try {

@@ -57,17 +57,14 @@ export async function showDifference(
   const now = await replayed(tested, { ...context, untilMs, coverage });
   const old = now && (await replayed(baseline, { ...context, untilMs, coverage: undefined }));
   if (now === null || old === null) return null;
-  const { profile, system } = await tested.open(tested.plan);
-  const showsData = Object.keys(system.secrets ?? {}).length === 0;
-  const { calledNs, ...words } = effectWords(first, { tested: now, baseline: old }, showsData);
+  const { profile } = await tested.open(tested.plan);
+  const { calledNs, ...words } = effectWords(first, { tested: now, baseline: old });
   const beforeNs = shifted === null ? limitNs(first, calledNs) : Math.round(shifted.atMs * 1e6);
   const difference = { kind, atMs, node, ...words, shifted, code: codeOf(now, watched.node, beforeNs) };
-  const sides = showsData
-    ? twinsOf(
-        { failing: unfolded(now.rows, first, calledNs), passing: unfolded(old.rows, first, calledNs) },
-        { difference: '', signMs: untilMs, nodes: tested.plan.nodes, partedMs: calledNs / 1e6 - logReachMs },
-      )
-    : null;
+  const sides = twinsOf(
+    { failing: unfolded(now.rows, first, calledNs), passing: unfolded(old.rows, first, calledNs) },
+    { difference: '', signMs: untilMs, nodes: tested.plan.nodes, partedMs: calledNs / 1e6 - logReachMs },
+  );
   writeJson(tested.files.builds, { version: 1, difference, sides } satisfies BuildsCompared);
   const judged = readJson(tested.files.results) as RunResults;
   await writeReport({ files: tested.files, profile }, judged, judged.commit);

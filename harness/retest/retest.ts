@@ -6,6 +6,7 @@ import {
   fileHash,
   fileTextOrNull,
   inOrder,
+  isCopyOf,
   type Job,
   shellQuoted,
   UsageError,
@@ -410,5 +411,5 @@ async function earlierProgram(
   if (place === null || name === undefined) return copies;
   const path = join(place.project, place.definition);
   const copy = join(files.directory, name);
-  return fileTextOrNull(path) === fileTextOrNull(copy) ? copies : { ...copies, [path]: copy };
+  return isCopyOf(fileTextOrNull(copy) ?? '', fileTextOrNull(path) ?? '') ? copies : { ...copies, [path]: copy };
 }

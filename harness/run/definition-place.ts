@@ -2,7 +2,7 @@
 import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { orElse, packageRoot } from '#foundation';
+import { isCopyOf, orElse, packageRoot } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import type { RunFiles } from './run-store.ts';
 import { readSimulationRecord } from './simulation-record.ts';
@@ -51,7 +51,7 @@ export function findDefinition(files: RunFiles, source: string): string | null {
   // Another file may have the same name.
   const same = [...foldersUp(process.cwd()), ...foldersUp(dirname(files.directory)), fileURLToPath(packageRoot)]
     .map((folder) => resolve(folder, definition))
-    .filter((path) => isReadable(path) && stored !== null && text(path) === stored);
+    .filter((path) => isReadable(path) && stored !== null && isCopyOf(stored, text(path) ?? ''));
   const known = [folders?.project, files.project].flatMap((folder) => (folder ? resolve(folder, definition) : []));
   return [...same, ...known].find(isReadable) ?? null;
 }

@@ -10,6 +10,8 @@ export { type BuildDifference, buildDifference, type FirstDifference } from './b
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
 export { bundledYaml, findDefinition } from './definition-place.ts';
+export { maskData } from './mask-data.ts';
+export { opHider } from './op-hider.ts';
 export { otherArchitecture, refuseOtherArchitecture } from './other-architecture.ts';
 export { readPlaces } from './reached-places.ts';
 export { localReadWorkload } from './read-locally.ts';

@@ -4,7 +4,7 @@ import { hiddenSecrets, makeFolder, orElse, type Secrets } from '#foundation';
 import type { System } from '#interfaces';
 import { outsidePath, places } from '#simulator';
 import type { DefinitionPaths } from './definition-place.ts';
-import type { RunFiles } from './run-store.ts';
+import { copyDefinition, type RunFiles } from './run-store.ts';
 import type { SimulationRecord } from './simulation-record.ts';
 
 /** `seen`: the files that programs have read, by the paths that they used. */
@@ -50,7 +50,8 @@ export function keepScripts(files: RunFiles, { project, definition }: Definition
   for (const path of orElse(canKeep, false) ? paths : []) {
     const copy = join(files.project, relative(project, path));
     makeFolder(dirname(copy));
-    copyFileSync(path, copy);
+    if (path === paths[0]) copyDefinition(path, copy, secrets);
+    else copyFileSync(path, copy);
   }
 }
 

@@ -1,8 +1,9 @@
 import { closeSync, fstatSync, openSync, writeSync } from 'node:fs';
 import type { Op } from '#checker';
-import { lacksRoom } from '#foundation';
+import { lacksRoom, type Secrets } from '#foundation';
 import type { Clock, Recorder } from '#interfaces';
 import { EventLoopDelay } from './adapters/event-loop-delay.ts';
+import { opHider } from './op-hider.ts';
 
 /** Receives each operation after it is written. */
 export type OpObserver = (op: Op) => void;
@@ -14,6 +15,7 @@ export type OpObserver = (op: Op) => void;
 export class FileRecorder implements Recorder, Disposable {
   readonly #clock: Clock;
   readonly #observer: OpObserver;
+  readonly #hide: (op: Op) => Op;
   readonly #loopDelay: EventLoopDelay | null;
   #file: number | null;
   #sizeBytes: number;
@@ -21,8 +23,9 @@ export class FileRecorder implements Recorder, Disposable {
   /** The error of a full disk. Timers record too, and an error there would end the process before it has removed its nodes. */
   #failure: Error | null = null;
 
-  /** `isVirtual`: the time of the clock stands still while this process computes, so it has no lag. */
-  constructor(path: string, clock: Clock, observer: OpObserver, isVirtual = false) {
+  /** `isVirtual`: the time of the clock stands still while this process computes, so it has no lag. Only the file lacks the `secrets`. */
+  constructor(path: string, clock: Clock, observer: OpObserver, isVirtual = false, secrets: Secrets = {}) {
+    this.#hide = opHider(secrets);
     this.#loopDelay = isVirtual ? null : new EventLoopDelay();
     this.#file = openSync(path, 'a');
     this.#sizeBytes = fstatSync(this.#file).size;
@@ -34,7 +37,7 @@ export class FileRecorder implements Recorder, Disposable {
     const stamped: Op = { index: this.#nextIndex, ...op, timeNs };
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
-    const line = Buffer.from(`${JSON.stringify(stamped)}\n`);
+    const line = Buffer.from(`${JSON.stringify(this.#hide(stamped))}\n`);
     // A write with a position does not stop the controller of a simulation.
     try {
       for (let done = 0; done < line.length && this.#failure === null; )

@@ -12,6 +12,8 @@ import { architectureOf, modelOf, readSimulationRecord, type SimulationRecord } 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
 export type RunDifference = Readonly<{ place: string; one: string | null; other: string | null }>;
 
+type WithSecrets = Pick<SimulationRecord, 'secrets'>;
+
 /** Of a long line, this many characters are shown on each side of the difference. */
 const contextMax = 150;
 
@@ -76,10 +78,21 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
   return [
     ...changedImages(one, other),
     ...changedHashes(relocatedFiles(before, now), now.files, 'read').map((change) => `the file ${change}`),
+    ...otherSecrets(before, now).map((name) => `the secret ${name} has changed`),
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
     ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
   ];
+}
+
+/** The names of the secrets that `before` had, and that `now` has with no value. */
+export function missingSecrets(before: WithSecrets, now: WithSecrets): readonly string[] {
+  return otherSecrets(before, now).filter((name) => now.secrets?.[name] === undefined);
+}
+
+/** A value may have moved to another name. */
+function otherSecrets({ secrets: before = {} }: WithSecrets, { secrets: now = {} }: WithSecrets): readonly string[] {
+  return Object.entries(before).flatMap(([name, digest]) => (Object.values(now).includes(digest) ? [] : name));
 }
 
 /** The images, files and definition in which the programs of two simulated runs differ, in words. */

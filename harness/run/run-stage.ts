@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { branchingRng } from '#foundation';
+import { branchingRng, type Secrets } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
 import { playsScenes } from '#nemesis';
 import { needsFinalRead } from '#workloads';
@@ -27,6 +27,7 @@ export type RunStageOptions = Readonly<{
   cluster: Cluster;
   quorums: QuorumFamily;
   observe: RunObserver;
+  secrets?: Secrets | undefined;
 }>;
 
 /** The resources shared by the phases of a run: the cluster, its clients and the history recorder. Does not own the cluster. */
@@ -50,7 +51,7 @@ export class RunStage implements AsyncDisposable {
   readonly #keys = new Set<string>();
   #ending: Generator | undefined;
 
-  constructor({ run, plan, profile, workload, cluster, quorums, observe }: RunStageOptions) {
+  constructor({ run, plan, profile, workload, cluster, quorums, observe, secrets }: RunStageOptions) {
     this.plan = plan;
     this.cluster = cluster;
     this.quorums = quorums;
@@ -73,7 +74,13 @@ export class RunStage implements AsyncDisposable {
       if (plan.when !== undefined) this.#tellWrite(op);
       observe({ kind: 'op', op });
     };
-    this.recorder = new FileRecorder(run.files.history, cluster.clock, take, traitsOf(plan.environment).isVirtual);
+    this.recorder = new FileRecorder(
+      run.files.history,
+      cluster.clock,
+      take,
+      traitsOf(plan.environment).isVirtual,
+      secrets,
+    );
     const { resendFraction, opTimeoutMs, valueBytes } = plan;
     // Client names are part of commands, and a simulated run must repeat byte for byte. Real nodes get a two-byte letter,
     // in case they confuse bytes with characters.

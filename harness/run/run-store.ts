@@ -1,7 +1,8 @@
-import { copyFileSync, mkdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, extname, join, relative, resolve } from 'node:path';
-import { fileTextOrNull, makeFolder, OperatingError } from '#foundation';
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import { fileTextOrNull, makeFolder, OperatingError, type Secrets, withStandIns } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { makeStore } from './make-store.ts';
 
 /** The files of a run. Paths are absolute. */
 export type RunFiles = Readonly<{
@@ -95,6 +96,8 @@ export type OpenRunRequest = Readonly<{
   plan: RunPlan;
   /** The value of `--system`. If it names a file, the run keeps a copy. */
   source?: string | undefined;
+  /** The copy lacks them (default: none). */
+  secrets?: Secrets | undefined;
   /** Human-readable start of the directory name, for example `20261122T014915`. */
   startedAt: string;
 }>;
@@ -112,7 +115,7 @@ export function openRun({ startedAt, ...request }: OpenRunRequest): StoredRun {
 
 /** Creates the directory `<store>/<folder>/<name>/` with the plan in it. @throws OperatingError STORE_NOT_WRITABLE */
 export function createRun(
-  { storeDirectory, plan, source }: Omit<OpenRunRequest, 'startedAt'>,
+  { storeDirectory, plan, source, secrets = {} }: Omit<OpenRunRequest, 'startedAt'>,
   folder: string,
   name: string,
   onCreated?: (directory: string) => void,
@@ -123,7 +126,9 @@ export function createRun(
     writeJson(files.plan, plan);
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
-    if (source !== undefined) keepDefinition(source, directory);
+    // A bundled system has no file to keep: the run's commit identifies its definition.
+    if (source !== undefined && statSync(source, { throwIfNoEntry: false })?.isFile() === true)
+      copyDefinition(source, join(directory, `definition${extname(source)}`), secrets);
     onCreated?.(directory);
     return { id: `${basename(directory)}-${process.pid}`, files };
   } catch (error) {
@@ -137,10 +142,11 @@ export function createRun(
   }
 }
 
-/** A bundled system has no file to keep: the run's commit identifies its definition. */
-function keepDefinition(source: string, directory: string): void {
-  if (statSync(source, { throwIfNoEntry: false })?.isFile() !== true) return;
-  copyFileSync(source, join(directory, `definition${extname(source)}`));
+/** The copy has stand-ins for the secrets. */
+export function copyDefinition(source: string, copy: string, secrets: Secrets): void {
+  const bytes = readFileSync(source);
+  const { text, variables } = withStandIns(bytes.toString(), secrets);
+  writeFileSync(copy, Object.keys(variables).length === 0 ? bytes : text, { mode: statSync(source).mode });
 }
 
 /** Writes `value` atomically: a reader sees the old file or the complete new one. */
@@ -160,8 +166,9 @@ export function readJson(path: string): unknown {
   }
 }
 
-/** Creates a new directory in `parent`, which is created if missing: `name`, or `name-2`, `name-3`, … */
+/** Creates a new directory in `parent`, a folder of a store. Both are created if missing. It is called `name`, or `name-2`, `name-3`, … */
 export function newDirectory(parent: string, name: string): string {
+  makeStore(dirname(parent));
   makeFolder(parent);
   for (let copy = 1; ; copy++) {
     const directory = join(parent, copy === 1 ? name : `${name}-${copy}`);

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { release } from 'node:os';
 import { join } from 'node:path';
-import { fileHash } from '#foundation';
+import { fileHash, type Secrets } from '#foundation';
 import { outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
 import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
@@ -27,6 +27,8 @@ export type SimulationRecord = Omit<
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
     variables: Readonly<Record<string, string>>;
+    /** Three digits of the SHA-256 of each secret. Absent: none. */
+    secrets?: Readonly<Record<string, string>>;
     /** The variables that tell where programs are, with the paths that programs see. Absent in runs of earlier releases, as are the next two. */
     searchPaths?: Readonly<Record<string, string>>;
     folders?: UserFolders;
@@ -95,6 +97,15 @@ export async function simulationRecord(
     ...(definition !== undefined && { definition }),
     files,
   };
+}
+
+/** They show that a secret has changed, and are too short to find it. */
+export function secretDigests(secrets: Secrets = {}): Pick<SimulationRecord, 'secrets'> {
+  const digests = Object.entries(secrets).map(([name, secret]) => [
+    name,
+    hash('sha256', typeof secret === 'string' ? secret : secret.value).slice(0, 3),
+  ]);
+  return digests.length === 0 ? {} : { secrets: Object.fromEntries(digests) };
 }
 
 /** Null: the run has none. @throws OperatingError RUN_UNREADABLE */

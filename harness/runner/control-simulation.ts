@@ -1,4 +1,4 @@
-import { errorLine, orElse, seededRng, UsageError } from '#foundation';
+import { errorLine, orElse, type Secrets, seededRng, UsageError } from '#foundation';
 import { ask, places } from '#simulator';
 import { ControllerEvents, controlOnce, onceVariable, SupervisedEnvironment } from '../environments/simulated/index.ts';
 import { supervisedInterferences } from '../environments/simulated/supervised-faults.ts';
@@ -19,7 +19,7 @@ const eventsPerMessage = 100;
  * of a plan, such as a measurement; null: the plan is a test.
  */
 export async function controlSimulation(
-  open: (plan: RunPlan) => Promise<PlannedTest>,
+  open: (plan: RunPlan, secrets: Secrets) => Promise<PlannedTest>,
   workOf: (plan: RunPlan) => typeof testCluster | null = () => null,
 ): Promise<void> {
   const files = runFiles(places.run);
@@ -34,7 +34,7 @@ export async function controlSimulation(
     const rng = seededRng(plan.seed).fork('clients of the definition');
     Math.random = () => rng.fraction(); // the seeded one of V8 differs between versions of Node
     ask('realign');
-    const test = await open(plan);
+    const test = await open(plan, ask('secrets'));
     ask('realign');
     const onceOf = process.env[onceVariable];
     if (onceOf !== undefined) return await controlOnce(test.system, onceOf, controllerEvents);

@@ -6,6 +6,7 @@ import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '..
 import { withoutEarlyEnd } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { keepPrograms } from '../run/kept-programs.ts';
+import { maskData } from '../run/mask-data.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { openRun, type RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -60,7 +61,8 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
   const abandonOrFull = AbortSignal.any([abandon, noRoom.signal]);
   const execution = { ...test, environment, stop: orFull, abandon: abandonOrFull, observe };
   const source = profile.isBundled === true ? undefined : profile.source;
-  const run = openRun({ storeDirectory: store, plan, source, startedAt: timeStamp(new Date()) });
+  const { secrets } = test.system;
+  const run = openRun({ storeDirectory: store, plan, source, secrets, startedAt: timeStamp(new Date()) });
   const { files } = run;
   const { directory } = files;
   observe({ kind: 'opened', directory });
@@ -70,7 +72,10 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
   };
   const looking = setInterval(lookForRoom, roomEveryMs).unref();
   try {
-    const refusal = await (isSupervised(test) ? superviseRun(run, execution) : testCluster(run, execution)).then(
+    const refusal = await (isSupervised(test)
+      ? superviseRun(run, execution)
+      : testCluster(run, execution).finally(() => maskData(directory, secrets))
+    ).then(
       () => null,
       (error: unknown) => {
         // Without its record, a simulation has not run the programs that its plan names.

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
+import { declaredSecrets, fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
 import type { System, VersionSource } from '#interfaces';
 import { hitsReads, isStack, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
 import {
@@ -32,6 +32,7 @@ import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { simulatedPlace } from '../run/definition-place.ts';
 import { keepScripts } from '../run/keep-scripts.ts';
+import { maskData } from '../run/mask-data.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { type RunFiles, readJson, runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
 import {
@@ -39,6 +40,7 @@ import {
   modelOf,
   readSimulationRecord,
   type SimulationRecord,
+  secretDigests,
   simulationRecord,
 } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -102,6 +104,8 @@ export async function superviseRun(
       if (error instanceof NeedsTracing) attempt = { ...attempt, mayBeInner: false };
       else if (error instanceof TimesItself && longerStepNs !== undefined) attempt = { ...attempt, longerStepNs };
       else throw error;
+    } finally {
+      maskData(directory, execution.system.secrets);
     }
     const made = readdirSync(directory).filter((name) => !before.includes(name));
     for (const path of [...made.map((name) => join(directory, name)), nodes])
@@ -238,7 +242,7 @@ async function simulate(
   }
   const text =
     profile.nodeCommand?.() ?? (place === null ? '' : (fileTextOrNull(join(place.project, place.definition)) ?? ''));
-  const named = Object.entries(namedVariables(text)).filter(([name]) => !(name in (system.secrets ?? {})));
+  const named = Object.entries(namedVariables(text)).filter(([name]) => !(name in declaredSecrets(system.secrets)));
   const record = await simulationRecord(end, { variables, named, folders, definition: place?.definition });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
   const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
@@ -255,6 +259,7 @@ async function simulate(
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, {
     ...record,
+    ...secretDigests(system.secrets),
     clockStepNs,
     ...(isInner && { hasInnerController: true }),
     ...(isOfModel6 && { model: 6 }),

@@ -138,8 +138,8 @@ async function observeCluster(
     if (event.kind === 'op' && nemesisEvent(event.op)?.phase === 'stop') execution.onStuck?.();
     observe(event);
   };
-  const { quorums } = system;
-  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums, observe: observeAll });
+  const { quorums, secrets } = system;
+  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums, secrets, observe: observeAll });
   for (const op of firstStart.ops) stage.recorder.record(op, op.timeNs);
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);

@@ -51,7 +51,7 @@ export type ShrunkPlan = Readonly<{
   explanation?: Explained;
   /** The first run of each other kind of failure that a smaller plan had. Absent: none. */
   otherFailures?: readonly SideFailure[];
-  /** Only in the output, for a simulated run without secrets. */
+  /** Only in the output, for a simulated run. */
   messages?: MessageFiles;
 }>;
 
@@ -160,13 +160,9 @@ export async function shrinkPlan(
   if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
   // The page and the summary say which faults are needed.
   const judged = readJson(files.results) as RunResults;
-  const { profile, system } = await run.open(one);
+  const { profile } = await run.open(one);
   await writeReport({ files, profile }, judged, judged.commit);
   if (!run.isSupervised || runner.stop.aborted) return result;
-  if (Object.keys(system.secrets ?? {}).length > 0) {
-    runner.say('the messages may hold secrets, so only "replay --messages" writes them');
-    return result;
-  }
   const messages = await addMessages({ ...run, files, plan: one }, place);
   return messages === null ? result : { ...result, messages };
 }

@@ -9,4 +9,4 @@
 export { warnOnce } from './adapters/warn-once.ts';
 export { checked, keyName, type Problem } from './schema-problems.ts';
 export * as is from './schema-values.ts';
-export { YamlValue } from './yaml-value.ts';
+export { textIn, YamlValue } from './yaml-value.ts';

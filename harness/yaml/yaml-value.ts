@@ -88,7 +88,7 @@ export class YamlValue {
   }
 }
 
-function textIn(path: string): string {
+export function textIn(path: string): string {
   try {
     return decodedText(readFileSync(path));
   } catch (error) {

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { storedSetting } from '#definitions';
 import { durationMs, oneOf, shellQuoted } from '#foundation';
 import { environmentNames } from '#harness/plan';
 import { newDirectory, writeJson } from '#harness/run';
@@ -239,7 +240,7 @@ function commandOf(file: string, options: CertifyOptions): string {
     'npx ballotproof quorum certify',
     shellQuoted(file),
     ...given,
-    ...(options.set ?? []).map((setting) => `--set ${shellQuoted(setting)}`),
+    ...(options.set ?? []).map((setting) => `--set ${shellQuoted(storedSetting(setting))}`),
     ...(options.requireContestedPick === true ? ['--require-contested-pick'] : []),
     ...(options.timeLimit === undefined ? [] : [`--time-limit ${shellQuoted(options.timeLimit)}`]),
   ].join(' ');

@@ -1,7 +1,7 @@
 import type { DefinedRunPlan } from '#definitions';
 import { UsageError } from '#foundation';
 import { type PlannedTest, traitsOf } from '#harness/plan';
-import { openRun, readJson } from '#harness/run';
+import { maskData, openRun, readJson } from '#harness/run';
 import { isSupervised, superviseRun } from '#harness/runner';
 import type { Environment } from '#interfaces';
 import {
@@ -230,6 +230,8 @@ async function onNewCluster(
   const run = openRun({ storeDirectory, plan, startedAt });
   directories.push(run.files.directory);
   const execution = { ...test, plan, environment, stop, abandon: never, observe: () => {} };
-  await (isSupervised(test) ? superviseRun(run, execution) : observeCluster(run, execution));
+  await (isSupervised(test)
+    ? superviseRun(run, execution)
+    : observeCluster(run, execution).finally(() => maskData(run.files.directory, test.system.secrets)));
   return readJson(rowsFile(run)) as readonly ObservedRow[];
 }

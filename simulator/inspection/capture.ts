@@ -1,6 +1,6 @@
 import { appendFileSync, readlinkSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { orElse } from '#foundation';
+import { maskSecrets, orElse } from '#foundation';
 import type { RoutedMessage } from '#interfaces';
 import { spansOf } from '#simulator/tracer';
 import type { Visit } from '../aim/place-of-call.ts';
@@ -11,6 +11,7 @@ import type { Thread } from '../processes/thread.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 import type { World } from '../world.ts';
 import type { CapturedPacket, CaptureEvent, Fate } from './capture-events.ts';
+import { maskedEvents } from './masked-events.ts';
 
 /** One side of a packet. `id`: that of its end of a TCP connection. */
 export type Endpoint = Readonly<{ host: Host; address: Readonly<{ port: number }>; id?: number }>;
@@ -24,12 +25,15 @@ const writtenBytesMax = 256;
 export class Capture {
   readonly #world: World;
   readonly #path: string;
+  /** With secrets, the events wait for the end, because the rest of a secret may follow. */
+  readonly #waiting: CaptureEvent[] | null;
   #lines = '';
   #packets = 0;
 
   constructor(world: World, path: string) {
     this.#world = world;
     this.#path = path;
+    this.#waiting = Object.keys(world.request.secrets).length > 0 ? [] : null;
     const hosts = world.hosts.map(({ name, ip }) => ({ name, ip }));
     this.#add({ is: 'start', atNs: 0, version: 1, epochSeconds: world.request.epochSeconds, hosts });
   }
@@ -80,10 +84,12 @@ export class Capture {
   /** The thread is about to write to its disk. */
   write(thread: Thread, file: Descriptor, size: number): void {
     const [first] = thread.callName.includes('write') ? spansOf(thread.memory, thread.args) : [];
-    const data =
-      first === undefined
-        ? ''
-        : thread.memory.read(first.address, Math.min(first.length, writtenBytesMax)).toString('base64');
+    // A secret may reach across the cut.
+    const bytes = Buffer.from(
+      first ? thread.memory.read(first.address, Math.min(first.length, 2 * writtenBytesMax)) : [],
+    );
+    maskSecrets(bytes, this.#world.request.secrets);
+    const data = bytes.toString('base64', 0, writtenBytesMax);
     this.#add({ is: 'write', atNs: this.#nowNs, host: thread.host.index, path: pathOf(thread.host, file), size, data });
   }
 
@@ -100,7 +106,12 @@ export class Capture {
     this.#add({ is: 'note', atNs: this.#nowNs, host: host.index, text });
   }
 
-  flush(): void {
+  close(): void {
+    for (const event of maskedEvents(this.#waiting?.splice(0) ?? [], this.#world.request.secrets)) this.#write(event);
+    this.#flush();
+  }
+
+  #flush(): void {
     appendFileSync(this.#path, gzipSync(this.#lines, { level: 1 }));
     this.#lines = '';
   }
@@ -110,8 +121,13 @@ export class Capture {
   }
 
   #add(event: CaptureEvent): void {
+    if (this.#waiting === null) this.#write(event);
+    else this.#waiting.push(event);
+  }
+
+  #write(event: CaptureEvent): void {
     this.#lines += `${JSON.stringify(event)}\n`;
-    if (this.#lines.length > blockBytes) this.flush();
+    if (this.#lines.length > blockBytes) this.#flush();
   }
 }
 

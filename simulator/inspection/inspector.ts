@@ -83,7 +83,7 @@ export class Inspector {
   /** Call it when the run has ended, while its processes are still there. */
   close(): NonNullable<SimulationEnd['inspected']> {
     if (this.#world.end?.kind === 'until') this.#stop(null);
-    this.capture?.flush();
+    this.capture?.close();
     return { endNs: this.#world.historyNs, cores: this.#cores };
   }
 

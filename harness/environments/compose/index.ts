@@ -8,3 +8,4 @@
 
 export { composeRemedy, findCompose } from './compose-command.ts';
 export { externalNodeNames } from './external-node-names.ts';
+export { readProject } from './read-project.ts';

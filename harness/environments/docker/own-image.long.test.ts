@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { UsageError, waitUntil } from '#foundation';
+import { declaredSecrets, UsageError, waitUntil } from '#foundation';
 import type { Cluster, ContainerSetup, System } from '#interfaces';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { buildImage } from './build-image.ts';
@@ -28,7 +28,7 @@ function start(
   const container: ContainerSetup = {
     image: { byNode: { n1: { name: image } } },
     startsFirstAlone: false,
-    environment: () => hidden,
+    environment: () => declaredSecrets(hidden),
     data: () => [],
     files: () => ({ '/serve.cjs': serve, '/plain.txt': '' }),
     script: () => null,

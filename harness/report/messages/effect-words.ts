@@ -17,17 +17,16 @@ const shownLength = { content: 90, log: 70, shared: 24 } as const;
 /** Log lines have the time of the first of those that were written within 2 ms. */
 export const logReachMs = 3;
 
-/** `showsData` false: the words have nothing of a message or a file. `calledNs`: the time of the earlier of the two calls. */
+/** `calledNs`: the time of the earlier of the two calls. */
 export function effectWords(
   difference: FirstDifference,
   views: Readonly<Record<'tested' | 'baseline', BuildView>>,
-  showsData: boolean,
 ): Readonly<{ tested: string; baseline: string; calledNs: number }> {
   const { node, atMs } = difference;
   const deeds = [deedOf(difference.tested, node, views.tested), deedOf(difference.baseline, node, views.baseline)];
   const calledNs = Math.min(...deeds.map((deed) => deed.atNs));
   const contents = excerpts(
-    deeds.map(({ content }) => (showsData ? content : null)),
+    deeds.map(({ content }) => content),
     shownLength.content,
   );
   const logs = [views.tested, views.baseline].map(({ rows }) =>

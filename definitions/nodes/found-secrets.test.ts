@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { hiddenSecrets, isCopyOf, withoutStandIns, withStandIns } from '#foundation';
+import { foundSecrets, type SecretSources } from './found-secrets.ts';
+
+const among = (variables: Readonly<Record<string, string>>, more: Partial<SecretSources> = {}) =>
+  foundSecrets({ variables: Object.entries(variables), ...more });
+
+test.each([
+  ['DB_PASSWORD', 'open-sesame', 'rare'],
+  ['PGPASSWORD', 'pw123', 'rare'],
+  ['apiKey', 'swordfish', 'rare'],
+  ['SECRET_KEY_BASE', '9f8e7d6c5b4a', 'rare'],
+  ['MYSQL_PWD', '4711', 'short'],
+  ['SMTP_PASS', 'dragon', 'short'],
+  ['POSTGRES_PASSWORD', 'postgres', 'public'],
+  ['DB_PASSWORD', 'Traceback', 'public'],
+  ['DB_PASSWORD', 'warehouse', 'public'],
+  ['token', 'monotonic', 'public'],
+  ['DB_PASSWORD', 'corrupted', undefined],
+  ['KEY_COUNT', '300', undefined],
+  ['MAX_TOKENS', '4096', undefined],
+  ['TOKEN_TTL', '60s', undefined],
+  ['PASSWORD_FILE', '/run/secrets/DB', undefined],
+  ['TLS_KEY', '/certs/server', undefined],
+  ['API_KEY', '{key}', undefined],
+  ['KEYCLOAK_URL', 'http://keycloak:8080', undefined],
+  ['ALLOW_EMPTY_PASSWORD', 'yes', undefined],
+  ['ROUTING_KEY', 'orders.created', undefined],
+  ['BYPASS', 'everything', undefined],
+])('%s=%s is %s', (name, value, kind) => {
+  const found = among({ [name]: value }, { names: ['warehouse-1'], rules: ['log is corrupted'] });
+  expect(found[name]?.kind).toBe(kind);
+});
+
+test('passwords are found in URLs and commands', () => {
+  const texts = ['store --requirepass first-one --key orders', 'curl http://ann:{password}@shop/kv?key=counter'];
+  const found = among({ DATABASE: 'postgres://ann:p%40ss-word@db/shop' }, { texts });
+  expect(Object.values(found).map(({ value }) => value)).toEqual(['p@ss-word', 'p%40ss-word', 'first-one']);
+});
+
+test('the words of a rare secret stay, but not its beginning if it is long and has a digit', () => {
+  const found = among({ PASSWORD: 'my-password-failed', TOKEN: 'a1b2c3d4e5f6g7h8i9j0k1' });
+  expect(hiddenSecrets('password-failed: my-password-failed, a1b2c3d4e5f6g7h8i9...', found)).toBe(
+    'password-failed: [PASSWORD], [TOKEN]...',
+  );
+});
+
+test.each([
+  ['postgres://postgres:postgres@postgres:5432/postgres', 'postgres://postgres:[PW_PASS]@postgres:5432/postgres'],
+  ['user=postgres password=postgres', 'user=postgres password=[PW_PASS]'],
+  ["['--password', 'postgres', 'postgres']", "['--password', '[PW_PASS]', 'postgres']"],
+  ['*2\r\n$4\r\nAUTH\r\n$8\r\npostgres\r\n', '*2\r\n$4\r\nAUTH\r\n$8\r\n[PW_PASS]\r\n'],
+  [`Basic ${btoa('ann:postgres')}`, 'Basic YW5u[PW_PASS]'],
+  ['wrong password postgres: starting postgres', 'wrong password postgres: starting postgres'],
+])('a common word is hidden only where it stands as a password: %j', (text, expected) => {
+  expect(hiddenSecrets(text, among({ PW_PASS: 'postgres' }))).toBe(expected);
+});
+
+test('stand-ins give the text back, also for another form of a secret', () => {
+  const original = 'password: p@ss-word\nurl: redis://:p%40ss-word@db\nPIN_PASS: 4711\nport: 4711\n';
+  const { text, variables } = withStandIns(original, among({ password: 'p@ss-word', PIN_PASS: '4711' }));
+  expect(text).not.toMatch(/ss-word|PASS: 4711/);
+  expect(text).toContain('port: 4711');
+  expect(withoutStandIns(text, (name) => variables[name] ?? '')).toBe(original);
+  expect([original, original.replace('url', 'uri')].map((one) => isCopyOf(text, one))).toEqual([true, false]);
+});

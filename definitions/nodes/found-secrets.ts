@@ -1,0 +1,130 @@
+/** Tells secrets from other values, by their names and their looks. Pure. */
+import type { FoundSecret } from '#foundation';
+
+export type Variable = readonly [name: string, value: string];
+
+/**
+ * `texts`: commands, URLs and files. `names`: those of nodes, services and images. `rules`: texts that are searched in the output, such as
+ * alarms. `taken`: the declared secrets.
+ */
+export type SecretSources = Readonly<{
+  variables: readonly Variable[];
+  texts?: readonly string[];
+  names?: readonly string[];
+  rules?: readonly string[];
+  taken?: Readonly<Record<string, string>>;
+}>;
+
+const passwordWord = /(?:password|passwd|passphrase|pwd|secret)s?$|^(?:require|db|pg|ssh|admin|root|user)?pass$/;
+const tokenWord = /tokens?$|^(?:api|access|secret|private|master|auth|app)?keys?$/;
+/** A name with such a word after "password" or "key" only says something about a secret. */
+const aboutSecret =
+  /^(?:file|path|dir|folder|url|uri|endpoint|host|port|name|id|header|field|column|prefix|suffix|pattern|format|type|mode|method|policy|alg|algorithm|encryption|encoding|class|(?:de)?serializer|converter|count|size|length|bits|min|max|limit|ttl|timeout|expiry|expires|expiration|lifetime|interval|issuer|audience|enabled|required)s?$/;
+/** Such keys belong to data, and such flags take no value. */
+const beforeOther =
+  /^(?:routing|binding|partition|shard|sort|primary|foreign|cache|lock|leader|queue|stream|idempotency|public|no|skip|ask)$/;
+const nameOfName = /(?:^|_)(?:user|username|db|database|name|host|vhost)$/i;
+
+/** Switches, placeholders, stand-ins, paths and files. */
+const noSecret =
+  /^(?:true|false|yes|no|on|off|none|null|nil|enabled|disabled|auto|required|optional)$|^\$(?:\{.*\}|[A-Z_]+)$|^\{[\w:|]+\}$|^__BALLOTPROOF_|\.(?:pem|key|crt|json|jks|p12|txt)$/i;
+const path = /^(?:\.{0,2}|~)\/[a-z\d_./-]*$/;
+const quantity = /^-?\d{1,7}(?:\.\d+)*\s?(?:[a-z]{1,3}|seconds|minutes|hours|days)?$/i;
+/** Well-known passwords that are also words of logs, and the words by which crashes are recognized. */
+const commonWord =
+  /^(?:pass(?:word)?|secret|token|admin|root|user|guest|test(?:ing)?|example|default|dev(?:elopment)?|local(?:host)?|production|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|rabbit(?:mq)?|cassandra|elastic|keycloak|database)$|^[a-z]*(?:error|exception|assert|panic|fatal|traceback|segmentation|sanitizer|goroutine|overflow|undefined|terminate)[a-z]*$/i;
+
+const inUrl = /(?:\/\/([^\s:/@"'`]*):([^\s/"'`]+)@|([\w-]+):([^\s:/@"'`]+)@(?=tcp\())/g;
+/** As flags, assignments, quoted fields, lines of a configuration and headers have it. */
+const namedInText = [
+  /(?<![\w-])--?([a-z][\w.-]*) +["']?([^\s"'`;&|-][^\s"'`;&|]*)/gi,
+  /(?<![\w.])([a-z][\w.-]*)=["']?([^\s"'`;&,)]+)/gi,
+  /(?<![\w.-])([a-z][\w.-]*)["']?: *["']([^\s"']+)["']/gi,
+  /^[ \t]*([a-z][\w.-]*)[ \t]+([^\s=:]+)$/gim,
+  /\b(X-[\w-]+): *([^\s"',}]+)/gi,
+];
+
+/** The secrets among the variables and in the texts, by name. A name that two values have gets a number. */
+export function foundSecrets(sources: SecretSources): Readonly<Record<string, FoundSecret>> {
+  const { variables, texts = [], rules = [], taken = {} } = sources;
+  const named = variables.flatMap(([name, value]) => (nameOfName.test(name) ? value : []));
+  const inUrls = [...variables, ...texts.map((text): Variable => ['URL', text])].flatMap(passwordsInUrls);
+  const names = [...(sources.names ?? []), ...named, ...inUrls.map(({ user }) => user)];
+  const inTexts = [...variables.map(([, value]) => value), ...texts].flatMap(variablesIn);
+  const candidates = [
+    ...variables.filter(isSecret).flatMap(withListed),
+    ...inUrls.flatMap(({ variables: own }) => own),
+    ...inTexts.filter(isSecret),
+  ];
+  const found: Record<string, FoundSecret> = {};
+  const values = new Set(Object.values(taken));
+  for (const [given, value] of candidates) {
+    // A rule that has the value could no longer match.
+    if (values.has(value) || rules.some((rule) => rule.includes(value))) continue;
+    values.add(value);
+    const first = given.replaceAll(/[^\w.-]/g, '_');
+    let name = first;
+    for (let count = 2; name in found || name in taken; count++) name = `${first}_${count}`;
+    found[name] = { value, kind: kindOf(given, value, names) };
+  }
+  return found;
+}
+
+function isSecret([name, value]: Variable): boolean {
+  if (value.trim().length < 3 || noSecret.test(value) || path.test(value)) return false;
+  const words = wordsOf(name);
+  const at = words.findLastIndex((word) => passwordWord.test(word) || tokenWord.test(word));
+  if (at < 0 || words.slice(at + 1).some((word) => aboutSecret.test(word))) return false;
+  if (beforeOther.test(words[at - 1] ?? '') && !looksRandom(value)) return false;
+  return !quantity.test(value) || passwordWord.test(words.at(-1) ?? '');
+}
+
+function kindOf(name: string, value: string, names: readonly string[]): FoundSecret['kind'] {
+  const isWord = /^[a-z]+$/i.test(value);
+  // A setting such as `token: fencing` chooses a mode.
+  const isMode = isWord && /^(?:key|token|pass)$/.test(name);
+  if (isMode || commonWord.test(value) || names.some((one) => one.includes(value))) return 'public';
+  // Numbers and hexadecimal digits also occur in values, times and ids.
+  const lengthMin = /^\d+$/.test(value) ? 20 : isWord ? 8 : /^[\da-f.]+$/i.test(value) ? 10 : 5;
+  return value.length < lengthMin ? 'short' : 'rare';
+}
+
+function looksRandom(value: string): boolean {
+  return (value.match(/[a-z]\d/gi)?.length ?? 0) >= 3;
+}
+
+function wordsOf(name: string): readonly string[] {
+  return (
+    name
+      .replaceAll(/([a-z])([A-Z])/g, '$1 $2')
+      .toLowerCase()
+      .match(/[a-z]+/g) ?? []
+  );
+}
+
+/** A variable such as API_KEYS may have several. */
+function withListed([name, value]: Variable): readonly Variable[] {
+  const parts = /s$/i.test(name) && !value.includes('\n') ? value.split(/, */) : [];
+  return [value, ...parts].map((part): Variable => [name, part]).filter(isSecret);
+}
+
+function passwordsInUrls([name, text]: Variable): readonly Readonly<{ user: string; variables: Variable[] }>[] {
+  return [...text.matchAll(inUrl)].flatMap(([, ...parts]) => {
+    const [user = '', password = ''] = parts.filter((part) => part !== undefined);
+    if (/^\$|\{.*\}|^__BALLOTPROOF_|^%s$/.test(password)) return [];
+    const decoded = new URLSearchParams(`p=${password.replaceAll('+', '%2B').replaceAll('&', '%26')}`).get('p');
+    return { user, variables: [decoded ?? password, password].map((one): Variable => [`${name}_PASSWORD`, one]) };
+  });
+}
+
+function variablesIn(text: string): readonly Variable[] {
+  const named = namedInText.flatMap((pattern) =>
+    Array.from(text.matchAll(pattern), ([, name = '', value = '']): Variable => [name, value]),
+  );
+  const bearers = Array.from(
+    text.matchAll(/\bBearer ([\w.~+/=-]{8,})/g),
+    ([, value = '']): Variable => ['TOKEN', value],
+  );
+  // In a request or a command, "key" is that of the data. A text may also compute a value.
+  return [...named, ...bearers].filter(([name, value]) => !/^keys?$/i.test(name) && !/^\$|[{(]/.test(value));
+}

@@ -1,0 +1,118 @@
+/** Collects what may hold secrets: a definition with its settings, its Compose project, and `.env`. */
+import { statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import { fileTextOrNull, isObject, jsonOrNull, orElse, type Secrets } from '#foundation';
+import { readProject } from '#harness/environments';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import type { LoadedDefinition } from '../definition-file.ts';
+import { declaredRoles } from '../roles/declared-roles.ts';
+import { foundSecrets, type SecretSources, type Variable } from './found-secrets.ts';
+import { externalNodes } from './node-origins.ts';
+import { sampleLaunch } from './sample-launch.ts';
+import { readSecrets } from './secrets.ts';
+import { keepForStandIns, plainSettings } from './stored-settings.ts';
+import { defaultSettings } from './versions.ts';
+
+/** A larger file is no secret, and no text with variables. */
+const fileBytesMax = 2 ** 18;
+
+/**
+ * The secrets of a run that its definition does not declare. `set`: the values of `--set`. `composed`: the result of `composeSources`.
+ * @throws UsageError when a declared one is not set
+ */
+export function secretsOfRun(
+  { name, source, definition, isBundled = false }: LoadedDefinition,
+  { set, nodes, composed }: Readonly<{ set: Settings; nodes: readonly string[]; composed?: SecretSources | undefined }>,
+): Secrets {
+  const { alarms = [], allowedAlarms = [], allowedAssertions = [], leaderLog = '', choices = {} } = definition;
+  const defaults = defaultSettings(definition);
+  const text = isBundled ? '' : smallText(source);
+  // The passwords of a bundled system are no secrets.
+  const roles = isBundled ? [] : declaredRoles(definition);
+  const launches = roles.flatMap((role) =>
+    (['image', 'program'] as const).map((form) =>
+      jsonOrNull(sampleLaunch(role.definition, form, { ...defaults, ...set })),
+    ),
+  );
+  const own = sourcesIn(launches);
+  const secrets = foundSecrets({
+    variables: [
+      ...(composed?.variables ?? []),
+      ...(text === '' ? [] : namedVariables(text, dirname(source))),
+      ...[isBundled ? {} : defaults, set].flatMap((settings) => plainSettings(settings, definition)),
+      ...own.variables,
+    ],
+    texts: [...(composed?.texts ?? []), ...own.texts, text],
+    names: [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')],
+    rules: [alarms, allowedAlarms, allowedAssertions, leaderLog, ...Object.values(choices)].flat().map(String),
+    taken: readSecrets(name, definition),
+  });
+  keepForStandIns(text, secrets);
+  return secrets;
+}
+
+/** What the Compose project of a definition may hold secrets in. Undefined: it has none. @throws UsageError */
+export async function composeSources(name: string, definition: SystemDefinition): Promise<SecretSources | undefined> {
+  const source = externalNodes(definition);
+  if (source === null || !('compose' in source)) return undefined;
+  const taken = readSecrets(name, definition);
+  const variablesOf = (paths: readonly string[]): readonly Variable[] =>
+    namedVariables(paths.map(smallText).join('\n'), dirname(paths[0] ?? '.'));
+  // Compose may quote a value in an error.
+  const project = await readProject(source, {
+    ...foundSecrets({ variables: variablesOf(source.compose), taken }),
+    ...taken,
+  });
+  const { services, secrets, configs, name: own } = project.file;
+  const ofFiles = Object.entries(isObject(secrets) ? secrets : {}).flatMap(([key, secret]): Variable[] =>
+    isObject(secret) && typeof secret['file'] === 'string'
+      ? [[key, smallText(resolve(project.folder, secret['file'])).trim()]]
+      : [],
+  );
+  const { variables, texts } = sourcesIn([services, configs, project.variables]);
+  return {
+    variables: [...variablesOf(project.path.split(', ')), ...variables, ...ofFiles],
+    texts,
+    names: [
+      own,
+      ...Object.entries(services).flatMap(([service, { image = '', container_name: container = '', hostname }]) =>
+        [service, image, container, hostname].filter((word) => typeof word === 'string'),
+      ),
+    ],
+  };
+}
+
+/** The variables of `.env` in a folder, and those that a text takes from the environment, with their defaults in `${NAME:-default}`. */
+function namedVariables(text: string, folder: string): readonly Variable[] {
+  const ofFile = Object.entries(parseEnv(smallText(join(folder, '.env'))));
+  const named = [...text.matchAll(/(?:\$\{?|\benv(?:\.|\[["']))([A-Za-z_]\w*)(?::?-([^}]*)\})?/g)];
+  return [
+    ...named.map(([, name = '']) => [name, process.env[name]]),
+    ...ofFile,
+    ...named.map(([, name, otherwise]) => [name, otherwise]),
+  ].flatMap(([name = '', value]): Variable[] => (value === undefined ? [] : [[name, value]]));
+}
+
+/** The named values in nested data, and its other texts. A list of words is one command. */
+function sourcesIn(data: unknown): Required<Pick<SecretSources, 'variables' | 'texts'>> {
+  const [variables, texts]: [Variable[], string[]] = [[], []];
+  const visit = (value: unknown, name: string | null): void => {
+    if (Array.isArray(value)) {
+      texts.push(value.filter((word) => typeof word === 'string').join(' '));
+      for (const part of value) visit(part, null);
+    } else if (isObject(value)) for (const [key, part] of Object.entries(value)) visit(part, key);
+    else if (name !== null && (typeof value === 'string' || typeof value === 'number'))
+      variables.push([name, String(value)]);
+  };
+  visit(data, null);
+  return { variables, texts };
+}
+
+/** Empty if there is no such file. */
+function smallText(path: string): string {
+  return orElse(() => {
+    const status = statSync(path);
+    return status.isFile() && status.size <= fileBytesMax ? (fileTextOrNull(path) ?? '') : '';
+  }, '');
+}

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import type { RunPlan } from '#harness/plan';
+import { withoutSecretWords } from './without-secret-words.ts';
+
+test.each([
+  ['AUTH ann unknown-word', 'AUTH'],
+  ['HELLO ann open-sesame', 'HELLO ann'],
+  ['AUTH then PING', 'AUTH then PING'],
+  ['SADD orders', 'SADD orders'],
+])('a plan that waits for "%s" is stored with "%s"', (before, after) => {
+  const planOf = (words: string) =>
+    ({
+      when: `write,answer=api>db:${words}`,
+      schedule: [{ cue: { on: 'answer', text: `api>db:${words}` } }],
+      episodes: `answer:kill:api:db:${words.replaceAll(' ', '+')}`,
+    }) as unknown as RunPlan;
+  expect(withoutSecretWords(planOf(before), { PASSWORD: 'open-sesame' })).toEqual(planOf(after));
+});

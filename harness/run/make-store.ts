@@ -1,0 +1,28 @@
+import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { makeFolder, orElse } from '#foundation';
+import { triesFolder } from '../environments/left-overs/index.ts';
+
+/** What commands put into a store beside the folders of runs. */
+const ownEntry = /^(?:latest|\.latest-\d+|index\.jsonl|memory|nights|hunts|tries|shrunk|moments|checks|certificates)$/;
+
+/** Creates a store if it is missing, and lets it ignore itself in Git. A folder with other files gets no `.gitignore`. */
+export function makeStore(given: string): void {
+  const path = resolve(given);
+  const store = basename(path) === triesFolder ? dirname(path) : path;
+  makeFolder(store);
+  const file = join(store, '.gitignore');
+  // Only Git needs it, so no command fails for it.
+  orElse(() => {
+    if (!existsSync(file) && hasOnlyResults(store)) writeFileSync(file, '*\n', { flag: 'wx' });
+  }, undefined);
+}
+
+/** The working folder is the user's, even if it is still empty. */
+function hasOnlyResults(store: string): boolean {
+  if (join(realpathSync('.'), '/').startsWith(join(realpathSync(store), '/'))) return false;
+  const names = readdirSync(store);
+  const hasRuns = (name: string): boolean =>
+    orElse(() => readdirSync(join(store, name)).every((run) => existsSync(join(store, name, run, 'plan.json'))), false);
+  return names.every((name) => ownEntry.test(name) || (name === 'index.html' ? names.length > 1 : hasRuns(name)));
+}
