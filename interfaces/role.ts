@@ -27,5 +27,5 @@ export type Role = Readonly<{
   isDataless?: boolean;
 }>;
 
-/** The nodes of a cluster, in the order of their roles. Without `roles` they are equal, and `rolesOf` gives their one role. */
-export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles?: readonly Role[] | undefined }>;
+/** The nodes of a cluster, in the order of their roles. Each node has exactly one role. */
+export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles: readonly Role[] }>;

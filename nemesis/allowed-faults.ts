@@ -5,7 +5,7 @@ import type { FaultPlan, SinglePlan } from './fault-plan.ts';
 import { FaultPlanError } from './fault-plan-error.ts';
 import type { SingleSpec } from './fault-spec.ts';
 import { grudgeLinks, type Link } from './grudge.ts';
-import { leaderNodes, rolesOf } from './roles.ts';
+import { leaderNodes } from './roles.ts';
 import { isWord, namedNodes } from './target.ts';
 
 /** Whether the plan hits only nodes and links that are exposed to it. */
@@ -58,7 +58,7 @@ export function hazardOfEntry(spec: SingleSpec): Hazard {
 export function refuseForbidden(spec: SingleSpec, cluster: NodesInRoles): void {
   const { kind, target, text } = spec;
   const named = namedNodes(target) ?? (isWord(target, 'leader') ? leaderNodes(cluster) : null);
-  const roles = rolesOf(cluster).filter(({ nodes, servesClients }) =>
+  const roles = cluster.roles.filter(({ nodes, servesClients }) =>
     named === null ? servesClients || kind !== 'action' : nodes.some((node) => named.includes(node)),
   );
   const reasons = roles.flatMap((role) => protectionOf(role, hazardOfEntry(spec)) ?? []);

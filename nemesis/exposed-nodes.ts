@@ -1,6 +1,5 @@
 /** Which faults a role may get. A link belongs to both of its ends, so a fault may hit it if one of them is exposed to that fault. */
 import type { NodesInRoles, Role } from '#interfaces';
-import { rolesOf } from './roles.ts';
 
 /** A fault, an entry of `--nemesis` or a plan, as far as it decides which roles it may hit. */
 export type Hazard = Readonly<{
@@ -14,12 +13,12 @@ export type Hazard = Readonly<{
 
 /** The nodes that the fault may hit. */
 export function exposedNodes(cluster: NodesInRoles, hazard: Hazard): readonly string[] {
-  return rolesOf(cluster).flatMap((role) => (protectionOf(role, hazard) === null ? role.nodes : []));
+  return cluster.roles.flatMap((role) => (protectionOf(role, hazard) === null ? role.nodes : []));
 }
 
 /** The nodes among which the fault is drawn, unless its target names a role or a node. */
 export function usualVictims(cluster: NodesInRoles, hazard: Hazard): readonly string[] {
-  const roles = rolesOf(cluster).filter((role) => (role.getsActions ?? role.servesClients) || hazard.kind !== 'action');
+  const roles = cluster.roles.filter((role) => (role.getsActions ?? role.servesClients) || hazard.kind !== 'action');
   return exposedNodes({ nodes: cluster.nodes, roles }, hazard);
 }
 

@@ -5,6 +5,7 @@ import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
 import type { FaultEntry } from './faults/fault-type.ts';
 import { changesMembers } from './faults/member.ts';
 import { parseTarget } from './parse-target.ts';
+import { equalNodes } from './roles.ts';
 import { isWord, namedNodes } from './target.ts';
 
 /** One fault of `--nemesis`. */
@@ -25,8 +26,8 @@ export type FaultNames = Readonly<{
   usualVariants?: Readonly<Partial<Record<SingleKind, string>>>;
   /** Default: none. */
   zones?: readonly Zone[];
-  /** Absent: the nodes are equal. */
-  roles?: readonly Role[] | undefined;
+  /** Default: the nodes are equal. */
+  roles?: readonly Role[];
 }>;
 
 /**
@@ -95,11 +96,11 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 }
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
-  const { customFaults = [], actions = {}, zones = [] } = names;
+  const { customFaults = [], actions = {}, zones = [], roles = equalNodes(nodes).roles } = names;
   const { kindWord, variantWord, targetWord, argument } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
   const isAction = Object.hasOwn(actions, kindWord);
   const aim = targetWord ?? (isAction ? actions[kindWord] : null) ?? null;
-  const target = aim === null ? null : parseTarget(aim, { nodes, roles: names.roles }, zones);
+  const target = aim === null ? null : parseTarget(aim, { nodes, roles }, zones);
   const kind = isAction ? 'action' : customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
   if (kind === null) {
     const defined = [...customFaults, ...Object.keys(actions)];

@@ -2,7 +2,7 @@ import type { NodesInRoles, Role } from '#interfaces';
 import type { Zone } from '#quorums';
 import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
 import { grudgeLinks, grudgeOf, without } from './grudge.ts';
-import { leaderNodes } from './roles.ts';
+import { leaderNodes, namedRoles } from './roles.ts';
 import { type LinkTarget, type Target, target, targetWords } from './target.ts';
 
 /** Reads the text after the `@` of a fault. @throws FaultPlanError with the nearest valid word */
@@ -14,9 +14,9 @@ export function parseTarget(text: string, cluster: NodesInRoles, zones: readonly
   const [from = '', to, ...more] = text.split('>');
   if (to !== undefined && more.length === 0) return linkTarget(from, to, cluster);
   const [, name = '', part] = /^([^:]*)(?::(.*))?$/s.exec(text) ?? [];
-  const role = cluster.roles?.find((one) => one.name === name);
+  const role = namedRoles(cluster).find((one) => one.name === name);
   if (role !== undefined) return roleTarget(role, part ?? 'one', cluster);
-  if (part !== undefined && cluster.roles !== undefined) throw unknownWord('role', name, roleNames(cluster));
+  if (part !== undefined && roleNames(cluster).length > 0) throw unknownWord('role', name, roleNames(cluster));
   throw unknownWord('target', text, [...targetWords, ...zones.map((zone) => `zone:${zone.name}`), ...namesOf(cluster)]);
 }
 
@@ -36,9 +36,9 @@ function roleTarget({ name, nodes, hasLeader }: Role, part: string, cluster: Nod
 
 function linkTarget(from: string, to: string, cluster: NodesInRoles): LinkTarget {
   const [senders = [], receivers = []] = [from, to].map((end) => {
-    const nodes = cluster.nodes.includes(end) ? [end] : cluster.roles?.find(({ name }) => name === end)?.nodes;
+    const nodes = cluster.nodes.includes(end) ? [end] : namedRoles(cluster).find(({ name }) => name === end)?.nodes;
     if (nodes !== undefined) return nodes;
-    throw unknownWord(cluster.roles === undefined ? 'node' : 'role or node', end, namesOf(cluster));
+    throw unknownWord(roleNames(cluster).length === 0 ? 'node' : 'role or node', end, namesOf(cluster));
   });
   const links = grudgeOf(receivers.map((node) => [node, without(senders, [node])]));
   if (grudgeLinks(links).length === 0) throw new FaultPlanError(`"@${from}>${to}": a link needs two different nodes.`);
@@ -61,6 +61,6 @@ function namesOf(cluster: NodesInRoles): readonly string[] {
   return [...new Set([...roleNames(cluster), ...cluster.nodes])];
 }
 
-function roleNames({ roles = [] }: NodesInRoles): readonly string[] {
-  return roles.map(({ name }) => name);
+function roleNames(cluster: NodesInRoles): readonly string[] {
+  return namedRoles(cluster).map(({ name }) => name);
 }

@@ -5,6 +5,7 @@ import type { JudgedRun } from '#harness/judge';
 import type { RepeatableRun } from '#harness/lab';
 import { type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
 import { isSupervised } from '#harness/runner';
+import { firstNodes } from '#nemesis';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';
 
@@ -26,6 +27,6 @@ export function repeatableDefinedRun(
   };
   // Declared quorums and external containers fix the number of nodes.
   const resize = (one: RunPlan, count: number) =>
-    quorums !== undefined || isForeign === true ? null : { ...one, nodes: one.nodes.slice(0, count) };
+    quorums !== undefined || isForeign === true ? null : { ...one, ...firstNodes(one, count) };
   return { files: run.files, plan: run.plan, open, resize, isSupervised: isSupervised(run), takesSystem: true };
 }

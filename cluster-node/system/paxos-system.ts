@@ -9,6 +9,7 @@ import {
 } from '#cluster-node';
 import { fileAsRun } from '#foundation';
 import type { System } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { type QuorumSystem, quorumFamily, systemJson } from '#quorums';
 import { askDigest, askHealth, askStatus } from './ask-node.ts';
 import { PaxosEndpoint } from './paxos-client.ts';
@@ -40,7 +41,7 @@ export type PaxosSteering = Readonly<{ roundsBy: RoundsBy }>;
 export function paxosSystem(plan: PaxosSettings, steering?: PaxosSteering): System {
   return {
     name: 'paxos',
-    nodes: plan.nodes,
+    ...equalNodes(plan.nodes),
     quorums: quorumFamily(plan.quorums),
     ...paxosContact,
     ...paxosLaunch((start) => ({

@@ -38,14 +38,14 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
   presets: [],
   runsIn: () => true,
   plan: ({ quorums, ...given }, preset) => {
-    const { nodes, own } = planPaxos({
+    const { own, ...cluster } = planPaxos({
       ...given,
       quorums: typeof quorums === 'string' ? readQuorumSystem(quorums) : quorums,
     });
     const isSimulated = traitsOf(given.environment).isVirtual;
     return {
       name: 'paxos',
-      nodes,
+      ...cluster,
       can,
       own: { ...own, ...(preset === 'long' && !isSimulated && { takesSnapshots: true }) },
       quorums: quorumFamily(own.quorums),

@@ -1,13 +1,13 @@
 import type { FoundNode } from '#harness/environments';
 import type { Role } from '#interfaces';
-import { targetWords } from '#nemesis';
+import { equalNodes, targetWords } from '#nemesis';
 
 /**
- * The roles of a set-up whose nodes have different images; undefined: they are equal. Services such as `etcd0` and `etcd1` are the role `etcd`
+ * The roles of a set-up. Nodes that all have the same image are equal. Else services such as `etcd0` and `etcd1` are the role `etcd`
  * if they share an image. Each other one is a role of its own. The nodes keep their order, which gives them their addresses.
  */
-export function setUpRoles(found: readonly Pick<FoundNode, 'node' | 'origin'>[]): readonly Role[] | undefined {
-  if (new Set(found.map(({ origin }) => origin)).size < 2) return undefined;
+export function setUpRoles(found: readonly Pick<FoundNode, 'node' | 'origin'>[]): readonly Role[] {
+  if (new Set(found.map(({ origin }) => origin)).size < 2) return equalNodes(found.map(({ node }) => node)).roles;
   const taken: readonly string[] = ['', 'clients', ...targetWords, ...found.map(({ node }) => node)];
   const roles = Map.groupBy(found, ({ node, origin }) => {
     const stem = stemOf(node);

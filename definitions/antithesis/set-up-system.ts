@@ -6,6 +6,7 @@ import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, trait
 import { createRun, readJson, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, superviseRun, timeStamp } from '#harness/runner';
 import type { NodesInRoles } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
@@ -107,7 +108,7 @@ function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly Fo
       const planned = tested.plan(given, preset);
       return {
         ...planned,
-        ...(roles !== undefined && { roles }),
+        roles,
         own: { system: { ...planned.own.system, isSetUp: true } },
         defaults: { ...planned.defaults, nemesis: 'partition,pause' },
         testsClients: true,
@@ -117,10 +118,10 @@ function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly Fo
   };
 }
 
-async function chooseNodes(setUp: Omit<SetUp, 'nodes'>, place: SetUpContext): Promise<readonly string[]> {
+async function chooseNodes(setUp: Omit<SetUp, keyof NodesInRoles>, place: SetUpContext): Promise<readonly string[]> {
   const { environment, store, say } = place;
   say('starting the set-up once, to find its test commands and jobs; --services skips this');
-  const system = setUpSystem({ ...setUp, nodes: ['any'] });
+  const system = setUpSystem({ ...setUp, ...equalNodes(['any']) });
   const plan = prepareRun(undefined, { environment, nemesis: 'none', seed: '0' }, system);
   const { lasting, holders } = await survey(system.open(plan), store);
   const servers = lasting.filter((name) => !holders.includes(name));

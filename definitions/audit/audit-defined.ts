@@ -3,7 +3,7 @@ import type { Op } from '#checker';
 import { isCutLog } from '#foundation';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { CollectedNode, Role, SystemAudit } from '#interfaces';
-import { parseFaultSpecs, plannedWords, rolesOf, tightKinds, votingNodes } from '#nemesis';
+import { hasSeveralRoles, parseFaultSpecs, plannedWords, tightKinds, votingNodes } from '#nemesis';
 import { type QuorumSystem, systemText } from '#quorums';
 import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
 import type { ClientUse } from '../claims/claim-instances.ts';
@@ -128,7 +128,7 @@ export function definedTitle(plan: AuditedPlan): string {
   const { name, set } = plan.system;
   const quorums = quorumsOfRun(plan.system).map(systemText).join(' changing to ');
   const settings = Object.entries(set).map(([key, value]) => `${key}=${value}`);
-  const roles = rolesOf(plan)
+  const roles = plan.roles
     .toSorted((one, other) => Number(other.votes === true) - Number(one.votes === true))
     .map((role) => (role.votes === true && quorums !== '' ? quorums : sizeText(role)));
   return [name, ...settings, ...roles].join(', ');
@@ -144,7 +144,7 @@ function quorumText(plan: AuditedPlan): string {
   const declared = declaredQuorums(plan.system);
   const needs = plan.system.needs ?? undefined;
   if (declared !== null) return systemText(declared);
-  if (rolesOf(plan).length === 1 || needs !== undefined) return neededText(votingNodes(plan).length, needs);
+  if (!hasSeveralRoles(plan) || needs !== undefined) return neededText(votingNodes(plan).length, needs);
   return 'what each role needs';
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { cutLog } from '#foundation';
+import { equalNodes } from '#nemesis';
 import { auditLogs, type LoggedRun } from './audit-logs.ts';
 
 /** The alarms and findings of one log. */
@@ -13,7 +14,13 @@ async function audited(text: string, run: Partial<LoggedRun>, limitBytes?: numbe
   writeFileSync(log, text);
   if (limitBytes !== undefined) cutLog(log, limitBytes);
   const files = [{ node: 'n1', log, journal: null, trace: null }];
-  const { alarms, findings } = await auditLogs(files, { alarms: [], faults: [], ops: [], ...run });
+  const { alarms, findings } = await auditLogs(files, {
+    ...equalNodes(['n1', 'n2']),
+    alarms: [],
+    faults: [],
+    ops: [],
+    ...run,
+  });
   return [
     ...alarms.map(({ message }) => message),
     ...findings.map(({ verdict, sentence }) => `${verdict}: ${sentence}`),
@@ -59,7 +66,13 @@ test('a log names the terms that its node has led', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'logs-'));
   const files = [{ node: 'n1', log: join(folder.path, 'node.log'), journal: null, trace: null }];
   writeFileSync(join(folder.path, 'node.log'), 'became candidate at term 2\n{"msg":"8e became leader at term 3"}\n');
-  const { leaders } = await auditLogs(files, { alarms: [], faults: [], ops: [], leaderLog: 'became leader at term' });
+  const { leaders } = await auditLogs(files, {
+    ...equalNodes(['n1', 'n2']),
+    alarms: [],
+    faults: [],
+    ops: [],
+    leaderLog: 'became leader at term',
+  });
   expect(leaders.filter(({ term }) => term !== null)).toMatchObject([
     { node: 'n1', term: 3, source: 'in line 2 of its log' },
   ]);

@@ -106,7 +106,7 @@ function signReader(run: LoggedRun, node: string): (line: string, isStart: boole
     isEarlier ? (line: string) => line.includes(entry) : logPattern(entry),
   );
   const allowed = (allowedAlarms ?? []).map(logPattern);
-  const mayExit = run.roles?.some(({ nodes, restarts }) => restarts === true && nodes.includes(node)) === true;
+  const mayExit = run.roles.some(({ nodes, restarts }) => restarts === true && nodes.includes(node));
   const excused: readonly string[] = [
     ...(faults.some(mayFailMappedFiles) ? [busError] : []),
     ...(mayExit ? [runtimeError] : []),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { strongestVerdict } from '#checker';
 import { type is, YamlValue } from '#harness/yaml';
+import { equalNodes } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
 import { withPaxosRoles } from '#quorums';
 import { OutputByLife } from '../../harness/environments/output-by-life.ts';
@@ -70,7 +71,7 @@ async function audited(
   });
   const paths = await definedClaims(
     definitionWith(claims),
-    withPaxosRoles({ nodes: [...proposers, ...nodes], proposers }),
+    withPaxosRoles({ ...equalNodes([...proposers, ...nodes]), proposers }),
     { TOKEN: 'hunter2hunter2' },
   ).claims?.collect(outputs, directory);
   const files = outputs.map(({ node }) => ({

@@ -7,9 +7,9 @@ import { imagesByNode, type RoleImages, roleImages, takesAskedImage } from '../r
 import { sampleLaunch } from './sample-launch.ts';
 import { versionNumber } from './versions.ts';
 
-/** `settings`: those that differ on an upgraded node. `roles`: those that change; absent: all do. */
+/** `settings`: those that differ on an upgraded node. `roles`: those that change. */
 export type DefinedUpgrade = Pick<Upgrade, 'text' | 'version'> &
-  Readonly<{ settings: Settings; images?: RoleImages; roles?: readonly string[] }>;
+  Readonly<{ settings: Settings; images?: RoleImages; roles: readonly string[] }>;
 
 /** The upgrade of a run, from the key `upgrade` and from `--set upgrade`. Null: there is none, or it would not change these nodes. */
 export function definedUpgrade(
@@ -23,11 +23,11 @@ export function definedUpgrade(
   const changed: Settings = { ...upgrade, ...(wanted !== '' && named === null && { version: wanted }) };
   const after = { ...settings, ...changed };
   const words = [...Object.entries(changed).map((entry) => entry.join('=')), ...(named === null ? [] : [named])];
-  const base = { text: words.join(', '), settings: changed };
+  const all = declaredRoles(definition);
+  const base = { text: words.join(', '), settings: changed, roles: all.map(({ name }) => name) };
   if (form === 'program' && named !== null) return null;
   if (form === 'program' && versions !== undefined && after['version'] !== settings['version'])
     return isVirtual ? { ...base, version: { version: after['version'] ?? '', ...versions } } : null;
-  const all = declaredRoles(definition);
   const before = roleImages(definition, settings, null);
   const replaced = all.filter((role) => named !== null && takesAskedImage(role, all)).map(({ name }) => name);
   const images = new Map(
@@ -39,7 +39,7 @@ export function definedUpgrade(
     sampleLaunch(role, form, after) !== sampleLaunch(role, form, settings);
   const roles = all.filter((role) => images.has(role.name) || differs(role.definition)).map(({ name }) => name);
   if (roles.length === 0) return null;
-  return { ...base, ...(images.size > 0 && { images }), ...(definition.roles !== undefined && { roles }) };
+  return { ...base, ...(images.size > 0 && { images }), roles };
 }
 
 /** The upgrade for the nodes of a run. `nodes`: as in `Upgrade`. */
@@ -48,7 +48,7 @@ export function upgradeOfNodes(
   { images, roles, ...upgrade }: DefinedUpgrade,
   nodes: Set<string>,
 ): Upgrade {
-  const unchanged = cluster.nodes.filter((node) => roles?.includes(declaredRoleOf(cluster, node).name) === false);
+  const unchanged = cluster.nodes.filter((node) => !roles.includes(declaredRoleOf(cluster, node).name));
   return { ...upgrade, ...(images !== undefined && { images: imagesByNode(cluster, images) }), unchanged, nodes };
 }
 

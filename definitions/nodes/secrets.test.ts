@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { StartInContainer } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import type { Session, SystemDefinition } from '../definition.ts';
 import { definedSystem } from './defined-system.ts';
 
@@ -29,7 +30,14 @@ function leaky(alarms: readonly string[] = []): ReturnType<typeof definedSystem>
     prepare: async (_at, s) => leak(s),
     workloads: { register: (_at, s): Session => ({ perform: async () => leak(s) }) },
   };
-  return definedSystem({ name: 'leaky', definition, settings: {}, nodes: ['n1'], workload: 'register', image: null });
+  return definedSystem({
+    name: 'leaky',
+    definition,
+    settings: {},
+    ...equalNodes(['n1']),
+    workload: 'register',
+    image: null,
+  });
 }
 
 test('nodes get a secret as an environment variable, and the stored command contains only its name', () => {

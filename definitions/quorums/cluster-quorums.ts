@@ -1,5 +1,5 @@
 import type { NodesInRoles, Role } from '#interfaces';
-import { clientNodes, rolesOf } from '#nemesis';
+import { clientNodes, hasSeveralRoles } from '#nemesis';
 import { familyOf, fullNodeSet, type QuorumFamily, type QuorumSystem, quorumFamily, withFrontNodes } from '#quorums';
 import type { SystemDefinition } from '../definition.ts';
 import { neededQuorums } from './needed-nodes.ts';
@@ -10,11 +10,11 @@ export function clusterQuorums(
   declared: QuorumSystem | null,
   needs: SystemDefinition['needs'],
 ): QuorumFamily {
-  const roles = rolesOf(cluster);
+  const { roles } = cluster;
   const familyIn = ({ nodes, votes = false, needs: own }: Role): QuorumFamily =>
     votes && declared !== null ? quorumFamily(declared) : neededQuorums(nodes.length, votes ? needs : own);
   const last = roles.at(-1) as Role;
-  if (roles.length === 1) return familyIn(last);
+  if (!hasSeveralRoles(cluster)) return familyIn(last);
   const frontNodes = clientNodes(cluster).length;
   if (restsOnQuorums(roles) && (declared ?? needs) !== undefined) return withFrontNodes(familyIn(last), frontNodes);
   const needed = roles

@@ -1,3 +1,4 @@
+import { equalRole } from '#nemesis';
 import type { RoleDefinition, SystemDefinition } from '../definition.ts';
 import { votingRole } from '../schema/resolved-data.ts';
 import { listens } from './listens.ts';
@@ -45,7 +46,7 @@ function impliedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
   const { nodes: count = 1, needs, proposers } = definition;
   const own = { count, ...(needs !== undefined && { needs }) };
   if (proposers === undefined)
-    return [{ name: 'nodes', own, definition, servesClients: true, votes: true, prefix: 'n' }];
+    return [{ name: equalRole, own, definition, servesClients: true, votes: true, prefix: 'n' }];
   const { acceptors = { ready: definition.ready.bind(definition) } } = definition;
   const { nodes = proposersDefault, ...ofProposers } = proposers;
   return [

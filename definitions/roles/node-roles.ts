@@ -1,6 +1,6 @@
 import { UsageError } from '#foundation';
 import type { ClusterNode, NodesInRoles } from '#interfaces';
-import { clientNodes, roleOfNode } from '#nemesis';
+import { clientNodes, namedRoles, roleOfNode } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import { type DeclaredRole, declaredRoles } from './declared-roles.ts';
 
@@ -10,7 +10,7 @@ export type DefinedNodes = NodesInRoles & Readonly<{ definition: SystemDefinitio
 /** The role of a node in the definition. @throws UsageError if the plan is older than the definition, and has another role */
 export function declaredRoleOf(cluster: DefinedNodes, node: string): DeclaredRole {
   const declared = declaredRoles(cluster.definition);
-  const name = cluster.roles === undefined ? 'nodes' : roleOfNode(cluster, node)?.name;
+  const name = roleOfNode(cluster, node)?.name;
   const found = declared.length === 1 ? declared[0] : declared.find((role) => role.name === name);
   if (found !== undefined) return found;
   throw new UsageError(
@@ -20,8 +20,9 @@ export function declaredRoleOf(cluster: DefinedNodes, node: string): DeclaredRol
 
 /** `node` as the functions of its definition see it. */
 export function inRole<Node extends ClusterNode>(node: Node, cluster: DefinedNodes): Node {
-  const { roles, definition } = cluster;
-  if (roles === undefined) return node;
+  const { definition } = cluster;
+  const roles = namedRoles(cluster);
+  if (roles.length === 0) return node;
   const { name, own } = declaredRoleOf(cluster, node.name);
   return {
     ...(typeof own.port === 'number' && { port: own.port }),

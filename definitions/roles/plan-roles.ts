@@ -1,8 +1,8 @@
 import { UsageError, wholeNumber } from '#foundation';
 import type { FoundNode } from '#harness/environments';
 import type { NodeForm } from '#harness/plan';
-import type { Role } from '#interfaces';
-import { clientsSender } from '#nemesis';
+import type { NodesInRoles, Role } from '#interfaces';
+import { clientsSender, equalNodes, equalRole } from '#nemesis';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem } from '#quorums';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { keepsData } from '../nodes/keeps-data.ts';
@@ -22,11 +22,8 @@ export type RoleContext = Readonly<{
   settings: Settings;
 }>;
 
-/** Gives each role its nodes. The plan of equal nodes need not list their role. @throws UsageError */
-export function planRoles(
-  definition: SystemDefinition,
-  context: RoleContext,
-): Readonly<{ nodes: readonly string[]; roles?: readonly Role[] }> {
+/** Gives each role its nodes. @throws UsageError */
+export function planRoles(definition: SystemDefinition, context: RoleContext): NodesInRoles {
   const declared = declaredRoles(definition);
   refuseOptions(declared, context);
   const roles = declared.map((role) => plannedRole(role, nodesOf(role, declared, context), context));
@@ -40,7 +37,7 @@ export function planRoles(
       `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
     );
   }
-  return definition.roles === undefined && roles.length === 1 ? { nodes } : { nodes, roles };
+  return roles[0]?.name === equalRole ? equalNodes(nodes) : { nodes, roles };
 }
 
 /** Whether a Compose file gives each node of a role a volume for its state. Without `roles`, all nodes of the file need one. */

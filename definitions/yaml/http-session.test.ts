@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Completion, NodeAddress } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { definedSystem } from '../nodes/defined-system.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
@@ -39,7 +40,7 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     name: 'kv',
     definition,
     settings: {},
-    nodes,
+    ...equalNodes(nodes),
     workload: 'register',
     image: null,
     rules: { namesFailedNode: true },

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SteppedNode } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { definedSystem } from '../nodes/defined-system.ts';
 import { loadText, register } from './testing/load-text.ts';
 import { type Answer, storeServer } from './testing/store-server.ts';
@@ -38,7 +39,7 @@ async function performed(
     name: 'kv',
     definition,
     settings: {},
-    nodes: names,
+    ...equalNodes(names),
     workload: 'register',
     image: null,
   });

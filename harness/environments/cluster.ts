@@ -18,7 +18,7 @@ import type {
   System,
   UnexpectedExit,
 } from '#interfaces';
-import { roleOfNode, rolesOf } from '#nemesis';
+import { roleOfNode } from '#nemesis';
 import { NodeFaultInjector } from '../injectors/node-fault-injector.ts';
 import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
@@ -103,7 +103,7 @@ class NodeCluster implements Cluster {
     this.#adminPorts = new AdminPorts(runDirectory);
     this.#members = drivers.map((driver) => this.#member(driver));
     this.#order = new StartOrder(this.#members, {
-      roles: rolesOf(system),
+      roles: system.roles,
       startsFirstAlone,
       timeoutMs: readyTimeoutMs,
     });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Exit, Fault } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { Node, type NodeParts } from './node.ts';
 
 test('a node is not started on a mount point that has lost its disk', async () => {
@@ -11,7 +12,7 @@ test('a node is not started on a mount point that has lost its disk', async () =
     disk: { requireMounted: () => Promise.reject(new Error('no disk')) },
     start: () => Promise.reject(new Error('started without its data')),
   };
-  const node = new Node({ driver, system: { nodes: ['n1'] } } as unknown as NodeParts);
+  const node = new Node({ driver, system: equalNodes(['n1']) } as unknown as NodeParts);
   await expect(node.start(1000, new AbortController().signal)).rejects.toThrow('no disk');
 });
 
@@ -42,7 +43,7 @@ async function exitsAfter(
   const exits: unknown[] = [];
   const node = new Node({
     driver: { node: 'n1', files: { directory, log }, start, saveLog, copiesLog, life: async () => null },
-    system: { nodes: ['n1'], isReady: async () => startsAgain || lives.length > 0 },
+    system: { ...equalNodes(['n1']), isReady: async () => startsAgain || lives.length > 0 },
     onReady: () => undefined,
     onEvent: () => undefined,
     onUnexpectedExit: (end: unknown) => exits.push(end),

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
 import type { FaultStep } from '#nemesis';
+import { equalNodes } from '#nemesis';
 import { type Avoided, avoidedOf, avoidedRace, avoiding, widened } from './avoidance.ts';
 import { densePlan, faultsOf, on } from './testing/model-laboratory.ts';
 
 /** The last of the faults is the trigger. */
 function learned(...faults: readonly Fault[]): Avoided {
   const { schedule, nodes } = densePlan(faults);
-  return avoidedOf({ step: schedule.at(-1) as FaultStep, place: null, enough: schedule }, { nodes });
+  return avoidedOf({ step: schedule.at(-1) as FaultStep, place: null, enough: schedule }, equalNodes(nodes));
 }
 
 const left = (avoided: Avoided, ...faults: readonly Fault[]) => faultsOf(avoiding(densePlan(faults), [avoided]));

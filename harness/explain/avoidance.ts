@@ -5,7 +5,7 @@
 
 import * as z from 'zod/mini';
 import type { NodesInRoles, Place } from '#interfaces';
-import { type FaultStep, familyOf, hitNodes, isNamed, namesIn, printPlace, tellingSorts } from '#nemesis';
+import { type FaultStep, familyOf, hitNodes, isNamed, namedRoles, namesIn, printPlace, tellingSorts } from '#nemesis';
 import { functionOfSite } from '#simulator';
 import { withMuted, withoutRaces, withoutSceneSorts } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -153,7 +153,7 @@ function traitsOf({ plan, aim, cue, standIn }: FaultStep, cluster: NodesInRoles)
   const hit = 'nodes' in fault ? fault.nodes : cutOff;
   const victims =
     aim === 'cue' && cue?.on !== 'write' ? (cue?.among ?? []) : plan.on === 'nodes' ? hitNodes(plan.fault) : [];
-  const roles = (cluster.roles ?? []).filter(({ nodes }) => nodes.some((node) => victims.includes(node)));
+  const roles = namedRoles(cluster).filter(({ nodes }) => nodes.some((node) => victims.includes(node)));
   return {
     ...(roles.length > 0 && { roles: roles.map(({ name }) => name) }),
     family: familyOf(namesIn(plan).at(-1) ?? ''),

@@ -1,4 +1,13 @@
-import { type FaultPlan, type FaultStep, hitNodes, peersOf, placeRuleOf, renamedStep, trueNames } from '#nemesis';
+import {
+  type FaultPlan,
+  type FaultStep,
+  hasSeveralRoles,
+  hitNodes,
+  peersOf,
+  placeRuleOf,
+  renamedStep,
+  trueNames,
+} from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
 
@@ -7,7 +16,7 @@ import type { BegunStep } from './begun-steps.ts';
  * another program, and the step would then test something else. Pure.
  */
 export function inHitRoles(plan: RunPlan, begun: readonly BegunStep[]): readonly FaultStep[] {
-  if (plan.roles === undefined) return plan.schedule;
+  if (!hasSeveralRoles(plan)) return plan.schedule;
   return plan.schedule.map((step, index) => {
     const { anchor = null, fault } = begun.find((one) => one.index === index) ?? {};
     const aimed = anchor === null ? step : atRoleOf(anchor, step, plan);

@@ -1,5 +1,5 @@
 import type { NodesInRoles } from '#interfaces';
-import { rolesOf } from '#nemesis';
+import { hasSeveralRoles } from '#nemesis';
 import type { NodeWords } from '../report/cause/fault-phrase.ts';
 
 export const and = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
@@ -19,13 +19,12 @@ export class NodeNames {
   }
 
   readonly words: NodeWords = (some) => {
-    const { nodes } = this.#cluster;
-    const roles = rolesOf(this.#cluster);
+    const { nodes, roles } = this.#cluster;
     if (some.length > 1 && nodes.every((node) => some.includes(node))) return 'all nodes';
     return and([
       ...roles.flatMap((role) => {
         const own = role.nodes.filter((node) => some.includes(node));
-        if (roles.length === 1) return this.#within(own, nodes, '');
+        if (!hasSeveralRoles(this.#cluster)) return this.#within(own, nodes, '');
         if (own.length < role.nodes.length) return this.#within(own, role.nodes, ` of ${role.name}`);
         return own.length === 1 ? own : `all nodes of ${role.name}`;
       }),

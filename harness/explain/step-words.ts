@@ -5,12 +5,12 @@ import {
   type FaultPlan,
   type FaultStep,
   faultOnLeader,
+  hasSeveralRoles,
   leaderNodes,
   parseExchange,
   peersOf,
   placeRuleOf,
   placeText,
-  rolesOf,
 } from '#nemesis';
 import { isChosen } from '../lab/repeated-steps.ts';
 import { faultPhrase, type NodeWords } from '../report/cause/fault-phrase.ts';
@@ -36,7 +36,7 @@ export function triggerWords(
     return `${faultPhrase({ ...fault, rules }, who)}${since}`;
   }
   const moment = call === null ? window.cue : `after its ${placeText(call)}`;
-  return `${faultPhrase(fault, who, rolesOf(cluster).length > 1)}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
+  return `${faultPhrase(fault, who, hasSeveralRoles(cluster))}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
 }
 
 /** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. */
@@ -48,7 +48,7 @@ export function roundWords(round: Round, cluster: NodesInRoles): readonly string
 
 /** With words such as "the leader" in place of the nodes, because those differ from run to run. */
 function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): readonly string[] {
-  const hasRoles = rolesOf(cluster).length > 1;
+  const isMixed = hasSeveralRoles(cluster);
   let names = new NodeNames(cluster, null);
   const unaimed = new NodeNames(cluster, null);
   return steps.flatMap((step) => {
@@ -68,14 +68,14 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
     if (fault === null) return 'a fault along the quorums';
     const isAnywhere = placeRuleOf(fault) !== null && 'nodes' in fault && fault.nodes.length > 1;
     // The only node of a role is called by its name, which does not tell the event.
-    const tellsEvent = aim === 'cue' && (!hasRoles || peersOf(cluster, standIn).length > 1);
+    const tellsEvent = aim === 'cue' && (!isMixed || peersOf(cluster, standIn).length > 1);
     const waits = cue !== undefined && !tellsEvent && cue.on !== 'write' && !(isNewLeader && isOnLeader);
     const who: NodeWords = isAnywhere
       ? (some) => anyOf(some, cluster)
-      : hasRoles && isChosen(step, cluster)
+      : isMixed && isChosen(step, cluster)
         ? and
         : own.words;
-    const phrase = faultPhrase(fault, who, hasRoles);
+    const phrase = faultPhrase(fault, who, isMixed);
     const exchange = waits && cue.on === 'answer' ? parseExchange(cue.text ?? '') : null;
     if (exchange !== null) return `${phrase}, just after ${answeredText(exchange)}`;
     return waits
@@ -86,8 +86,8 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
 
 /** The words for whichever of these nodes comes first. */
 function anyOf(some: readonly string[], cluster: NodesInRoles): string {
-  const [role, ...others] = rolesOf(cluster).filter(({ nodes }) => nodes.some((node) => some.includes(node)));
-  if (role === undefined || others.length > 0 || rolesOf(cluster).length === 1) return 'a node';
+  const [role, ...others] = cluster.roles.filter(({ nodes }) => nodes.some((node) => some.includes(node)));
+  if (role === undefined || others.length > 0 || !hasSeveralRoles(cluster)) return 'a node';
   return role.nodes.length === 1 ? and(role.nodes) : `a node of ${role.name}`;
 }
 

@@ -11,8 +11,8 @@ import { type Row, timelineOf } from '../report/messages/timeline.ts';
 import { twinsOf, withoutSharedHold } from '../report/messages/twins.ts';
 import { runRecords } from '../report/run-records.ts';
 import { writeIndex } from '../report/store-index.ts';
-import { type RunResults, writeReport } from '../report/write-report.ts';
-import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { readResults, writeReport } from '../report/write-report.ts';
+import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 
 /** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */
 type Stored = Readonly<{
@@ -37,7 +37,7 @@ export async function storeExplained(
   if (showsMessages && failing && passing && difference !== null) {
     const [own, all] = [await timelineIn(failing), await timelineIn(passing)];
     const other = explained.trigger?.window === 0 ? withoutSharedHold(all, own, explained.trigger.atMs) : all;
-    const { symptoms } = readJson(failing.results) as RunResults;
+    const { symptoms } = readResults(failing);
     const signMs = symptoms?.find(({ kind }) => kind === explained.kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
     writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes: plan.nodes }));
   }
@@ -51,7 +51,7 @@ export async function storeExplained(
       writeExplained(files, explained);
       writeFoundPlan(files, { files: original, plan });
     }
-    const judged = readJson(files.results) as RunResults;
+    const judged = readResults(files);
     await writeReport({ files, profile: (await open(judged.plan)).profile }, judged, judged.commit);
     // An index lists only the runs that have a page.
     if (directory !== original.directory) writeIndex(dirname(dirname(directory)));
@@ -59,7 +59,7 @@ export async function storeExplained(
 }
 
 async function timelineIn(files: RunFiles): Promise<readonly Row[]> {
-  const { ops, blamed, logs } = await runRecords(files, readJson(files.results) as RunResults);
+  const { ops, blamed, logs } = await runRecords(files, readResults(files));
   const capture = await readCapture(rawCapture(files));
   const operations = pairOps(ops);
   return timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });

@@ -2,11 +2,11 @@ import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileTextOrNull, packageRoot, type Secrets, shellQuoted, UsageError } from '#foundation';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
-import type { RunPlan } from '../plan/run-plan.ts';
-import type { RunResults } from '../report/write-report.ts';
+import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
+import { readResults } from '../report/write-report.ts';
 import { type DefinitionPaths, definitionPlace } from '../run/definition-place.ts';
 import { credential } from '../run/keep-scripts.ts';
-import { type RunFiles, readJson } from '../run/run-store.ts';
+import { type RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { cleanedRecord } from './cleaned-record.ts';
@@ -23,7 +23,7 @@ export type StagedRun = Readonly<{
   /** The name of the system, and the value of `--system` that loads it from the stage. */
   system: string;
   source: string;
-  results: RunResults;
+  results: ReturnType<typeof readResults>;
   record: SimulationRecord | null;
   missing: readonly InputFile[];
   hasProject: boolean;
@@ -36,7 +36,7 @@ export type StagedRun = Readonly<{
 export async function stageRun(stage: Stage, run: RepeatableRun, account: Account): Promise<StagedRun> {
   const { files, plan } = run;
   refuseIncomplete(files);
-  const stored = readJson(files.results) as RunResults;
+  const stored = readResults(files);
   const record = readSimulationRecord(files);
   const { system, profile } = await run.open(plan);
   const { secrets = {} } = system;
@@ -56,7 +56,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
     { ...texts, others: [...texts.others, stage.temporary, ...(place === null ? [] : [dirname(resolve(file))])] },
     {
       definition: place?.definition ?? '',
-      planWords: JSON.stringify({ ...plan, system: profile.isBundled === true ? profile.name : '' }),
+      planWords: JSON.stringify({ ...storedPlan(plan), system: profile.isBundled === true ? profile.name : '' }),
       isSimulated: record !== null,
     },
   );
@@ -64,7 +64,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   const source = definition === null ? profile.source : prefix + definition;
   const own = { ...replacedInJson(planned, clean.input), source };
   const cleanedPlan: RunPlan & Readonly<{ system: object }> = { ...plan, system: own };
-  stage.putJson(join(archived.run, 'plan.json'), cleanedPlan);
+  stage.putJson(join(archived.run, 'plan.json'), storedPlan(cleanedPlan));
 
   const cleanedLines = { ...record?.cleanedLines, ...copyRun(stage, { files, nodes: plan.nodes }, clean) };
   const kept = [...stage.members].find(

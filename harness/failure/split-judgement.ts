@@ -5,7 +5,7 @@
 
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
-import { roleOfNode, rolesOf } from '#nemesis';
+import { hasSeveralRoles, roleOfNode } from '#nemesis';
 import type { ThreadStack } from '#simulator';
 import { type Crash, crashKey, crashOf, framesKey, sanitizerKey, sanitizerText } from '../judge/crash.ts';
 import { gistOfLine } from '../judge/first-error-line.ts';
@@ -140,7 +140,7 @@ function withRole(part: JudgementPart): JudgementPart {
     judgement: { facts, plan },
   } = part;
   const [report] = [...facts.unexpectedExits, ...facts.alarms, ...(facts.loggedCrashes ?? [])];
-  const role = report && rolesOf(plan).length > 1 ? roleOfNode(plan, report.node) : undefined;
+  const role = report && hasSeveralRoles(plan) ? roleOfNode(plan, report.node) : undefined;
   if (role === undefined) return part;
   const inRole = (own: string): string => `${role.name}: ${own}`;
   return { ...part, kind: inRole(kind), earlierKinds: [kind, ...earlierKinds, ...earlierKinds.map(inRole)] };

@@ -1,8 +1,10 @@
 /** The reports were recorded with GCC 12 and Go 1.19. */
+
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { equalNodes } from '#nemesis';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { auditLogs } from '../../definitions/audit/audit-logs.ts';
 import { logTail } from '../environments/log-file.ts';
@@ -26,7 +28,7 @@ async function violationsIn(text: string, code?: number): Promise<readonly Viola
   const log = join(folder.path, 'node.log');
   writeFileSync(log, text);
   const files = [{ node: 'n1', log, journal: null, trace: null }];
-  const audit = await auditLogs(files, { alarms: [], allowedAlarms: [], faults: [], ops: [] });
+  const audit = await auditLogs(files, { ...equalNodes(['n1']), alarms: [], allowedAlarms: [], faults: [], ops: [] });
   const unexpectedExits =
     code === undefined
       ? []

@@ -1,6 +1,6 @@
 /** A twin, a short run and a shrunk run are milder than the run that was found. They keep its plan, because a fix has to survive that too. */
 import { existsSync } from 'node:fs';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { readPlanFor } from '../report/explained.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import type { RepeatableRun } from './repeatable-run.ts';
@@ -15,5 +15,5 @@ export function readFoundPlan({ files, plan }: StoredRun): RunPlan | null {
 /** `source`: the run from which that of `files` was made. */
 export function writeFoundPlan(files: RunFiles, source: StoredRun): void {
   if (files.directory !== source.files.directory)
-    writeJson(files.foundPlan, { ...(readFoundPlan(source) ?? source.plan), system: undefined });
+    writeJson(files.foundPlan, { ...storedPlan(readFoundPlan(source) ?? source.plan), system: undefined });
 }

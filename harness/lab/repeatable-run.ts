@@ -5,7 +5,7 @@ import { type PlannedTest } from '../plan/tested-system.ts';
 import { causeOf } from '../report/cause/cause.ts';
 import { readExplained } from '../report/explained.ts';
 import { runRecords } from '../report/run-records.ts';
-import { type RunResults } from '../report/write-report.ts';
+import { readResults } from '../report/write-report.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 import type { Resize } from './smaller-plans.ts';
 
@@ -37,7 +37,7 @@ export async function storedViolations(files: RunFiles): Promise<readonly Violat
   const stored = readJson(results);
   if (!isObject(stored) || !Array.isArray(stored['findings']))
     throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
-  const judged = stored as RunResults;
+  const judged = readResults(files);
   if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
   // The first releases stored no violations, and recorded too little for a place.
   const { ops, logs } = await runRecords(files, judged);

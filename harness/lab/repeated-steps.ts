@@ -1,5 +1,5 @@
 import type { NodesInRoles } from '#interfaces';
-import { type FaultStep, faultTraits, kindsIn, peersOf, renamedStep } from '#nemesis';
+import { type FaultStep, faultTraits, hasSeveralRoles, kindsIn, peersOf, renamedStep } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { withWindows } from './edit-plan.ts';
 
@@ -35,7 +35,7 @@ export function rotated(step: FaultStep, plan: RunPlan, places: number): FaultSt
 
 /** Whether the target of the step names a node. */
 export function isChosen({ plan, replaced = plan }: FaultStep, { nodes, roles }: NodesInRoles): boolean {
-  return [plan, ...(roles === undefined ? [] : [replaced])]
+  return [plan, ...(hasSeveralRoles({ roles }) ? [replaced] : [])]
     .flatMap((one): readonly FaultStep['plan'][] => (one.on === 'overlap' ? one.parts : [one]))
     .some((part) => part.on === 'nodes' && part.target?.split(/[^\w.-]+/).some((word) => nodes.includes(word)));
 }

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { preparePaxosRun } from '#cluster-node/system';
+import { firstNodes } from '#nemesis';
 import { checkSchedule } from '../judge/witness/check-schedule.ts';
 import { faultText, withHitTargets } from './edit-plan.ts';
 import { smallerPlans } from './smaller-plans.ts';
 
 const planOf = (nemesis: string, timeLimit: string) => preparePaxosRun('register', { seed: '1', nemesis, timeLimit });
 const smaller = (nemesis: string, timeLimit: string) => [
-  ...smallerPlans(planOf(nemesis, timeLimit), (plan, count) => ({ ...plan, nodes: plan.nodes.slice(0, count) })),
+  ...smallerPlans(planOf(nemesis, timeLimit), (plan, count) => ({ ...plan, ...firstNodes(plan, count) })),
 ];
 
 test('faults go first, then time, clients, keys and nodes; a node that a fault hits stays', () => {

@@ -1,5 +1,6 @@
 import { counted } from '#foundation';
 import type { FaultPlan, FaultStep } from '#nemesis';
+import { hasSeveralRoles } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
 import type { Smaller } from './search.ts';
@@ -111,7 +112,7 @@ function* fewerKeys(plan: RunPlan): Plans {
 
 export function* fewerNodes(plan: RunPlan, resize: Resize): Plans {
   const { nodes, schedule, zones, linkDelaysMs } = plan;
-  if (zones !== undefined || linkDelaysMs !== undefined || plan.roles !== undefined) return;
+  if (zones !== undefined || linkDelaysMs !== undefined || hasSeveralRoles(plan)) return;
   const least = schedule.length === 0 ? 1 : 2;
   for (const count of new Set([least, nodes.length - 2, nodes.length - 1])) {
     if (count < least || count >= nodes.length) continue;

@@ -20,7 +20,7 @@ export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';
 export { type RunRequest, runOptions } from './run-options.ts';
-export type { RunPlan } from './run-plan.ts';
+export { planWithRoles, type RunPlan } from './run-plan.ts';
 export { startDateFor, type Validity } from './start-date.ts';
 export type { AskedRun, OptionHelp, PlannedTest, SystemPlan, TestedSystem } from './tested-system.ts';
 export { simulatedWith } from './tested-system.ts';

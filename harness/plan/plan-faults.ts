@@ -55,7 +55,7 @@ export function planFaults(
     if (clock === 'rate') requireCapabilities(system, ['clock-rate'], '--nemesis clock:rate');
     const { actions = {} } = system;
     const actionsForPlaces = Object.keys(actions).flatMap((name) =>
-      parseFaultSpecs(name, nodes, { actions }).flatMap(partsOf),
+      parseFaultSpecs(name, nodes, { actions, roles }).flatMap(partsOf),
     );
     const schedule = planSchedule({
       ...(can.has('supervision') && { actionsForPlaces }),

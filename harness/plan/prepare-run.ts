@@ -1,4 +1,5 @@
 import { suggestion, UsageError } from '#foundation';
+import { namedRoles } from '#nemesis';
 import { environmentNames, traitsOf, usualEnvironment } from './environment-traits.ts';
 import { type Preset, presets } from './presets.ts';
 import {
@@ -71,7 +72,7 @@ export function prepareRun<Asked, Own extends object>(
   };
   const fields: OptionFields[OptionName][] = Object.keys(runOptions).map((name) => context.read(name as OptionName));
   const plan: RunPlan & Own = Object.assign(
-    { version: 1, scenario: preset.name, nodes: system.nodes },
+    { version: 1, scenario: preset.name, nodes: system.nodes, roles: system.roles },
     system.own,
     ...fields,
   );
@@ -79,7 +80,7 @@ export function prepareRun<Asked, Own extends object>(
   const warmsUp = system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.length > 0);
   const whole = {
     ...plan,
-    ...(system.roles !== undefined && { roles: system.roles, watchesRoles: true }),
+    ...(namedRoles(system).length > 0 && { watchesRoles: true }),
     readsBack: true,
     triesEachKind: true,
     judgesRefusals: true,

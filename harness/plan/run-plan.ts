@@ -1,6 +1,7 @@
 import type { Delivery } from '#checker';
 import type { Branch } from '#foundation';
 import type { AppendOptions, Role } from '#interfaces';
+import { equalNodes, namedRoles } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
@@ -18,8 +19,8 @@ export type RunPlan = Readonly<
     /** The name of the preset. */
     scenario: string;
     nodes: readonly string[];
-    /** Absent: the nodes are equal. */
-    roles?: readonly Role[];
+    /** Equal nodes are one role. */
+    roles: readonly Role[];
     /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
     warmUpMs?: number;
     /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
@@ -64,6 +65,18 @@ export type RunPlan = Readonly<
 /** The plan of a run that goes on after a violation, so that it also shows the later ones. */
 export function withoutEarlyEnd({ endsAtViolation: _ends, endsAtOutage: _outage, ...plan }: RunPlan): RunPlan {
   return plan;
+}
+
+/** A plan in files and in JSON output. It leaves out the role of equal nodes, as earlier releases do. */
+export type StoredPlan = Omit<RunPlan, 'roles'> & Partial<Pick<RunPlan, 'roles'>>;
+
+export function planWithRoles(stored: StoredPlan): RunPlan {
+  return { ...stored, roles: stored.roles ?? equalNodes(stored.nodes).roles };
+}
+
+export function storedPlan(plan: RunPlan): StoredPlan {
+  const { roles: _roles, ...ofEqualNodes } = plan;
+  return namedRoles(plan).length === 0 ? ofEqualNodes : plan;
 }
 
 /** The intersection of the members of a union. */

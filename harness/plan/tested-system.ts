@@ -88,8 +88,7 @@ export function simulatedWith(test: PlannedTest, more: SimulationOptions): Plann
 export type SystemPlan<Own> = Readonly<{
   name: string;
   nodes: readonly string[];
-  /** As in `RunPlan`. */
-  roles?: readonly Role[];
+  roles: readonly Role[];
   /** What it offers in the environment of the run. */
   can: ReadonlySet<Capability>;
   quorums: QuorumFamily;

@@ -7,7 +7,7 @@ import { removeRun } from '../lab/remove-run.ts';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
-import { type RunResults, writeReport } from '../report/write-report.ts';
+import { readResults, writeReport } from '../report/write-report.ts';
 import { runDifference } from '../run/run-difference.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { type ReplayedSimulation, replaySimulation } from './replay-simulation.ts';
@@ -77,7 +77,7 @@ async function addCapture(
 ): Promise<MessageFiles> {
   copyFileSync(join(from, rawName), files.messages.capture);
   rmSync(join(from, rawName));
-  const judged = readJson(files.results) as RunResults;
+  const judged = readResults(files);
   await writeReport({ files, profile: (await open(plan)).profile }, judged, judged.commit, aroundMs);
   return { page: files.report.html, text: files.messages.text, packets: files.messages.packets };
 }

@@ -19,9 +19,9 @@ import { readCapture } from '../report/messages/read-capture.ts';
 import { type Row, timelineOf } from '../report/messages/timeline.ts';
 import { twinsOf } from '../report/messages/twins.ts';
 import { runRecords } from '../report/run-records.ts';
-import { type RunResults, writeReport } from '../report/write-report.ts';
+import { readResults, writeReport } from '../report/write-report.ts';
 import { buildDifference, type FirstDifference } from '../run/build-difference.ts';
-import { createRun, readJson, writeJson } from '../run/run-store.ts';
+import { createRun, writeJson } from '../run/run-store.ts';
 import { superviseRun } from '../runner/supervise-run.ts';
 import { rawCapture, rawName } from './replay-messages.ts';
 
@@ -69,7 +69,7 @@ export async function showDifference(
       )
     : null;
   writeJson(tested.files.builds, { version: 1, difference, sides } satisfies BuildsCompared);
-  const judged = readJson(tested.files.results) as RunResults;
+  const judged = readResults(tested.files);
   await writeReport({ files: tested.files, profile }, judged, judged.commit);
   return { ...difference, lines: shownDifferenceLines(difference), page: `${tested.files.report.html}#builds` };
 }
@@ -114,7 +114,7 @@ async function replayed(
     const signals = { stop: new AbortController().signal, abandon };
     await superviseRun(run, { ...test, ...signals, observe: () => undefined }, { untilMs });
     if (buildDifference(files, run.files, untilMs).kind !== 'none') return null;
-    const { ops, blamed, logs } = await runRecords(files, readJson(files.results) as RunResults);
+    const { ops, blamed, logs } = await runRecords(files, readResults(files));
     const capture = await readCapture(rawCapture(run.files));
     const operations = pairOps(ops);
     const messages = messagesOf(capture, operations);

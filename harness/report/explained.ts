@@ -2,7 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { counted, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
 import type { Scene } from '#nemesis';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { FailedScene } from './scene/failed-scene.ts';
@@ -169,7 +169,7 @@ export function labelled({ label, lines }: ExplainedPart): readonly string[] {
 export function writeExplained({ directory, explanation, shortPlan }: RunFiles, explained: Explained): void {
   const short = shortRunOf(explained);
   if (short === null) rmSync(shortPlan, { force: true });
-  else writeJson(shortPlan, { ...readPlan(short), system: undefined });
+  else writeJson(shortPlan, { ...storedPlan(readPlan(short)), system: undefined });
   writeJson(
     explanation,
     withDirectories(explained, (other) => relative(directory, other) || '.'),

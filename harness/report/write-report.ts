@@ -7,6 +7,7 @@ import { type Violation } from '../failure/violation.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
+import { planWithRoles, type StoredPlan, storedPlan } from '../plan/run-plan.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -35,8 +36,15 @@ export type RunResults = Readonly<{
   symptoms?: readonly Violation[];
   /** Absent: no experiments were made. */
   explanation?: Explained;
+  plan: StoredPlan;
 }> &
-  Judgement;
+  Omit<Judgement, 'plan'>;
+
+/** The results of a stored run, with a whole plan. */
+export function readResults(files: RunFiles): RunResults & Judgement {
+  const results = readJson(files.results) as RunResults;
+  return { ...results, plan: planWithRoles(results.plan) };
+}
 
 export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; summaryFor: (reader: Reader) => string }>;
 
@@ -79,7 +87,13 @@ export async function writeReport(
     ...(explained !== null && { explanation: explained }),
   };
   // The judgement may be the results of an earlier report.
-  const results = { ...heading, ...judgement, sentence: cause.sentence, ...ofFailure };
+  const results = {
+    ...heading,
+    ...judgement,
+    plan: storedPlan(judgement.plan),
+    sentence: cause.sentence,
+    ...ofFailure,
+  };
   if (hasPages) {
     writeFileSync(
       files.report.html,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Completion, PlannedOp } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { Clients } from './clients.ts';
 import { workloadOf } from './workloads.ts';
@@ -24,7 +25,7 @@ function clientsOf({ down, refusal = refused, ...options }: Given) {
   const clients = new Clients({
     runId: 'run',
     cluster: {
-      nodes: ['n1', 'n2', 'n3'],
+      ...equalNodes(['n1', 'n2', 'n3']),
       clock,
       connect: (node) => ({
         node,

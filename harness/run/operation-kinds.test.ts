@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WorkloadDefinition } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { type TimedCall, timedHistory } from '../judge/testing/timed-history.ts';
 import type { OperationKinds } from './operation-kinds.ts';
 import { Outages } from './outages.ts';
@@ -10,7 +11,7 @@ const custom = { shop: { next, check: () => [] }, cells: { next, check: 'registe
 
 /** The faults last from second 5 to second 10. */
 function kindsOf(workload: string, calls: readonly TimedCall[], judgesRefusals = true): OperationKinds {
-  const outages = new Outages({ nodes: ['n1', 'n2'], judgesRefusals }, workloadOf({ workload }, custom), {});
+  const outages = new Outages({ ...equalNodes(['n1', 'n2']), judgesRefusals }, workloadOf({ workload }, custom), {});
   for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
   return outages.kinds;
 }

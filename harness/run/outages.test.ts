@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { equalNodes } from '#nemesis';
 import { type TimedCall, timedHistory } from '../judge/testing/timed-history.ts';
 import { Outages } from './outages.ts';
 import { workloadOf } from './workloads.ts';
 
 /** All faults end at second 10. */
 function outagesOf(calls: readonly TimedCall[], workload = 'register'): Outages {
-  const outages = new Outages({ nodes: ['n1', 'n2'] }, workloadOf({ workload }), { limitErrors: ['list-full'] });
+  const outages = new Outages(equalNodes(['n1', 'n2']), workloadOf({ workload }), { limitErrors: ['list-full'] });
   for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
   return outages;
 }

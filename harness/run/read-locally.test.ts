@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LocalRead, Op } from '#checker';
 import type { Endpoint } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { localReadOf, readLocally } from './read-locally.ts';
 import { UsedKeys } from './used-keys.ts';
@@ -24,7 +25,7 @@ async function readsAfter(
     },
     [Symbol.asyncDispose]: async () => undefined,
   });
-  const cluster = { nodes: ['n1', 'n2'], clock: standaloneClock(), connect };
+  const cluster = { ...equalNodes(['n1', 'n2']), clock: standaloneClock(), connect };
   const answers = await readLocally(cluster, { used, agreeMs: 10, signal: new AbortController().signal });
   return answers.map((each) => localReadOf(each, used));
 }

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, extname, join, relative, resolve } from 'node:path';
 import { fileTextOrNull, makeFolder, OperatingError } from '#foundation';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 
 /** The files of a run. Paths are absolute. */
 export type RunFiles = Readonly<{
@@ -120,7 +120,7 @@ export function createRun(
   try {
     const directory = newDirectory(join(resolve(storeDirectory), folder), name);
     const files = runFiles(directory);
-    writeJson(files.plan, plan);
+    writeJson(files.plan, storedPlan(plan));
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
     if (source !== undefined) keepDefinition(source, directory);

@@ -1,6 +1,6 @@
 import { OperatingError } from '#foundation';
 import { withPaxosRoles } from '#quorums';
-import { appendDefaults, type RunPlan } from '../plan/run-plan.ts';
+import { appendDefaults, planWithRoles, type RunPlan, type StoredPlan } from '../plan/run-plan.ts';
 import type { RunLoss, RunObservations } from './run-observations.ts';
 import { type RunFiles, readJson } from './run-store.ts';
 
@@ -15,10 +15,10 @@ export function readPlan({ plan, directory }: RunFiles): RunPlan {
     throw new OperatingError('RUN_UNREADABLE', `${directory} is not a run: it has no plan.json.`);
   assertVersion1(value, plan);
   const written = withPaxosRoles(value as WrittenPlan);
-  return { ...written, append: written.append ?? appendDefaults };
+  return planWithRoles({ ...written, append: written.append ?? appendDefaults });
 }
 
-type WrittenPlan = Omit<RunPlan, 'append'> & Partial<Pick<RunPlan, 'append'>>;
+type WrittenPlan = Omit<StoredPlan, 'append'> & Partial<Pick<RunPlan, 'append'>>;
 
 /**
  * The observations of a stored run; null: there is no such file, because the controller was killed before it wrote one.

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { equalNodes } from '#nemesis';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { waitForDigests } from './wait-for-digests.ts';
 
@@ -10,7 +11,7 @@ function clusterOf(appliedAt: (node: string, ms: number) => number | null) {
     const applied = appliedAt(node, clock.nowNs() / 1e6);
     return applied === null ? null : { applied, digest: `after ${applied}` };
   };
-  return { nodes: ['n1', 'n2'], clock, digest };
+  return { ...equalNodes(['n1', 'n2']), clock, digest };
 }
 
 test('waits until all nodes have applied the same instance', async () => {

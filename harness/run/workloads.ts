@@ -1,7 +1,7 @@
 import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { UsageError } from '#foundation';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#interfaces';
-import { clientNodes } from '#nemesis';
+import { clientNodes, equalNodes } from '#nemesis';
 import {
   bundledWorkload,
   customWorkload,
@@ -82,9 +82,7 @@ export function workloadOf(
     parts,
     partOf,
     generator: (options) =>
-      together((part) =>
-        part.generator({ ...options, nodes: clientNodes({ nodes: options.nodes, roles: plan.roles }) }),
-      ),
+      together((part) => part.generator({ ...options, nodes: clientNodes({ ...equalNodes(options.nodes), ...plan }) })),
     adopt: (generator) => withRules(generator, partOf),
     hasReads: parts.some(({ hasReads }) => hasReads),
     keysOf: ({ process, f, key, value }) => {

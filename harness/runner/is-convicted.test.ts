@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Exit } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import type { NodeReports } from '../run/node-reports.ts';
 import { isConvicted } from './is-convicted.ts';
 
@@ -23,7 +24,7 @@ test.each<[string, boolean, Seen]>([
   ['a lagging replica and a new term', false, { digests: hashes(2), leaders: leaders(2) }],
 ])('%s convicts: %s', (_, expected, { exit, deviations = [], ...answers }) => {
   const exits = exit === undefined ? [] : [{ node: 'n1', exit, status: '', logTail: '', atNs: 0 }];
-  const cluster = { nodes: ['n1', 'n2'], unexpectedExits: () => exits, deviations: () => deviations };
+  const cluster = { ...equalNodes(['n1', 'n2']), unexpectedExits: () => exits, deviations: () => deviations };
   const terms = { kept: 0, changed: 0 };
   const probes = { declared: [], errors: {}, settledMs: 0, lateMs: null, writesInTurn: 0, terms, roles: {} };
   expect(isConvicted(cluster, { records: { ...answers, probes } })).toBe(expected);

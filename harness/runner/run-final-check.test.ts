@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import type { CommandEnd, System } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { judgeFinalCheck } from '../judge/judge-final-check.ts';
 import { workloadOf } from '../run/workloads.ts';
 import { type CheckedCluster, runFinalCheck, runFirstCheck } from './run-final-check.ts';
@@ -47,7 +48,11 @@ async function judged(check: Check, { kept = written, plan = {} }: Setting = {})
   const clock = { wallMs: () => 0, nowNs: () => nowMs * 1e6, sleep: async (ms: number) => void (nowMs += ms) };
   const parts: CheckedCluster = {
     plan: { environment: 'sim', nodes, testsCheck: true, ...plan },
-    cluster: { nodes, clock, addressOf: (node) => ({ node, client: { host: '', port: 0 }, adminPort: null }) },
+    cluster: {
+      ...equalNodes(nodes),
+      clock,
+      addressOf: (node) => ({ node, client: { host: '', port: 0 }, adminPort: null }),
+    },
     directory: '',
     signal: new AbortController().signal,
   };

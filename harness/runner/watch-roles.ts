@@ -10,13 +10,13 @@ const everyMs = 1000;
 
 type Watch = Readonly<{ ops: readonly Op[]; isVirtual: boolean; mayWait: boolean; signal: AbortSignal }>;
 
-/** At the end of a run, waits for each role that has not worked yet, and for each node that may keep failing. Null: there are no roles. */
+/** At the end of a run, waits for each role that has not worked yet, and for each node that may keep failing. Null: the cluster cannot tell. */
 export async function watchRoles(
   cluster: Cluster,
   { ops, isVirtual, mayWait, signal }: Watch,
 ): Promise<SeenActivity | null> {
-  const { clock, roles = [] } = cluster;
-  if (cluster.activity === undefined || roles.length === 0) return null;
+  const { clock, roles } = cluster;
+  if (cluster.activity === undefined) return null;
   const course = runCourse(ops);
   const hasWorker = roles.some(({ restarts, servesClients }) => restarts === true && !servesClients);
   const leastMs = isVirtual && hasWorker ? course.healedMs + workerMsMin : 0;

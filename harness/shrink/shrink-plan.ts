@@ -18,7 +18,7 @@ import { holdsText } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { addMessages, type MessageFiles, messageLines } from '../replay/replay-messages.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
-import { type RunResults, writeReport } from '../report/write-report.ts';
+import { type RunResults, readResults, writeReport } from '../report/write-report.ts';
 import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -159,7 +159,7 @@ export async function shrinkPlan(
   // Its trigger is a step of the original, but what is enough holds here too.
   if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
   // The page and the summary say which faults are needed.
-  const judged = readJson(files.results) as RunResults;
+  const judged = readResults(files);
   const { profile, system } = await run.open(one);
   await writeReport({ files, profile }, judged, judged.commit);
   if (!run.isSupervised || runner.stop.aborted) return result;

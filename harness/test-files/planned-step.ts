@@ -1,6 +1,17 @@
 import { orElse, seededRng, UsageError } from '#foundation';
 import type { ClockMode } from '#interfaces';
-import { aimInRoles, type FaultStep, faultTraits, leaderNodes, nodesCalled, parseWhen, plannedKind } from '#nemesis';
+import {
+  aimInRoles,
+  equalNodes,
+  type FaultStep,
+  faultTraits,
+  hasSeveralRoles,
+  leaderNodes,
+  namedRoles,
+  nodesCalled,
+  parseWhen,
+  plannedKind,
+} from '#nemesis';
 import { requireCapabilities } from '../plan/capabilities.ts';
 import { type FaultSetting, stepFault } from './step-fault.ts';
 import { aimOf, isName, nodeOf, wordsOf } from './targets.ts';
@@ -30,14 +41,14 @@ export function plannedStep(
   const { system, nodes, standIn, number, opensRound, intervalMs, hasWindows } = setting;
   refuseKeys(written, setting);
   const isMuted = written.fault === noFault;
-  const { roles: _roles, ...withoutRoles } = system;
+  const unprotected = { ...system, ...equalNodes(nodes) };
   // A fault of links ends no other fault, so the muted step does not either.
   const {
     plan,
     clock,
     aim: implied,
   } = isMuted
-    ? stepFault({ ...written, fault: `partition:clients@${nodes[0]}` }, { ...setting, system: withoutRoles })
+    ? stepFault({ ...written, fault: `partition:clients@${nodes[0]}` }, { ...setting, system: unprotected })
     : stepFault(written, setting);
   const aim = written.aim === undefined ? implied : aimOf([written.aim]);
   const base = { plan, atMs: written.wait ?? 0, ...(isMuted && { isMuted }) };
@@ -82,9 +93,9 @@ export function plannedStep(
   return { step, clock };
 }
 
-/** With roles: a node of the role at which the step is aimed. If any role may have its event, it is one that may get the fault. */
+/** With several roles: a node of the role at which the step is aimed. If any role may have its event, it is one that may get the fault. */
 function standInOf(written: WrittenStep, setting: StepSetting): string | undefined {
-  if (setting.roles === undefined) return undefined;
+  if (!hasSeveralRoles(setting)) return undefined;
   const words = wordsOf(written.aim ?? `${written.fault.split('@')[1]?.split('+')[0]} ${written.other}`);
   const aim = aimOf(words.filter((word) => !isName(word, setting)));
   const [usualNode] = leaderNodes(setting);
@@ -99,7 +110,7 @@ function standInOf(written: WrittenStep, setting: StepSetting): string | undefin
 
 /** The nodes that `by` names, directly or by their roles; null: it names none. */
 function eventNodes({ by }: WrittenStep, setting: StepSetting): readonly string[] | null {
-  if (by === undefined || setting.roles === undefined || (aimOf([by]) !== undefined && !isName(by, setting)))
+  if (by === undefined || namedRoles(setting).length === 0 || (aimOf([by]) !== undefined && !isName(by, setting)))
     return null;
   return wordsOf(by).flatMap((name) => nodesCalled(name, setting));
 }

@@ -42,10 +42,10 @@ export function stepFault(step: WrittenStep, setting: FaultSetting): StepFault {
     throw new UsageError(`"${step.fault}": a step has one fault, and spaces separate its nodes; remove the comma.`);
   const parts = overlapping(step.fault).map((text) => partOf(text, setting));
   // The entry of a link names any node, so only the finished fault shows whether the roles allow it.
-  const roles = parts.every(({ words }) => words !== null) ? system.roles?.map(unprotected) : undefined;
+  const roles = parts.every(({ words }) => words !== null) ? system.roles.map(unprotected) : system.roles;
   const { schedule, clock } = planFaults(
     parts.map(({ entry }) => entry).join('+'),
-    { ...system, ...(roles && { roles }) },
+    { ...system, roles },
     {
       environment: 'sim',
       seed: rng.int(0, 2 ** 30),
@@ -99,7 +99,7 @@ function unprotected({ faults: _faults, isDataless: _isDataless, ...role }: Role
 function refuseProtected(fault: Fault, text: string, system: SystemPlan<unknown>): void {
   if (isAllowed({ on: 'nodes', target: null, fault }, system)) return;
   const hit = [...hitNodes(fault), ...hitLinks(fault).flatMap(({ from, to }) => [from, to])];
-  const roles = (system.roles ?? []).filter(({ nodes }) => nodes.some((node) => hit.includes(node)));
+  const roles = system.roles.filter(({ nodes }) => nodes.some((node) => hit.includes(node)));
   throw new UsageError(
     `"${text}": ${roles.flatMap((role) => protectionOf(role, hazardOf(fault)) ?? []).join(', and ')}.`,
   );
@@ -182,8 +182,8 @@ function atPlace({ fault, at: _at, nth = 1, ...rest }: WrittenStep, text: string
   const on = (nodes: readonly string[], rng: Rng) => placeFault(place, found.outcome, nodes, rng, { nth, files });
   // A fault in a function needs no disk, although its entry does.
   const mayHit = ({ nodes }: Role): boolean => isAllowed(on(nodes, seededRng(0)), setting);
-  const roles = setting.roles?.map((role) => (mayHit(role) ? unprotected(role) : role));
-  const system = { ...setting.system, ...(roles && { roles }) };
+  const roles = setting.roles.map((role) => (mayHit(role) ? unprotected(role) : role));
+  const system = { ...setting.system, roles };
   const { plan, aim } = stepFault({ ...rest, fault: `${found.needs}@${target}` }, { ...setting, system });
   return { plan: aimedLike(plan, on(plan.on === 'nodes' ? hitNodes(plan.fault) : [], setting.rng)), aim, clock: null };
 }

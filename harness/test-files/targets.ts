@@ -1,7 +1,16 @@
 /** The targets of a step, in words that hold for any seed. A dense plan names a stand-in in place of the node at which it is aimed. */
 import { nearestWord, UsageError } from '#foundation';
 import type { Grudge, NodesInRoles } from '#interfaces';
-import { aimedGrudge, clientsSender, type FaultStep, grudgeLinks, type Link, peersOf } from '#nemesis';
+import {
+  aimedGrudge,
+  clientsSender,
+  type FaultStep,
+  grudgeLinks,
+  hasSeveralRoles,
+  type Link,
+  namedRoles,
+  peersOf,
+} from '#nemesis';
 
 export type Aim = FaultStep['aim'];
 
@@ -13,10 +22,10 @@ export function positionOf(node: string, aim: Aim, cast: Omit<Cast, 'round'>): s
   const order = fromAnchor(cast);
   const place = order.indexOf(node);
   const peers = peersOf(cast, order[0] ?? '');
-  if (!peers.includes(node) || (cast.roles !== undefined && (aim === undefined || peers.length === 1))) return node;
+  if (!peers.includes(node) || (hasSeveralRoles(cast) && (aim === undefined || peers.length === 1))) return node;
   if (aim === undefined) return `node${place + 1}`;
   if (place === 0) return aim === 'cue' ? 'that' : aim;
-  return `${aim === 'leader' && cast.roles === undefined ? 'follower' : 'other'}${place}`;
+  return `${aim === 'leader' && !hasSeveralRoles(cast) ? 'follower' : 'other'}${place}`;
 }
 
 /** The stand-in, the other nodes of its role, and then all others. */
@@ -27,12 +36,13 @@ function fromAnchor(cast: Omit<Cast, 'round'>): readonly string[] {
 
 /** The nodes of a plan for a word: those of a whole role such as `api:all`, or one. @throws UsageError */
 export function nodesOf(word: string, cast: Cast): readonly string[] {
-  return cast.roles?.find(({ name }) => word === `${name}:all`)?.nodes ?? [nodeOf(word, cast)];
+  return namedRoles(cast).find(({ name }) => word === `${name}:all`)?.nodes ?? [nodeOf(word, cast)];
 }
 
 /** The node of a plan for a position such as `leader`, for a role, or for its own name. @throws UsageError */
 export function nodeOf(word: string, cast: Cast): string {
-  const { nodes, roles = [], round } = cast;
+  const { nodes, round } = cast;
+  const roles = namedRoles(cast);
   if (nodes.includes(word)) return word;
   const role = roles.find(({ name }) => word === name || word === `${name}:one`);
   const [, name, digits] = /^(follower|other|node)([1-9]\d*)?$/.exec(word) ?? [];
@@ -54,8 +64,8 @@ export function nodeOf(word: string, cast: Cast): string {
 }
 
 /** Whether the word names a node or a role, and so does not depend on the anchor. */
-export function isName(word: string, { nodes, roles = [] }: NodesInRoles): boolean {
-  return nodes.includes(word) || roles.some(({ name }) => name === word.split(':')[0]);
+export function isName(word: string, cluster: NodesInRoles): boolean {
+  return cluster.nodes.includes(word) || namedRoles(cluster).some(({ name }) => name === word.split(':')[0]);
 }
 
 /** The aim that some positions imply. */
@@ -78,7 +88,8 @@ export function linksOf(target: string, cast: Cast): Grudge {
   const { nodes } = cast;
   const ends = (word: string): readonly string[] =>
     word === '*' ? nodes : word === clientsSender ? [word] : nodesOf(word, cast);
-  const all = (word: string): readonly string[] => cast.roles?.find(({ name }) => name === word)?.nodes ?? ends(word);
+  const all = (word: string): readonly string[] =>
+    namedRoles(cast).find(({ name }) => name === word)?.nodes ?? ends(word);
   if (!target.includes('>')) return aimedGrudge('isolate', nodes, wordsOf(target).flatMap(ends));
   const links = target.split(/\s+/).flatMap((text): readonly Link[] => {
     const [, one, arrow, other] = /^([^<>]+)(<?>)([^<>]+)$/.exec(text) ?? [];
@@ -114,10 +125,12 @@ export function shapeOf(
 /** The words for some nodes, with `api:all` for a whole role. */
 export function wordsFor(
   some: readonly string[],
-  { roles = [] }: NodesInRoles,
+  cluster: NodesInRoles,
   wordOf: (node: string) => string,
 ): readonly string[] {
-  const whole = roles.filter(({ nodes }) => nodes.length > 1 && nodes.every((node) => some.includes(node)));
+  const whole = namedRoles(cluster).filter(
+    ({ nodes }) => nodes.length > 1 && nodes.every((node) => some.includes(node)),
+  );
   const words = some.map((node) => {
     const role = whole.find(({ nodes }) => nodes.includes(node));
     return role === undefined ? wordOf(node) : `${role.name}:all`;
@@ -138,7 +151,9 @@ export function linksText(grudge: Grudge, cluster: NodesInRoles, wordOf: (node: 
       [clientsSender, ...cluster.nodes].every(
         (end) => isCut(end, peer) === isCut(end, node) && isCut(peer, end) === isCut(node, end),
       );
-    const role = cluster.roles?.find(({ nodes }) => nodes.length > 1 && nodes.includes(node) && nodes.every(isAlike));
+    const role = namedRoles(cluster).find(
+      ({ nodes }) => nodes.length > 1 && nodes.includes(node) && nodes.every(isAlike),
+    );
     return role?.name ?? wordOf(node);
   };
   const texts = grudgeLinks(grudge).flatMap(({ from, to }) => {

@@ -6,6 +6,7 @@ import {
   type FaultStep,
   faultName,
   faultOnLeader,
+  hasSeveralRoles,
   leaderNodes,
   leaderTarget,
   peersOf,
@@ -26,7 +27,7 @@ export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep
     named.add(node);
     return node;
   });
-  if (plan.roles === undefined || plan.zones !== undefined) return steps;
+  if (!hasSeveralRoles(plan) || plan.zones !== undefined) return steps;
   // If the steps single out only one node of a role, any of them will do.
   const isFree = (node: string): boolean =>
     peersOf(plan, node).length > 1 &&
@@ -57,7 +58,7 @@ function stepsWith(
       step.plan.on === 'leader' && step.plan.role === undefined ? 'leader' : isOfAnchor ? step.aim : undefined;
     const cast = { nodes, roles, standIn };
     const keepsNames =
-      (aim === undefined || roles !== undefined) &&
+      (aim === undefined || hasSeveralRoles(plan)) &&
       (isChosen(step, plan) || (aim === undefined && zones !== undefined));
     const wordOf = (node: string): string => {
       const word = keepsNames ? node : positionOf(node, aim, cast);

@@ -4,13 +4,13 @@ import type { NodesInRoles, WindowFault } from '#interfaces';
 import {
   type FaultPlan,
   faultName,
+  hasSeveralRoles,
   hitLinks,
   hitNodes,
   leaderTarget,
   namesIn,
   printTarget,
   roleOfNode,
-  rolesOf,
   type SingleSpec,
 } from '#nemesis';
 import { faultSubject } from '../judge/proofs.ts';
@@ -66,7 +66,7 @@ function plannedTargets(plan: FaultPlan, name: string): readonly string[] {
 
 /** The subjects by which an answer names a fault that we have chosen: its kind, or its kind on each role that it hits. */
 export function chosenSubjects(name: string, hit: readonly string[], cluster: NodesInRoles): readonly string[] {
-  const roles = rolesOf(cluster).length > 1 ? hit.flatMap((node) => roleOfNode(cluster, node)?.name ?? []) : [];
+  const roles = hasSeveralRoles(cluster) ? hit.flatMap((node) => roleOfNode(cluster, node)?.name ?? []) : [];
   return [name, ...new Set(roles.map((role) => `${name}@${role}`))].map(faultSubject);
 }
 

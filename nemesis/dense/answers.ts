@@ -6,6 +6,7 @@
 import { suggestion } from '#foundation';
 import type { Exchange, NodesInRoles } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import { namedRoles } from '../roles.ts';
 
 /** What can happen to the caller while its answer is on the way, and the kind of fault that does it. */
 export const answerOutcomes = { lose: 'connection', kill: 'kill', late: 'connection', pause: 'pause' } as const;
@@ -50,7 +51,8 @@ export function isWantedExchange(seen: Exchange, wanted: Exchange, cluster: Node
 }
 
 /** The nodes of the role with this name, or else the node. @throws FaultPlanError */
-export function nodesCalled(name: string, { nodes, roles = [] }: NodesInRoles): readonly string[] {
+export function nodesCalled(name: string, cluster: NodesInRoles): readonly string[] {
+  const [{ nodes }, roles] = [cluster, namedRoles(cluster)];
   const found = roles.find((role) => role.name === name)?.nodes ?? nodes.filter((node) => node === name);
   if (found.length > 0) return found;
   const known = new Set([...roles.map((role) => role.name), ...nodes]);

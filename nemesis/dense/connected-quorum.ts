@@ -4,11 +4,7 @@ import { faultTraits, faultType } from '../fault-kinds.ts';
 import { clientsSender, without } from '../grudge.ts';
 import { clientNodes, votingNodes } from '../roles.ts';
 
-export type ClusterState = NodesInRoles &
-  Readonly<{
-    faults: readonly Fault[];
-    down?: readonly string[];
-  }>;
+export type ClusterState = Readonly<{ nodes: readonly string[]; faults: readonly Fault[]; down?: readonly string[] }>;
 
 /** The groups of running nodes between which no message passes, in either direction. */
 function groupsOf({ nodes, faults, down = [] }: ClusterState): readonly (readonly string[])[] {
@@ -25,7 +21,7 @@ function groupsOf({ nodes, faults, down = [] }: ClusterState): readonly (readonl
 }
 
 /** The nodes that most probably go on. */
-export function largestGroup(state: ClusterState): readonly string[] {
+export function largestGroup(state: ClusterState & NodesInRoles): readonly string[] {
   return groupsOf(state).toSorted((one, other) => votesOf(other, state) - votesOf(one, state))[0] ?? [];
 }
 

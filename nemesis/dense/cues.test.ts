@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SystemClock } from '#foundation';
 import type { NodeEvent, NodeEvents } from '#interfaces';
+import { equalNodes } from '../roles.ts';
 import { Cues } from './cues.ts';
 
 const answerMs = 2;
@@ -111,7 +112,7 @@ function watched(ignoresLog = false) {
   };
   const asked: string[] = [];
   const cluster = {
-    nodes: ['n1', 'n2', 'n3'],
+    ...equalNodes(['n1', 'n2', 'n3']),
     leaders: ['n1'],
     paused: '',
     asked,

@@ -68,8 +68,7 @@ export type FaultEnding = 'kill' | 'power';
 /** The properties of a cluster that determine the possible faults. */
 export type ClusterShape = Readonly<{
   nodes: readonly string[];
-  /** Absent: the nodes are equal. */
-  roles?: readonly Role[] | undefined;
+  roles: readonly Role[];
   clockMode: ClockMode | null;
   quorums: NamedQuorums | null;
   traits: NodeTraits;

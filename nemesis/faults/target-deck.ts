@@ -36,7 +36,6 @@ export function targetsOf(
 ): readonly Target[] {
   if (entry.target?.kind === 'link') return [];
   const targets = entry.target === null ? usual.map(target) : [entry.target];
-  if (cluster.roles === undefined) return targets;
   const exposed = exposedNodes(cluster, { ...entry, variant });
   const among = usualVictims(cluster, { ...entry, variant });
   return targets.flatMap((aim): readonly Target[] => {

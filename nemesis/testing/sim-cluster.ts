@@ -10,6 +10,7 @@ import type {
   StatusReport,
   UnexpectedExit,
 } from '#interfaces';
+import { equalNodes } from '../roles.ts';
 
 /** Time advances only in `sleep`, immediately. */
 export class SimClock implements Clock {
@@ -79,6 +80,7 @@ export class SimInjector implements FaultInjector {
 /** A cluster with a clock, faults and a leader, but no real nodes. */
 export class SimCluster implements Cluster {
   readonly nodes: readonly string[];
+  readonly roles: Cluster['roles'];
   readonly clock: Clock;
   readonly faults: FaultInjector;
   readonly #roundLedBy: (node: string) => number | null;
@@ -90,6 +92,7 @@ export class SimCluster implements Cluster {
     roundLedBy: (node: string) => number | null;
   }) {
     this.nodes = parts.nodes;
+    this.roles = equalNodes(parts.nodes).roles;
     this.clock = parts.clock;
     this.faults = parts.faults;
     this.#roundLedBy = parts.roundLedBy;

@@ -1,4 +1,5 @@
 import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
+import { planWithRoles } from '#harness/plan';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import { evidenceOfRun } from '#harness/verdict';
 import type { NamedVerdict } from '#interfaces';
@@ -50,7 +51,8 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
 /** Empty: the command was no run, or neither the system nor its check has complained in it. Pure. */
 export function complaintOf(result: CommandResult): Pick<Trial, 'complaint'> {
   if (result.kind !== 'run' || result.results.verdict !== 'unknown') return {};
-  const { complaint } = evidenceOfRun({ judgement: result.results, violations: [], ops: [] });
+  const judgement = { ...result.results, plan: planWithRoles(result.results.plan) };
+  const { complaint } = evidenceOfRun({ judgement, violations: [], ops: [] });
   return complaint === null ? {} : { complaint };
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { nodeNames } from '#quorums';
 import { sizes } from '../certify/testing/sizes.ts';
 import { crashesOf, crashFigures } from './crash-figures.ts';
@@ -25,7 +26,7 @@ function modelOf(used: string): ObservedCluster {
     return { probe: async () => ({ effective: true }) };
   };
   const cluster = {
-    nodes,
+    ...equalNodes(nodes),
     clock: { nowNs: () => state.nowMs * 1e6, sleep: async (ms: number) => void (state.nowMs += ms) },
     faults: { inject },
     status: async (node: string) => ({ leads: node === state.leader }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#interfaces';
-import { HeldMessages } from '#nemesis';
+import { equalNodes, HeldMessages } from '#nemesis';
 import { sizes } from '../certify/testing/sizes.ts';
 import { observeFast } from './observe-fast.ts';
 import { ObservedCluster } from './observed-cluster.ts';
@@ -46,7 +46,7 @@ function modelOf(rounds: readonly Round[], hasLeader: boolean) {
     return { probe: async () => ({ effective: true }) };
   };
   const cluster = {
-    nodes,
+    ...equalNodes(nodes),
     gate,
     clock: { nowNs: () => state.nowMs * 1e6, sleep },
     faults: { inject },

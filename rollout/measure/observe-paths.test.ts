@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, Cluster, UnexpectedExit } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { nodeNames, nodeSetOf, type QuorumSystem, quorumFamily } from '#quorums';
 import { readQuorums } from '../../definitions/quorums/quorums-file.ts';
 import { observeFast } from './observe-fast.ts';
@@ -31,7 +32,7 @@ function modelOf(used: string, { electionMs = 1000, termMs, exits = [] }: Behavi
     return { probe: async () => ({ effective: true, healed: false, evidence: '' }) } as unknown as ActiveFault;
   };
   const cluster = {
-    nodes,
+    ...equalNodes(nodes),
     clock: { nowNs: () => state.nowMs * 1e6, sleep: async (ms: number) => void (state.nowMs += ms) },
     faults: { inject: async (fault: Readonly<{ nodes: readonly string[] }>) => kill(fault.nodes) },
     status: async (node: string) => ({ node, leads: node === leader(), alarms: [] }),

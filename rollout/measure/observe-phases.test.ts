@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { nodeNames } from '#quorums';
 import { sizes } from '../certify/testing/sizes.ts';
 import { contradictionText } from './contradiction-text.ts';
@@ -31,7 +32,12 @@ async function observed(window: number, hiddenLeader?: string) {
     return { probe: async () => ({ effective: true }), heal: async () => void (state.alive = alive) };
   };
   const clock = { nowNs: () => state.nowMs * 1e6, sleep };
-  const cluster = { nodes: state.alive, clock, faults: { inject }, unexpectedExits: () => [] } as unknown as Cluster;
+  const cluster = {
+    ...equalNodes(state.alive),
+    clock,
+    faults: { inject },
+    unexpectedExits: () => [],
+  } as unknown as Cluster;
   return observeBothPhases(system, new ObservedCluster(cluster, load, new AbortController().signal, false));
 }
 

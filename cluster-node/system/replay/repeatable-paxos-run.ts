@@ -25,8 +25,8 @@ function resizePaxos(plan: RunPlan, count: number): PaxosRunPlan | null {
   const before = plan as PaxosRunPlan;
   if (before.quorums.kind !== 'cardinality' || before.unsafeQuorums) return null;
   try {
-    const { nodes, own } = planPaxos({ nodes: String(count), protocol: before.protocol });
-    return { ...before, nodes, quorums: own.quorums };
+    const { nodes, roles, own } = planPaxos({ nodes: String(count), protocol: before.protocol });
+    return { ...before, nodes, roles, quorums: own.quorums };
   } catch (error) {
     if (error instanceof UsageError) return null;
     throw error;

@@ -31,7 +31,7 @@ import type {
   Steering,
   UnexpectedExit,
 } from '#interfaces';
-import { BadLinks, clientsSender } from '#nemesis';
+import { BadLinks, clientsSender, equalNodes } from '#nemesis';
 import { type PaxosStatus, roundText } from '../ask-node.ts';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimEndpoint, type SimPort } from './sim-endpoint.ts';
@@ -62,6 +62,7 @@ type SimContext = Pick<RunContext, 'directory' | 'steered' | 'linkDelayMs' | 'li
  */
 export class SimRunCluster implements Cluster {
   readonly nodes: readonly string[];
+  readonly roles: Cluster['roles'];
   readonly clock: VirtualClock;
   readonly faults: FaultInjector;
   readonly steering: Steering | null;
@@ -85,6 +86,7 @@ export class SimRunCluster implements Cluster {
     observer: SimObserver | null = null,
   ) {
     this.nodes = options.names;
+    this.roles = equalNodes(this.nodes).roles;
     this.#directory = directory;
     this.#traffic = new SimTraffic(
       this.nodes,

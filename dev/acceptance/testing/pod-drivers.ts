@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '#foundation';
 import type { ContainerSetup, ImageSource, System } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import type { NodeDriver } from '../../../harness/environments/drivers.ts';
 import { KubernetesEnvironment } from '../../../harness/environments/kubernetes/index.ts';
 import type { PodApi } from '../../../harness/environments/kubernetes/pod-api.ts';
@@ -93,7 +94,7 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
       progressScript: () => null,
       ...given,
     };
-    const system = { name: 'busybox', nodes: ['n1'], container: setup, ...more } as System;
+    const system = { name: 'busybox', ...equalNodes(['n1']), container: setup, ...more } as System;
     const place = { runId: 'pods', directory: join(source.folder, 'run'), seed: 1, faults: ['replace-member'] };
     const nodes = new PodCluster({ api, system, setup, place });
     onTestFinished(() => nodes.remove(), 120_000);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { definedSystem } from '#definitions';
 import type { Cluster, ClusterNode } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
 import { DockerEnvironment } from '../docker/docker-environment.ts';
 import { type Engine, engineOrThrow } from '../docker/engine.ts';
@@ -101,7 +102,7 @@ async function start(asked: ClusterNode[] = []): Promise<Cluster> {
       },
     },
     settings: {},
-    nodes,
+    ...equalNodes(nodes),
     workload: 'register',
     image: null,
   });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes, LinkObservation } from '#interfaces';
-import { clientsSender, type Link, rolesOf } from '#nemesis';
+import { clientsSender, type Link } from '#nemesis';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
@@ -54,7 +54,7 @@ export class ExternalCluster implements ClusterDriver {
       const container = docker.getContainer(id);
       return new NodeNetwork({ docker, node, container, name, image, packetFilter, labels, all: () => networks });
     });
-    const restarting = rolesOf(system).flatMap(({ nodes, restarts }) => (restarts === true ? nodes : []));
+    const restarting = system.roles.flatMap(({ nodes, restarts }) => (restarts === true ? nodes : []));
     const links = new ExternalLinks(networks, restarting);
     const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
     const clockAgent = await startClockContainer(this.#parts); // it is removed with the other containers

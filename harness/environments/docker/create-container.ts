@@ -1,6 +1,7 @@
 import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
 import type { System } from '#interfaces';
+import { namedRoles } from '#nemesis';
 import { sdkLibraryPath } from '#simulator';
 import type { NodeClocks } from '../../injectors/clock/index.ts';
 import { NodeDisk } from '../../injectors/disk/index.ts';
@@ -44,7 +45,7 @@ export async function createContainer(parts: ContainerParts, resources: NodeReso
   const { system, setup, place } = parts;
   // A role may run the command of its process, which expects that {data} exists.
   const missing: string[] = [];
-  for (const path of system.roles === undefined ? [] : (setup.data?.(place.name) ?? []))
+  for (const path of namedRoles(system).length === 0 ? [] : (setup.data?.(place.name) ?? []))
     if (!(await hasPath(container, path))) missing.push(path);
   await copyFiles(container, setup.files(place), missing);
   return container;

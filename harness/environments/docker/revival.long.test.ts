@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
 import type { System } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { DockerEnvironment } from './docker-environment.ts';
 import { engineOrThrow } from './engine.ts';
 import { ensureNodeImage, installedInImage } from './node-image.ts';
@@ -31,7 +32,14 @@ function writingServers(image: string): System {
     ready: async ({ address }) => (await fetch(`http://${address}:8080`, { signal: AbortSignal.timeout(1000) })).ok,
     workloads: { register: () => ({ perform: async () => null }) },
   };
-  return definedSystem({ name: 'writing-servers', definition, settings: {}, nodes, workload: 'register', image: null });
+  return definedSystem({
+    name: 'writing-servers',
+    definition,
+    settings: {},
+    ...equalNodes(nodes),
+    workload: 'register',
+    image: null,
+  });
 }
 
 test('after all nodes have died, the most up-to-date node starts first', { tags: ['docker'] }, async () => {

@@ -5,7 +5,7 @@ type Make<Image> = (source: ImageSource, of: Readonly<{ node: string; owner: str
 
 /** Makes each different image once, one after the other. Returns them by node. */
 export async function eachImage<Image>(
-  { name, roles = [] }: Pick<System, 'name' | 'roles'>,
+  { name, roles }: Pick<System, 'name' | 'roles'>,
   sources: NodeImages | undefined,
   make: Make<Image>,
 ): Promise<ReadonlyMap<string, Image>> {

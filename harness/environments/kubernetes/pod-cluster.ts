@@ -2,6 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { isIPv4 } from 'node:net';
 import { NodeLost, OperatingError, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, RunContext, System } from '#interfaces';
+import { namedRoles } from '#nemesis';
 import { linkDelays, noDelays } from '../../injectors/links/link-delays.ts';
 import { linkQuality, linkSteering } from '../../injectors/links/link-steering.ts';
 import type { ProxyNetwork } from '../../injectors/links/proxy-network.ts';
@@ -159,7 +160,7 @@ export class PodCluster implements ClusterDriver {
     const parts = { holder, data: setup.data?.(node) ?? [], secrets };
     const first = new NodeContainer(planned.first, parts);
     const upgraded = planned.upgraded && new NodeContainer(planned.upgraded, parts);
-    if (system.roles !== undefined) await first.createData();
+    if (namedRoles(system).length > 0) await first.createData();
     if (changesMembers(place)) for (const container of [first, upgraded]) await container?.keepFirstData();
     const hasShell = (await first.obstacleTo('/bin/sh', {})) === null;
     const port = setup.ports?.peer;

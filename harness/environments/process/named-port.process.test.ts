@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
 import { shellQuoted } from '#foundation';
 import type { ClusterNode } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { ProcessEnvironment } from './process-environment.ts';
 
 const never = new AbortController().signal;
@@ -33,7 +34,14 @@ test('a named port has one address for all peers, and is cut by sender, also aft
     workloads: {},
   };
   const nodes = ['n1', 'n2', 'n3'];
-  const system = definedSystem({ name: 'gossip', definition, settings: {}, nodes, workload: 'register', image: null });
+  const system = definedSystem({
+    name: 'gossip',
+    definition,
+    settings: {},
+    ...equalNodes(nodes),
+    workload: 'register',
+    image: null,
+  });
   await using cluster = await new ProcessEnvironment().start(
     system,
     { runId: 'named-port', directory, seed: 1 },

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { definedSystem } from '#definitions';
 import type { Environment } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
 import { LogLines } from '../../run/log-lines.ts';
 
@@ -35,7 +36,7 @@ export function nodeContract(
       name,
       definition,
       settings: {},
-      nodes: ['n1', 'n2'],
+      ...equalNodes(['n1', 'n2']),
       workload: 'register',
       image: null,
     });

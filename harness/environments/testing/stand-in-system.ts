@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { paxosContact, paxosLaunch } from '#cluster-node/system';
 import { majorities } from '#definitions';
 import type { System } from '#interfaces';
+import { equalNodes } from '#nemesis';
 
 /** `broken` exits immediately, `sick` is never healthy, `stubborn` ignores SIGTERM. */
 export type Behaviour = 'broken' | 'sick' | 'stubborn';
@@ -12,7 +13,7 @@ const source = readFileSync(new URL('./stand-in-node.ts', import.meta.url), 'utf
 export function standInSystem(nodes: readonly string[], behaviours: Readonly<Record<string, Behaviour>> = {}): System {
   return {
     name: 'stand-in',
-    nodes,
+    ...equalNodes(nodes),
     quorums: majorities(nodes.length),
     ...paxosContact,
     ...paxosLaunch(({ node, installation, dataDirectory, host, ports, peers }) => ({

@@ -6,8 +6,7 @@ import { traitsOf } from '../../plan/environment-traits.ts';
 import type { Explained } from '../../report/explained.ts';
 import { runRecords } from '../../report/run-records.ts';
 import { type FailedScene, failedScene } from '../../report/scene/failed-scene.ts';
-import type { RunResults } from '../../report/write-report.ts';
-import { readJson } from '../../run/run-store.ts';
+import { readResults } from '../../report/write-report.ts';
 import { avoidedScenes } from '../avoidance.ts';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain-failure.ts';
 import { storeExplained } from '../store-explained.ts';
@@ -118,7 +117,7 @@ export async function storedScene(
   violation: Violation,
 ): Promise<FailedScene | null> {
   if (!playsScenes(plan.schedule)) return null;
-  return failedScene(violation, await runRecords(files, readJson(files.results) as RunResults), plan.nodes);
+  return failedScene(violation, await runRecords(files, readResults(files)), plan.nodes);
 }
 
 /** If only a final read of the run has seen the violation, the scene needs such a read of its own. */

@@ -98,6 +98,7 @@ function sabotagedCluster(
 ): Cluster {
   return {
     nodes: cluster.nodes,
+    roles: cluster.roles,
     clock: cluster.clock,
     steering: cluster.steering ?? null,
     faults: {

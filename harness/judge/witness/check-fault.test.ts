@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FaultPlan } from '#nemesis';
+import { equalNodes } from '#nemesis';
 import { checkFault } from './check-fault.ts';
 
 const killing = (target: string, nodes: readonly string[]): FaultPlan => ({
@@ -23,7 +24,7 @@ test.each([
     return checkFault(
       plan,
       { kind: 'kill', nodes: victims(count) },
-      { leader: null, cluster: { nodes: victims(nodes) } },
+      { leader: null, cluster: equalNodes(victims(nodes)) },
     );
   };
   expect(problems(hit)).toEqual([]);

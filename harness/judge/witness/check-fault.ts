@@ -29,7 +29,7 @@ export function checkFault(
   }
   const [word = null, role] = plan.on === 'nodes' ? (plan.target?.split(':').toReversed() ?? []) : [];
   const usual = plan.on === 'nodes' ? usualVictims(cluster, hazardOf(plan.fault)) : [];
-  const nodes = (cluster.roles?.find(({ name }) => name === role)?.nodes ?? usual).length;
+  const nodes = (cluster.roles.find(({ name }) => name === role)?.nodes ?? usual).length;
   const wanted = sizeOf(word, nodes);
   const hit = 'nodes' in fault ? fault.nodes.length : null;
   // Earlier releases drew actions among the nodes of all roles.

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { equalNodes } from '#nemesis';
 import { bundledWorkloads } from '#workloads';
 import { timedHistory } from '../testing/timed-history.ts';
 import { checkFinalReadCount } from './check-final-reads.ts';
@@ -8,7 +9,7 @@ const ops = timedHistory(
   [],
 );
 const check = (workload: string, wanted: number): readonly string[] =>
-  checkFinalReadCount(ops, { workload, nodes: ['n1'], concurrency: 1 }, { wanted, waitedMs: 0 });
+  checkFinalReadCount(ops, { workload, ...equalNodes(['n1']), concurrency: 1 }, { wanted, waitedMs: 0 });
 
 test('a workload that the check has never heard of has to read each of its keys', () => {
   expect(check('new-workload', 2)).toEqual([]);

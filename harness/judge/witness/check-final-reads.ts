@@ -3,7 +3,7 @@ import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { keysOf } from './accessed-keys.ts';
 
-type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'roles' | 'concurrency'>;
+type FinalPlan = Pick<RunPlan, 'workload' | 'roles' | 'concurrency'>;
 
 /** The final reads have to begin after the last heal. */
 export function checkFinalReads(ops: readonly Op[]): readonly string[] {
@@ -22,7 +22,7 @@ export function checkFinalReadCount(
   final: RunObservations['final'],
 ): readonly string[] {
   const needed = neededThroughEachNode(ops, plan);
-  const nodes = plan.roles?.flatMap((role) => (role.servesClients ? role.nodes : [])) ?? plan.nodes;
+  const nodes = plan.roles.flatMap((role) => (role.servesClients ? role.nodes : []));
   const wanted = needed === null ? null : needed * nodes.length;
   const counted = final?.wanted ?? 0;
   if (wanted === null || counted === wanted) return [];

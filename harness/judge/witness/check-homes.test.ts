@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { equalNodes } from '#nemesis';
 import { checkHomes } from './check-homes.ts';
 
-const plan = { nodes: ['n1', 'n2', 'n3'], concurrency: 3, workload: 'register' };
+const plan = { ...equalNodes(['n1', 'n2', 'n3']), concurrency: 3, workload: 'register' };
 
 /** 300 reads of six keys, each through a node of its own choice. */
 function reads(nodeOf: (place: number, key: number) => string): readonly Op[] {

@@ -22,20 +22,19 @@ const onSharedKeys: readonly string[] = [
 export function checkHomes(
   ops: readonly Op[],
   {
-    nodes,
     roles,
     concurrency,
     workload,
     pipeline = 1,
     operations,
-  }: Pick<RunPlan, 'nodes' | 'roles' | 'concurrency' | 'workload' | 'pipeline' | 'operations'>,
+  }: Pick<RunPlan, 'roles' | 'concurrency' | 'workload' | 'pipeline' | 'operations'>,
 ): readonly string[] {
   const invoked = ops.filter(
     ({ process, type, final }) => process !== 'nemesis' && type === 'invoke' && final !== true,
   );
   if (operations !== undefined || invoked.length < operationsMin * concurrency) return [];
   const asked = new Set(invoked.flatMap(({ node }) => node ?? []));
-  const homes = roles?.flatMap((role) => (role.servesClients ? role.nodes : [])) ?? nodes;
+  const homes = roles.flatMap((role) => (role.servesClients ? role.nodes : []));
   const wanted = Math.min(homes.length, concurrency / pipeline);
   if (asked.size > 0 && asked.size < wanted)
     return [`clients should have used ${wanted} nodes, but used only ${[...asked].join(', ')}`];

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import type { FaultStep } from '#nemesis';
+import { equalNodes } from '#nemesis';
 import { checkSchedule } from './check-schedule.ts';
 
 const step: FaultStep = {
@@ -13,7 +14,7 @@ const plan = {
   schedule: [step, step],
   nemesis: 'kill',
   faultKinds: ['kill'],
-  nodes: ['n1', 'n2', 'n3'],
+  ...equalNodes(['n1', 'n2', 'n3']),
   when: 'any',
 } as const;
 

@@ -1,6 +1,6 @@
 import { checkHistory, type Op } from '#checker';
 import type { Cluster, Completion, Generator, PlannedOp } from '#interfaces';
-import { type NemesisEvent, type PlayedScene, performSchedule, type SceneDraws } from '#nemesis';
+import { equalNodes, type NemesisEvent, type PlayedScene, performSchedule, type SceneDraws } from '#nemesis';
 import { cardinalityFamily, parseSetting, withFrontNodes } from '#quorums';
 import { SceneRequests } from '#workloads';
 import { ModelNetwork, type Transport } from './model-network.ts';
@@ -97,7 +97,14 @@ export async function playOn<Node extends Model>(
     scenes: draws,
   } as const;
   const status = async (node: string) => ({ leads: models.get(node)?.leads });
-  const cluster = { nodes, clock: network, faults: network, gate: network.gate, status, unexpectedExits: () => [] };
+  const cluster = {
+    ...equalNodes(nodes),
+    clock: network,
+    faults: network,
+    gate: network.gate,
+    status,
+    unexpectedExits: () => [],
+  };
   await network.during(() =>
     performSchedule({
       schedule: [{ atMs: 0, healAfterMs: 0, plan }],

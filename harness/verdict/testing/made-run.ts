@@ -1,5 +1,6 @@
 import type { Op } from '#checker';
 import type { AuditFinding, WindowFault } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import type { Violation } from '../../failure/violation.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
@@ -45,7 +46,7 @@ export function madeRun(made: MadeRun): EvidenceSources {
   const judgement = {
     findings: all.map((one) => ({ row: '', exitStatus: 0, ...one })),
     proved: [...proved, ...faults.slice(0, struck.length).map((fault) => `fault:${nameOf(fault)}`)],
-    plan: { nodes, schedule, ...(hasRoles === true && { roles }) } as unknown as RunPlan,
+    plan: { ...equalNodes(nodes), schedule, ...(hasRoles === true && { roles }) } as unknown as RunPlan,
     facts: factsOfAGoodRun({ windows, ...facts }),
   };
   return { judgement, violations, ops };

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { definedSystem } from '#definitions';
 import type { Cluster, Fault } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
 import { DockerEnvironment } from '../docker-environment.ts';
 import { engineOrThrow } from '../engine.ts';
@@ -19,7 +20,14 @@ async function startEtcd(): Promise<Cluster> {
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   const { name, definition } = await loadDefinition('etcd');
   const { settings = {} } = definition;
-  const system = definedSystem({ name, definition, settings, nodes: ['n1', 'n2'], workload: 'register', image: null });
+  const system = definedSystem({
+    name,
+    definition,
+    settings,
+    ...equalNodes(['n1', 'n2']),
+    workload: 'register',
+    image: null,
+  });
   return new DockerEnvironment().start(system, { runId, directory, seed: 1, hasBadLinks: true }, never);
 }
 
