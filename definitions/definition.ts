@@ -85,7 +85,10 @@ export type SystemDefinition = DefinitionData &
 /** One program of a system. What it leaves out, it takes from the top level of the definition. */
 export type RoleDefinition = RoleData &
   Partial<
-    Pick<DefinitionFunctions, 'command' | 'process' | 'environment' | 'files' | 'ready' | 'leader' | 'once' | 'prepare'>
+    Pick<
+      DefinitionFunctions,
+      'command' | 'process' | 'environment' | 'files' | 'ready' | 'leader' | 'once' | 'prepare' | 'members' | 'progress'
+    >
   > &
   Readonly<{
     /** @internal The key `prepare` of a role in YAML. */
@@ -128,8 +131,8 @@ export type DefinitionFunctions = Readonly<{
   /** The shell command that fills `at.data`, such as `initdb`. It runs once for a hunt, and a new node begins with a copy of its result. */
   once?: (at: ClusterNode & Readonly<{ data: string }>, s: Settings) => string;
   /**
-   * The different programs of a system, by their names. `ready`, `leader`, `digest` and `localRead` of the top level are called only for
-   * the roles that serve clients.
+   * The different programs of a system, by their names. `ready`, `leader`, `digest`, `localRead`, `members` and `progress` of the top level
+   * are only for the roles that serve clients.
    */
   roles?: Readonly<Record<string, RoleDefinition>>;
   /**

@@ -35,6 +35,7 @@ export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
+export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';

@@ -40,7 +40,7 @@ import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
-import { declaredRoles } from './roles/declared-roles.ts';
+import { declaredRoles, declaresMembers } from './roles/declared-roles.ts';
 import { hasVolumes, planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf, ownWorkloadName } from './workload-definition.ts';
@@ -187,6 +187,7 @@ export function capabilitiesOf(
     (role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, found)),
   );
   const hasData = withData.length > 0;
+  const changing = roles.filter((role) => role.definition.members !== undefined);
   // Whether the definition decides how a node starts, and whether the run owns its disks and links.
   const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
   const hasMachines = isVirtual || isOwn;
@@ -209,7 +210,11 @@ export function capabilitiesOf(
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers || (isVirtual && form === 'image'),
     // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
-    members: definition.members !== undefined && definition.claims === undefined && isOwn && (hasData || !isRemote),
+    members:
+      changing.length > 0 &&
+      definition.claims === undefined &&
+      isOwn &&
+      (!isRemote || changing.every((role) => withData.includes(role))),
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
     // Quorum faults also work without these two, so the plan has to know whether this machine has them.
@@ -278,7 +283,7 @@ function planned(
     ...plannedClaims(name, definition, form),
     alarms: alarms.map(logPatternText),
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
-    ...(definition.members !== undefined && { asksLeavingMember: true }),
+    ...(declaresMembers(definition) && { asksLeavingMember: true }),
     namesFailedNode: true,
     hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),

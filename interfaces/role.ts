@@ -25,6 +25,8 @@ export type Role = Readonly<{
   isPortless?: boolean;
   /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */
   isDataless?: boolean;
+  /** Whether the changes of members in its cluster are only for other roles (default: false). */
+  hasFixedMembers?: boolean;
 }>;
 
 /** The nodes of a cluster, in the order of their roles. Each node has exactly one role. */

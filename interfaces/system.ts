@@ -181,7 +181,11 @@ export interface System extends NodesInRoles {
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
   act?(request: ActionRequest): Promise<void>;
   /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. `asksItself`: a member also gets its own removal. */
-  readonly members?: Readonly<{ startsFirst: boolean; asksItself?: boolean; assignJoin(node: string): void }>;
+  readonly members?: Readonly<{
+    startsFirst(node: string): boolean;
+    asksItself?: boolean;
+    assignJoin(node: string): void;
+  }>;
   /** Absent: the run has no upgrade. */
   readonly upgrade?: Upgrade;
   /** Custom faults from the system definition, by name. */
@@ -332,7 +336,7 @@ export interface ContainerSetup {
    */
   script(node: ClusterNode, occasion: StartOccasion, start: StartInContainer): string | readonly string[] | null;
   /**
-   * A shell script that prints the progress of a stopped node's data as a number. After all nodes have died, the node with the greatest
+   * A shell script that prints the progress of a stopped node's data as a number. After all nodes of a role have died, the one with the greatest
    * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.
    */
   progressScript(node: ClusterNode): string | null;

@@ -1,5 +1,7 @@
 /** Which faults a role may get. A link belongs to both of its ends, so a fault may hit it if one of them is exposed to that fault. */
+
 import type { NodesInRoles, Role } from '#interfaces';
+import { changesMembers, membersMin } from './faults/changes-members.ts';
 
 /** A fault, an entry of `--nemesis` or a plan, as far as it decides which roles it may hit. */
 export type Hazard = Readonly<{
@@ -23,10 +25,13 @@ export function usualVictims(cluster: NodesInRoles, hazard: Hazard): readonly st
 }
 
 /** Why the fault must not hit the role; null: it may. */
-export function protectionOf({ name, faults, isDataless, servesClients }: Role, hazard: Hazard): string | null {
+export function protectionOf(role: Role, hazard: Hazard): string | null {
+  const { name, faults, isDataless, hasFixedMembers, servesClients } = role;
   const missing = faults && permits(hazard).find((words) => !words.some((word) => faults.includes(word)));
   if (missing !== undefined) return `"faults" of the role ${name} does not list ${missing[0]}`;
   if (isDataless === true && needsDisk(hazard)) return `the role ${name} keeps no data`;
+  if (hasFixedMembers === true && changesMembers(hazard))
+    return `the role ${name} needs "members" and ${membersMin} nodes for that`;
   const cutsClients = hazard.kind === 'partition' && hazard.variant === 'clients';
   return cutsClients && !servesClients ? `the role ${name} serves no clients` : null;
 }

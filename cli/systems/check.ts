@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { type LoadedDefinition, testedDefinition } from '#definitions';
+import { declaresMembers, type LoadedDefinition, testedDefinition } from '#definitions';
 import { counted, NodeLost, shellQuoted, UsageError, visibleText } from '#foundation';
 import {
   type CheckFinding,
@@ -152,13 +152,13 @@ function declarationsOf(
   loaded: LoadedDefinition,
   { environment, workload, isOnlyWorkload, set }: Asked,
 ): Declarations & Readonly<{ leftOut: readonly CheckFinding[] }> {
-  const { members, upgrade, versions, changeQuorums, deduplicates = false, hunt, settings } = loaded.definition;
+  const { upgrade, versions, changeQuorums, deduplicates = false, hunt, settings } = loaded.definition;
   const offer = testedDefinition(loaded).plan({ environment, workload, set }, 'register');
   const isSet = (key: string): boolean => set.some((one) => one.startsWith(`${key}=`)) || Boolean(settings?.[key]);
   const workloads = isOnlyWorkload ? [] : offer.workloads.filter((name) => name !== workload);
   const faults = new Set([
     ...Object.keys({ ...offer.actions, ...offer.customFaults }),
-    ...(members === undefined ? [] : ['remove-member', 'replace-member']),
+    ...(declaresMembers(loaded.definition) ? ['remove-member', 'replace-member'] : []),
     ...(upgrade !== undefined || (versions !== undefined && isSet('upgrade')) ? ['upgrade'] : []),
     ...(changeQuorums === undefined ? [] : ['quorum-change']),
   ]);

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { startBallotproof } from './start-ballotproof.ts';
 
-/** Runs one of the definitions of `stack.py`. `options` have spaces between them, and `more` may contain some. */
+/** Runs one of the definitions in `definitions/roles/testing`. `options` have spaces between them, and `more` may contain some. */
 export async function runStack(
-  definition: 'processes' | 'images' | 'services',
+  definition: 'processes' | 'images' | 'services' | 'replicas',
   options: string,
   ...more: readonly string[]
 ): Promise<Readonly<{ status: number | null; output: string }>> {

@@ -2,7 +2,7 @@ import type { ProbeKey } from '#checker';
 import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { localReadWorkload } from '#harness/run';
 import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
-import { leaderNodes } from '#nemesis';
+import { leaderNodes, peersOf } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
 import { usualAliases } from '#workloads';
 import { definedClaims } from '../claims/defined-claims.ts';
@@ -16,6 +16,7 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
+import { declaresMembers } from '../roles/declared-roles.ts';
 import { listens } from '../roles/listens.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { roleSteps } from '../roles/role-steps.ts';
@@ -71,16 +72,15 @@ export function definedSystem(given: DefinedSystemParts): System {
   const assigned = new Map<string, Settings>();
   const joined = new Set<string>();
   const upgraded = new Set<string>();
-  const { members } = definition;
   const chosenOf = (node: string): Settings => ({
     ...(assigned.get(node) ?? parts.settings),
-    ...(joined.has(node) && members?.join),
+    ...(joined.has(node) && roleOf(node).members?.join),
     ...(upgraded.has(node) && upgrade?.settings),
   });
   const assignJoin = (node: string): void => {
     joined.add(node);
     // A cluster of upgraded members may refuse an older one.
-    if (upgraded.size > 0) upgraded.add(node);
+    if (peersOf(parts, node).some((peer) => upgraded.has(peer))) upgraded.add(node);
   };
   // Processes are told these addresses when they start.
   const started = new Map<string, LocalNode>();
@@ -242,10 +242,10 @@ export function definedSystem(given: DefinedSystemParts): System {
           ),
       },
     }),
-    act: (request) => attemptAction(request, acting),
-    ...(members !== undefined && {
+    act: (request) => attemptAction(request, { ...acting, definition: roleOf(request.at.node) }),
+    ...(declaresMembers(definition) && {
       members: {
-        startsFirst: members.startFirst === true,
+        startsFirst: (node) => roleOf(node).members?.startFirst === true,
         asksItself: parts.rules?.asksLeavingMember === true,
         assignJoin,
       },

@@ -23,7 +23,7 @@ export function containerSetup(
   const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secrets });
   const inCommands = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secretMarks(secrets) });
   const inShell = (script: string): string => withSecretVariables(script, secrets);
-  const { progress, start } = definition;
+  const { start } = definition;
   const roleOf = (node: ClusterNode): SystemDefinition => declaredRoleOf(parts, node.name).definition;
   const { processes = {} } = definition;
   const called = caller(name, secrets);
@@ -42,7 +42,7 @@ export function containerSetup(
     data: (node) => declaredRoleOf(parts, node).definition.data ?? [],
     files: (node) => called('files', () => roleOf(node).files?.(at(node), settings(node)) ?? {}),
     script: (node, occasion, { mayEndFile }) => {
-      const { command } = roleOf(node);
+      const { command, progress } = roleOf(node);
       if (command === undefined) return null;
       const launches = called('processes', () =>
         Object.entries(processes).map(([process, commandOf]) =>
@@ -65,8 +65,10 @@ export function containerSetup(
         );
       return called('once', () => inShell(once({ ...at(node), data: folder }, inCommands(node))));
     },
-    progressScript: (node) =>
-      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node))))),
+    progressScript: (node) => {
+      const { progress } = roleOf(node);
+      return called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node)))));
+    },
   };
 }
 

@@ -1,6 +1,6 @@
 import { equalRole } from '#nemesis';
 import type { RoleDefinition, SystemDefinition } from '../definition.ts';
-import { votingRole } from '../schema/resolved-data.ts';
+import { votingRole } from '../schema/voting-role.ts';
 import { listens } from './listens.ts';
 
 /** A role as its definition describes it, before a run gives it nodes. */
@@ -27,12 +27,17 @@ const known = new WeakMap<SystemDefinition, readonly DeclaredRole[]>();
  */
 export function declaredRoles(definition: SystemDefinition): readonly DeclaredRole[] {
   const roles =
-    known.get(definition) ?? (definition.roles === undefined ? impliedRoles(definition) : namedRoles(definition));
+    known.get(definition) ?? (definition.roles === undefined ? impliedRoles(definition) : listedRoles(definition));
   known.set(definition, roles);
   return roles;
 }
 
-function namedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
+/** Whether a definition says how the members of any of its roles change. */
+export function declaresMembers(definition: SystemDefinition): boolean {
+  return declaredRoles(definition).some((role) => role.definition.members !== undefined);
+}
+
+function listedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
   const entries = Object.entries(definition.roles ?? {});
   const isAlone = entries.length === 1;
   const voter = votingRole(definition);
@@ -62,6 +67,7 @@ function role(name: string, own: RoleDefinition, whole: SystemDefinition, votes:
     ...(hasImage ? ['image', 'packages', 'dockerfile', 'versions'] : []),
     // The questions of the top level are for the nodes that serve clients.
     ...(servesClients ? [] : ['ready', 'leader', 'digest', 'localRead']),
+    ...(servesClients || whole.proposers !== undefined ? [] : ['members', 'progress']),
   ];
   const inherited = Object.fromEntries(Object.entries(whole).filter(([key]) => !replaced.includes(key)));
   const definition: SystemDefinition = {

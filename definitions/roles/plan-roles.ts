@@ -2,12 +2,12 @@ import { UsageError, wholeNumber } from '#foundation';
 import type { FoundNode } from '#harness/environments';
 import type { NodeForm } from '#harness/plan';
 import type { NodesInRoles, Role } from '#interfaces';
-import { clientsSender, equalNodes, equalRole } from '#nemesis';
+import { clientsSender, equalNodes, equalRole, membersMin } from '#nemesis';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem } from '#quorums';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { keepsData } from '../nodes/keeps-data.ts';
 import { inOrderOf } from '../quorums/plan-declared-quorums.ts';
-import { type DeclaredRole, declaredRoles } from './declared-roles.ts';
+import { type DeclaredRole, declaredRoles, declaresMembers } from './declared-roles.ts';
 import { takesAskedImage } from './role-images.ts';
 
 /** What decides the nodes of a run, besides its definition. */
@@ -26,7 +26,12 @@ export type RoleContext = Readonly<{
 export function planRoles(definition: SystemDefinition, context: RoleContext): NodesInRoles {
   const declared = declaredRoles(definition);
   refuseOptions(declared, context);
-  const roles = declared.map((role) => plannedRole(role, nodesOf(role, declared, context), context));
+  const roles = declared.map((role): Role => {
+    const own = nodesOf(role, declared, context);
+    const hasFixedMembers =
+      declaresMembers(definition) && (role.definition.members === undefined || own.length < membersMin);
+    return { ...plannedRole(role, own, context), ...(hasFixedMembers && { hasFixedMembers }) };
+  });
   const nodes = roles.flatMap((role) => role.nodes);
   const twice = nodes.find((node, index) => nodes.indexOf(node) < index);
   if (twice !== undefined) throw new UsageError(`two roles have a node that is called ${twice}; rename one of them.`);

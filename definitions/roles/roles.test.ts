@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
 import type { StartInContainer, System } from '#interfaces';
-import { leaderNodes, predictWindow } from '#nemesis';
+import { hitNodes, leaderNodes, predictWindow } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import { checkedDefinition } from '../schema/checked-definition.ts';
 import { testedDefinition } from '../tested-definition.ts';
@@ -116,6 +116,33 @@ test('the leader may be in a role without clients', () => {
   expect(leaderNodes(opened(lines, { nemesis: 'kill@leader' }).plan)).toEqual(['main-db1', 'main-db2']);
 });
 
+const withMembers = [
+  'roles:',
+  '  api: { count: 3, clients: true, process: api, leader: GET /role -> leads }',
+  '  db: { count: 3, process: db, ready: GET /, leader: GET /role -> leads, members: { remove: POST /out } }',
+];
+
+test.each([{}, { when: 'any' }])('with %j, only the role with "members" gets their changes', (asked) => {
+  const { plan } = opened(withMembers, { nemesis: 'remove-member,replace-member', timeLimit: '200', ...asked });
+  const hit = plan.schedule.flatMap((step) =>
+    step.plan.on === 'nodes' ? hitNodes(step.plan.fault) : step.plan.on === 'leader' ? `${step.plan.role}:leader` : [],
+  );
+  expect(new Set(hit.map((name) => name.replace(/\d$/, '')))).toEqual(new Set(['db', 'db:leader']));
+  expect(() => opened(withMembers, { nemesis: 'remove-member@api', ...asked })).toThrow('the role api needs "members"');
+});
+
+test('a role of a module has its own "progress"', () => {
+  const given: SystemDefinition = {
+    image: 'shop',
+    roles: { db: { count: 3, progress: ({ name }) => `age ${name}` }, api: { clients: true } },
+    ready: async () => true,
+    workloads: { register: () => ({ perform: async () => null }) },
+  };
+  const { container, nodes } = opened(checkedDefinition(given, 'shop', '.'), { environment: 'docker' }).system;
+  const scriptOf = (name: string) => container?.progressScript({ name, index: 0, address: '', all: nodes });
+  expect(['api', 'db2'].map(scriptOf)).toEqual([null, 'age db2']);
+});
+
 test('the services of a Compose file can be roles', () => {
   const lines = ['compose: compose.yaml', 'roles: { db: {}, web: { services: [a, b], clients: true } }'];
   expect(loadText([...lines, register]).services).toEqual(['db', 'a', 'b']);
@@ -150,6 +177,13 @@ test.each([
   ['  mail: { process: x, faults: [kil] }', 'unknown fault "kil"'],
   ['  mail: { process: x, needs: 2 }', 'needs 2 nodes, but has 1'],
   ['  mail: { process: x, alarms: [oops] }', '"alarms" is the same for all roles'],
+  ['members: { remove: POST /out }', 'move "members" into the role whose members change'],
+  ['  kv: { process: x, count: 2, ready: GET /, members: { remove: POST /out } }', 'needs at least 3 nodes'],
+  ['  kv: { process: x, count: 3, members: { remove: POST /out } }', 'the role kv needs "ready"'],
+  [
+    '  kv: { process: x, count: 3, ready: GET /, members: { remove: POST /out, join: { old: no } } }',
+    ':6: "members" has the unknown setting "old"',
+  ],
   ['  leader: { process: x }', 'has the name of a placeholder or of a target'],
   ['  api1: { process: x }', 'two roles have a node that is called api1'],
 ])('the further line "%s" is refused', (line, expected) => {

@@ -18,7 +18,6 @@ type Keys = KeysWithRoles &
     processes?: object;
     actions?: object;
     proposers?: Readonly<{ nodes?: number; services?: readonly string[]; command?: unknown; process?: unknown }>;
-    members?: Readonly<{ remove: unknown; join?: Settings }>;
   }>;
 
 /** The keys that say where the nodes come from. */
@@ -120,7 +119,8 @@ function* proposerRules(keys: Keys): Iterable<BrokenRule> {
   }
 }
 
-function* settingRules({ settings = {}, versions, choices = {}, hunt, upgrade, members }: Keys): Iterable<BrokenRule> {
+function* settingRules(keys: Keys): Iterable<BrokenRule> {
+  const { settings = {}, versions, choices = {}, hunt, upgrade, roles = {} } = keys;
   const known = Object.keys(settings);
   const remedy = (name: string): string => (known.length > 0 ? suggestion(name, known) : 'add it to "settings".');
   const refusal = (name: string, value: string): string | null => {
@@ -134,17 +134,21 @@ function* settingRules({ settings = {}, versions, choices = {}, hunt, upgrade, m
     const wrong = settings[name] ? refusal(name, String(settings[name])) : null; // an empty default means "not set"
     if (wrong !== null) yield broken('settings', `"settings" has ${wrong}`, 'modules');
   }
-  for (const [key, changed = {}] of [
-    ['upgrade', upgrade],
-    // The functions of a module can read any setting.
-    ['members', typeof members?.remove === 'function' ? {} : members?.join],
+  // The functions of a module can read any setting.
+  const joinOf = ({ members }: Pick<Keys, 'members'>): Settings | undefined =>
+    typeof members?.remove === 'function' ? {} : members?.join;
+  for (const [path, changed = {}] of [
+    [['upgrade'], upgrade],
+    [['members'], joinOf(keys)],
+    ...Object.entries(roles).map(([name, role]) => [['roles', name, 'members'], joinOf(role)] as const),
   ] as const) {
+    const key = path.at(-1);
     for (const [name, value] of Object.entries(changed)) {
       // A module that extends a bundled definition may have replaced its settings.
       if (!known.includes(name) && !(name === 'version' && versions !== undefined))
-        yield broken(key, `"${key}" has the unknown setting "${name}"; ${remedy(name)}`, 'modules');
+        yield { path, message: `"${key}" has the unknown setting "${name}"; ${remedy(name)}`, acceptedIn: 'modules' };
       const wrong = refusal(name, value);
-      if (wrong !== null) yield broken(key, `"${key}" has ${wrong}`);
+      if (wrong !== null) yield { path, message: `"${key}" has ${wrong}` };
     }
   }
   for (const [name, values] of Object.entries(hunt?.settings ?? {})) {

@@ -335,6 +335,12 @@ export type YamlDefinition = DefinitionData &
           ready?: YamlProbe;
           leader?: YamlProbe;
           term?: YamlProbe;
+          members?: Readonly<{
+            remove: string | Readonly<{ request?: string; command?: string }>;
+            add?: string | Readonly<{ request?: string; command?: string }>;
+            join?: Readonly<Record<string, string>>;
+            startFirst?: boolean;
+          }>;
         }>
       >
     >;

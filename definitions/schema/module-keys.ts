@@ -105,7 +105,7 @@ const topKeys = {
   ),
   progress: optional(
     code('(node, settings) => text'),
-    'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes have died, the one with the highest number starts first.',
+    'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes of its role have died, the one with the highest number starts first.',
   ),
   ready: required(readyCode, readyMeaning),
   once: optional(
@@ -159,5 +159,7 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
     'prepare',
     'ready',
     'leader',
+    'members',
+    'progress',
   ]),
 };

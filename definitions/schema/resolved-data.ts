@@ -6,8 +6,7 @@ import { dataKeys } from './data-keys.ts';
 import { isExternal } from './is-external.ts';
 import { nodesDefault } from './key-rules.ts';
 import type { DefinitionData, RoleData } from './key-types.ts';
-
-type WithRoles = Readonly<{ roles?: Readonly<Record<string, RoleData>>; claims?: unknown }>;
+import { votingRole, type WithRoles } from './voting-role.ts';
 
 /** Some bugs need two nodes in a minority. */
 const huntedSizes = [nodesDefault, nodesDefault, 5, nodesDefault];
@@ -66,13 +65,4 @@ export function withKeysOfRoles<Keys extends DefinitionData & WithRoles>(keys: K
     ...(needs !== undefined && { needs }),
     ...(count !== undefined && { nodes: count }),
   };
-}
-
-/** The name of the role whose nodes form the quorums: the only one, the one with `quorums`, or the majority against which claims are checked. */
-export function votingRole({ roles = {}, claims }: WithRoles): string | undefined {
-  const names = Object.keys(roles);
-  return (
-    names.find((name) => names.length === 1 || roles[name]?.quorums !== undefined) ??
-    names.find((name) => claims !== undefined && roles[name]?.needs === 'majority')
-  );
 }

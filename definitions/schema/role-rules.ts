@@ -1,16 +1,26 @@
 import { suggestion } from '#foundation';
-import { kindOfWord, namedFaults, targetWords } from '#nemesis';
+import { kindOfWord, membersMin, namedFaults, targetWords } from '#nemesis';
+import type { Settings } from '../definition.ts';
 import { isExternal } from './is-external.ts';
 import type { BrokenRule } from './key-rules.ts';
 import type { DefinitionData, RoleData } from './key-types.ts';
+import { votingRole } from './voting-role.ts';
 
 type Programs = Readonly<Partial<Record<'command' | 'process' | 'environment' | 'files' | 'once', unknown>>>;
-type RoleKeys = RoleData & Programs;
+type RoleKeys = RoleData & Programs & Readonly<{ ready?: unknown; members?: MemberKeys }>;
+type MemberKeys = Readonly<{ remove: unknown; join?: Settings }>;
 
 /** The keys that the rules of roles look at, in YAML or in a module. */
 export type KeysWithRoles = DefinitionData &
   Programs &
-  Readonly<{ roles?: Readonly<Record<string, RoleKeys>>; actions?: object; customFaults?: object; processes?: object }>;
+  Readonly<{
+    roles?: Readonly<Record<string, RoleKeys>>;
+    members?: MemberKeys;
+    claims?: unknown;
+    actions?: object;
+    customFaults?: object;
+    processes?: object;
+  }>;
 
 const imageKeys = ['packages', 'image', 'dockerfile'] as const;
 
@@ -22,8 +32,6 @@ const keysOfEqualNodes: Readonly<Record<string, string>> = {
   services: 'move it into the roles',
   proposers: 'make them a role with "clients: true"',
   start: 'make the first node a role, and start the others "after" it',
-  members: 'remove one of them',
-  progress: 'remove one of them',
   processes: 'make each of them a role',
 };
 
@@ -48,6 +56,7 @@ export function* roleRules(keys: KeysWithRoles): Iterable<BrokenRule> {
       ...nameObjections(name, keys),
       ...programObjections(role, keys),
       ...keyObjections(name, role, keys),
+      ...memberObjections(name, role, keys),
     ];
     for (const [key, objection] of objections)
       yield { path: ['roles', name, key], message: `the role ${name} ${objection}` };
@@ -87,7 +96,18 @@ function* nameObjections(name: string, { settings = {}, secrets = [] }: KeysWith
 
 function* programObjections(role: RoleKeys, keys: KeysWithRoles): Iterable<Objection> {
   if (isExternal(keys)) {
-    const ofStart = [...imageKeys, 'count', 'after', 'command', 'process', 'environment', 'files', 'once'];
+    const ofStart = [
+      ...imageKeys,
+      'count',
+      'after',
+      'command',
+      'process',
+      'environment',
+      'files',
+      'once',
+      'members',
+      'progress',
+    ];
     if (keys.compose === undefined) ofStart.push('data');
     for (const key of ofStart.filter((one) => one in role))
       yield [key, `is defined elsewhere, so "${key}" has no effect; remove it.`];
@@ -100,7 +120,7 @@ function* programObjections(role: RoleKeys, keys: KeysWithRoles): Iterable<Objec
   if (hasImage(role, keys)) return;
   if ((role.process ?? keys.process) === undefined)
     yield ['', 'has no program; add "process: COMMAND", or one of "image", "packages" and "dockerfile".'];
-  for (const key of ['command', 'data'].filter((one) => one in role))
+  for (const key of ['command', 'data', 'progress'].filter((one) => one in role))
     yield [key, `has no image, so "${key}" has no effect; remove it, or add an image.`];
 }
 
@@ -128,4 +148,25 @@ function* keyObjections(name: string, role: RoleKeys, keys: KeysWithRoles): Iter
     if ([keys, ...others].some((other) => (other.ports?.[portName] ?? port) !== port))
       yield ['ports', `gives the port "${portName}" a second number; rename it.`];
   }
+}
+
+/** A hunt would quietly leave out changes that cannot happen. */
+function* memberObjections(name: string, role: RoleKeys, keys: KeysWithRoles): Iterable<Objection> {
+  const { clients = Object.keys(keys.roles ?? {}).length === 1, count = 1, members, ready } = role;
+  if (isExternal(keys) || (members ?? (clients ? keys.members : undefined)) === undefined) return;
+  // The options of a run may give more nodes to the role that votes.
+  if (count < membersMin && name !== votingRole(keys))
+    yield members === undefined
+      ? [
+          '',
+          `gets "members" of the top level, but has fewer than ${membersMin} nodes; move "members" into the role whose members change.`,
+        ]
+      : ['members', `needs at least ${membersMin} nodes for a change of members; raise "count".`];
+  if (members === undefined) return;
+  if (keys.claims !== undefined) yield ['members', 'cannot change its members beside "claims"; remove one of them.'];
+  if (!clients && ready === undefined)
+    yield [
+      'members',
+      'needs "ready", which shows that a new member has joined; add a request that only a member can answer.',
+    ];
 }

@@ -283,5 +283,6 @@ export const yamlKeys: is.Shape = {
     'ready',
     'leader',
     'term',
+    'members',
   ]),
 };

@@ -36,7 +36,11 @@ export function actionFields(source: YamlSource): Pick<SystemDefinition, 'action
   };
 }
 
-function membersOf({ remove, add, ...data }: NonNullable<YamlSource['keys']['members']>, source: YamlSource): Members {
+/** @throws UsageError */
+export function membersOf(
+  { remove, add, ...data }: NonNullable<YamlSource['keys']['members']>,
+  source: YamlSource,
+): Members {
   const change = (name: string, given: Given): ActionAttempt =>
     attemptOf(given, source.file.at('members', name), source);
   return { ...data, remove: change('remove', remove), ...(add !== undefined && { add: change('add', add) }) };

@@ -3,6 +3,7 @@ import { isExternal } from '../schema/is-external.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { withImagePaths } from '../schema/resolved-data.ts';
 import { roleData } from '../schema/role-keys.ts';
+import { membersOf } from './action-fields.ts';
 import { nodeFields, type YamlSource } from './node-fields.ts';
 import { containerPort } from './node-values.ts';
 import { prepareSteps } from './prepare-field.ts';
@@ -36,6 +37,7 @@ function roleOf(name: string, own: YamlRole, whole: YamlSource, questions: Quest
     ...withImagePaths(own, whole.folder),
     ...program,
     ...(own.prepare !== undefined && { steps: prepareSteps(source) }),
+    ...(own.members !== undefined && { members: membersOf(own.members, source) }),
     ...(data !== undefined && { data }),
     ...(port !== undefined && { port }),
     ...(isPortless(name, own, whole.keys) && { port: 'none' }),
@@ -71,7 +73,9 @@ function sourceOf(name: string, own: YamlRole, whole: YamlSource): YamlSource {
 function isPortless(name: string, own: YamlRole, keys: YamlDefinition): boolean {
   if (own.port !== undefined) return own.port === 'none';
   const isAsked = own.clients === true || Object.keys(keys.roles ?? {}).length === 1;
-  const hasRequest = [own.ready, own.leader].some((one) => one !== undefined && !Object.hasOwn(Object(one), 'command'));
+  const hasRequest = [own.ready, own.leader, own.members?.remove, own.members?.add].some(
+    (one) => one !== undefined && !Object.hasOwn(Object(one), 'command'),
+  );
   if (isAsked || hasRequest || own.ports !== undefined) return false;
   return isExternal(keys) || !(mentions({ process: keys.process, ...own }, 'port|peers|nodes') || mentions(keys, name));
 }

@@ -12,8 +12,8 @@ export class StartOrder {
   readonly #nodes: readonly Node[];
   readonly #joining: readonly Node[];
   readonly #timeoutMs: number;
-  /** The latest start after all nodes had died. */
-  #revival: Revival | null = null;
+  /** For each role, the latest start after all its nodes had died. */
+  readonly #revivals = new Map<Node['role'], Revival>();
 
   constructor(nodes: readonly Node[], { roles, startsFirstAlone, timeoutMs }: StartOrderOptions) {
     this.firstGroups = startsFirstAlone ? [nodes.slice(0, 1), nodes.slice(1)] : inOrderOfRoles(nodes, roles);
@@ -22,17 +22,18 @@ export class StartOrder {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** The reason for starting `member` now. After all nodes have died, it may have to wait for the most up-to-date node. */
+  /** The reason for starting `member` now. After all nodes of its role have died, it may have to wait for the most up-to-date one. */
   async occasionOf(member: Node): Promise<StartOccasion> {
-    const nodes = this.#nodes;
+    const nodes = this.#nodes.filter(({ role }) => role === member.role);
     const timeoutMs = this.#timeoutMs;
     if (!member.hasStarted || member.driver.repeatsFirstStart === true)
       return this.#joining.includes(member) ? 'join' : 'first';
-    if (this.#revival?.awaits(member.node) !== true) {
+    let revival = this.#revivals.get(member.role);
+    if (revival?.awaits(member.node) !== true) {
       if (nodes.some(({ isRunning }) => isRunning)) return 'restart';
-      this.#revival = new Revival(nodes.filter(({ isStarting }) => isStarting).map(({ node }) => node));
+      revival = new Revival(nodes.filter(({ isStarting }) => isStarting).map(({ node }) => node));
+      this.#revivals.set(member.role, revival);
     }
-    const revival = this.#revival;
     const progress = (await member.driver.progress?.(timeoutMs)) ?? null;
     revival.tell(member.node, progress ?? 0);
     if (progress === null) return 'after-all-died';

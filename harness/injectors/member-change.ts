@@ -92,7 +92,7 @@ export class MemberChange {
 
   async #add(): Promise<void> {
     const start = (): Promise<void> => this.node.start(0, new AbortController().signal, 'join');
-    if (this.#parts.members.startsFirst) await start();
+    if (this.#parts.members.startsFirst(this.node.node)) await start();
     this.#addedNs = this.#parts.clock.nowNs();
     if ((await this.#ask('add')) === null) return;
     await start();
@@ -115,13 +115,16 @@ export class MemberChange {
   }
 
   /**
-   * Asks the next node, and pauses after each round. Returns its name; null: it has not confirmed the change. A member that runs is the last
+   * Asks the next node of the role, and pauses after each round. Returns its name; null: it has not confirmed the change. A member that runs is the last
    * one to be asked for its own removal, because it may be the leader.
    */
   async #ask(name: 'remove' | 'add'): Promise<string | null> {
     const { fault, node, all, members, clock } = this.#parts;
     const asksItself = members.asksItself === true && name === 'remove' && fault.variant === 'alive';
-    const round = [...all.filter((other) => other !== node), ...(asksItself ? [node] : [])];
+    const round = [
+      ...all.filter((other) => other !== node && other.role?.name === node.role?.name),
+      ...(asksItself ? [node] : []),
+    ];
     const first = Math.max(
       0,
       round.findIndex((one) => one.node === fault.other),

@@ -2,7 +2,7 @@ import type { ActiveFault, Cluster, Fault, NodeEvent, NodeEvents } from '#interf
 import { hitNodes } from '../allowed-faults.ts';
 import type { FaultActions } from '../fault-actions.ts';
 import { faultType } from '../fault-kinds.ts';
-import { changesMembers } from '../faults/member.ts';
+import { changesMembers } from '../faults/changes-members.ts';
 import { placeRuleOf } from '../place-fault.ts';
 import type { FaultStep } from '../schedule.ts';
 import { largestGroup } from './connected-quorum.ts';

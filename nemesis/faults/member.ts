@@ -1,7 +1,6 @@
 import { isWord } from '../target.ts';
+import { membersMin } from './changes-members.ts';
 import { nodeFault, type TypeOn } from './node-fault.ts';
-
-const kinds = ['remove-member', 'replace-member'] as const;
 
 /** `dead`: the node is killed before it is removed. `alive`: it runs on, and may end by itself. `other`: the member that is asked first. */
 export type MemberFaultType<Kind extends string> = TypeOn<
@@ -9,7 +8,7 @@ export type MemberFaultType<Kind extends string> = TypeOn<
 >;
 
 /** A node leaves the cluster, and comes back as a new member without data: at the heal, or with `replace-member` at once. */
-export function memberFault<Kind extends (typeof kinds)[number]>(kind: Kind): MemberFaultType<Kind> {
+export function memberFault<Kind extends 'remove-member' | 'replace-member'>(kind: Kind): MemberFaultType<Kind> {
   return {
     ...nodeFault(kind, {
       variants: ['dead', 'alive'],
@@ -25,14 +24,9 @@ export function memberFault<Kind extends (typeof kinds)[number]>(kind: Kind): Me
       effect: 'unsteady',
     }),
     objection: ({ target }, nodeCount) => {
-      if (nodeCount < 3) return 'a change of members needs at least 3 nodes';
+      if (nodeCount < membersMin) return `a change of members needs at least ${membersMin} nodes`;
       const isMany = target?.kind === 'zone' || isWord(target, 'minority', 'majority', 'all');
       return kind === 'remove-member' && isMany ? 'only one member is out at a time; name one node' : null;
     },
   };
-}
-
-/** Whether faults of this kind change the members. Two of them never overlap. */
-export function changesMembers({ kind }: Readonly<{ kind: string }>): boolean {
-  return kinds.some((one) => one === kind);
 }

@@ -3,6 +3,7 @@ import { Deck } from '../deck.ts';
 import { exposedNodes, usualVictims } from '../exposed-nodes.ts';
 import { leaderNodes } from '../roles.ts';
 import { isWord, type LinkTarget, namedNodes, type Target, type TargetWord, target } from '../target.ts';
+import { changesMembers } from './changes-members.ts';
 import type { ClusterShape, FaultCard, FaultDeck, FaultEntry } from './fault-type.ts';
 
 /** `rank`: the deck begins with a card of the highest rank (default 0). */
@@ -43,8 +44,16 @@ export function targetsOf(
     if (named === null && aim.kind === 'word' && aim.word !== 'leader')
       return among.length === 0 ? [] : [{ ...aim, among }];
     const allowed = entry.target === null ? among : exposed;
-    return (named ?? leaderNodes(cluster)).every((node) => allowed.includes(node)) ? [aim] : [];
+    if ((named ?? leaderNodes(cluster)).every((node) => allowed.includes(node))) return [aim];
+    return entry.target === null && changesMembers(entry) ? leadersAmong(allowed, cluster) : [];
   });
+}
+
+/** The targets `ROLE:leader` that stand only for these nodes. */
+function leadersAmong(allowed: readonly string[], { roles }: ClusterShape): readonly Target[] {
+  return roles
+    .filter(({ nodes, hasLeader }) => hasLeader === true && nodes.every((node) => allowed.includes(node)))
+    .map(({ name, nodes }) => ({ kind: 'word', word: 'leader', among: nodes, role: name }));
 }
 
 /** The variants that the entry names, else the `usual` ones. */
