@@ -184,5 +184,5 @@ async function surveyServices(run: StoredRun, execution: RunExecution): Promise<
 
 /** No service is a node yet, so each may end. */
 function withoutNodes<Test extends PlannedTest>(test: Test): Test {
-  return { ...test, system: { ...test.system, nodes: [] } };
+  return { ...test, system: { ...test.system, ...equalNodes([]) } };
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { openRun, readJson, runFiles } from './run-store.ts';
+import { readPlan } from './stored-run.ts';
 
 let storeDirectory: string;
 beforeEach(() => {
@@ -19,7 +20,8 @@ const open = () => openRun({ storeDirectory, plan, startedAt: '20261122T014915' 
 test('a run is stored with its plan under its scenario, time and seed, and is linked as latest', () => {
   const { files } = open();
   expect(files.directory).toBe(join(storeDirectory, 'register', '20261122T014915-7'));
-  expect(readJson(files.plan)).toEqual(plan);
+  expect(readJson(files.plan)).toEqual({ ...plan, roles: undefined });
+  expect(readPlan(files)).toEqual(plan);
   expect(realpathSync(join(storeDirectory, 'latest'))).toBe(files.directory);
   expect(readlinkSync(join(storeDirectory, 'latest'))).toBe('register/20261122T014915-7');
 });
