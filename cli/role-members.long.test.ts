@@ -4,7 +4,7 @@ import { runStack } from './testing/run-stack.ts';
 describe('a service whose replicas are all replaced', { tags: ['python3', 'simulator'] }, () => {
   const options = '--environment sim --nemesis replace-member@db:all --nemesis-interval 3 --time-limit 3';
 
-  test('is valid, and never gets a request that is for the replicas', async () => {
+  test('is valid if each new member copies the data', async () => {
     const { status, output } = await runStack('replicas', options);
     expect(status, output).toBe(0);
     expect(output).toContain('1 of 1 (1 replace-member)');

@@ -6,8 +6,8 @@ import { MemberFault } from './member-fault.ts';
 
 const { signal } = new AbortController();
 
-/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. The first `slow` removals time out. */
-function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', slow = 0 }) {
+/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. The first `slow` removals time out. `stranger` has another role. */
+function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', slow = 0, stranger = '' }) {
   const steps = [] as string[];
   const begun = [] as MemberChange[];
   const clock = standaloneClock();
@@ -15,6 +15,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', sl
     let isUp = true;
     const parts: Partial<FaultyNode> = {
       node,
+      role: { name: node === stranger ? 'api' : 'db', nodes: [], servesClients: true },
       life: async () => (isUp ? ({} as Awaited<ReturnType<FaultyNode['life']>>) : null),
       isHealthy: async () => isUp,
       kill: async () => void (isUp = false),
@@ -56,6 +57,12 @@ test('members are replaced one by one, and again if the new one exits', async ()
   expect(await fault.probe()).not.toHaveProperty('isIdle');
   await fault.heal(signal);
   expect(await fault.probe()).toMatchObject({ healed: true });
+});
+
+test('only nodes of the same role are asked for a change', async () => {
+  const { replace, begun } = cluster({ stranger: 'n1' });
+  await replace('n2').begin(signal);
+  expect(begun).toMatchObject([{ removedBy: 'n3' }]);
 });
 
 test('a new member can start before it is added', async () => {

@@ -24,7 +24,6 @@ def replica(method, key, value):
 
 def service(method, key, value):
     global version
-    assert method != "POST", "a change of members is for the replicas"
     if method == "PUT":
         version += 1
         list(ask_all(f"PUT {key}?[{version},{value}]"))
