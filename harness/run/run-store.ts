@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { fileTextOrNull, makeFolder, OperatingError, type Secrets, withStandIns } from '#foundation';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { makeStore } from './make-store.ts';
 
 /** The files of a run. Paths are absolute. */
@@ -123,7 +123,7 @@ export function createRun(
   try {
     const directory = newDirectory(join(resolve(storeDirectory), folder), name);
     const files = runFiles(directory);
-    writeJson(files.plan, plan);
+    writeJson(files.plan, storedPlan(plan));
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
     // A bundled system has no file to keep: the run's commit identifies its definition.
