@@ -9,7 +9,10 @@ export function secretForms(secret: string): readonly string[] {
     json.replaceAll(signs, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return [
     // As JavaScript, PHP, Python and Go write JSON.
-    ...[json, json.replaceAll('/', '\\/'), escaped(/[^ -~]/g), escaped(/[<>&]/g)],
+    json,
+    json.replaceAll('/', '\\/'),
+    escaped(/[^ -~]/g),
+    escaped(/[<>&]/g),
     secret.replaceAll(/\s+/g, ' '),
     ...[secret, ...base64].flatMap((form) => [form, ...urlForms(form)]),
   ];

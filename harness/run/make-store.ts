@@ -21,8 +21,12 @@ export function makeStore(given: string): void {
 /** The working folder is the user's, even if it is still empty. */
 function hasOnlyResults(store: string): boolean {
   if (join(realpathSync('.'), '/').startsWith(join(realpathSync(store), '/'))) return false;
-  const names = readdirSync(store);
+  const entries = readdirSync(store, { withFileTypes: true });
   const hasRuns = (name: string): boolean =>
     orElse(() => readdirSync(join(store, name)).every((run) => existsSync(join(store, name, run, 'plan.json'))), false);
-  return names.every((name) => ownEntry.test(name) || (name === 'index.html' ? names.length > 1 : hasRuns(name)));
+  return entries.every(
+    (entry) =>
+      ownEntry.test(entry.name) ||
+      (entry.isDirectory() ? hasRuns(entry.name) : entry.name === 'index.html' && entries.length > 1),
+  );
 }
