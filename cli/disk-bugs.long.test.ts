@@ -8,12 +8,12 @@ import { python } from '../harness/environments/simulated/testing/simulate.ts';
 const firstStart = 'crash --when any --episodes first-start --time-limit 1';
 const windows = (faults: string, count: number): string => `${faults} --nemesis-interval 3 --time-limit ${3 * count}`;
 
-function outputOf(bug: string, faults: string): string {
+function outputOf(bug: string, faults: string, store = 'slot-store.py'): string {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-disk-'));
   const definition = {
     nodes: 1,
-    process: `exec ${python()} -S ${join(import.meta.dirname, 'testing/slot-store.py')} {port} {data} ${bug}`,
-    needsFolderSync: true,
+    process: `exec ${python()} -S ${join(import.meta.dirname, 'testing', store)} {port} {data} ${bug}`,
+    needsFolderSync: store === 'slot-store.py',
     promisesRecovery: true,
     register: { read: 'GET /{key}', write: 'PUT /{key}/{value}' },
   };
@@ -32,12 +32,19 @@ describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {
     ['never-starts', firstStart, /^(?!INVALID|UNKNOWN).*wrong option/s],
     ['none', windows('error:sync-eio,error:read-eio,power', 6), /^VALID/],
     ['repeats-sync', windows('error:sync-eio,power', 4), /^INVALID/],
-    // The other writer is not told of the error, so the pages are spared.
-    ['repeats-sync-beside-writer', windows('error:sync-eio,power', 4), /^VALID/],
+    ['repeats-sync-beside-writer', windows('error:sync-eio,power', 4), /^INVALID/],
+    ['none-syncs-reader-first', windows('error:sync-eio,power', 4), /^VALID/],
     ['hides-error', windows('error:read-eio', 1), /^INVALID/],
     ['skips-folder', windows('power', 1), /^INVALID/],
     ['times-itself', windows('pause', 1), /^VALID/],
   ])('with the bug %s under %s', (bug, faults, expected) => {
     expect(outputOf(bug, faults)).toMatch(expected);
+  });
+
+  test.each([
+    ['none', /^VALID/],
+    ['ignores-count', /^INVALID/],
+  ])('that replaces its file, with the bug %s on a disk that fills', (bug, expected) => {
+    expect(outputOf(bug, windows('disk:full', 2), 'file-store.py')).toMatch(expected);
   });
 });

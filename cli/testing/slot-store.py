@@ -1,5 +1,5 @@
 """A store that appends each write to one file, in a page of its own. Usage: slot-store.py PORT FOLDER BUG"""
-import os, socket, sys, time
+import contextlib, os, socket, sys, time
 
 port, folder, bug = sys.argv[1:]
 os.chdir(folder)
@@ -8,6 +8,10 @@ SLOT = 4096
 
 def save(record, at):
     os.pwrite(slots, record.ljust(SLOT), at)
+    if bug == "none-syncs-reader-first":  # it ignores this result, because the writer gets the error too
+        with contextlib.suppress(OSError):
+            os.fdatasync(second)
+        time.sleep(0.2)
     while True:
         try:
             return os.fdatasync(slots)
@@ -36,7 +40,7 @@ while bug == "times-itself":
 
 is_new = not os.path.exists("slots")
 slots = os.open("slots", os.O_RDWR | os.O_CREAT)
-os.open("slots", os.O_RDWR if bug.endswith("beside-writer") else os.O_RDONLY)
+second = os.open("slots", os.O_RDWR if bug.endswith("beside-writer") else os.O_RDONLY)
 if os.fstat(slots).st_size == 0:
     if not is_new and bug == "needs-header":
         sys.exit("no header")

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { constants, lstatSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { helperProgram, orElse, type Rng } from '#foundation';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { helperProgram, type Rng } from '#foundation';
 import { ERRNO } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
 import { MS, SECOND, US } from '../linux.ts';
@@ -15,12 +15,16 @@ import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';
 import { PageCache, type SyncRequest } from './page-cache.ts';
 import { type PowerLoss, powerLosses, totalLoss } from './power-loss.ts';
+import { ReservedSpace } from './reserved-space.ts';
 import { StoredFile } from './stored-file.ts';
 import type { UnsyncedFile } from './unsynced-file.ts';
 import { UnsyncedNames } from './unsynced-names.ts';
+import { leaveError, takeError } from './untold-errors.ts';
 
 /** As ext4 does. */
 const commitEveryNs = 5 * SECOND;
+/** A filling disk takes appends to a last block that so many of them would fill. Smaller ones would meet no error within a fault. */
+const lastAppendsMax = 16;
 
 /** A regular file: a copy of a descriptor, or a path and its inode. */
 export type DiskFile = Pick<Descriptor, 'inode' | 'copy'> | Readonly<{ inode: number; path: string }>;
@@ -33,7 +37,6 @@ export class Disk {
   readonly reserved: ReservedSpace = new ReservedSpace();
   /** The node's wall time at the last change of each inode. */
   readonly writtenAtNs: Map<number, number> = new Map();
-  trouble: DiskTrouble | null = null;
   powerFailures = 0;
   readonly #host: Host;
   readonly #rng: Rng;
@@ -41,6 +44,9 @@ export class Disk {
   /** Null: new names reach the disk with the journal, as in ext4. */
   readonly #unsyncedNames: UnsyncedNames | null;
   readonly #commitTimer = new Timer(() => this.#commit());
+  #trouble: DiskTrouble | null = null;
+  /** Whether it is full, and has not cut a write since. */
+  #isFilling = false;
   /** Null: the power has never failed. */
   #nextLosses: PowerLoss[] | null = null;
 
@@ -60,6 +66,15 @@ export class Disk {
     this.#fill();
   }
 
+  get trouble(): DiskTrouble | null {
+    return this.#trouble;
+  }
+
+  set trouble(trouble: DiskTrouble | null) {
+    this.#trouble = trouble;
+    this.#isFilling = trouble === 'full';
+  }
+
   /** The error of a write or sync; 0: none. */
   errorOf(needsRoom: boolean): number {
     return this.trouble === 'broken' ? ERRNO.EIO : this.trouble === 'full' && needsRoom ? ERRNO.ENOSPC : 0;
@@ -75,11 +90,12 @@ export class Disk {
     };
   }
 
-  /** Call it when a program is told that its sync has failed. After `syncfs`, Linux would tell it again for each file. */
-  failSync(request: SyncRequest): void {
+  /** Call it when a sync fails. `told`: the open file that gets the error now. The pages of `sync` and `syncfs` are spared. */
+  failSync(request: SyncRequest, error: number, told: Descriptor | null): void {
     if (request === 'everything' || this.#host.world.request.keepsFailedPages === true) return;
-    // Linux reports the error to each open file, and we tell only one. Another writer must not lose its pages without a word.
-    for (const { inode, range } of request.parts) if (this.#writersOf(inode) <= 1) this.cache.failSync(inode, range);
+    for (const { inode, range } of request.parts)
+      if (this.cache.failSync(inode, range)) leaveError(this.#host, inode, error);
+    if (told !== null) takeError(told);
   }
 
   drawSyncNs(): number {
@@ -98,6 +114,16 @@ export class Disk {
       else break;
     }
     return Math.min(end, to) - from;
+  }
+
+  /** How many bytes of a write a full disk takes. The first write that crosses the end of a block gets its last free blocks, which are too few. */
+  takeRoom(file: Descriptor, { from, to }: Range): number {
+    const room = this.roomIn(file, { from, to });
+    if (!this.#isFilling || from + room === to) return room;
+    const firstEnd = Math.ceil((from + Math.max(1, room)) / pageBytes) * pageBytes;
+    if (firstEnd >= to) return from % pageBytes > 0 && firstEnd - from <= lastAppendsMax * (to - from) ? to - from : 0;
+    this.#isFilling = false;
+    return firstEnd + pageBytes * this.#rng.int(0, Math.floor((to - 1 - firstEnd) / pageBytes)) - from;
   }
 
   /** Call it before each change to a file. */
@@ -169,17 +195,6 @@ export class Disk {
     return this.#nextLosses.pop() as PowerLoss;
   }
 
-  /** The number of descriptors with which the node can write a file. */
-  #writersOf(inode: number): number {
-    const links = [...this.#host.processes.values()].flatMap(({ pid }) =>
-      orElse(() => readdirSync(`/proc/${pid}/fd`), []).map((descriptor) => `/proc/${pid}/fd/${descriptor}`),
-    );
-    return links.filter((link) => {
-      const file = statSync(link, { throwIfNoEntry: false });
-      return file?.ino === inode && file.dev === this.device && (lstatSync(link).mode & constants.S_IWUSR) !== 0;
-    }).length;
-  }
-
   /** Gives the empty disk its first data. */
   #fill(): void {
     const { name, world } = this.#host;
@@ -196,42 +211,5 @@ export class Disk {
   #commitLater(): void {
     const { agenda } = this.#host.world;
     agenda.set(this.#commitTimer, agenda.nowNs + commitEveryNs);
-  }
-}
-
-/** The blocks that `fallocate` has given to each inode. They are only noted, because real ones would take memory. */
-class ReservedSpace {
-  readonly #ranges = new Map<number, readonly Range[]>();
-
-  add(inode: number, range: Range): void {
-    const { from, to } = inPages(range);
-    const ranges = this.#ranges.get(inode) ?? [];
-    const joined = ranges.filter((other) => other.from <= to && other.to >= from);
-    const whole = {
-      from: Math.min(from, ...joined.map((one) => one.from)),
-      to: Math.max(to, ...joined.map((one) => one.to)),
-    };
-    this.#ranges.set(inode, [...ranges.filter((other) => !joined.includes(other)), whole]);
-  }
-
-  /** A block that is only partly in the range stays. */
-  remove(inode: number, range: Range): void {
-    const from = Math.ceil(range.from / pageBytes) * pageBytes;
-    const to = Math.floor(range.to / pageBytes) * pageBytes;
-    const ranges = this.#ranges.get(inode);
-    if (ranges === undefined || from >= to) return;
-    const parts = ranges.flatMap((one) => [
-      { from: one.from, to: Math.min(one.to, from) },
-      { from: Math.max(one.from, to), to: one.to },
-    ]);
-    this.#ranges.set(
-      inode,
-      parts.filter((part) => part.from < part.to),
-    );
-  }
-
-  /** The end of the reserved space that has this offset; the offset itself if none has. */
-  endAt(inode: number, offset: number): number {
-    return this.#ranges.get(inode)?.find(({ from, to }) => from <= offset && offset < to)?.to ?? offset;
   }
 }

@@ -59,9 +59,9 @@ export class PageCache {
     };
   }
 
-  /** Call it when a sync of a file returns an error. */
-  failSync(inode: number, range: Range): void {
-    this.#files.get(inode)?.failSync(range);
+  /** Call it when a sync of a file returns an error. Returns whether it had pages to write. */
+  failSync(inode: number, range: Range): boolean {
+    return this.#files.get(inode)?.failSync(range) === true;
   }
 
   /** Call it when no program is left that could have a mapping. */

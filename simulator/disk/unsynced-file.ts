@@ -107,12 +107,15 @@ export class UnsyncedFile {
 
   /**
    * Linux marks a page clean before it writes it, and does not undo that after an error. So reads still see the page, but no later sync saves
-   * it. A mapped file is spared, because a program could write the same bytes again without our notice.
+   * it. A mapped file is spared, because a program could write the same bytes again without our notice. Returns whether a page was dirty.
    */
-  failSync(range: Range): void {
-    if (this.#seen !== null) return;
-    const at = this.#journal.tick();
-    for (const [page] of this.#pagesIn(range)) this.#dropped.set(page, this.#dropped.get(page) ?? at);
+  failSync(range: Range): boolean {
+    const dirty = this.#pagesIn(range).filter(([page]) => !this.#dropped.has(page));
+    if (this.#seen === null) {
+      const at = this.#journal.tick();
+      for (const [page] of dirty) this.#dropped.set(page, at);
+    }
+    return dirty.length > 0;
   }
 
   /** What the disk may have, if the journal is lost from the moment `lostFrom` on. An overwrite does not wait for the journal. */

@@ -1,7 +1,7 @@
 /** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
 
-import { constants, readlinkSync } from 'node:fs';
-import { type Arguments, lengthOf, pathAt, spansOf } from '#simulator/tracer';
+import { constants, readlinkSync, writeSync } from 'node:fs';
+import { type Arguments, lengthOf, pathAt, spansOf, syscall } from '#simulator/tracer';
 import {
   AT_FDCWD,
   ERRNO,
@@ -13,6 +13,7 @@ import {
   RWF_DSYNC,
   RWF_NOAPPEND,
   RWF_SYNC,
+  SEEK_SET,
   SYS,
 } from '#simulator/tracer/constants';
 import type { Disk } from '../disk/disk.ts';
@@ -56,11 +57,11 @@ export const fileWriteCalls: Handlers = handlers({
   copy_file_range: copyRange,
 });
 
-/** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. `mayBeShort`: the call has one buffer, so a full disk can take a part of it. */
+/** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
 export function writeFile(
   thread: Thread,
   file: Descriptor,
-  { offset, length, mayBeShort = false }: Readonly<{ offset: number | null; length: number; mayBeShort?: boolean }>,
+  { offset, length }: Readonly<{ offset: number | null; length: number }>,
 ): void {
   thread.host.log.noteWrite(file);
   if (thread.host.log.isOutput(file)) thread.world.crashStacks.atLogWrite(thread, length);
@@ -72,18 +73,35 @@ export function writeFile(
   if (!isWritable(flags) || length <= 0 || (offset ?? 0) < 0) return;
   const from = (flags & O_APPEND) === 0 ? (offset ?? file.offset) : file.size;
   const isAligned = from % sectorBytes === 0 && length % sectorBytes === 0;
-  if ((flags & constants.O_DIRECT) !== 0 && !isAligned) return thread.answer(-ERRNO.EINVAL);
+  const isDirect = (flags & constants.O_DIRECT) !== 0;
+  if (isDirect && !isAligned) return thread.answer(-ERRNO.EINVAL);
+  // A direct write fails as a whole, and the probe of the controller leaves the last blocks to the node.
+  const mayBeShort = !isDirect && !thread.process.isController;
   const { error, room, isShort } = admitWrite(disk, file, { from, length, mayBeShort });
   if (error !== 0) return thread.answer(-error);
   const isData = thread.world.request.isComparable === true && !isLogText(thread);
-  const run = (): number => thread.execute(isShort ? { size: room } : undefined);
+  const run = (): number =>
+    isShort ? writePart(thread, file, { from, room, moves: offset === null }) : thread.execute();
   const written = disk.unsynced(file).write({ from, to: from + length }, run);
   if (written <= 0) return;
   if (isData) thread.world.trace.addEffect(thread.host, 'write', written, () => writtenBytes(thread));
   disk.touch(file.inode);
   if ((flags & O_DSYNC) === 0) return;
   const parts = [{ inode: file.inode, range: { from, to: from + written } }];
-  sync(thread, disk, { parts, isDataOnly: (flags & constants.O_SYNC) !== constants.O_SYNC }, { result: written });
+  sync(thread, disk, { parts, isDataOnly: (flags & constants.O_SYNC) !== constants.O_SYNC }, { result: written, file });
+}
+
+/** No argument shortens a call with several buffers, so the supervisor makes that write. `moves`: it changes the position of the descriptor. */
+function writePart(
+  thread: Thread,
+  { copy }: Descriptor,
+  { from, room, moves }: Readonly<{ from: number; room: number; moves: boolean }>,
+): number {
+  if (thread.args.spansAt === undefined) return thread.execute({ size: room });
+  const written = writeSync(copy, writtenBytes(thread), 0, room, from);
+  if (moves) syscall(SYS.lseek, copy, from + written, SEEK_SET);
+  thread.answer(written);
+  return written;
 }
 
 /** Those of a copy from another file are not known. */
@@ -98,7 +116,8 @@ export function admitWrite(
   file: Descriptor,
   { from, length, mayBeShort }: Readonly<{ from: number; length: number; mayBeShort: boolean }>,
 ): Readonly<{ error: number; room: number; isShort: boolean }> {
-  const room = disk.trouble === 'full' ? disk.roomIn(file, { from, to: from + length }) : length;
+  const range = { from, to: from + length };
+  const room = disk.trouble !== 'full' ? length : mayBeShort ? disk.takeRoom(file, range) : disk.roomIn(file, range);
   const isShort = room > 0 && room < length && mayBeShort;
   return { error: disk.errorOf(room < length && !isShort), room, isShort };
 }

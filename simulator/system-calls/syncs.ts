@@ -5,6 +5,7 @@ import { ERRNO, MS_SYNC, O_PATH } from '#simulator/tracer/constants';
 import type { Disk } from '../disk/disk.ts';
 import { wholeFile } from '../disk/file-content.ts';
 import type { SyncRequest } from '../disk/page-cache.ts';
+import { takeError } from '../disk/untold-errors.ts';
 import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -37,16 +38,19 @@ function syncFile(thread: Thread, descriptor: number, isDataEnough: boolean): vo
     if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
     thread.host.uses.noteSync(file);
     const isDataOnly = isDataEnough && file.isFile;
-    sync(thread, diskOf(thread, file), { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly });
+    sync(thread, diskOf(thread, file), { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, { file });
   });
 }
 
-/** The thread gets `result`, or with `reportsError` the error of a broken disk. `disk` null: the file is on no simulated disk. */
+/** The thread gets `result`, or with `reportsError` an error. `file`: the one through which it syncs. */
+type SyncAnswer = Readonly<{ result?: number; reportsError?: boolean; file?: Descriptor | null }>;
+
+/** `disk` null: the file is on no simulated disk. */
 export function sync(
   thread: Thread,
   disk: Disk | null,
   request: SyncRequest,
-  { result = 0, reportsError = true }: Readonly<{ result?: number; reportsError?: boolean }> = {},
+  { result = 0, reportsError = true, file = null }: SyncAnswer = {},
 ): void {
   if (disk === null) return thread.answer(result);
   thread.host.announce('sync');
@@ -60,7 +64,7 @@ export function sync(
   };
   const onEnd = (): void => end(false);
   const proceed = (): void => {
-    const { ns, finish } = runningSync(disk, request, end);
+    const { ns, finish } = runningSync(disk, request, end, file);
     thread.waitUntil({
       deadline: thread.host.clock.after(ns),
       onTimeout: () => {
@@ -79,12 +83,14 @@ export function runningSync(
   disk: Disk,
   request: SyncRequest,
   end: (isDone: boolean) => void,
+  file: Descriptor | null = null,
 ): Readonly<{ ns: number; finish: () => number }> {
   const finish = (): number => {
     const error = disk.errorOf(false);
-    end(error === 0);
-    if (error !== 0) disk.failSync(request);
-    return error;
+    const earlier = file === null ? 0 : takeError(file);
+    end(error === 0 && earlier === 0);
+    if (error !== 0) disk.failSync(request, error, file);
+    return error || earlier;
   };
   return { ns: disk.drawSyncNs(), finish };
 }
@@ -95,7 +101,11 @@ export function failCall(thread: Thread, error: 'EIO' | 'ENOSPC'): void {
     ? openFile(thread, thread.args.descriptor ?? -1)
     : null;
   if (file !== null)
-    diskOf(thread, file)?.failSync({ parts: [{ inode: file.inode, range: wholeFile }], isDataOnly: true });
+    diskOf(thread, file)?.failSync(
+      { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly: true },
+      ERRNO[error],
+      file,
+    );
   thread.answer(-ERRNO[error]);
 }
 

@@ -29,10 +29,9 @@ export const writeCalls: Handlers = handlers({
   write: (thread, args) => {
     const { control } = thread.world;
     if (args.descriptor === controlDescriptor && thread.process.isController) control.takeRequest(thread, args);
-    else write(thread, args, true);
+    else write(thread, args);
   },
-  pwrite64: (thread, args) => write(thread, args, true),
-  'writev pwritev': write,
+  'pwrite64 writev pwritev': write,
   sendto: (thread, args) => {
     if (args.addressAt !== 0) checkUnixAddress(thread, args.addressAt, args.addressSize);
     write(thread, args);
@@ -87,12 +86,7 @@ function splice(thread: Thread, args: Arguments<'splice'>): void {
   whenReady(source, 'in', () => whenReady(target, 'out', move));
 }
 
-/** `mayBeShort`: as in `writeFile`. */
-function write(
-  thread: Thread,
-  args: Arguments<'write writev pwrite64 pwritev sendto sendmsg'>,
-  mayBeShort = false,
-): void {
+function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev sendto sendmsg'>): void {
   const { descriptor, offset = null, flags = 0, messageAt } = args;
   const { rules, streams } = thread.host;
   rules.apply(thread, () => {
@@ -101,8 +95,7 @@ function write(
     if (known !== undefined && !mayFail(known.socket) && special === 0) return sendDirectly(thread, known.socket);
     const target = thread.inspect(descriptor);
     if (target === null) return;
-    if (target.isFile)
-      return writeFile(thread, target, { offset, length: lengthOf(spansOf(thread.memory, args)), mayBeShort });
+    if (target.isFile) return writeFile(thread, target, { offset, length: lengthOf(spansOf(thread.memory, args)) });
     const socket = thread.world.network.socketOf(target);
     if (socket !== null && special === MSG_OOB) throw thread.refusal('sends urgent data, which is not simulated');
     if (socket !== null && special !== 0) return answerMissing(thread, 'MSG_FASTOPEN', 'EOPNOTSUPP');

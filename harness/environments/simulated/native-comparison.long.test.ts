@@ -24,12 +24,19 @@ describe('a program sees the same in the simulator and on Linux', { tags: ['simu
     expect(run.end.reason).toEqual({ kind: 'exited', exit: { code: 0 } });
     expect(native.length).toBeGreaterThan(100);
   });
+
+  test('when ext4 fills, and when a write-back fails', { tags: ['root', 'disks'] }, async () => {
+    const native = await runNatively('disk_errors.py', ['unshare', '--mount']);
+    using run = await simulate('disk_errors.py');
+    expect(run.logs[0]?.trimEnd()).toBe(native);
+    expect(native).toMatch(/^appends: 700 396 ENOSPC$.*^the writer: \[True, False\]$/ms);
+  });
 });
 
-async function runNatively(program: string): Promise<string> {
+async function runNatively(program: string, wrapper: readonly string[] = []): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), 'ballotproof-native-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   mkdirSync(join(cwd, 'data'));
-  const args = ['-S', '-B', join(programs, program), String(seed)];
-  return (await execa(python(), args, { cwd, timeout: 300_000 })).stdout;
+  const [file = '', ...args] = [...wrapper, python(), '-S', '-B', join(programs, program), String(seed)];
+  return (await execa(file, args, { cwd, timeout: 300_000 })).stdout;
 }

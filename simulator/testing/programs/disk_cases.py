@@ -469,9 +469,10 @@ def test_an_asynchronous_write_is_durable_only_with_a_sync():
 def test_faults_hit_an_asynchronous_write_and_not_its_thread():
     reset(a='old')
     aio, file = Aio(), os.open('data/a', os.O_RDWR | os.O_DSYNC)
-    for trouble, error in [('full', 'ENOSPC'), ('broken', 'EIO')]:
+    for trouble, result in [('full', 4096), ('broken', 'EIO')]:
         ask('setDiskTrouble', 'n1', trouble)
-        equal(aio.write(file, bytes(8192)), error)
+        equal(aio.write(file, bytes(8192)), result)
+    os.ftruncate(file, 3)
     ask('setDiskTrouble', 'n1', None)
     ask('arm', 'n1', [rule('sync', 'EIO', delay_ms=3000)])
     with takes(3):
