@@ -90,6 +90,15 @@ export type NodeActivity = Readonly<{
   traffic?: NodeTraffic;
 }>;
 
+/**
+ * What a report should say about a clean stop. `killed`: the node still ran after `graceMs`. `children`: it is a process, so the signal has also
+ * reached a program that another one has started.
+ */
+export type StopNote = Readonly<
+  | { kind: 'killed'; node: string; signal: string; graceMs: number; isContainer: boolean }
+  | { kind: 'children'; node: string; parent: string; child: string }
+>;
+
 /** Paths of a node's files after `collect`; null: there is no such file. */
 export type CollectedNode = Readonly<{
   node: string;
@@ -151,6 +160,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   unexpectedExits(): readonly UnexpectedExit[];
   /** Complete after `collect`. Absent: none. */
   restarts?(): readonly NodeRestarts[];
+  /** About the stops by faults. Absent: none. */
+  stopNotes?(): readonly StopNote[];
   /** Absent: its nodes cannot be watched. */
   activity?(): readonly NodeActivity[];
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */

@@ -202,6 +202,8 @@ export type SimulationEnd = Readonly<{
   hosts?: readonly string[];
   /** Absent: no JVM has run a class with probes. */
   hasWovenClasses?: true;
+  /** The names of the programs whose `std::random_device` can read the real processor. Absent: none. */
+  unseededPrograms?: readonly string[];
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];
@@ -308,6 +310,8 @@ export type Container = Readonly<{
   mounts: readonly ContainerMount[];
   /** Whether the main process has an input that never ends (default: false). */
   keepsInput?: boolean;
+  /** Whether an init passes signals on to the main process, which is then not treated as process 1 (default: false). */
+  hasInit?: boolean;
   /** Texts by path. */
   files: Readonly<Record<string, string>>;
   /** The permissions of some of `files`. */
@@ -371,7 +375,11 @@ export interface Control {
   pathOf(node: string, path: string): string;
   /** Sends a signal to all processes of the node. In a container, only the main process gets one that can be caught. */
   signal(node: string, signal: NodeJS.Signals): void;
-  /** Comes before the last stop of a node. From then on, a spin only kills it. */
+  /** Those of the node, without the commands beside it. */
+  processes(node: string): readonly Readonly<{ pid: number; parentPid: number; name: string; commandLine: string }>[];
+  /** The number of system calls in the trace so far. */
+  calls(): number;
+  /** Comes before the last stop of a node. From then on, a spin only kills it, and it is not treated as process 1. */
   beginEnd(node: string): void;
   /** Comes before the kill of a power failure. If the seed says so, other nodes hear nothing of the node until it starts again. */
   unplug(node: string): void;

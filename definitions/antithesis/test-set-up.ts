@@ -61,6 +61,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   ];
   const ended = services.all.filter((one) => one.end !== null && services.exitsOf(one).some(isSuccess));
   const deviations = started.deviations?.() ?? [];
+  const stopNotes = started.stopNotes?.() ?? [];
   writeJson(run.files.observations, {
     version: 1,
     isInterrupted: signal.aborted,
@@ -78,6 +79,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
     },
     unexpectedExits,
     ...(deviations.length > 0 && { mishaps: deviations }),
+    ...(stopNotes.length > 0 && { stopNotes }),
     recorderLagP99Ms: 0,
     hostClockMovedMs: 0,
     collected: relativeTo(directory, await started.collect(execution.abandon)),

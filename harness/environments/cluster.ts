@@ -15,6 +15,7 @@ import type {
   StateDigest,
   StatusReport,
   Steering,
+  StopNote,
   System,
   UnexpectedExit,
 } from '#interfaces';
@@ -185,6 +186,10 @@ class NodeCluster implements Cluster {
 
   restarts(): readonly NodeRestarts[] {
     return this.#members.flatMap(({ lives }) => lives.restarts ?? []);
+  }
+
+  stopNotes(): readonly StopNote[] {
+    return this.#members.flatMap(({ stopNotes }) => stopNotes);
   }
 
   activity(): readonly NodeActivity[] {

@@ -22,6 +22,12 @@ import type { NodeListeners } from './node-listeners.ts';
 /** A running process. `exited` rejects if the process can no longer be watched. `deviation`: what did not happen as planned. */
 export type Started = Readonly<{ exited: Promise<Exit>; deviation?: string }>;
 
+/** How a node wants to be stopped. Absent: with SIGTERM, and in the usual time. */
+export type StopRule = Readonly<{ signal?: NodeJS.Signals | undefined; graceMs?: number | undefined }>;
+
+/** `commandLine`: as in /proc. */
+export type SignalledProcess = Readonly<{ pid: number; parentPid: number; name: string; commandLine: string }>;
+
 /** All that differs between a process, a container and an external container. `Node` owns the life cycle. */
 export interface NodeDriver
   extends Pick<
@@ -82,7 +88,10 @@ export interface NodeDriver
   connect?(address: () => NodeAddress): Endpoint;
   /** Called before the stop at the end of the run. */
   beginEnd?(): void;
-  /** Asks the node to end, and kills it after `timeoutMs` (default: with SIGTERM). */
+  stopRule?(): Promise<StopRule>;
+  /** The living processes that a signal to the node reaches. Absent: only its main one. */
+  signalled?(): readonly SignalledProcess[];
+  /** Asks the node to end, and kills it after `timeoutMs` (default: `signal`, as `stopRule` says). */
   stop?(timeoutMs: number): Promise<void>;
   /** Brings `files.log` up to date, without secrets. */
   saveLog(): Promise<void>;

@@ -10,7 +10,7 @@ test('an unrequested exit is always unexpected', () => {
 test('a system may limit the codes with which a node answers SIGTERM', () => {
   expect(isAskedEnd('stop', { code: 0 }, [0])).toBe(true);
   expect(isAskedEnd('stop', { code: 1 }, [0])).toBe(false);
-  expect(isAskedEnd('stop', { signal: 'SIGTERM' }, [0])).toBe(true);
+  for (const signal of ['SIGTERM', 'SIGQUIT']) expect(isAskedEnd('stop', { signal }, [0])).toBe(true);
 });
 
 test.each([1, 143, 130, 255])('a server may answer SIGTERM with the code %i', (code) => {

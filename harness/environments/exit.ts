@@ -8,6 +8,8 @@ export type AskedEnd = 'none' | 'kill' | 'stop';
 /** A program sends these to itself to stop on purpose. If a sanitizer or a runtime did, the log shows it. */
 const abortSignals = ['SIGABRT', 'SIGTRAP'] as const;
 const bugSignals = ['SIGSEGV', 'SIGILL', 'SIGFPE'] as const;
+/** An image or a service may name another one than SIGTERM. */
+const stopSignals = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGUSR2', 'SIGPWR'] as const;
 
 /** For example `exited with status 1` or `was ended by SIGKILL`. */
 export function exitText(exit: Exit): string {
@@ -20,7 +22,7 @@ export function exitText(exit: Exit): string {
 /** Whether `exit` is the expected result of that end. `stopCodes`: as in `System`. */
 export function isAskedEnd(asked: AskedEnd, exit: Exit, stopCodes?: readonly number[]): boolean {
   if (asked === 'none' || isOutOfMemory(exit)) return false;
-  if ('signal' in exit) return exit.signal === 'SIGKILL' || (asked === 'stop' && exit.signal === 'SIGTERM');
+  if ('signal' in exit) return exit.signal === 'SIGKILL' || (asked === 'stop' && isBy(exit, stopSignals));
   return (
     asked === 'stop' && (stopCodes?.includes(exit.code) ?? !isBy(exit, [...abortSignals, ...bugSignals, 'SIGBUS']))
   );

@@ -7,12 +7,14 @@ import type {
   Role,
   StartAs,
   StartOccasion,
+  StopNote,
   UnexpectedExit,
 } from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import type { StatedNode } from '../injectors/clock/index.ts';
 import { doNotWait, type FaultyNode, type Recovery } from '../injectors/faulty-node.ts';
 import { Upkeep } from '../injectors/upkeep.ts';
+import { cleanStop } from './clean-stop.ts';
 import { DrivenNode, type DrivenParts } from './driven-node.ts';
 import { ExitWatch } from './exit-watch.ts';
 import { type Incarnation, NodeEnds } from './node-ends.ts';
@@ -48,6 +50,7 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
   readonly offDisk: OffDiskState | null;
   readonly role: Role | undefined;
   readonly lives: NodeLives;
+  readonly stopNotes: StopNote[] = [];
   readonly #parts: NodeParts;
   readonly #log: NodeLog;
   readonly #ends: NodeEnds;
@@ -202,7 +205,10 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     this.upkeep.wanted = null;
     const ports = this.isRunning ? await this.openPorts() : [];
     if (graceMs === undefined) this.#askForEnd('kill');
-    else await this.#terminate(graceMs);
+    else {
+      const parts = { driver: this.driver, current: () => this.#current, terminate: this.#terminate.bind(this) };
+      this.stopNotes.push(...(await cleanStop(parts, graceMs)));
+    }
     // After a stop too, because a process of the node may have outlived its command.
     await this.signal('SIGKILL');
     await this.#waitForEnd(endTimeoutMs);
@@ -291,7 +297,8 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     const { driver } = this;
     this.#askForEnd('stop');
     await this.signal('SIGCONT');
-    await (driver.stop === undefined ? this.signal('SIGTERM') : driver.stop(timeoutMs));
+    if (driver.stop !== undefined) await driver.stop(timeoutMs);
+    else await this.signal((await driver.stopRule?.())?.signal ?? 'SIGTERM');
     return this.#waitForEnd(timeoutMs);
   }
 

@@ -30,7 +30,7 @@ export interface FaultyNode {
   signal(name: NodeJS.Signals): void | Promise<void>;
   /**
    * Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. With `graceMs`, the node first gets
-   * SIGTERM and that time to end by itself.
+   * SIGTERM and that time to end by itself, unless its container names another signal or time.
    */
   kill(graceMs?: number): Promise<void>;
   /** Makes the attempt with this number of an operator action, as in `ActionRequest`. Rejects unless it has succeeded. Absent: it has none. */

@@ -12,6 +12,7 @@ export type ProcessStat = Readonly<{
   state: string;
   startTicks: number;
   parentPid?: number;
+  group?: number;
   session?: number;
   flags?: number;
 }>;
@@ -86,6 +87,7 @@ export function readProcessStat(pid: number): ProcessStat | null {
     state: fields[0] ?? '',
     startTicks: Number(fields[19]),
     parentPid: Number(fields[1]),
+    group: Number(fields[2]),
     session: Number(fields[3]),
     flags: Number(fields[6]),
   };

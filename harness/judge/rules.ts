@@ -61,6 +61,7 @@ const rules = {
   restartLoop: { row: 'a node that does not stay up' },
   failingNode: { row: 'a node that keeps failing' },
   restarts: { row: 'restarts of a node' },
+  stopNote: { row: 'a stop that was not clean, or not as in a container' },
   stoppedRole: { row: 'a role that stopped working' },
   unprovedRole: { row: 'a role that was not seen at work' },
   quietRole: { row: 'a quiet role' },

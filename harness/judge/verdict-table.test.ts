@@ -88,6 +88,21 @@ const cases: readonly Case[] = [
     'mail ended by itself and was restarted 3 times, as its role allows',
   ],
   [
+    'a stop that was not clean, or not as in a container',
+    {
+      stopNotes: ['n2', 'n1'].map((node) => ({
+        kind: 'killed',
+        node,
+        signal: 'SIGINT',
+        graceMs: 2000,
+        isContainer: false,
+      })),
+    },
+    'valid',
+    0,
+    'n1, n2 ignored SIGINT, or needed more than 2 s to end, and were killed',
+  ],
+  [
     'a node that does not stay up',
     { restarts: [{ ...restarted, isLooping: true }] },
     'unknown',

@@ -8,6 +8,7 @@ import type {
   SeenFinalCheck,
   SeenSetUp,
   StepOutcome,
+  StopNote,
   UnexpectedExit,
 } from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
@@ -49,6 +50,8 @@ export type RunObservations = Readonly<{
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];
   /** Absent: none. */
   restarts?: readonly NodeRestarts[];
+  /** Absent: none. */
+  stopNotes?: readonly StopNote[];
   /** Absent: the plan has no `watchesRoles`. */
   activity?: SeenActivity;
   /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */

@@ -239,6 +239,7 @@ async function observeCluster(
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
   const deviations = cluster.deviations?.() ?? [];
   const restarts = cluster.restarts?.() ?? [];
+  const stopNotes = cluster.stopNotes?.() ?? [];
   const offDisk = cluster.offDisk?.() ?? [];
   const records = {
     ...reports?.records,
@@ -263,6 +264,7 @@ async function observeCluster(
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
     ...(deviations.length > 0 && { mishaps: deviations }),
     ...(restarts.length > 0 && { restarts }),
+    ...(stopNotes.length > 0 && { stopNotes }),
     ...(activity !== null && { activity }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { SIGNAL } from '../linux.ts';
+import { crashSignals } from './crashes.ts';
 import type { Process } from './process.ts';
 import { updateSignalFiles } from './signal-files.ts';
 import type { Thread } from './thread.ts';
@@ -7,16 +8,19 @@ import type { Thread } from './thread.ts';
 /** Sets of signals, as in a `sigset_t`. `ignored` includes those whose default action is nothing. */
 type SignalState = Readonly<{ pending: bigint; blocked: bigint; ignored: bigint; caught: bigint }>;
 
-const harmless = [SIGNAL.SIGCHLD, SIGNAL.SIGCONT, SIGNAL.SIGURG, SIGNAL.SIGWINCH].reduce(
-  (all, signal) => all | signalBit(signal),
-  0n,
-);
+const harmless = signalBits([SIGNAL.SIGCHLD, SIGNAL.SIGCONT, SIGNAL.SIGURG, SIGNAL.SIGWINCH]);
+/** Linux takes no default action for the process 1 of a container, unless that has crashed. */
+const harmlessToFirst = ~signalBits([SIGNAL.SIGKILL, SIGNAL.SIGSTOP, ...crashSignals.map((name) => SIGNAL[name])]);
+
+function signalBits(signals: readonly number[]): bigint {
+  return signals.reduce((all, signal) => all | signalBit(signal), 0n);
+}
 
 export function signalBit(signal: number): bigint {
   return 1n << BigInt(signal - 1);
 }
 
-export function signalState({ tid }: Thread): SignalState {
+export function signalState({ tid, process }: Thread): SignalState {
   const status = readFileSync(`/proc/${tid}/status`, 'latin1');
   const field = (name: string): bigint => {
     const at = status.indexOf(`\n${name}:\t`) + name.length + 3;
@@ -25,9 +29,21 @@ export function signalState({ tid }: Thread): SignalState {
   return {
     pending: field('SigPnd') | field('ShdPnd'),
     blocked: field('SigBlk'),
-    ignored: field('SigIgn') | (harmless & ~field('SigCgt')),
+    ignored: field('SigIgn') | ((isFirst(process) ? harmlessToFirst : harmless) & ~field('SigCgt')),
     caught: field('SigCgt'),
   };
+}
+
+/** Whether the supervisor has to drop a signal that the thread is about to take, because the kernel does not know it as a process 1. */
+export function isDropped(thread: Thread, signal: number): boolean {
+  const bit = signalBit(signal) & harmlessToFirst & ~harmless;
+  return bit !== 0n && isFirst(thread.process) && (signalState(thread).caught & bit) === 0n;
+}
+
+/** The last stop of a run does not wait for a process that has no handler. */
+function isFirst(process: Process): boolean {
+  const { main, root, isEnding } = process.host;
+  return process === main && root.hasFirstProcess === true && !isEnding;
 }
 
 /** Whether a pending signal would interrupt the thread. `mask` replaces the signals that it blocks. */

@@ -25,16 +25,21 @@ import { NodeRoot } from './node-root.ts';
 export class ImageRoot extends NodeRoot {
   override readonly isContainer = true;
   override readonly origin: string;
+  readonly hasFirstProcess: boolean;
   readonly standardStreams: readonly number[];
   /** The real files and folders that it shows, by their path inside. */
   readonly #real = new Map<string, string>();
   readonly #volumes: string[] = [];
 
   /** A folder that is on the disk already keeps its files. @throws Refusal */
-  constructor(host: Host, { image, hostname, user, folder, mounts, files, modes = {}, keepsInput }: Container) {
+  constructor(
+    host: Host,
+    { image, hostname, user, folder, mounts, files, modes = {}, keepsInput, hasInit }: Container,
+  ) {
     super(host);
     const { tree } = this;
     this.origin = image;
+    this.hasFirstProcess = hasInit !== true;
     // Nobody writes to the pipe, or closes it.
     this.standardStreams = keepsInput === true ? [newPipe().read] : [];
     this.hostname = hostname;

@@ -9,6 +9,8 @@ import { type User, usualUser } from '../machine/users.ts';
 export interface Root {
   /** Whether the host ends with its main process. */
   readonly isContainer: boolean;
+  /** Whether its main process stands for the process 1 of a container (default: false). */
+  readonly hasFirstProcess?: boolean;
   /** Roots with the same origin have the same programs. */
   readonly origin: string;
   readonly hostname: string;

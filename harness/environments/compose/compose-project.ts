@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import type Docker from 'dockerode';
-import { OperatingError, type Secrets, UsageError } from '#foundation';
+import { hiddenSecrets, OperatingError, type Secrets, UsageError } from '#foundation';
 import { refusalStatus } from '../docker/engine.ts';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { createRunNetwork } from '../docker/run-network.ts';
@@ -22,6 +22,7 @@ import {
 } from './own-project.ts';
 import { projectAddresses } from './project-addresses.ts';
 import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
+import { unhealthyService } from './unhealthy-service.ts';
 
 /** Images may have to be built and pulled first. */
 const startTimeoutMs = 1_800_000;
@@ -80,7 +81,14 @@ export async function startProject(start: ProjectStart): Promise<void> {
   const builders = buildersIn(project);
   announce(`${builders.length > 0 ? 'building and starting' : 'starting'} the services of ${path} ...`);
   if (builders.length > 0) await buildImages(builders, perform).catch(complainAbout(path));
-  await perform(['up', '--detach']).catch(complainAbout(path));
+  await perform(['up', '--detach']).catch(async (error: unknown) => {
+    const isOfHealth = error instanceof ComposeFailure && error.message.includes('unhealthy');
+    const text = isOfHealth ? await unhealthyService(start.docker, project, labels) : null;
+    if (text === null) return complainAbout(path)(error);
+    throw new UsageError(
+      `${path}: ${hiddenSecrets(text, secrets).replaceAll(/\s+/g, ' ').replace(/: $/, '.').slice(0, 500)}`,
+    );
+  });
 }
 
 /** Builds the image `ownImage(build)`, and starts nothing. @throws UsageError */

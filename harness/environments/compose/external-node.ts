@@ -5,14 +5,14 @@ import { roleOfNode } from '#nemesis';
 import { type ClockAgent, NodeClocks, PatchedClocks } from '../../injectors/clock/index.ts';
 import type { NodeLife } from '../../injectors/faulty-node.ts';
 import { containerFile } from '../docker/container-file.ts';
-import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
+import { containerExit, containerLife, containerStopRule, exitOf, signalContainer } from '../docker/container-life.ts';
 import { stampedOutput } from '../docker/container-output.ts';
 import { containerProcess } from '../docker/container-process.ts';
 import { unlessRefused } from '../docker/engine.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
 import { logText } from '../docker/stamped-lines.ts';
-import type { NodeDriver, Started } from '../drivers.ts';
+import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import { exitText } from '../exit.ts';
 import type { LogMark } from '../log-times.ts';
 import type { NodeFiles } from '../node-files.ts';
@@ -172,6 +172,10 @@ export class ExternalNode implements NodeDriver {
     if (sources !== this.#ruledSources) await this.#parts.renewRules();
     this.#ruledSources = sources;
     await this.#network.prove();
+  }
+
+  stopRule(): Promise<StopRule> {
+    return containerStopRule(this.#network.container);
   }
 
   /** Stops the node as the engine does, with its own signal. */

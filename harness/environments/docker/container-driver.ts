@@ -7,13 +7,13 @@ import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../
 import { dataFiles } from '../../injectors/data-files.ts';
 import type { NodeDisk } from '../../injectors/disk/index.ts';
 import type { NodeLife } from '../../injectors/faulty-node.ts';
-import type { NodeDriver, Started } from '../drivers.ts';
+import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import { NodeFiles } from '../node-files.ts';
 import { finishOnce } from '../once/finish-once.ts';
 import { progressIn } from '../revival.ts';
 import { imageId } from './build-image.ts';
 import { containerFile } from './container-file.ts';
-import { containerExit, containerLife, containerState, signalContainer } from './container-life.ts';
+import { containerExit, containerLife, containerState, containerStopRule, signalContainer } from './container-life.ts';
 import { containerProcess } from './container-process.ts';
 import { directoryInside, engineKeepsOutput, fixedLaunch, scriptOf, writeScript } from './container-start.ts';
 import {
@@ -194,6 +194,11 @@ export class ContainerDriver implements NodeDriver {
 
   signal(name: NodeJS.Signals): Promise<void> {
     return signalContainer(this.#container, name, this.#parts.system);
+  }
+
+  /** The signal of an image is meant for its own command. */
+  async stopRule(): Promise<StopRule> {
+    return scriptOf(this.#parts, 'first') === null ? containerStopRule(this.#container) : {};
   }
 
   async start(occasion: () => Promise<StartOccasion>): Promise<Started> {

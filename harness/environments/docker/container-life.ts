@@ -1,6 +1,8 @@
 import type Docker from 'dockerode';
 import type { Exit, System } from '#interfaces';
 import type { NodeLife } from '../../injectors/faulty-node.ts';
+import type { StopRule } from '../drivers.ts';
+import { stopSignalOf } from '../images/image-settings.ts';
 import { unlessRefused } from './engine.ts';
 
 /** The engine's information about a container's process. */
@@ -34,6 +36,24 @@ export async function containerState(container: Docker.Container): Promise<Conta
     state = (await container.inspect()).State;
   });
   return state;
+}
+
+/** How `docker stop` would stop it. */
+export async function containerStopRule(container: Docker.Container): Promise<StopRule> {
+  let rule: StopRule = {};
+  await unlessRefused([404], async () => {
+    const { Config } = await container.inspect();
+    const { StopSignal, StopTimeout: seconds } = Config as Readonly<{
+      StopSignal?: string;
+      StopTimeout?: number | null;
+    }>;
+    // A negative time means for ever.
+    rule = {
+      signal: stopSignalOf(StopSignal),
+      graceMs: typeof seconds === 'number' && seconds >= 0 ? seconds * 1000 : undefined,
+    };
+  });
+  return rule;
 }
 
 /** Resolves when the running container ends. */

@@ -1,10 +1,12 @@
-/** A command whose success shows that a container is healthy. `everyMs`: during its start. `patienceMs`: after this time without success it is unhealthy. */
-export type HealthCheck = Readonly<{
-  command: readonly string[];
-  everyMs: number;
-  timeoutMs: number;
-  patienceMs: number;
-}>;
+import { constants } from 'node:os';
+
+/**
+ * A command whose success shows that a container is healthy. It runs `everyMs` after the start and after its last end, and makes the container
+ * unhealthy with `retries` failures in a row. For `startMs`, until its first success, it runs after `startEveryMs`, and failures do not count.
+ */
+export type HealthCheck = Readonly<
+  { command: readonly string[] } & Record<'everyMs' | 'timeoutMs' | 'retries' | 'startMs' | 'startEveryMs', number>
+>;
 
 /** How a container of an image starts. */
 export type ImageSettings = Readonly<{
@@ -55,6 +57,8 @@ export type ImageConfig = Readonly<{
 
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const usualWaitMs = 30_000;
+/** Since Docker 27. */
+const usualStartIntervalMs = 5000;
 
 export function imageSettings({ config }: ImageConfig): ImageSettings {
   const { Test, Interval = 0, Timeout = 0, StartPeriod = 0, StartInterval, Retries } = config?.Healthcheck ?? {};
@@ -95,12 +99,20 @@ export function healthCheck({
 }: HealthSettings): HealthCheck | null {
   const [kind, ...words] = test;
   if (kind !== 'CMD' && kind !== 'CMD-SHELL') return null;
-  const every = intervalMs || usualWaitMs;
-  const limit = timeoutMs || usualWaitMs;
   return {
     command: kind === 'CMD' ? words : ['/bin/sh', '-c', words.join(' ')],
-    everyMs: Math.min(every, (startMs > 0 && startIntervalMs) || every),
-    timeoutMs: limit,
-    patienceMs: startMs + (retries || 3) * (every + limit),
+    everyMs: intervalMs || usualWaitMs,
+    timeoutMs: timeoutMs || usualWaitMs,
+    retries: retries || 3,
+    startMs,
+    startEveryMs: startIntervalMs || usualStartIntervalMs,
   };
+}
+
+/** The signal that an image or a service names as `SIGINT`, `INT` or `2`. Node cannot send real-time signals, so those become SIGTERM. */
+export function stopSignalOf(text: string = 'SIGTERM'): NodeJS.Signals {
+  const found = Object.entries(constants.signals).find(([name, number]) =>
+    [name, name.slice(3), String(number)].includes(text.toUpperCase()),
+  );
+  return (found?.[0] ?? 'SIGTERM') as NodeJS.Signals;
 }

@@ -13,7 +13,8 @@ import { outputPipe, podFolder } from '../docker/holder/pod-protocol.ts';
 import { sdkFiles } from '../docker/holder/sdk-file-follower.ts';
 import { noCommand, programProblem } from '../docker/refused-start.ts';
 import { scriptFailure, scriptTimeoutMs } from '../docker/run-in-container.ts';
-import type { NodeDriver, Started } from '../drivers.ts';
+import type { NodeDriver, Started, StopRule } from '../drivers.ts';
+import { stopSignalOf } from '../images/image-settings.ts';
 import { NodeFiles } from '../node-files.ts';
 import { finishOnce } from '../once/finish-once.ts';
 import { progressIn } from '../revival.ts';
@@ -141,6 +142,12 @@ export class PodDriver implements NodeDriver {
 
   async signal(name: NodeJS.Signals): Promise<void> {
     await this.#holder.ask({ kind: 'signal', name });
+  }
+
+  /** The signal of an image is meant for its own command. */
+  async stopRule(): Promise<StopRule> {
+    const { stopSignal } = this.#container.spec.settings;
+    return scriptOf(this.#parts, 'first') === null ? { signal: stopSignalOf(stopSignal) } : {};
   }
 
   async start(occasion: () => Promise<StartOccasion>): Promise<Started> {

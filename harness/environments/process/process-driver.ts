@@ -17,7 +17,7 @@ import { NodeDisk } from '../../injectors/disk/index.ts';
 import type { NodeLife } from '../../injectors/faulty-node.ts';
 import type { ProxyNetwork } from '../../injectors/links/proxy-network.ts';
 import { withAssertionVariables } from '../assertion-files.ts';
-import type { NodeDriver, Started } from '../drivers.ts';
+import type { NodeDriver, SignalledProcess, Started } from '../drivers.ts';
 import { isAlive, type OwnedProcesses, type ProcessIdentity, readProcessStat } from '../left-overs/index.ts';
 import { NodeFiles } from '../node-files.ts';
 import { preparedCommand } from '../prepared-command.ts';
@@ -241,6 +241,16 @@ export class ProcessDriver implements NodeDriver {
 
   signal(name: NodeJS.Signals): void {
     this.#latest?.spawned.signal(name);
+  }
+
+  signalled(): readonly SignalledProcess[] {
+    return (this.#parts.system.isOneProcess === true ? [] : this.pids()).flatMap((pid) => {
+      const { group, parentPid = 0 } = readProcessStat(pid) ?? {};
+      const [name = '', commandLine = ''] = ['comm', 'cmdline'].map(
+        (file) => fileTextOrNull(`/proc/${pid}/${file}`) ?? '',
+      );
+      return group === this.#latest?.spawned.pid ? { pid, parentPid, name: name.trim(), commandLine } : [];
+    });
   }
 
   async saveLog(): Promise<void> {

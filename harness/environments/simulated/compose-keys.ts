@@ -7,7 +7,7 @@ import { mountOf } from '../compose/mounts.ts';
 import { isOfMachine } from '../compose/state-volumes.ts';
 
 const honoured = `image build command entrypoint environment env_file extends user working_dir hostname domainname container_name links
-  extra_hosts ports expose tmpfs restart stop_signal profiles scale stdin_open tty mem_limit network_mode=bridge
+  extra_hosts ports expose tmpfs restart init stop_signal stop_grace_period profiles scale stdin_open tty mem_limit network_mode=bridge
   networks.*.aliases networks.*.ipv4_address depends_on.*.condition depends_on.*.required
   volumes.type volumes.source volumes.target volumes.read_only volumes.volume.nocopy
   configs.source configs.target configs.mode secrets.source secrets.target secrets.mode
@@ -18,7 +18,7 @@ const honoured = `image build command entrypoint environment env_file extends us
 /** These cannot matter. */
 const harmless = [
   // Notes for Compose and the engine.
-  `annotations attach cgroup cgroup_parent develop init labels label_file logging oom_kill_disable oom_score_adj pull_policy
+  `annotations attach cgroup cgroup_parent develop labels label_file logging oom_kill_disable oom_score_adj pull_policy
     pull_refresh_after runtime depends_on.*.restart networks.*.priority networks.*.gw_priority
     volumes.consistency volumes.bind volumes.volume.labels`,
   // Rights. No file lacks a permission, and a program that needs another right makes a system call that is refused.
@@ -34,7 +34,7 @@ const harmless = [
 /** Programs may notice that these have no effect. So they get a warning, like each part of a key that is not listed above. */
 const noticeable = `blkio_config cap_drop cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset
   dns dns_opt dns_search external_links mac_address mem_reservation mem_swappiness memswap_limit pids_limit pre_stop read_only shm_size
-  stop_grace_period storage_opt sysctls ulimits uts`;
+  storage_opt sysctls ulimits uts`;
 
 /** For the keys that are refused. Any other one has to be removed. */
 const remedies: Readonly<Record<string, string>> = {

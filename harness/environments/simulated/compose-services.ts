@@ -23,6 +23,7 @@ import {
   restartRule,
   serviceSettings,
   startHooks,
+  stopGraceMs,
 } from './compose-settings.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
@@ -83,6 +84,8 @@ export async function composeServices(
       restart: restartRule(service),
       memoryBytes: memoryLimit(service),
       keepsInput: service['stdin_open'] === true || service['tty'] === true,
+      hasInit: service['init'] === true,
+      stopGraceMs: stopGraceMs(service),
       hooks: startHooks(service),
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
     });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { healthCheck, imageSettings } from '../images/image-settings.ts';
-import { memoryLimit, restartRule, serviceSettings, startHooks } from './compose-settings.ts';
+import { memoryLimit, restartRule, serviceSettings, startHooks, stopGraceMs } from './compose-settings.ts';
 
 const image = imageSettings({
   config: {
@@ -26,7 +26,14 @@ test('a service changes single variables and parts of the health check', () => {
   const healthcheck = { interval: '1m30s', timeout: '500ms' };
   const { variables, health } = serviceSettings({ environment: { A: 2 }, healthcheck }, image);
   expect(variables).toMatchObject({ A: '2', B: '1' });
-  expect(healthCheck(health)).toEqual({ command: ['ping'], everyMs: 90_000, timeoutMs: 500, patienceMs: 181_000 });
+  expect(healthCheck(health)).toEqual({
+    command: ['ping'],
+    everyMs: 90_000,
+    timeoutMs: 500,
+    retries: 2,
+    startMs: 0,
+    startEveryMs: 5000,
+  });
   expect(healthCheck(serviceSettings({ healthcheck: { disable: true } }, image).health)).toBeNull();
 });
 
@@ -63,9 +70,15 @@ test('post_start has commands with variables, a user and a folder', () => {
   ]);
 });
 
-test('start_interval counts only with a start_period', () => {
-  const everyMs = (healthcheck: object): number | undefined =>
-    healthCheck(serviceSettings({ healthcheck }, image).health)?.everyMs;
-  const healthcheck = { interval: '5m', start_interval: '1s' };
-  expect([everyMs(healthcheck), everyMs({ ...healthcheck, start_period: '1m' })]).toEqual([300_000, 1000]);
+test('a service has its own times for the start of its health check, and for its stop', () => {
+  const healthcheck = { start_period: '1m', start_interval: '1s' };
+  expect(healthCheck(serviceSettings({ healthcheck }, image).health)).toMatchObject({
+    startMs: 60_000,
+    startEveryMs: 1000,
+  });
+  expect([{ stop_grace_period: '1m5s' }, { stop_grace_period: '0s' }, {}].map(stopGraceMs)).toEqual([
+    65_000,
+    0,
+    undefined,
+  ]);
 });

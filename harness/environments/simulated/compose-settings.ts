@@ -101,15 +101,23 @@ export function memoryLimit({ mem_limit: own, deploy }: ComposeService): number 
   return Math.round(Number(count) * 1024 ** ['', 'k', 'm', 'g', 't'].indexOf(unit)) || undefined;
 }
 
+/** Undefined: it has no `stop_grace_period`. */
+export function stopGraceMs({ stop_grace_period: period }: ComposeService): number | undefined {
+  return typeof period === 'string' ? msOf(period) : undefined;
+}
+
+/** Of a duration such as `1m30s`. */
+function msOf(text = ''): number {
+  return [...text.matchAll(/([\d.]+)([a-z]+)/g)].reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (unitsMs[unit] ?? 0),
+    0,
+  );
+}
+
 function healthSettings(
   { test, disable, interval, timeout, start_period, start_interval, retries }: GivenHealth,
   image: HealthSettings,
 ): HealthSettings {
-  const msOf = (text = ''): number =>
-    [...text.matchAll(/([\d.]+)([a-z]+)/g)].reduce(
-      (sum, [, count, unit = '']) => sum + Number(count) * (unitsMs[unit] ?? 0),
-      0,
-    );
   return {
     test: disable === true ? [] : typeof test === 'string' ? ['CMD-SHELL', test] : (test ?? image.test),
     intervalMs: msOf(interval) || image.intervalMs,

@@ -1,18 +1,21 @@
 import { errorMessage, invariant, UsageError, waitUntil } from '#foundation';
 import type { System } from '#interfaces';
-import { ask, nodePlaces } from '#simulator';
+import { nodePlaces } from '#simulator';
 import { exitText } from '../exit.ts';
-import { healthCheck } from '../images/image-settings.ts';
 import { savedLogTail } from '../node-log.ts';
+import type { HealthChecks } from './health-checks.ts';
 import type { ImageDriver } from './image-driver.ts';
 import type { StartCondition } from './service.ts';
 import type { SupervisedContainer } from './supervised-container.ts';
 
 const jobTimeoutMs = 600_000;
-const checkEveryMs = 500;
 
 /** Starts each container when what it needs is there, as `compose up` does. @throws UsageError */
-export async function composeUp(containers: readonly SupervisedContainer[], signal: AbortSignal): Promise<void> {
+export async function composeUp(
+  containers: readonly SupervisedContainer[],
+  checks: HealthChecks,
+  signal: AbortSignal,
+): Promise<void> {
   const reached = new Map<string, Promise<void>>();
   const reach = (name: string, condition: StartCondition): Promise<void> => {
     const container = containers.find(({ service }) => service.name === name);
@@ -25,16 +28,26 @@ export async function composeUp(containers: readonly SupervisedContainer[], sign
         : reach(name, 'service_started').then(() =>
             (condition === 'service_healthy' ? beHealthy : complete)(container, signal),
           ));
-    reached.set(key, reaching);
+    // A service may be unhealthy only for a while, so each that needs it looks for itself.
+    if (condition !== 'service_healthy') reached.set(key, reaching);
     return reaching;
+  };
+  const beHealthy = async (container: SupervisedContainer): Promise<void> => {
+    const objection = await checks.objection(container, signal);
+    if (objection !== null) await fail(container, objection);
   };
   const start = async (container: SupervisedContainer): Promise<void> => {
     const { needs, optional = [], hooks } = container.service;
-    await Promise.all(
-      Object.entries(needs).map(([name, condition]) =>
-        optional.includes(name) ? reach(name, condition).catch(() => undefined) : reach(name, condition),
-      ),
-    );
+    const reachAll = (instead?: StartCondition): Promise<unknown> =>
+      Promise.all(
+        Object.entries(needs).map(([name, condition]) => {
+          const reaching = reach(name, instead ?? condition);
+          return optional.includes(name) ? reaching.catch(() => undefined) : reaching;
+        }),
+      );
+    // Compose looks at the health of none before all of them have started.
+    if (Object.values(needs).includes('service_healthy')) await reachAll('service_started');
+    await reachAll();
     signal.throwIfAborted();
     container.install();
     void container.start(null);
@@ -47,21 +60,6 @@ export async function composeUp(containers: readonly SupervisedContainer[], sign
     }
   };
   await Promise.all(containers.map(({ service }) => reach(service.name, 'service_started')));
-}
-
-/** Runs the health checks for which nobody has waited, until it is disposed of, because a check may start a cluster. */
-export function runHealthChecks(containers: readonly SupervisedContainer[]): Disposable {
-  const timers = containers.flatMap((container) => {
-    const check = healthCheck(container.image.settings.health);
-    if (check === null || containers.some(({ service }) => service.needs[container.name] === 'service_healthy'))
-      return [];
-    const run = (): void => {
-      if (ask('life', container.name) !== null)
-        container.run(check.command, check.timeoutMs, 'its health check').catch(() => undefined);
-    };
-    return setInterval(run, check.everyMs);
-  });
-  return { [Symbol.dispose]: () => timers.forEach(clearInterval) };
 }
 
 /** Waits until a node serves clients for the first time. Until then it may exit, if it has a restart policy. @throws UsageError */
@@ -82,26 +80,6 @@ export async function settle(
   const log = { path: files.log, tail: await savedLogTail(driver) };
   const failure = { node, driver: driver.kind, exit, restarts: container.restarts, readyTimeoutMs, ports: null, log };
   throw system.failedStart?.(failure) ?? new UsageError(`${node} did not start. Read ${log.path}.`);
-}
-
-async function beHealthy(container: SupervisedContainer, signal: AbortSignal): Promise<void> {
-  const check = healthCheck(container.image.settings.health);
-  if (check === null) return fail(container, 'has no health check');
-  let last = 'it never ran';
-  const isOver = async (): Promise<boolean> => {
-    if (container.end !== null) return true;
-    if (ask('life', container.service.name) === null) return false;
-    return container.run(check.command, check.timeoutMs, 'its health check').then(
-      () => true,
-      (error: unknown) => {
-        last = errorMessage(error).replaceAll(/\s+/g, ' ').slice(0, 300);
-        return false;
-      },
-    );
-  };
-  if (!(await waitUntil(isOver, { timeoutMs: check.patienceMs, everyMs: checkEveryMs, signal })))
-    return fail(container, `is not healthy (${last})`);
-  if (container.end !== null) return fail(container, exitText(container.end));
 }
 
 async function complete(container: SupervisedContainer, signal: AbortSignal): Promise<void> {

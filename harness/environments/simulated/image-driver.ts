@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { constants } from 'node:os';
 import { OperatingError, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import { ask } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
-import type { Started } from '../drivers.ts';
+import type { Started, StopRule } from '../drivers.ts';
+import { stopSignalOf } from '../images/image-settings.ts';
 import { progressIn } from '../revival.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import type { Additions, SupervisedContainer } from './supervised-container.ts';
@@ -28,6 +28,7 @@ export class ImageDriver extends SupervisedDriver {
   readonly restartTimeoutMs?: number;
   readonly #parts: ImageDriverParts;
   readonly #place: ClusterNode;
+  #runsOwnCommand = true;
 
   constructor(parts: ImageDriverParts) {
     const { container, system, setup, events } = parts;
@@ -63,6 +64,7 @@ export class ImageDriver extends SupervisedDriver {
       peers: {},
     };
     const script = this.kind === 'external' ? null : this.#parts.setup.script(this.#place, why, start);
+    this.#runsOwnCommand = script === null;
     return {
       exited: container.start(typeof script === 'string' ? this.#inShell(script, '"command" is one string') : script),
     };
@@ -78,14 +80,18 @@ export class ImageDriver extends SupervisedDriver {
     super.signal(name);
   }
 
-  /** Compose stops a service with the signal of its image. */
+  /** The signal of an image is meant for its own command. */
+  async stopRule(): Promise<StopRule> {
+    const { image, service } = this.container;
+    return {
+      signal: this.#runsOwnCommand ? stopSignalOf(image.settings.stopSignal) : undefined,
+      graceMs: service.stopGraceMs,
+    };
+  }
+
   async stop(): Promise<void> {
-    const { stopSignal } = this.container.image.settings;
-    const own = Object.entries(constants.signals).find(([name, number]) =>
-      [name, name.slice(3), String(number)].includes(stopSignal),
-    );
     this.container.hold();
-    this.signal(this.kind === 'external' && own !== undefined ? (own[0] as NodeJS.Signals) : 'SIGTERM');
+    this.signal((await this.stopRule()).signal ?? 'SIGTERM');
   }
 
   async reconfigure(): Promise<void> {

@@ -5,7 +5,7 @@ import { programRoot } from '#foundation';
 import type { Address, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
-import type { Started } from '../drivers.ts';
+import type { SignalledProcess, Started } from '../drivers.ts';
 import { preparedCommand } from '../prepared-command.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { nodeVariables } from './fixed-variables.ts';
@@ -72,6 +72,10 @@ export class ProgramDriver extends SupervisedDriver {
     if (lines !== undefined) events.readers.set(node, lines);
     const exited = events.exitOf(node);
     return { exited: setup.hasNamedProcesses === true ? exited.finally(() => this.signal('SIGKILL')) : exited };
+  }
+
+  signalled(): readonly SignalledProcess[] {
+    return ask('processes', this.node);
   }
 
   expectEnd(isExpected: boolean): void {

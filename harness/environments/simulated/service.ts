@@ -35,6 +35,10 @@ export type Service = Readonly<{
   memoryBytes?: number | undefined;
   /** Whether its standard input stays open. */
   keepsInput: boolean;
+  /** Whether it has `init: true` (default: false). */
+  hasInit?: boolean;
+  /** Its time to end after the signal of a stop. Absent: the usual one. */
+  stopGraceMs?: number | undefined;
   /** They run after its first start. */
   hooks: readonly (Readonly<{ words: readonly string[] }> & CommandSettings)[];
   /** Port on the host → its port. */

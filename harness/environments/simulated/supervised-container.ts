@@ -27,6 +27,8 @@ export class SupervisedContainer implements RunningService {
   end: Exit | null = null;
   readonly exits: Exit[] = [];
   restarts = 0;
+  /** Told of each start, with its end. */
+  onStart: ((exited: Promise<Exit>) => void) | null = null;
   readonly #events: ControllerEvents;
   #additions: Additions;
   #installed = '';
@@ -51,7 +53,7 @@ export class SupervisedContainer implements RunningService {
 
   /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
   install(additions: Additions = this.#additions, { isNew }: Readonly<{ isNew: boolean }> = { isNew: false }): void {
-    const { name, hostname, mounts, files, modes, keepsInput } = this.service;
+    const { name, hostname, mounts, files, modes, keepsInput, hasInit } = this.service;
     const { id, settings } = additions.image;
     const container = {
       image: id,
@@ -60,6 +62,7 @@ export class SupervisedContainer implements RunningService {
       folder: settings.folder,
       mounts,
       keepsInput,
+      ...(hasInit !== undefined && { hasInit }),
       ...(modes !== undefined && { modes }),
       files: { ...files, ...additions.files },
     };
@@ -77,6 +80,7 @@ export class SupervisedContainer implements RunningService {
     const exited = this.#events.exitOf(name);
     this.exited = exited;
     ask('start', name, this.#command(words ?? [...entrypoint, ...command]));
+    this.onStart?.(exited);
     void exited.then((exit) => {
       if (this.exited !== exited) return;
       if (!this.#isHeld) this.exits.push(exit);

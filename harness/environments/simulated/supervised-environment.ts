@@ -8,8 +8,9 @@ import { withAssertionVariables } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
 import { recordVersions } from '../docker/record-images.ts';
 import type { AssertionFolders, ClusterResources } from '../drivers.ts';
-import { composeUp, runHealthChecks, settle } from './compose-up.ts';
+import { composeUp, settle } from './compose-up.ts';
 import type { ControllerEvents } from './controller-events.ts';
+import { HealthChecks } from './health-checks.ts';
 import { ImageDriver } from './image-driver.ts';
 import { namespaces } from './namespaces.ts';
 import { ProgramDriver, type SupervisedPorts } from './program-driver.ts';
@@ -143,8 +144,8 @@ async function imageNodes(
     .map((container) => new ImageDriver({ container, system, setup, events }));
   await recordVersions(drivers, setup);
   if ('compose' in setup.image) {
-    await composeUp(containers, signal);
-    using _checks = runHealthChecks(containers);
+    using checks = new HealthChecks(containers);
+    await composeUp(containers, checks, signal);
     if (hooks !== undefined) return { drivers, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
   }

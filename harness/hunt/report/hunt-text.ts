@@ -8,7 +8,7 @@ import type { Reader } from '../../report/summary.ts';
 import { differenceLines } from '../../run/run-difference.ts';
 import { memoryLines } from '../memory/memory-report.ts';
 import { propertyLines } from '../runs/hunted-properties.ts';
-import { triedLines } from '../runs/tried.ts';
+import { stopLines, triedLines } from '../runs/tried.ts';
 import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
 
@@ -42,6 +42,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
           ...assertionLines(hunted),
         ]
       : []),
+    ...stopLines(hunted.tried),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
     ...(coverage !== undefined && isWhole ? coverageLines(coverage) : code),
     ...(typeof coverage?.lcov === 'string' ? [`All lines: ${coverage.lcov}`] : []),

@@ -204,7 +204,7 @@ async function planAttempt(attempt: Attempt, { judgement, results, files }: Repo
   const { plan, facts, findings, proved } = judgement;
   const verdict = verdictAmongMany(findings);
   const { ops } = await readHistory(files.history);
-  const tried = triedIn(ops);
+  const tried = { ...triedIn(ops), ...(facts.stopNotes !== undefined && { stopNotes: facts.stopNotes }) };
   const owed = findings.flatMap(({ subject, sentence: why }) => (subject === undefined ? [] : { subject, why }));
   const situations = reachedSituations(files, ops, plan.nodes);
   return {

@@ -1,7 +1,9 @@
 import type { Op } from '#checker';
 import { counted } from '#foundation';
+import type { StopNote } from '#interfaces';
 import { type CueKind, cueTexts, faultName, faultTraits } from '#nemesis';
 import { faultWindows, nemesisEvent, partsOfWindow } from '../../judge/fault-windows.ts';
+import { firstStopNotes, stopSentences } from '../../judge/stop-notes.ts';
 
 /** What runs have tried. `faults`: those with a proved effect, by their name. `events`: how often each came when a fault waited for it. */
 export type Tried = Readonly<{
@@ -9,6 +11,8 @@ export type Tried = Readonly<{
   events: Readonly<Partial<Record<CueKind, number>>>;
   /** The starts of nodes after a kill, a stop, a crash or a power failure. */
   recoveries: number;
+  /** Absent: none. */
+  stopNotes?: readonly StopNote[];
 }>;
 
 export const nothingTried: Tried = { faults: {}, events: {}, recoveries: 0 };
@@ -30,10 +34,12 @@ export function triedIn(ops: readonly Op[]): Tried {
 }
 
 export function triedTogether(one: Tried, other: Tried): Tried {
+  const stopNotes = firstStopNotes([one, other].flatMap((tried) => tried.stopNotes ?? []));
   return {
     faults: totals([one, other].flatMap(({ faults }) => Object.entries(faults))),
     events: totals([one, other].flatMap(({ events }) => Object.entries(events))),
     recoveries: one.recoveries + other.recoveries,
+    ...(stopNotes.length > 0 && { stopNotes }),
   };
 }
 
@@ -53,6 +59,10 @@ export function triedLines({ faults, events, recoveries }: Tried): readonly stri
       ? []
       : [`Some faults were to come just after a node ${missed.join(', or ')}. That never happened while they waited.`]),
   ];
+}
+
+export function stopLines({ stopNotes = [] }: Tried): readonly string[] {
+  return stopSentences(stopNotes).map((sentence) => `Worth knowing: ${sentence}.`);
 }
 
 function totals(counts: readonly (readonly [string, number])[]): Record<string, number> {

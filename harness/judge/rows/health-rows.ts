@@ -1,6 +1,7 @@
 import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
 import { checkComplains, checkSubject, type Shortfall } from '../proofs.ts';
 import { failingNodesIn, isFailing, quietRolesIn, stoppedRolesIn, unprovedRolesIn } from '../role-findings.ts';
+import { stopSentences } from '../stop-notes.ts';
 import {
   isHeldToRecovery,
   lostKindSentence,
@@ -156,6 +157,7 @@ export const healthRows: readonly VerdictRow[] = [
         .filter(({ node, isLooping }) => !isLooping && !isFailing(node, facts))
         .map(restartSentence),
   },
+  { rule: 'stopNote', verdict: 'valid', find: ({ stopNotes = [] }) => stopSentences(stopNotes) },
   { rule: 'stoppedRole', verdict: 'unknown', isComplaint: true, find: stoppedRolesIn },
   { rule: 'unprovedRole', verdict: 'unknown', demand: 'declarations', find: unprovedRolesIn },
   { rule: 'quietRole', verdict: 'valid', find: quietRolesIn },

@@ -2,7 +2,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { type Content, counted, htmlList, htmlPage, type Markup, markup, spanText, styleOf } from '#foundation';
 import { explainedList } from '../../../report/page/explained-section.ts';
 import { pageLink } from '../../../report/store-index.ts';
-import { triedLines } from '../../runs/tried.ts';
+import { stopLines, triedLines } from '../../runs/tried.ts';
 import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
 import { changedLines, doubtLines, raceLines, reachedLine, runsLine, standingLabels } from '../hunt-text.ts';
 import type { WatchedHunt } from './hunt-watch.ts';
@@ -52,7 +52,7 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
 ${timeline.length > 1 && markup`<p class="faint">What the runs have reached over time, with earlier hunts and with the code of dependencies. A red line marks a finding.</p>`}`,
     doubts.length > 0 && [markup`<h2>Worth knowing</h2>`, htmlList(doubts)],
     assertionsSection(hunt),
-    markup`<h2>Faults</h2>${htmlList([...triedLines(hunt.tried), ...raceLines(hunt), reachedLine(hunt)])}`,
+    markup`<h2>Faults</h2>${htmlList([...triedLines(hunt.tried), ...stopLines(hunt.tried), ...raceLines(hunt), reachedLine(hunt)])}`,
     memory !== undefined && [pairsSection(memory), placesSection(memory)],
     coverage !== undefined && codeSection(coverage),
   ]);
