@@ -113,6 +113,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     ...(world.request.isComparable === true && { hosts: world.request.nodes }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
+    ...(world.unseededPrograms.size > 0 && { unseededPrograms: [...world.unseededPrograms] }),
     machine: { processor: processor.seen(), lowLimits },
     gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
   };

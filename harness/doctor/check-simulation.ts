@@ -99,7 +99,9 @@ function repeatFinding(difference: RunDifference | null): CheckFinding {
   if (difference === null)
     return { kind: 'ok', text: 'repeat: a second run had the same system calls, packets, history and logs' };
   const [one, other] = [difference.one, difference.other].map((record) => record ?? 'it has ended');
-  const advice = 'A program depends on something that is not simulated, such as rdrand or a file that changes.';
+  const advice =
+    difference.suspect ??
+    'A program depends on something that is not simulated, such as rdrand or a file that changes.';
   const text = `repeat: the runs differ at ${difference.place}. First run: ${one}. Second run: ${other}. ${advice}`;
   return { kind: 'problem', text: visibleText(text) };
 }

@@ -10,7 +10,13 @@ import { type RunFiles, readJson } from './run-store.ts';
 import { architectureOf, modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
-export type RunDifference = Readonly<{ place: string; one: string | null; other: string | null }>;
+export type RunDifference = Readonly<{
+  place: string;
+  one: string | null;
+  other: string | null;
+  /** A likely cause and its remedy, in sentences. Absent: none is known. */
+  suspect?: string;
+}>;
 
 /** Of a long line, this many characters are shown on each side of the difference. */
 const contextMax = 150;
@@ -20,10 +26,15 @@ const contextMax = 150;
  * Null: they are the same run. @throws OperatingError RUN_UNREADABLE
  */
 export function runDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
-  const hash = recordOf(one).hash;
+  const { hash, unseededPrograms: [program] = [] } = recordOf(one);
   const otherHash = recordOf(other).hash;
-  if (hash === otherHash) return textDifference(one, other, nodes, (text) => text);
-  return traceDifference(one, other, nodes) ?? { place: 'the hash', one: hash, other: otherHash };
+  const found =
+    hash === otherHash
+      ? textDifference(one, other, nodes, (text) => text)
+      : (traceDifference(one, other, nodes) ?? { place: 'the hash', one: hash, other: otherHash });
+  if (found === null || program === undefined) return found;
+  const suspect = `${program} has a static libstdc++ without symbols, whose std::random_device reads the real processor. Do not strip it, or link libstdc++ dynamically.`;
+  return { ...found, suspect };
 }
 
 /** Like `runDifference`, for a run that was stopped early. Null: it is the beginning of `whole`. */
@@ -100,12 +111,15 @@ export function changedPrograms(one: RunFiles, other: RunFiles): readonly string
 }
 
 /** `names`: those of the two runs. */
-export function differenceLines({ place, one, other }: RunDifference, names: readonly [string, string]): string[] {
+export function differenceLines(
+  { place, one, other, suspect }: RunDifference,
+  names: readonly [string, string],
+): string[] {
   const width = Math.max(...names.map(({ length }) => length)) + 1;
   const records = [one, other].map(
     (text, at) => `  ${`${names[at]}:`.padEnd(width)} ${text ?? 'nothing; it has ended'}`,
   );
-  return [`First difference, at ${place}:`, ...records];
+  return [`First difference, at ${place}:`, ...records, ...(suspect === undefined ? [] : [suspect])];
 }
 
 function traceDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {

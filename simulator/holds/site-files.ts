@@ -106,6 +106,7 @@ export class SiteFiles {
     const chosen: number[] = [];
     for (const [number, name] of names.entries()) {
       const lot = rng.fraction();
+      if (name.includes('random_device') && name.includes('_M_getval')) continue; // its code may have been replaced
       const wanted = sorts.reduce((all, { bits, share }) => (lot < share ? all | bits : all), 0);
       const isChosen = choice.inFunction(name, build);
       for (let at = firsts[number] ?? 0; at < (firsts[number + 1] ?? offsets.length); at++)

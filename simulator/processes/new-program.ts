@@ -73,7 +73,7 @@ export function prepareProgram(thread: Thread): void {
   injector.restore();
   patchCode(tid, vdso.address, virtualVdso(vdso, clockPage));
   const entry = fixFirstStack(thread);
-  seedProgram(tid, `${host.root.origin}:${program}`, entry);
+  seedProgram(thread, program, entry);
   host.streams.forgetAll();
   process.space = { clockPage, futexes: new Map(), breakpoints: new Breakpoints(entry) };
   process.trapAction = null;

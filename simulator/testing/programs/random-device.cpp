@@ -1,0 +1,8 @@
+// Prints numbers from std::random_device.
+#include <cstdio>
+#include <random>
+
+int main() {
+  std::random_device device;
+  for (int count = 0; count < 3; count++) std::printf("%u\n", device());
+}

@@ -1,0 +1,2 @@
+# Runs the program that its arguments name.
+exec "$@"
