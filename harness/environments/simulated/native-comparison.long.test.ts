@@ -37,6 +37,6 @@ async function runNatively(program: string, wrapper: readonly string[] = []): Pr
   const cwd = mkdtempSync(join(tmpdir(), 'ballotproof-native-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   mkdirSync(join(cwd, 'data'));
-  const [file = '', ...args] = [...wrapper, python(), '-S', '-B', join(programs, program), String(seed)];
+  const [file, ...args] = [...wrapper, python(), '-S', '-B', join(programs, program), String(seed)];
   return (await execa(file, args, { cwd, timeout: 300_000 })).stdout;
 }
