@@ -25,7 +25,9 @@ export type Role = Readonly<{
   isPortless?: boolean;
   /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */
   isDataless?: boolean;
+  /** Whether the changes of members in its cluster are only for other roles (default: false). */
+  hasFixedMembers?: boolean;
 }>;
 
-/** The nodes of a cluster, in the order of their roles. Without `roles` they are equal, and `rolesOf` gives their one role. */
-export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles?: readonly Role[] | undefined }>;
+/** The nodes of a cluster, in the order of their roles. Each node has exactly one role. */
+export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles: readonly Role[] }>;

@@ -1,13 +1,13 @@
 import { UsageError, wholeNumber } from '#foundation';
 import type { FoundNode } from '#harness/environments';
 import type { NodeForm } from '#harness/plan';
-import type { Role } from '#interfaces';
-import { clientsSender } from '#nemesis';
+import type { NodesInRoles, Role } from '#interfaces';
+import { clientsSender, equalNodes, equalRole, membersMin } from '#nemesis';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem } from '#quorums';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { keepsData } from '../nodes/keeps-data.ts';
 import { inOrderOf } from '../quorums/plan-declared-quorums.ts';
-import { type DeclaredRole, declaredRoles } from './declared-roles.ts';
+import { type DeclaredRole, declaredRoles, declaresMembers } from './declared-roles.ts';
 import { takesAskedImage } from './role-images.ts';
 
 /** What decides the nodes of a run, besides its definition. */
@@ -22,14 +22,16 @@ export type RoleContext = Readonly<{
   settings: Settings;
 }>;
 
-/** Gives each role its nodes. The plan of equal nodes need not list their role. @throws UsageError */
-export function planRoles(
-  definition: SystemDefinition,
-  context: RoleContext,
-): Readonly<{ nodes: readonly string[]; roles?: readonly Role[] }> {
+/** Gives each role its nodes. @throws UsageError */
+export function planRoles(definition: SystemDefinition, context: RoleContext): NodesInRoles {
   const declared = declaredRoles(definition);
   refuseOptions(declared, context);
-  const roles = declared.map((role) => plannedRole(role, nodesOf(role, declared, context), context));
+  const roles = declared.map((role): Role => {
+    const own = nodesOf(role, declared, context);
+    const hasFixedMembers =
+      declaresMembers(definition) && (role.definition.members === undefined || own.length < membersMin);
+    return { ...plannedRole(role, own, context), ...(hasFixedMembers && { hasFixedMembers }) };
+  });
   const nodes = roles.flatMap((role) => role.nodes);
   const twice = nodes.find((node, index) => nodes.indexOf(node) < index);
   if (twice !== undefined) throw new UsageError(`two roles have a node that is called ${twice}; rename one of them.`);
@@ -40,7 +42,7 @@ export function planRoles(
       `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
     );
   }
-  return definition.roles === undefined && roles.length === 1 ? { nodes } : { nodes, roles };
+  return roles[0]?.name === equalRole ? equalNodes(nodes) : { nodes, roles };
 }
 
 /** Whether a Compose file gives each node of a role a volume for its state. Without `roles`, all nodes of the file need one. */
