@@ -62,10 +62,12 @@ export async function replaySimulation(
   }
   const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
   const isSame = isComparable && runs.length > 0 && comparison.difference === null;
+  const record = readSimulationRecord(files);
+  const mayBeOfOtherVersion = isOfOtherVersion(files) || (record !== null && modelOf(record) !== simulationModel);
   return {
     version: 1,
     verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
-    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: isOfOtherVersion(files) }),
+    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: mayBeOfOtherVersion }),
     tally: tallyOf(runs, wanted),
     runs,
     isSame,
@@ -84,9 +86,9 @@ export function isOfOtherVersion(files: RunFiles): boolean {
   if (record === null) return false;
   // Drawn scenes have replaced the scripted ones, whose choices had a rival.
   if (readPlan(files).schedule.some(({ plan }) => plan.on === 'quorums' && 'rival' in plan.choice)) return true;
-  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules.
-  const isUnchanged = modelOf(record) === 6 || (modelOf(record) === 4 && readPlan(files).when === undefined);
-  return modelOf(record) !== simulationModel && !isUnchanged;
+  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules. Model 8 changed few runs.
+  const isUnchanged = modelOf(record) >= 6 || (modelOf(record) === 4 && readPlan(files).when === undefined);
+  return modelOf(record) > simulationModel || !isUnchanged;
 }
 
 /** `more`: further lines. */
