@@ -1,4 +1,4 @@
-import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
+import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
 import { type FoundNode, missingTunnels } from '#harness/environments';
 import { knownBugOf } from '#harness/failure';
 import { missingDisks } from '#harness/injectors';
@@ -30,19 +30,22 @@ import type { LoadedDefinition } from './definition-file.ts';
 import { cutPort } from './nodes/cut-port.ts';
 import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
-import { fixedAddress } from './nodes/fixed-address.ts';
+import { type SecretSources } from './nodes/found-secrets.ts';
 import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-origins.ts';
+import { secretsOfRun } from './nodes/secrets-of-run.ts';
 import type { Launch } from './nodes/shared-launch.ts';
+import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
+import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
-import { declaredRoles } from './roles/declared-roles.ts';
+import { declaredRoles, declaresMembers } from './roles/declared-roles.ts';
 import { hasVolumes, planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf, ownWorkloadName } from './workload-definition.ts';
@@ -59,7 +62,11 @@ export type DefinitionOptions = Readonly<{
 
 /** `nodes`: the names of nodes that are defined elsewhere. `found`: what is known about them. */
 export type DefinitionToRun = LoadedDefinition &
+  KnownSecrets &
   Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[] }>;
+
+/** `composed`: what its Compose project may hold secrets in. `secrets`: all of them, in the controller of a simulation, which searches no files. */
+export type KnownSecrets = Readonly<{ composed?: SecretSources | undefined; secrets?: Secrets | undefined }>;
 
 type DefinedFields = Readonly<{ system: PlannedDefinition }>;
 type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
@@ -103,9 +110,12 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
-    open: (plan) => {
-      const { system, nodes, roles, workload } = plan;
-      const settings = { ...defaultSettings(definition), ...system.set };
+    open: (given) => {
+      const { system, nodes, roles, workload } = given;
+      const set = settingsWithSecrets(system.set);
+      const settings = { ...settingsWithSecrets(defaultSettings(definition)), ...set };
+      const secrets = loaded.secrets ?? secretsOfRun(loaded, { set, nodes, composed: loaded.composed });
+      const plan = withoutSecretWords(given, secrets);
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
       if (definition.needsFolderSync === true && !isVirtual)
@@ -121,6 +131,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           name,
           definition,
           settings,
+          secrets,
           nodes,
           roles,
           workload,
@@ -190,12 +201,11 @@ export function capabilitiesOf(
     (role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, found)),
   );
   const hasData = withData.length > 0;
+  const changing = roles.filter((role) => role.definition.members !== undefined);
   // Whether the definition decides how a node starts, and whether the run owns its disks and links.
   const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
   const hasMachines = isVirtual || isOwn;
   const hasProcess = hasPrograms(definition) && start !== 'first-alone';
-  // Docker keeps the names of other containers in /etc/hosts, where they cannot change.
-  const hasNames = form === 'image' && (isVirtual || (definition.compose !== undefined && !isRemote));
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
     simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
@@ -214,13 +224,16 @@ export function capabilitiesOf(
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers || (isVirtual && form === 'image'),
     // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
-    members: definition.members !== undefined && definition.claims === undefined && isOwn && (hasData || !isRemote),
+    members:
+      changing.length > 0 &&
+      definition.claims === undefined &&
+      isOwn &&
+      (!isRemote || changing.every((role) => withData.includes(role))),
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
     'half-open': isVirtual || (hasContainers && !isRemote),
-    // Each of several roles has its own answer.
-    'new-address':
-      hasNames && (roles.length > 1 || roles.every((role) => fixedAddress(role, settings, found) === null)),
+    // Docker has the names of a definition's own containers in /etc/hosts, where they cannot change. A role may still keep its address.
+    'new-address': form === 'image' && (isVirtual || (definition.compose !== undefined && !isRemote)),
     // Quorum faults also work without these two, so the plan has to know whether this machine has them.
     gate: !hasContainers || (isOwn && !isRemote && missingTunnels() === null),
     power: hasData && (isVirtual || (isOwn && !isRemote && missingDisks() === null)),
@@ -287,7 +300,7 @@ function planned(
     ...plannedClaims(name, definition, form),
     alarms: alarms.map(logPatternText),
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
-    ...(definition.members !== undefined && { asksLeavingMember: true }),
+    ...(declaresMembers(definition) && { asksLeavingMember: true }),
     namesFailedNode: true,
     hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),
@@ -384,7 +397,7 @@ function chosenSettings(
   const known = Object.keys(defaultSettings(definition));
   return Object.fromEntries(
     given.map((text) => {
-      const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+      const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(storedSetting(text, definition)) ?? [];
       if (key === '') throw new UsageError(`--set takes key=value, not "${text}".`);
       if (known.includes(key)) return [key, chosenValue(key, value, choices[key])];
       throw new UsageError(

@@ -90,6 +90,15 @@ export type NodeActivity = Readonly<{
   traffic?: NodeTraffic;
 }>;
 
+/**
+ * What a report should say about a clean stop. `killed`: the node still ran after `graceMs`. `children`: it is a process, so the signal has also
+ * reached a program that another one has started.
+ */
+export type StopNote = Readonly<
+  | { kind: 'killed'; node: string; signal: string; graceMs: number; isContainer: boolean }
+  | { kind: 'children'; node: string; parent: string; child: string }
+>;
+
 /** Paths of a node's files after `collect`; null: there is no such file. */
 export type CollectedNode = Readonly<{
   node: string;
@@ -104,12 +113,12 @@ export type CollectedNode = Readonly<{
 
 /**
  * Something that a node has just done. `write`: it has acknowledged one to a client. `leader-line`: it has logged the text of `leaderLog`.
- * `answer`: the answer of `callee` to a request with these `words` is on its way to the node. Only a simulator sees syncs, renames, lines and
- * answers.
+ * `answer`: the answer of `callee` to a request with these `words` is on its way to the node. Its `firstWords` may have arguments, so they
+ * are only compared. Only a simulator sees syncs, renames, lines and answers.
  */
 export type NodeEvent =
   | Readonly<{ kind: 'start' | 'exit' | 'write' | 'sync' | 'rename' | 'leader-line'; node: string }>
-  | Readonly<{ kind: 'answer'; node: string; callee: string; words: string }>
+  | Readonly<{ kind: 'answer'; node: string; callee: string; words: string; firstWords?: string }>
   | Readonly<{ kind: 'log-line'; node: string; line: string }>;
 
 /** Calls `listener` for each event of these kinds, until the result is disposed. */
@@ -151,6 +160,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   unexpectedExits(): readonly UnexpectedExit[];
   /** Complete after `collect`. Absent: none. */
   restarts?(): readonly NodeRestarts[];
+  /** About the stops by faults. Absent: none. */
+  stopNotes?(): readonly StopNote[];
   /** Absent: its nodes cannot be watched. */
   activity?(): readonly NodeActivity[];
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */

@@ -27,7 +27,9 @@ export type Role = Readonly<{
   isDataless?: boolean;
   /** Why its containers cannot get another address, as a clause. Absent: nothing in the role forbids that. */
   fixedAddress?: string;
+  /** Whether the changes of members in its cluster are only for other roles (default: false). */
+  hasFixedMembers?: boolean;
 }>;
 
-/** The nodes of a cluster, in the order of their roles. Without `roles` they are equal, and `rolesOf` gives their one role. */
-export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles?: readonly Role[] | undefined }>;
+/** The nodes of a cluster, in the order of their roles. Each node has exactly one role. */
+export type NodesInRoles = Readonly<{ nodes: readonly string[]; roles: readonly Role[] }>;

@@ -1,4 +1,5 @@
 import type { Probes } from '#checker';
+import type { Secrets } from '#foundation';
 import type { PaxosPlace, QuorumFamily, QuorumSystem } from '#quorums';
 import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
@@ -125,8 +126,8 @@ export interface System extends NodesInRoles {
   readonly logBytes?: number;
   /** Whether a simulated disk saves a new name only with a sync of its folder (default: false). */
   readonly needsFolderSync?: boolean;
-  /** Values to hide in logs, by name (default: none). */
-  readonly secrets?: Readonly<Record<string, string>>;
+  /** Values to hide in all that is stored or printed (default: none). */
+  readonly secrets?: Secrets;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */
   readonly stopCodes?: readonly number[];
   /** The statuses with which a node may end by itself. It is then started again (default: none). */
@@ -184,7 +185,11 @@ export interface System extends NodesInRoles {
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
   act?(request: ActionRequest): Promise<void>;
   /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. `asksItself`: a member also gets its own removal. */
-  readonly members?: Readonly<{ startsFirst: boolean; asksItself?: boolean; assignJoin(node: string): void }>;
+  readonly members?: Readonly<{
+    startsFirst(node: string): boolean;
+    asksItself?: boolean;
+    assignJoin(node: string): void;
+  }>;
   /** Absent: the run has no upgrade. */
   readonly upgrade?: Upgrade;
   /** Custom faults from the system definition, by name. */
@@ -335,7 +340,7 @@ export interface ContainerSetup {
    */
   script(node: ClusterNode, occasion: StartOccasion, start: StartInContainer): string | readonly string[] | null;
   /**
-   * A shell script that prints the progress of a stopped node's data as a number. After all nodes have died, the node with the greatest
+   * A shell script that prints the progress of a stopped node's data as a number. After all nodes of a role have died, the one with the greatest
    * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.
    */
   progressScript(node: ClusterNode): string | null;

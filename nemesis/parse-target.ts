@@ -3,7 +3,7 @@ import type { Zone } from '#quorums';
 import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
 import { bothWays, grudgeLinks, grudgeOf, without } from './grudge.ts';
 import { linkSides, namesLinks, type Side } from './link-sides.ts';
-import { leaderNodes } from './roles.ts';
+import { leaderNodes, namedRoles } from './roles.ts';
 import { type LinkTarget, type Target, target, targetWords } from './target.ts';
 
 /** Reads the text after the `@` of a fault. @throws FaultPlanError with the nearest valid word */
@@ -14,9 +14,9 @@ export function parseTarget(text: string, cluster: NodesInRoles, zones: readonly
   if (text === 'zone' || text.startsWith('zone:')) return zoneTarget(text, zones);
   if (namesLinks(text)) return linkTarget(text, cluster);
   const [, name = '', part] = /^([^:]*)(?::(.*))?$/s.exec(text) ?? [];
-  const role = cluster.roles?.find((one) => one.name === name);
+  const role = namedRoles(cluster).find((one) => one.name === name);
   if (role !== undefined) return roleTarget(role, part ?? 'one', cluster);
-  if (part !== undefined && cluster.roles !== undefined) throw unknownWord('role', name, roleNames(cluster));
+  if (part !== undefined && roleNames(cluster).length > 0) throw unknownWord('role', name, roleNames(cluster));
   throw unknownWord('target', text, [...targetWords, ...zones.map((zone) => `zone:${zone.name}`), ...namesOf(cluster)]);
 }
 
@@ -52,9 +52,9 @@ function linkTarget(text: string, cluster: NodesInRoles): LinkTarget {
 
 function endOf(word: string, cluster: NodesInRoles): readonly string[] {
   if (cluster.nodes.includes(word)) return [word];
-  const role = cluster.roles?.find(({ name }) => word === name || word === `${name}:all`);
+  const role = namedRoles(cluster).find(({ name }) => word === name || word === `${name}:all`);
   if (role !== undefined) return role.nodes;
-  throw unknownWord(cluster.roles === undefined ? 'node' : 'role or node', word, namesOf(cluster));
+  throw unknownWord(roleNames(cluster).length === 0 ? 'node' : 'role or node', word, namesOf(cluster));
 }
 
 function zoneTarget(word: string, zones: readonly Zone[]): Target {
@@ -73,6 +73,6 @@ function namesOf(cluster: NodesInRoles): readonly string[] {
   return [...new Set([...roleNames(cluster), ...cluster.nodes])];
 }
 
-function roleNames({ roles = [] }: NodesInRoles): readonly string[] {
-  return roles.map(({ name }) => name);
+function roleNames(cluster: NodesInRoles): readonly string[] {
+  return namedRoles(cluster).map(({ name }) => name);
 }

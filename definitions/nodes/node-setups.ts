@@ -1,4 +1,4 @@
-import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import type { ClusterNode, Command, ContainerSetup, LocalNode, ProcessSetup, ProcessStart } from '#interfaces';
 import { textOf } from '../clients/session-endpoint.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
@@ -20,10 +20,10 @@ export function containerSetup(
   chosenOf: (node: string) => Settings,
 ): ContainerSetup | null {
   const { name, definition, image } = parts;
-  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secrets });
+  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...declaredSecrets(secrets) });
   const inCommands = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secretMarks(secrets) });
   const inShell = (script: string): string => withSecretVariables(script, secrets);
-  const { progress, start } = definition;
+  const { start } = definition;
   const roleOf = (node: ClusterNode): SystemDefinition => declaredRoleOf(parts, node.name).definition;
   const { processes = {} } = definition;
   const called = caller(name, secrets);
@@ -42,7 +42,7 @@ export function containerSetup(
     data: (node) => declaredRoleOf(parts, node).definition.data ?? [],
     files: (node) => called('files', () => roleOf(node).files?.(at(node), settings(node)) ?? {}),
     script: (node, occasion, { mayEndFile }) => {
-      const { command } = roleOf(node);
+      const { command, progress } = roleOf(node);
       if (command === undefined) return null;
       const launches = called('processes', () =>
         Object.entries(processes).map(([process, commandOf]) =>
@@ -65,8 +65,10 @@ export function containerSetup(
         );
       return called('once', () => inShell(once({ ...at(node), data: folder }, inCommands(node))));
     },
-    progressScript: (node) =>
-      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node))))),
+    progressScript: (node) => {
+      const { progress } = roleOf(node);
+      return called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node)))));
+    },
   };
 }
 
@@ -87,7 +89,7 @@ export function processSetup(
   const inShell = (script: string, start: ProcessStart): Command => {
     const { environment } = roleOf(start);
     const variables = called('environment', () =>
-      environment?.({ ...chosenOf(start.node), ...secrets }, nodeOf(start)),
+      environment?.({ ...chosenOf(start.node), ...declaredSecrets(secrets) }, nodeOf(start)),
     );
     return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
   };
@@ -96,7 +98,10 @@ export function processSetup(
     hasNamedProcesses: processes.length > 0,
     portNames: Object.keys(definition.ports ?? {}),
     files: (start) =>
-      called('files', () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...secrets }) ?? {}),
+      called(
+        'files',
+        () => roleOf(start).localFiles?.(nodeOf(start), { ...chosenOf(start.node), ...declaredSecrets(secrets) }) ?? {},
+      ),
     command: (start) => {
       const { isFirst, as = 'restart', mayEndFile = '' } = start;
       const at = nodeOf(start);

@@ -15,10 +15,11 @@ import type {
   StateDigest,
   StatusReport,
   Steering,
+  StopNote,
   System,
   UnexpectedExit,
 } from '#interfaces';
-import { roleOfNode, rolesOf } from '#nemesis';
+import { roleOfNode } from '#nemesis';
 import { NodeFaultInjector } from '../injectors/node-fault-injector.ts';
 import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
@@ -103,7 +104,7 @@ class NodeCluster implements Cluster {
     this.#adminPorts = new AdminPorts(runDirectory);
     this.#members = drivers.map((driver) => this.#member(driver));
     this.#order = new StartOrder(this.#members, {
-      roles: rolesOf(system),
+      roles: system.roles,
       startsFirstAlone,
       timeoutMs: readyTimeoutMs,
     });
@@ -186,6 +187,10 @@ class NodeCluster implements Cluster {
 
   restarts(): readonly NodeRestarts[] {
     return this.#members.flatMap(({ lives }) => lives.restarts ?? []);
+  }
+
+  stopNotes(): readonly StopNote[] {
+    return this.#members.flatMap(({ stopNotes }) => stopNotes);
   }
 
   activity(): readonly NodeActivity[] {
