@@ -11,13 +11,23 @@ test('a fault without effect is idle only if its node has restarted, and only un
   const fault: Fault = { kind: 'starve', variant: 'files', nodes: ['mail'] };
   const missed = { effective: false, healed: true, evidence: 'it may open files' };
   const inject = async () => ({ fault, probe: async () => missed, heal: async () => undefined });
-  const active = await acrossRestarts(inject, { fault, nodes, clock: new SystemClock(), signal });
+  let areHealed = false;
+  const active = await acrossRestarts(inject, {
+    fault,
+    nodes,
+    clock: new SystemClock(),
+    signal,
+    wereAllHealed: () => areHealed,
+  });
   expect(await active.probe(signal)).toBe(missed);
   life.key = 'second';
   expect(await active.probe(signal)).toMatchObject({
     isIdle: true,
     evidence: 'mail was restarting: it may open files',
   });
+  areHealed = true;
+  expect(await active.probe(signal)).toBe(missed);
+  areHealed = false;
   await active.heal(signal);
   expect(await active.probe(signal)).toBe(missed);
 });

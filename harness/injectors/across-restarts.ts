@@ -7,13 +7,19 @@ import { waitOnClock } from './wait-on-clock.ts';
 const needNoLife: readonly Fault['kind'][] = ['kill', 'stop', 'power', 'pause', 'restart', 'partition'];
 const nextLifeMs = 2000;
 
-/** `nodes`: those that `restartingTargets` has found. */
-type RestartParts = Readonly<{ fault: Fault; nodes: readonly FaultyNode[]; clock: Clock; signal: AbortSignal }>;
+/** `nodes`: those that `restartingTargets` has found. `wereAllHealed`: the final heal has begun since the injection. */
+type RestartParts = Readonly<{
+  fault: Fault;
+  nodes: readonly FaultyNode[];
+  clock: Clock;
+  signal: AbortSignal;
+  wereAllHealed(): boolean;
+}>;
 
 /** Injects a fault into nodes that exit and restart by themselves. If that spoils its proof, the fault is idle, and has not failed. */
 export async function acrossRestarts(
   inject: () => Promise<ActiveFault>,
-  { fault, nodes, clock, signal }: RestartParts,
+  { fault, nodes, clock, signal, wereAllHealed }: RestartParts,
 ): Promise<ActiveFault> {
   const livesNow = (): Promise<readonly (string | undefined)[]> =>
     Promise.all(nodes.map(async (node) => (await node.life())?.key));
@@ -27,7 +33,7 @@ export async function acrossRestarts(
     const ended = nodes.find(
       (node, at) => node.comesBack === true && (now[at] === undefined || now[at] !== before[at]),
     );
-    if (isHealed || ended === undefined) return null;
+    if (isHealed || wereAllHealed() || ended === undefined) return null;
     return { effective: true, isIdle: true, healed: false, evidence: `${ended.node} was restarting: ${evidence}` };
   };
   return {

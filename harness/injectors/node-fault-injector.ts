@@ -70,6 +70,7 @@ export class NodeFaultInjector extends BegunFaults {
   readonly #nodes: NodeFaultInjectorParts['nodes'];
   readonly #clock: Clock;
   readonly #changes: readonly MemberChange[];
+  #finalHeals = 0;
 
   constructor(parts: NodeFaultInjectorParts) {
     const shared = { begun: [], patienceMs: Math.max(patienceMsMin, parts.readyTimeoutMs) };
@@ -82,10 +83,14 @@ export class NodeFaultInjector extends BegunFaults {
   override inject(fault: Fault, signal: AbortSignal, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault> {
     const inject = (): Promise<ActiveFault> => super.inject(fault, signal, how);
     const nodes = restartingTargets(fault, this.#nodes);
-    return nodes.length === 0 ? inject() : acrossRestarts(inject, { fault, nodes, clock: this.#clock, signal });
+    if (nodes.length === 0) return inject();
+    const before = this.#finalHeals;
+    const wereAllHealed = (): boolean => this.#finalHeals > before;
+    return acrossRestarts(inject, { fault, nodes, clock: this.#clock, signal, wereAllHealed });
   }
 
   override async healAll(signal: AbortSignal): Promise<void> {
+    this.#finalHeals += 1;
     await super.healAll(signal);
     for (const { upkeep } of this.#nodes) await upkeep?.renew();
     const doubtful = new Map(this.#changes.filter(({ isInDoubt }) => isInDoubt).map((change) => [change.node, change]));
