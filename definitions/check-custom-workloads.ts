@@ -3,7 +3,7 @@ import { errorMessage, UsageError } from '#foundation';
 import { warnOnce } from '#harness/yaml';
 import { guardedWorkload } from '#workloads';
 import type { SystemDefinition } from './definition.ts';
-import { customWorkloadsOf } from './workload-definition.ts';
+import { customWorkloadsOf, ownWorkloadOf } from './workload-definition.ts';
 
 /**
  * Reports the mistakes that would otherwise show only at the end of a run. `used`: its workloads, with commas between them.
@@ -11,7 +11,7 @@ import { customWorkloadsOf } from './workload-definition.ts';
  */
 export function checkCustomWorkloads(system: string, definition: SystemDefinition, used = ''): void {
   for (const [name, workload] of Object.entries(customWorkloadsOf(definition))) {
-    if (!used.split(',').includes(name) || definition.finalCheck?.workload === name) continue;
+    if (!used.split(',').includes(name) || workload === ownWorkloadOf(definition)) continue;
     const { check, plant } = guardedWorkload(name, workload);
     // Such a run can still find a violation, so it is not refused.
     if (typeof check === 'function' && plant === undefined)

@@ -37,6 +37,7 @@ export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
 export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
+export { takenNames } from './schema/role-rules.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
 export {

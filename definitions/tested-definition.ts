@@ -43,7 +43,7 @@ import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaredRoles, declaresMembers } from './roles/declared-roles.ts';
 import { hasVolumes, planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
-import { customWorkloadsOf, finalCheckOf, ownWorkloadName } from './workload-definition.ts';
+import { customWorkloadsOf, finalCheckOf, ownWorkloadName, ownWorkloadOf } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
 export type DefinitionOptions = Readonly<{
@@ -96,7 +96,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       description: '',
       options: { workload },
     })),
-    ...(typeof definition.finalCheck?.workload === 'string' && { usualPreset: definition.finalCheck.workload }),
+    ...(ownWorkloadOf(definition) !== undefined && { usualPreset: ownWorkloadName }),
     hunt: huntOffer(definition),
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
@@ -289,9 +289,7 @@ function planned(
     ...(definition.digest !== undefined && { hasDigest: true }),
     ...(definition.localRead !== undefined && { hasLocalRead: true }),
     ...(finalCheckOf(definition, given.workload) !== null && { hasFinalCheck: true }),
-    ...(definition.finalCheck?.workload === ownWorkloadName && {
-      ownOperations: customWorkloadsOf(definition)[ownWorkloadName]?.operations,
-    }),
+    ...(ownWorkloadOf(definition) !== undefined && { ownOperations: ownWorkloadOf(definition)?.operations }),
     ...(definition.leaderLog !== undefined && { leaderLog: definition.leaderLog }),
     ...(definition.allowedAssertions !== undefined && { allowedAssertions: [definition.allowedAssertions].flat() }),
     promisesRecovery: definition.promisesRecovery === true,

@@ -1,4 +1,5 @@
 import type { WorkloadDefinition } from '#interfaces';
+import { checkByCommand } from '#workloads';
 import type { SystemDefinition } from './definition.ts';
 
 export type { HistoryJudge, Operation, WorkloadDefinition } from '#interfaces';
@@ -15,6 +16,12 @@ export function customWorkloadsOf(definition: SystemDefinition): Readonly<Record
 
 /** The name of the workload that a YAML definition describes under the key of the same name. */
 export const ownWorkloadName = 'operations';
+
+/** The workload of the key `operations`; undefined: the definition has none. */
+export function ownWorkloadOf(definition: SystemDefinition): WorkloadDefinition | undefined {
+  const workload = definition.customWorkloads?.[ownWorkloadName];
+  return workload?.check === checkByCommand ? workload : undefined;
+}
 
 /** The check that ends a run of these workloads, which have commas between them; null: there is none. */
 export function finalCheckOf(

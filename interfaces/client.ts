@@ -13,6 +13,8 @@ export type OperationRules = Readonly<{
   refusedBy?: 'node' | 'value';
   /** Whether `--value-size` applies to its numbers (default: false). */
   takesValueSize?: boolean;
+  /** What a report calls it if it is no longer served, such as `GET /health` (default: its name). */
+  request?: string;
 }>;
 
 /** One attempt of an operation, as an endpoint gets it. `client` and `sequence` identify the operation. */

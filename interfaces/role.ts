@@ -17,6 +17,10 @@ export type Role = Readonly<{
   after?: readonly string[];
   /** Whether its nodes may exit with any status, and are then started again (default: false). */
   restarts?: boolean;
+  /** Whether status 0 is no such exit (default: false). */
+  restartsOnlyOnFailure?: boolean;
+  /** Whether it has no clients, and its own `ready` shows whether it serves others (default: false). */
+  hasReady?: boolean;
   /** The names of the only faults that may hit it, such as `kill`. Absent: all may. */
   faults?: readonly string[];
   /** Whether actions go to its nodes without a target that names them. Absent: they do if it serves clients. */

@@ -46,7 +46,13 @@ export function customWorkload(name: string, definition: WorkloadDefinition): Wo
       plant === undefined
         ? (ofModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) })
         : { 'violation of your own': (ops, choose) => planted(plant, ops, choose) },
-    ...(check === checkByCommand && { operations: operations ?? {}, check: eachKindWorked, plantings: {} }),
+    ...(check === checkByCommand && {
+      operations: operations ?? {},
+      needsFinalCheck: true,
+      onlyReads: Object.values(operations ?? {}).every((rules) => rules?.access === 'read'),
+      check: eachKindWorked,
+      plantings: {},
+    }),
   };
 }
 

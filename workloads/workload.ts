@@ -54,6 +54,10 @@ export type Workload = Readonly<{
   needsTrueClocks?: boolean;
   /** Whether a definition has added it, so that nothing is known about the reasons why its operations fail (default: false). */
   isCustom?: boolean;
+  /** Whether only the command of `eventually` can check its answers (default: false). */
+  needsFinalCheck?: boolean;
+  /** Whether all its operations are reads. The faults that wait for a write then wait for one of those (default: false). */
+  onlyReads?: boolean;
   /** Whether the judge counts the appends that other transactions have read (default: false). */
   countsAppends?: boolean;
 }>;

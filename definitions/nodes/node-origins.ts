@@ -31,7 +31,7 @@ export function externalNodes(definition: SystemDefinition): ExternalNodes | nul
 
 function externalSource({ compose, containers, profiles, services, roles }: SystemDefinition): ExternalNodes | null {
   const restarting = Object.values(roles ?? {}).flatMap((role) =>
-    role.restart === 'always' ? (role.services ?? []) : [],
+    (role.restart ?? 'never') !== 'never' ? (role.services ?? []) : [],
   );
   const selected = {
     ...(services !== undefined && { services }),

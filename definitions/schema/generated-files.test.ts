@@ -27,7 +27,7 @@ const rules = {
     { not: { required: ['register', 'client'] } },
   ],
   dependencies: {
-    ...needing('eventually', ['operations']),
+    operations: anyKeyOf('eventually', 'promisesRecovery'),
     ...needing('client', keysOfProgram),
     processes: anyKeyOf('command', 'process'),
     changeQuorums: anyKeyOf('quorums', 'roles'),

@@ -176,8 +176,11 @@ export type RoleData = Readonly<{
   clients?: boolean;
   /** The roles that have to be ready before it starts for the first time. */
   after?: readonly string[];
-  /** With `always`, a node that exits is started again after a second, and its exit is no violation (default: `never`). */
-  restart?: 'always' | 'never';
+  /**
+   * With `always`, a node that exits is started again after a second, and its exit is no violation. `on-failure` leaves out status 0
+   * (default: `never`).
+   */
+  restart?: 'always' | 'on-failure' | 'never';
   /** Its port in a container. With `none` it does not listen, and is ready as soon as it runs. */
   port?: 'none' | number;
   /** How many of its nodes have to be up and connected for the system to serve clients (default: all). */
@@ -272,6 +275,7 @@ export type YamlDefinition = DefinitionData &
             key?: string;
             value?: unknown;
             read?: boolean;
+            statusBelow?: number;
             weight?: number;
           }>
       >
@@ -312,7 +316,7 @@ export type YamlDefinition = DefinitionData &
           count?: number;
           clients?: boolean;
           after?: readonly string[];
-          restart?: 'always' | 'never';
+          restart?: 'always' | 'on-failure' | 'never';
           port?: 'none' | number;
           needs?: 'majority' | number;
           faults?: readonly string[];
@@ -359,5 +363,6 @@ export type YamlProbe =
       port?: string;
       headers?: Readonly<Record<string, string>>;
       status?: readonly number[];
+      statusBelow?: number;
       part?: string;
     }>;

@@ -13,8 +13,8 @@ export const roleData: is.Shape = {
   clients: optional(flag, 'Whether the clients of the workload go to its nodes. At least one role needs it.'),
   after: optional(list(text), 'The roles that have to be ready before it starts for the first time.'),
   restart: optional(
-    word('always', 'never'),
-    'With `always`, a node that exits is started again after a second, and its exit is no violation (default: `never`).',
+    word('always', 'on-failure', 'never'),
+    'With `always`, a node that exits is started again after a second, and its exit is no violation. `on-failure` leaves out status 0 (default: `never`).',
   ),
   port: optional(
     wholeNumber(1, 65_535, 'none'),

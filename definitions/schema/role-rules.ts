@@ -36,7 +36,7 @@ const keysOfEqualNodes: Readonly<Record<string, string>> = {
 };
 
 /** The name of a role is a target of faults, and a placeholder. */
-const takenNames: readonly string[] = [
+export const takenNames: readonly string[] = [
   ...targetWords,
   ...'zone clients node nodes peers index number host address port data file occasion other history workload'.split(
     ' ',

@@ -41,6 +41,7 @@ const probeKeys = {
     list(wholeNumber(200, 599), 1),
     'The statuses that mean yes, if the body of the answer does not matter.',
   ),
+  statusBelow: optional(wholeNumber(300, 500), 'Each status below this one means yes.'),
   part: optional(text, 'A part of the answer to `command` or `ask`, such as `role == primary`.'),
 };
 const probe = is.noted(either(text, fields(probeKeys)), { label: 'probe', tsType: 'YamlProbe' });
@@ -53,6 +54,10 @@ const operationKeys = {
     'The value that the program gets: a text, a list or a map, with placeholders.',
   ),
   read: optional(is.flag, 'Whether it has no effect, so that each error is a definite failure (default: false).'),
+  statusBelow: optional(
+    wholeNumber(300, 500),
+    'For a read: each status below this one is a success, also a redirect out of the system. The status is the answer.',
+  ),
   weight: optional(wholeNumber(1, 1000), 'How often it is chosen, relative to the others (default: 1).'),
 };
 const eventuallyKeys = {
@@ -207,7 +212,7 @@ const topKeys: is.Shape = {
   ),
   operations: optional(
     byName(either(text, fields(operationKeys)), '{ pay: "POST /pay/{unique}" }', /^[A-Za-z][\w-]*$/),
-    'The operations of your own workload, with `{unique}`, `{shared}` and `{random:1-9}`. They need `eventually`.',
+    'The operations of your own workload, with `{unique}`, `{shared}` and `{random:1-9}`. They need `eventually` or `promisesRecovery`.',
   ),
   eventually: optional(
     either(text, fields(eventuallyKeys)),

@@ -32,6 +32,16 @@ export type SentRequest = Readonly<{ kind: RequestKind; to: string; isPassedOn: 
 type Request = Omit<HttpRequest, 'host' | 'port'>;
 type Destination = Pick<HttpRequest, 'host' | 'port' | 'target'>;
 
+/** A redirect that leaves the cluster, and is not followed. */
+export class RedirectedAway extends DefiniteFailure {
+  readonly redirect: number;
+
+  constructor(location: string, redirect: number) {
+    super(`redirected to "${location}", which is not a node of the cluster`);
+    this.redirect = redirect;
+  }
+}
+
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
 const redirectsMax = 5;
 const sharedSocketsMax = 16;
@@ -57,7 +67,7 @@ export class HttpSender {
 
   /**
    * The last answer. `beginsAtHome`: the client's own node is asked first, even if another one has taken its last writes.
-   * @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster
+   * @throws NotConnected; RedirectedAway
    */
   async send(
     request: Request,
@@ -120,7 +130,7 @@ export class HttpSender {
       const mayBePerformed = kind === 'write' && (status === 303 || (status === 302 && !isToLeader));
       if (mayBePerformed || redirect === redirectsMax || (kind === 'own' && (isElsewhere || next === null)))
         return answer;
-      if (next === null) throw new DefiniteFailure(`redirected to "${location}", which is not a node of the cluster`);
+      if (next === null) throw new RedirectedAway(location, status);
       place = next;
     }
   }

@@ -19,7 +19,7 @@ import { givenValues } from './drawn-values.ts';
 import type { HttpLeases, LeaseRequests } from './http-leases.ts';
 import { type HttpLog, performOnLog } from './http-log.ts';
 import type { HttpRoutes } from './http-routes.ts';
-import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
+import { type HttpRules, HttpSender, RedirectedAway, type RequestKind } from './http-sender.ts';
 import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
 import { contentType, type RequestLine } from './request-line.ts';
 import { filled, type Placeholders } from './template.ts';
@@ -44,7 +44,7 @@ export type HttpRequests = Readonly<{
   leases?: HttpLeases | null;
 }>;
 
-type OwnRequest = Readonly<{ line: RequestLine; isRead: boolean }>;
+type OwnRequest = Readonly<{ line: RequestLine; isRead: boolean; statusBelow?: number | undefined }>;
 
 /** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
 export type HttpCluster = { readonly routes: HttpRoutes; usualTraits: ReadonlySet<string> | null };
@@ -163,13 +163,25 @@ export class HttpSession implements WitnessedSession {
   }
 
   /** Only the user's check knows what an answer promises, so status 202 is a success too. */
-  async #performOwn({ line, isRead }: OwnRequest, values: Placeholders): Promise<unknown> {
+  async #performOwn({ line, isRead, statusBelow }: OwnRequest, values: Placeholders): Promise<unknown> {
+    if (statusBelow !== undefined) return this.#status(line, values, statusBelow);
     const given = await this.#send(line, values, isRead ? 'read' : 'write');
     if (isRead && this.#isMissing(given, null)) return null;
     if (given.status === acceptedOnly && !isRead) this.#meaning = 'accepted';
     const answer = this.#accepted(given.status === acceptedOnly ? { ...given, status: 200 } : given, line);
     if (line.expected !== null) this.#confirm(answer, line, values);
     return literalIn(answer, line.part ?? wholeBody);
+  }
+
+  /** The status of a read for which each one below `limit` is a success. */
+  async #status(line: RequestLine, values: Placeholders, limit: number): Promise<number> {
+    try {
+      const answer = await this.#send(line, values, 'read');
+      return answer.status < limit ? answer.status : this.#accepted(answer, line).status;
+    } catch (error) {
+      if (error instanceof RedirectedAway && error.redirect < limit) return error.redirect;
+      throw error;
+    }
   }
 
   /** Returns an answer without a value if the key does not exist. */

@@ -59,6 +59,10 @@ test.each<readonly [string, Answer, unknown]>([
   ['"POST /{unique} -> id == {unique}"', [200, { id: 7 }], 7],
   ['"POST /{unique} -> id == {unique}"', [200, { id: 8 }], 'info'],
   ['{ request: GET /, read: true }', [404, ''], null],
+  ['{ request: GET /, read: true, statusBelow: 500 }', [401, 'no'], 401],
+  ['{ request: GET /, read: true, statusBelow: 500 }', [302, '', { Location: 'https://127.0.0.1/' }], 302],
+  ['{ request: GET /, read: true, statusBelow: 500 }', [502, ''], 'info'],
+  ['{ request: GET /, read: true, statusBelow: 400 }', [404, ''], 'info'],
 ])('%s with the answer %j gives %j', async (operation, answer, result) => {
   expect(await performed(operation, () => answer)).toMatchObject({ result });
 });
@@ -88,11 +92,14 @@ test.each([
   ['a: { value: 1 }', 'or the key "client"'],
   ['a: { value: {unique} }', 'quotes'],
   ['a: { request: POST /, key: k }', 'are for a client program'],
+  ['a: { request: POST /, statusBelow: 500 }', 'needs "read: true"'],
   ['a: POST /, b: {}', 'either all operations are requests'],
 ])('the operations { %s } are refused', (operations, message) => {
   expect(() => load(operations)).toThrow(message);
 });
 
-test('operations without a check are refused', () => {
-  expect(() => loadText(['process: run', 'operations: { a: POST /a }'])).toThrow('need a check');
+test('operations without a check are refused, unless recovery is promised', () => {
+  const lines = ['process: run', 'operations: { a: POST /a }'];
+  expect(() => loadText(lines)).toThrow('need a check');
+  expect(loadText([...lines, 'promisesRecovery: true']).finalCheck).toBeUndefined();
 });

@@ -31,16 +31,22 @@ export function operationsField(
   const place = file.at('operations');
   const all = Object.entries(keys.operations).map(([f, written]) => {
     const given: Given = typeof written === 'string' ? { request: written } : written;
-    const { read: isRead = false, weight = 1 } = given;
+    const { read: isRead = false, weight = 1, statusBelow } = given;
     const { line, next } = (given.request === undefined ? toProgram : asRequest)(f, given, place.at(f), clients);
     if (keys.deduplicates === true && !isRead && line !== null && !/\{(requestId|unique)/.test(JSON.stringify(line)))
       throw place.at(f).error('"deduplicates" needs {requestId} or {unique} in each request that is no read; add it.');
-    return { f, isRead, weight, line, next };
+    if (statusBelow !== undefined && (!isRead || line?.part !== null))
+      throw place
+        .at(f, 'statusBelow')
+        .error('"statusBelow" needs "read: true", and a request without "->"; remove it.');
+    return { f, isRead, weight, statusBelow, line, next };
   });
   if (all.length === 0) throw place.error('"operations" is empty; add one, such as "pay: POST /pay/{unique}".');
-  if (keys.eventually === undefined)
-    throw place.error('"operations" need a check; add one, such as "eventually: python3 check.py {history}".');
-  const requests = all.flatMap(({ f, line, isRead }) => (line === null ? [] : { f, line, isRead }));
+  if (keys.eventually === undefined && keys.promisesRecovery !== true)
+    throw place.error(
+      '"operations" need a check; add one, such as "eventually: python3 check.py {history}", or "promisesRecovery: true" to test only for crashes and recovery.',
+    );
+  const requests = all.flatMap(({ line, ...one }) => (line === null ? [] : { ...one, line }));
   if (requests.length > 0 && requests.length < all.length)
     throw place.error('either all operations are requests, or all go to the client program; choose one of them.');
   const [first] = requests;
@@ -52,10 +58,14 @@ export function operationsField(
   if (open === undefined)
     throw place.error('an operation without "request" goes to the client program; add "request", or the key "client".');
   const deck = all.flatMap((one) => Array.from({ length: one.weight }, () => one));
-  const rulesOf = (isRead: boolean): OperationRules => ({ access: isRead ? 'read' : 'write', records: 'response' });
+  const rulesOf = ({ isRead, line }: (typeof all)[number]): OperationRules => ({
+    access: isRead ? 'read' : 'write',
+    records: 'response',
+    ...(isRead && line !== null && { request: `${line.method} ${line.target.replace(/\?.*/, '')}` }),
+  });
   const workload: WorkloadDefinition = {
     next: (number, rng) => rng.pick(deck).next(number, rng),
-    operations: Object.fromEntries(all.map(({ f, isRead }) => [f, rulesOf(isRead)])),
+    operations: Object.fromEntries(all.map((one) => [one.f, rulesOf(one)])),
     check: checkByCommand,
   };
   return { workloads: { [ownWorkloadName]: open }, customWorkloads: { [ownWorkloadName]: workload } };

@@ -35,6 +35,7 @@ type Given = Exclude<YamlProbe, string>;
 type Context = Clients & Readonly<{ name: ProbeName; place: YamlValue; source: YamlSource }>;
 
 const kinds = ['request', 'command', 'ask'] as const;
+const statusKeys = ['status', 'statusBelow'] as const;
 const serverError = 500;
 
 /** Reads the value of the key `name`. @throws UsageError */
@@ -48,7 +49,7 @@ export function probeOf(name: ProbeName, written: YamlProbe, source: YamlSource,
   const [kind, ...more] = kinds.filter((one) => given[one] !== undefined);
   if (kind === undefined || more.length > 0)
     throw place.error(`"${name}" needs exactly one of "request", "command" and "ask".`);
-  const stray = (['headers', 'port', 'status'] as const).find((key) => given[key] !== undefined);
+  const stray = (['headers', 'port', ...statusKeys] as const).find((key) => given[key] !== undefined);
   if (kind !== 'request' && stray !== undefined)
     throw place.at(stray).error(`"${stray}" has no effect without "request"; remove it.`);
   const context = { ...clients, name, place, source };
@@ -56,13 +57,17 @@ export function probeOf(name: ProbeName, written: YamlProbe, source: YamlSource,
     kind === 'request'
       ? requestProbe(given, context)
       : { ...partOf(given, context), ask: (kind === 'command' ? commandAsker : programAsker)(given, context) };
-  if (!isYesOrNo(name) && (probe.expected ?? given.status) !== undefined)
-    throw place.error(`"${probe.expected === null ? 'status' : '=='}" has no effect here; remove it.`);
+  const yes = probe.expected === null ? statusKeys.find((key) => given[key] !== undefined) : '==';
+  if (!isYesOrNo(name) && yes !== undefined) throw place.error(`"${yes}" has no effect here; remove it.`);
   return { kind, ...probe };
 }
 
 function requestProbe(given: Given, { name, place, source: { keys }, http }: Context): Omit<Probe, 'kind'> {
-  const { request = '', headers = {}, port, status } = given;
+  const { request = '', headers = {}, port, statusBelow } = given;
+  const status =
+    statusBelow === undefined
+      ? given.status
+      : [...Array.from({ length: statusBelow }, (_, code) => code), ...(given.status ?? [])];
   if (given.part !== undefined) throw place.at('part').error('a request names its part after "->"; move it there.');
   const ports = Object.keys(keys.ports ?? {});
   if (port !== undefined && !ports.includes(port)) {

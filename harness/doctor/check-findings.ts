@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { checkByCommand } from '#workloads';
-import { finalChecker } from '../judge/judge-final-check.ts';
+import { finalChecker, noDataText } from '../judge/judge-final-check.ts';
 import { restartSentence } from '../judge/node-exits.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import type { CutOutcome } from './cut-request.ts';
@@ -40,10 +40,15 @@ export function operationFindings(ops: readonly Op[]): readonly CheckFinding[] {
 export function answersFinding({
   verdicts: [history],
   ops,
-}: Pick<RunFacts, 'verdicts' | 'ops'>): readonly CheckFinding[] {
+  checksNoData = false,
+}: Pick<RunFacts, 'verdicts' | 'ops' | 'checksNoData'>): readonly CheckFinding[] {
   const { verdict } = history ?? {};
   if (verdict?.kind === 'valid' && 'model' in verdict && verdict.model === checkByCommand)
-    return [good(`answers: ${ops.ok} operations succeeded, and only "${finalChecker}" judges them`)];
+    return [
+      good(
+        `answers: ${ops.ok} operations succeeded${checksNoData ? `; ${noDataText}` : `, and only "${finalChecker}" judges them`}`,
+      ),
+    ];
   if (verdict?.kind === 'valid')
     return [good(`answers: ${ops.ok} successful operations are consistent, in a run of their own`)];
   if (verdict?.kind !== 'unknown') return [];

@@ -8,8 +8,14 @@
 
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, assertionRecords, withAssertionVariables } from './assertion-files.ts';
+export { buildOf } from './compose/built-images.ts';
+export { type ComposeFile, type ComposeService, instancesOf } from './compose/compose-file.ts';
 export type { FoundNode } from './compose/external-node-names.ts';
 export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';
+export { mountOf } from './compose/mounts.ts';
+export { listedPorts } from './compose/ports.ts';
+export { imageOrigin } from './compose/project-nodes.ts';
+export { readProject, type UserProject } from './compose/read-project.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentFile, consentVariable, rememberConsent } from './docker/controller/consent.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';
@@ -26,9 +32,11 @@ export {
   workingPacketFilter,
 } from './docker/index.ts';
 export { exitText, mayFailMappedFiles } from './exit.ts';
+export { imageSettings } from './images/image-settings.ts';
 export { OutsideOfCluster } from './kubernetes/index.ts';
 export { clusterOptions } from './kubernetes/pod-api.ts';
 export { keepFailingRun } from './kubernetes/remote-pod-api.ts';
 export { hasProc, runDirectories } from './left-overs/index.ts';
 export { NodeFiles } from './node-files.ts';
+export { restartRule, serviceSettings } from './simulated/compose-settings.ts';
 export { endIdleSupervisors, missingSupervision, SupervisedEnvironment } from './simulated/index.ts';

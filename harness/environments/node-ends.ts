@@ -23,6 +23,7 @@ export type EndsParts = Readonly<{
   allowedExits: readonly number[];
   /** As in `Role`. */
   restarts: boolean;
+  restartsOnlyOnFailure: boolean;
   /** The faults under which the node may stop with an error. */
   excuses(): readonly Fault[];
   isClosed(): boolean;
@@ -46,7 +47,7 @@ export class NodeEnds {
       askedEnd === 'none' &&
       exit !== undefined &&
       'code' in exit &&
-      (this.#parts.allowedExits.includes(exit.code) || (this.#parts.restarts && isOwnStatus(exit.code))) &&
+      (this.#parts.allowedExits.includes(exit.code) || this.#restartsAfter(exit.code)) &&
       this.#parts.excuses().length === 0
     );
   }
@@ -59,7 +60,7 @@ export class NodeEnds {
     const isClosed = this.#parts.isClosed();
     if (isClosed || exit === undefined) return isClosed || excuses.length > 0;
     // It may have exited just before a kill.
-    if (this.#parts.restarts && 'code' in exit && isOwnStatus(exit.code)) return true;
+    if ('code' in exit && this.#restartsAfter(exit.code)) return true;
     if (isExcusedEnd(excuses, exit) && !(await isCrashOfMember(excuses, exit, () => log.tail()))) return true;
     return isAskedEnd(askedEnd, exit, stopCodes);
   }
@@ -77,5 +78,9 @@ export class NodeEnds {
     const { node, log } = this.#parts;
     const logTail = await log.tail();
     this.#parts.onUnexpectedExit({ node, ...end, ...(recovery !== null && { startsAfter: recovery }), logTail });
+  }
+
+  #restartsAfter(code: number): boolean {
+    return this.#parts.restarts && isOwnStatus(code) && !(code === 0 && this.#parts.restartsOnlyOnFailure);
   }
 }

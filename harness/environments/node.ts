@@ -87,6 +87,7 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
       stopCodes: parts.system.stopCodes,
       allowedExits,
       restarts: this.#restarts,
+      restartsOnlyOnFailure: this.role?.restartsOnlyOnFailure === true,
       excuses: () => [...this.#excuses, ...this.upkeep.excuses],
       isClosed: () => this.#isClosed,
       onUnexpectedExit: (end) => parts.onUnexpectedExit(end),

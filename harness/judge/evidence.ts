@@ -15,7 +15,9 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     ...faultKinds.filter(wasReached).map((kind) => faultSentence(kind, facts)),
     ...(dense === undefined || windows.length < 2
       ? []
-      : [`${dense.writes} writes were acknowledged between the first fault and the last.`]),
+      : [
+          `${dense.writes} ${facts.checksNoData === true ? 'operations succeeded' : 'writes were acknowledged'} between the first fault and the last.`,
+        ]),
   ];
   if (faultKinds.includes('link')) sentences.push(`Link faults hit ${facts.linkUnit ?? 'messages'} between the nodes.`);
   if (clocks !== null && clocks.leaseReads !== null) {

@@ -11,6 +11,9 @@ import { messageWords } from './stable-words.ts';
 /** The name of the check in reports and fingerprints. */
 export const finalChecker = 'eventually';
 
+/** The limit of a run whose operations have no check, as a part of a sentence. */
+export const noDataText: string = `without "${finalChecker}", no data was checked`;
+
 /** Why a check has never been seen to fail, as a part of a sentence. */
 export const vainSabotage = 'it also passed with an invented operation, disowned ones and lost data';
 

@@ -28,6 +28,11 @@ export function stoppedRolesIn(facts: RunFacts): readonly string[] {
 
 /** Another run may still show these roles at work. */
 export function unprovedRolesIn(facts: RunFacts): readonly Shortfall[] {
+  return facts.checksNoData === true ? [] : unusedRolesIn(facts);
+}
+
+/** A check of data may pass because such a role has done nothing. Without that check, the role is only named as untested. */
+export function unusedRolesIn(facts: RunFacts): readonly Shortfall[] {
   return rolesWith('never', facts).map((role) => ({
     subject: roleSubject(role),
     sentence: `${neverText(role)}, so it was not tested`,
@@ -35,7 +40,10 @@ export function unprovedRolesIn(facts: RunFacts): readonly Shortfall[] {
 }
 
 export function quietRolesIn(facts: RunFacts): readonly string[] {
-  return rolesWith('quiet', facts).map((role) => `${neverText(role)}, which may be right for a standby`);
+  return [
+    ...rolesWith('quiet', facts).map((role) => `${neverText(role)}, which may be right for a standby`),
+    ...(facts.checksNoData === true ? unusedRolesIn(facts).map(({ sentence }) => sentence) : []),
+  ];
 }
 
 /** The exit of a node may be the reason why others have nothing to do. */

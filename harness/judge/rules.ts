@@ -33,6 +33,7 @@ const rules = {
   noWrite: { row: 'no write after all faults', family: 'stuck' },
   lostOperation: { row: 'an operation fails after all faults', family: 'stuck' },
   silentNode: { row: 'silent node after all faults', family: 'stuck' },
+  unreadyRole: { row: 'a role is not ready after all faults', family: 'stuck' },
   noWriteDuringFaults: { row: 'no write during faults', family: 'stuck' },
   messageLoop: { row: 'endless messages', family: 'stuck' },
   lostNode: { row: 'a lost node', isOfHarness: true },

@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import type { Outage } from '../run/failure-streak.ts';
+import { type Outage, recoveryMs } from '../run/failure-streak.ts';
 import { isTimeout, type LostKind } from '../run/operation-kinds.ts';
 import type { RunFacts } from './run-facts.ts';
 
@@ -36,7 +36,9 @@ export function lostKindsIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): re
 
 /** Such as `no send succeeded for 20 s after all faults had ended`. */
 export function lostKindText(kind: LostKind): string {
-  return `no ${kind.name} succeeded ${kind.forMs < 1000 ? 'after all faults had ended' : during(kind)}`;
+  const { name, request, nodes, forMs } = kind;
+  const what = request === undefined ? `no ${name} succeeded` : `${nodes.join(', ')} did not serve ${request}`;
+  return `${what} ${forMs < 1000 ? 'after all faults had ended' : during(kind)}`;
 }
 
 export function lostKindSentence(kind: LostKind, facts: RunFacts): string {
@@ -68,6 +70,13 @@ export function silentNodesIn(facts: RunFacts): readonly string[] {
     (outage) =>
       `${outage.nodes.join()} answered nothing ${during(outage)}: ${failures(outage, 'request')}${lastError(outage)}`,
   );
+}
+
+/** The sentence about a node without clients that fails its `ready` after all faults have ended, if one does. */
+export function unreadyRoleIn(facts: RunFacts): readonly string[] {
+  const { unreadyNode, unreadyMs: forMs = 0 } = facts;
+  if (forMs < recoveryMs || hasStoppedNode(facts)) return [];
+  return [`${unreadyNode} did not pass its check "ready" ${during({ forMs: recoveryMs })}`];
 }
 
 /** The sentence about nodes that pass messages on without end, if they do and it gives the run this verdict. */
@@ -123,7 +132,7 @@ function mayBeOfWrongData(outage: Outage, { verdicts }: RunFacts): boolean {
   return !isTimeout.test(outage.lastError) && verdicts.some(({ verdict }) => verdict.kind === 'invalid');
 }
 
-function during({ forMs }: Outage): string {
+function during({ forMs }: Pick<Outage, 'forMs'>): string {
   return `for ${Math.floor(forMs / 1000)} s after all faults had ended`;
 }
 

@@ -253,6 +253,20 @@ const cases: readonly Case[] = [
     silentText,
   ],
   [
+    'a role is not ready after all faults',
+    { unreadyNode: 'auth', unreadyMs: 20_100 },
+    'invalid',
+    1,
+    'auth did not pass its check "ready" for 20 s after all faults had ended',
+  ],
+  [
+    'a quiet role',
+    { checksNoData: true, roles: [{ role: 'db', work: 'never', failing: [], isSettled: false }] },
+    'valid',
+    0,
+    'the role db never worked with another node, so it was not tested',
+  ],
+  [
     'no write after all faults, which may be no violation',
     { outages: noWrite, hostLoad: 9 },
     'unknown',

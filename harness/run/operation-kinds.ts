@@ -10,7 +10,7 @@ import { isTaking } from './object-access.ts';
  * `few-attempts`, it was not refused for 20 s through each node; `never-worked`, no client had tried it before the faults.
  */
 export type LostKind = Outage &
-  Readonly<{ name: string; f: string; doubt: 'may-fail' | 'few-attempts' | 'never-worked' | null }>;
+  Readonly<{ name: string; f: string; request?: string; doubt: 'may-fail' | 'few-attempts' | 'never-worked' | null }>;
 
 type Kind = {
   readonly name: string;

@@ -35,6 +35,8 @@ export type RunObservations = Readonly<{
   notReady: string | null;
   /** That node. Earlier releases and the built-in simulator name it only in `notReady`. */
   unreadyNode?: string;
+  /** How long the run has waited for it. */
+  unreadyMs?: number;
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   alarms: readonly Readonly<{ node: string; message: string }>[];

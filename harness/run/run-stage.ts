@@ -108,7 +108,9 @@ export class RunStage implements AsyncDisposable {
 
   #tellWrite(op: Op): void {
     const { type, process, node = '', answeredBy = node } = op;
-    if (type !== 'ok' || process === 'nemesis' || keysWritten(this.workload.partOf(process), op).length === 0) return;
+    if (type !== 'ok' || process === 'nemesis') return;
+    const part = this.workload.partOf(process);
+    if (part.onlyReads !== true && keysWritten(part, op).length === 0) return;
     this.writes.emit({ kind: 'write', node: this.plan.nodes.includes(answeredBy) ? answeredBy : node });
   }
 

@@ -8,15 +8,17 @@ import type { RunObservations } from './run-observations.ts';
  * down is a finding, and the run continues.
  */
 export async function waitUntilReady(
-  cluster: Pick<Cluster, 'ready'>,
+  cluster: Pick<Cluster, 'ready' | 'clock'>,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<Pick<RunObservations, 'notReady' | 'unreadyNode'>> {
+): Promise<Pick<RunObservations, 'notReady' | 'unreadyNode' | 'unreadyMs'>> {
+  const startNs = cluster.clock.nowNs();
   try {
     await cluster.ready(timeoutMs, signal);
     return { notReady: null };
   } catch (error) {
-    if (error instanceof NodeNotReady) return { notReady: error.message, unreadyNode: error.node };
+    const unreadyMs = Math.round((cluster.clock.nowNs() - startNs) / 1e6);
+    if (error instanceof NodeNotReady) return { notReady: error.message, unreadyNode: error.node, unreadyMs };
     if (error instanceof OperatingError) return { notReady: error.message };
     throw error;
   }

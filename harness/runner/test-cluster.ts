@@ -186,7 +186,7 @@ async function observeCluster(
 
   observe({ kind: 'phase', phase: 'heal' });
   const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
-  const { notReady, unreadyNode } = await waitUntilReady(
+  const { notReady, ...unready } = await waitUntilReady(
     cluster,
     hasLostNode ? timeouts.convicted.readyMs : readyMs,
     abandon,
@@ -254,7 +254,7 @@ async function observeCluster(
     final,
     ...(finalCheck !== undefined && { finalCheck }),
     notReady,
-    ...(unreadyNode !== undefined && { unreadyNode }),
+    ...unready,
     digests: reports === null ? digests : null,
     ...(Object.keys(records).length > 0 && { records }),
     alarms: watch.alarms(),

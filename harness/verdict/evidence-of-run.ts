@@ -3,9 +3,10 @@ import type { AuditFinding } from '#interfaces';
 import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
 import { faultWindows, nemesisEvent, partsOfWindow } from '../judge/fault-windows.ts';
-import { finalChecker } from '../judge/judge-final-check.ts';
+import { finalChecker, noDataText } from '../judge/judge-final-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { checkComplains, faultSubject, isOfLongRuns } from '../judge/proofs.ts';
+import { unusedRolesIn } from '../judge/role-findings.ts';
 import { type RuleId, ruleOf } from '../judge/rules.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { hasStoppedNode } from '../judge/stuck-cluster.ts';
@@ -16,6 +17,7 @@ import {
   effectSubject,
   failingCheck,
   heldThreads,
+  partSubject,
   subjectsOfFault,
   turnSubject,
 } from './subjects.ts';
@@ -65,6 +67,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
     runs: { ...noEvidence.runs, [outcome]: 1 },
     shown: Object.fromEntries(shown.map((subject) => [subject, 1])),
     wanted: mergedProofs([
+      ...(facts.checksNoData === true && outcome !== 'failed' ? limitsWithoutCheck(facts) : []),
       ...(ofCheck?.noticesSabotage === false ? [chosen(failingCheck, 'it has never been seen to fail')] : []),
       ...(ofCheck?.isSingleUse === true
         ? [chosen(failingCheck, 'it passed, and failed when it was called again')]
@@ -184,6 +187,11 @@ function reachedMuted(ops: readonly Op[], schedule: readonly FaultStep[]): reado
 /** Empty: they are only known when the step is performed. */
 function victimsOf({ plan, aim }: FaultStep): readonly string[] {
   return plan.on === 'nodes' && aim === undefined ? hitNodes(plan.fault) : [];
+}
+
+function limitsWithoutCheck(facts: RunFacts): readonly WantedProof[] {
+  const roles = unusedRolesIn(facts).map(({ subject = '' }) => chosen(subject, 'no operation has reached it'));
+  return [chosen(partSubject('lost or wrong data'), noDataText), ...roles];
 }
 
 function chosen(subject: string, why: string, isHindered = false): WantedProof {

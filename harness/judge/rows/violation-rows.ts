@@ -10,6 +10,7 @@ import {
   stallIn,
   stopDoubt,
   stopIn,
+  unreadyRoleIn,
 } from '../stuck-cluster.ts';
 import type { VerdictRow } from './verdict-row.ts';
 
@@ -53,6 +54,11 @@ export const violationRows: readonly VerdictRow[] = [
     rule: 'silentNode',
     verdict: 'invalid',
     find: (facts) => (recoveryDoubt(facts) === null ? silentNodesIn(facts) : []),
+  },
+  {
+    rule: 'unreadyRole',
+    verdict: 'invalid',
+    find: (facts) => (recoveryDoubt(facts) === null ? unreadyRoleIn(facts) : []),
   },
   {
     rule: 'noWriteDuringFaults',

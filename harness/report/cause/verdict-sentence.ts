@@ -1,4 +1,5 @@
 import type { NamedVerdict } from '#interfaces';
+import { noDataText } from '../../judge/judge-final-check.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { ruleOf } from '../../judge/rules.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
@@ -9,11 +10,11 @@ export function verdictSentence({
   findings,
   facts,
 }: Pick<Judgement, 'verdict' | 'findings'> &
-  Readonly<{ facts: Pick<RunFacts, 'faultKinds' | 'verdicts' | 'simulation'> }>): string {
+  Readonly<{ facts: Pick<RunFacts, 'faultKinds' | 'verdicts' | 'simulation' | 'checksNoData'> }>): string {
   const first = findings.find((finding) => finding.verdict === verdict)?.sentence ?? '';
   switch (verdict) {
     case 'valid': {
-      const end = `${facts.verdicts.map(limitOf).join('')}.`;
+      const end = `${facts.verdicts.map(limitOf).join('')}${facts.checksNoData === true ? `; but ${noDataText}` : ''}.`;
       if (findings.some((one) => ruleOf(one).id === 'onlyIdleCuts'))
         return `all guarantees held; the partitions met no message of the nodes${end}`;
       return facts.faultKinds.length === 0 && !facts.simulation?.holds?.count
