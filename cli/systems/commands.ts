@@ -2,28 +2,29 @@ import type { Command } from 'commander';
 import { type HelpPage, withHelp } from '../help-page.ts';
 import { collected, exampleSystem, storeDefault } from '../help-texts.ts';
 import type { CheckSystemOptions } from './check.ts';
+import type { NewOptions } from './new.ts';
 
 /** Adds the subcommands to `systems`. Without one, it lists the bundled systems. */
 export function addSystems(systems: Command, end: (status: number) => void): void {
   const list = async (): Promise<void> => end(await (await import('./list.ts')).listSystems());
   withHelp(systems, {
     notes: ['Without a command, it lists the bundled systems.'],
-    example: ['systems new my-kv', 'systems new my-shop --roles'],
+    example: ['systems new', 'systems new my-shop --roles'],
   }).action(list);
   withHelp(systems.command('list'), { example: ['systems list'] })
     .description('list the bundled systems')
     .action(list);
-  withHelp(systems.command('new'), { example: ['systems new my-kv'] })
-    .description('create a working example system that you can adapt; with an image if you have a Dockerfile')
-    .argument(
-      '<name>',
-      'name of the system; NAME.yaml and the folder NAME (if it exists: NAME-example) are created here',
-    )
-    .option('--client <kind>', 'http (requests in YAML), program (in any language) or module (JavaScript)', 'http')
-    .option('--roles', 'several different programs, with a workload and a check of their own')
-    .action(async (name: string, { client, roles }: Readonly<{ client: string; roles?: boolean }>) =>
-      end((await import('./new.ts')).newSystem(name, process.cwd(), client, roles)),
-    );
+  withHelp(systems.command('new'), newHelp)
+    .description('write a definition for your Compose file, or else a working example that you can adapt')
+    .argument('[name]', 'name of the system; NAME.yaml is created here (default: that of the Compose project)')
+    .argument('[file]', 'a Compose file, which may also stand alone (default: the one in this folder)')
+    .option('--example', 'write the example store, even if this folder has a Compose file')
+    .option('--client <kind>', 'the example with clients of this kind: http (default), program or module')
+    .option('--roles', 'an example of several different programs, with a workload and a check of their own')
+    .action(async (name: string | undefined, file: string | undefined, options: NewOptions) => {
+      const words = [name, file].filter((word) => word !== undefined);
+      end(await (await import('./new.ts')).newSystem(words, options, process.cwd()));
+    });
   withHelp(systems.command('check'), checkHelp)
     .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')
@@ -40,6 +41,13 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
       end(await (await import('./check.ts')).checkSystemCommand(system, options)),
     );
 }
+
+const newHelp: HelpPage = {
+  notes: [
+    'It replaces no file. An example has its programs in the folder NAME (if that exists: NAME-example), and gets an image if you have a Dockerfile. Its clients are requests in YAML (http), a program in any language, or a module in JavaScript.',
+  ],
+  example: ['systems new', 'systems new deploy/compose.yaml', 'systems new my-kv --example'],
+};
 
 const checkHelp: HelpPage = {
   rare: ['--quorums', '--unsafe-quorums'],

@@ -7,7 +7,7 @@ export async function listSystems(): Promise<number> {
   const rows = await Promise.all(
     Object.entries(knownSystems).map(async ([name, load]) => [name, await describe(load)]),
   );
-  const own = 'Your own: "ballotproof systems new my-kv" writes an example.';
+  const own = 'Your own: "ballotproof systems new" reads your Compose file, or writes an example.';
   process.stdout.write(`${textTable(rows).join('\n')}\n\n${own}\n`);
   return 0;
 }

@@ -1,93 +1,50 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { loadDefinition } from '#systems';
 import { newSystem } from './new.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-'));
+  folder = join(mkdtempSync(join(tmpdir(), 'ballotproof-new-')), 'shop');
+  mkdirSync(folder);
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(join(folder, '..'), { recursive: true }));
 
-function write(path: string): void {
-  mkdirSync(dirname(join(folder, path)), { recursive: true });
-  writeFileSync(join(folder, path), 'mine');
-}
-
+const write = (path: string, text: string): void => writeFileSync(join(folder, path), text);
 const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
+const stack = 'services:\n  web: { image: shop, ports: ["80:80"] }\n';
 
-test('without a Dockerfile, a new system runs as processes', async () => {
-  expect(newSystem('shop-kv', folder)).toBe(0);
-  expect(readdirSync(folder, { recursive: true })).toEqual(['shop-kv', 'shop-kv.yaml', 'shop-kv/server.py']);
-  const { definition } = await loadDefinition(join(folder, 'shop-kv.yaml'));
-  expect([definition.process, definition.dockerfile]).toEqual([expect.any(Function), undefined]);
-  expect(() => newSystem('shop-kv', folder)).toThrow('shop-kv.yaml already exists');
+test('the Compose file of the folder is read with its override file and .env', { tags: ['compose'] }, async () => {
+  write('docker-compose.yml', stack);
+  write(
+    'docker-compose.override.yml',
+    'services:\n  web:\n    environment: { PORT: "${PORT}" }\n    healthcheck: { test: "curl localhost:$$PORT/up" }\n',
+  );
+  write('.env', 'PORT=8123');
+  expect(await newSystem([], {}, folder)).toBe(0);
+  expect(read('shop.yaml')).toMatch(/^compose: .\/docker-compose.yml$[^]*port: 8123[^]*GET \/up/m);
+  write('shop.yaml', 'mine');
+  await expect(newSystem([], {}, folder)).rejects.toThrow('shop.yaml already exists');
+  await expect(newSystem(['compose'], {}, folder)).rejects.toThrow('Compose would take compose.yaml');
+  expect(read('shop.yaml')).toBe('mine');
 });
 
-test.each([
-  ['Dockerfile', 'shop', '"dockerfile: ."'],
-  ['shop/Dockerfile', 'shop-example', '"dockerfile: ./shop"'],
-])('beside %s it also has an image, and its files are in %s', async (own, code, hint) => {
-  write(own);
-  newSystem('shop', folder);
-  const { definition } = await loadDefinition(join(folder, 'shop.yaml'));
-  expect([definition.process, definition.dockerfile]).toEqual([expect.any(Function), join(folder, code)]);
-  expect(readdirSync(join(folder, code))).toEqual(['Dockerfile', 'server.py']);
-  expect(read('shop.yaml')).toContain(hint);
-  expect(read('shop.yaml')).toContain(`python3 ${code}/server.py`);
-  expect(read(own)).toBe('mine');
+test('a Compose file can be named, alone or after a name', { tags: ['compose'] }, async () => {
+  mkdirSync(join(folder, 'deploy'));
+  write('deploy/stack.yml', stack);
+  await newSystem(['deploy/stack.yml'], {}, folder);
+  await newSystem(['other', 'deploy/stack.yml'], {}, folder);
+  for (const file of ['deploy.yaml', 'other.yaml']) expect(read(file)).toContain('compose: ./deploy/stack.yml');
+  await expect(newSystem(['deploy/none.yml'], {}, folder)).rejects.toThrow('there is no Compose file');
 });
 
-test('nothing is written through a link that leads nowhere', () => {
-  symlinkSync('elsewhere.yaml', join(folder, 'shop.yaml'));
-  expect(() => newSystem('shop', folder)).toThrow('shop.yaml already exists');
-  expect(readdirSync(folder)).toEqual(['shop.yaml']);
-});
-
-test('the first line leads editors to the schema, in the project if the package is installed there', () => {
-  const schemaOf = (name: string): string => {
-    newSystem(name, folder);
-    return resolve(folder, /^# yaml-language-server: \$schema=(.+)/.exec(read(`${name}.yaml`))?.[1] ?? '');
-  };
-  expect(schemaOf('one')).toBe(join(import.meta.dirname, '../../schemas/definition.json'));
-  write('node_modules/ballotproof/schemas/definition.json');
-  expect(schemaOf('other')).toBe(join(folder, 'node_modules/ballotproof/schemas/definition.json'));
-});
-
-test.each([
-  ['http', 'shop.yaml', ['server.py']],
-  ['program', 'shop.yaml', ['client.py', 'server.py']],
-  ['module', 'shop.mjs', ['server.py']],
-])('--client %s writes %s, which promises recovery', async (client, file, programs) => {
-  newSystem('shop', folder, client);
-  expect(readdirSync(join(folder, 'shop'))).toEqual(programs);
-  const { definition } = await loadDefinition(join(folder, file));
-  expect(definition).toMatchObject({ promisesRecovery: true, workloads: { register: expect.any(Function) } });
-  expect(definition.dockerfile).toBeUndefined();
-  expect(read(file)).toContain('CHANGE: the command of a node');
-  expect(read(file)).not.toContain('my-kv');
-});
-
-test('a module also gets an image beside a Dockerfile', async () => {
-  write('Dockerfile');
-  newSystem('shop', folder, 'module');
-  expect((await loadDefinition(join(folder, 'shop.mjs'))).definition.dockerfile).toBe(join(folder, 'shop'));
-});
-
-test('--roles writes a service with workers, and each program that it names', async () => {
-  expect(() => newSystem('shop', folder, 'module', true)).toThrow('--roles and --client module cannot be combined');
-  newSystem('shop', folder, 'http', true);
-  const { definition } = await loadDefinition(join(folder, 'shop.yaml'));
-  expect(Object.keys(definition.roles ?? {})).toEqual(['api', 'worker']);
-  expect(
-    read('shop.yaml')
-      .match(/(?<=shop\/)\w+\.py/g)
-      ?.toSorted(),
-  ).toEqual(readdirSync(join(folder, 'shop')));
-});
-
-test('an invalid name is rejected', () => {
-  expect(() => newSystem('../elsewhere', folder)).toThrow('is not a valid system name');
+test('a folder without a Compose file gets the example, and so does one of its flags', async () => {
+  await newSystem([], {}, folder);
+  write('compose.yaml', stack);
+  await newSystem(['a.yaml'], { example: true }, folder);
+  await newSystem(['b'], { roles: true }, folder);
+  await newSystem(['c'], { client: 'http' }, folder);
+  expect(readdirSync(folder).join(' ')).toBe('a a.yaml b b.yaml c c.yaml compose.yaml my-kv my-kv.yaml');
+  await expect(newSystem(['compose.yaml'], { example: true }, folder)).rejects.toThrow('reads no Compose file');
 });

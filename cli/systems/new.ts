@@ -1,136 +1,32 @@
-import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { errorMessage, oneOf, packageRoot, UsageError } from '#foundation';
+import { statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { fileTextOrNull, UsageError } from '#foundation';
+import { composeNames, newFromCompose } from './compose/new-from-compose.ts';
+import { newExample } from './new-example.ts';
 
-const examples = fileURLToPath(new URL('examples/systems', packageRoot));
-
-/** `code`: the folder of the example's programs. `ownImage`: the folder of the user's Dockerfile, if there is one. */
-type Example = Readonly<{ code: string; ownImage: string | undefined; hasProgram: boolean }>;
+export type NewOptions = Readonly<{ example?: boolean; client?: string; roles?: boolean }>;
 
 /**
- * Writes the definition of a small key-value store, and the store itself, into `folder`. It runs as processes, and also in containers if
- * the user has a Dockerfile. `client`: the value of `--client`. With `hasRoles` it writes a service with workers instead.
- * Replaces no file. @throws UsageError
+ * Writes a definition into `folder`: for the Compose file that `words` name or that the folder has, or else for an example. `words`: a name,
+ * a Compose file, both or none. Replaces no file. @throws UsageError
  */
-export function newSystem(given: string, folder: string, client = 'http', hasRoles = false): number {
-  const kind = oneOf('--client', client, ['http', 'program', 'module']);
-  if (hasRoles && kind !== 'http')
-    throw new UsageError(`--roles and --client ${kind} cannot be combined; the example with roles has HTTP clients.`);
-  const name = given.replace(kind === 'module' ? /\.mjs$/ : /\.ya?ml$/i, '');
-  if (!/^[a-z\d][\w-]*$/i.test(name)) {
-    const remedy = /\.[cm]?[jt]s$/.test(given)
-      ? 'for a module, write the name without an extension, and add --client module.'
-      : 'use letters, digits and "-", such as "my-kv".';
-    throw new UsageError(`"${given}" is not a valid system name; ${remedy}`);
-  }
-  const isTaken = (path: string): boolean => lstatSync(join(folder, path), { throwIfNoEntry: false }) !== undefined;
-  const code = isTaken(name) ? `${name}-example` : name;
-  const file = `${name}.${kind === 'module' ? 'mjs' : 'yaml'}`;
-  const taken = [file, code].find(isTaken);
-  if (taken !== undefined) throw new UsageError(`${taken} already exists; choose another name, or remove it.`);
-  const ownImage = [`./${name}`, '.'].find((path) => existsSync(join(folder, path, 'Dockerfile')));
-  const example = { code, ownImage, hasProgram: kind === 'program' };
-  const schema = schemaPath(folder);
-  const programs = hasRoles ? rolePrograms() : storePrograms(example);
-  const definition = hasRoles
-    ? rolesText(example, schema)
-    : kind === 'module'
-      ? moduleText(example)
-      : yamlText(example, schema);
-  try {
-    mkdirSync(join(folder, code));
-    for (const [path, text] of Object.entries(programs)) writeFileSync(join(folder, code, path), text);
-    writeFileSync(join(folder, file), definition, { flag: 'wx' });
-  } catch (error) {
-    throw new UsageError(`the example cannot be written (${errorMessage(error)}); run this in another folder.`);
-  }
-  process.stdout.write(`${file} describes an example system, and ${code}/ contains its files: ${Object.keys(programs).join(', ')}. It needs python3.
-Try it, then replace the parts that are marked with CHANGE:
-  npx ballotproof systems check ./${file} --environment sim
-  npx ballotproof hunt --system ./${file} --environment sim --time-limit 2m
-The simulator needs Linux. Without --environment sim, both commands start real nodes.
-`);
-  return 0;
+export async function newSystem(words: readonly string[], options: NewOptions, folder: string): Promise<number> {
+  const { example = false, client, roles = false } = options;
+  const file = words.find((word) => isComposeFile(word, folder)) ?? words[1];
+  const name = words.find((word) => word !== file);
+  const flag = example ? '--example' : roles ? '--roles' : client === undefined ? null : '--client';
+  if (flag !== null && file !== undefined)
+    throw new UsageError(`${flag} writes an example, and reads no Compose file; leave out one of the two.`);
+  const isFile = (path: string): boolean => statSync(join(folder, path), { throwIfNoEntry: false })?.isFile() === true;
+  const found = flag === null ? (file ?? composeNames.find(isFile)) : undefined;
+  if (found !== undefined) return newFromCompose(resolve(folder, found), name, folder);
+  return newExample(name ?? (roles ? 'my-shop' : 'my-kv'), folder, client, roles);
 }
 
-function storePrograms({ hasProgram, ownImage }: Example): Readonly<Record<string, string>> {
-  return {
-    'server.py': exampleText('my-kv/server.py'),
-    ...(hasProgram && { 'client.py': exampleText('client.py') }),
-    ...(ownImage !== undefined && { Dockerfile: exampleText('my-kv/Dockerfile') }),
-  };
-}
-
-function rolePrograms(): Readonly<Record<string, string>> {
-  const names = ['init.py', 'api.py', 'worker.py', 'check.py'];
-  return Object.fromEntries(names.map((name) => [name, exampleText(`my-jobs/${name}`)]));
-}
-
-function rolesText({ code }: Example, schema: string): string {
-  return `# yaml-language-server: $schema=${schema}
-# A system for Ballotproof to test. In its package, docs/roles.md explains this file, and docs/reference.md has all keys.
-${exampleText('my-jobs.yaml').replaceAll('my-jobs', code)}`;
-}
-
-const notes = {
-  process: 'CHANGE: the command of a node. It listens on the port, and keeps its files in the data folder.',
-  recovery: 'A system that serves no clients 20 s after the last fault is invalid.',
-  power: 'If your system promises that acknowledged writes survive a power failure, let hunts test that:',
-} as const;
-
-/** The keys for containers name the example's image, because the command and the port of the user's image are unknown. */
-function yamlText({ code, ownImage, hasProgram }: Example, schema: string): string {
-  const partsOf = (file: string): readonly string[] =>
-    exampleText(file)
-      .replaceAll('my-kv', code)
-      .split(/(?=register:)/);
-  const [image] = partsOf('my-kv.yaml');
-  const [process, register] = partsOf('my-kv-process.yaml');
-  const clients = hasProgram
-    ? `# A program in any language; docs/client-programs.md has its protocol.\nclient: python3 ${code}/client.py {address} {port}\n`
-    : `# CHANGE: the requests of the clients. "cas" is optional.\n${register}`;
-  return `# yaml-language-server: $schema=${schema}
-# A system for Ballotproof to test. In its package, docs/reference.md has all keys, and docs/definitions.md the placeholders.
-${ownImage === undefined ? '' : `# ${imageNote(ownImage)}\n${image}`}# ${notes.process}
-${process}${clients}# ${notes.recovery}
-promisesRecovery: true
-# ${notes.power}
-# hunt: { faults: [power] }
-`;
-}
-
-function moduleText({ code, ownImage }: Example): string {
-  const image = /^ {2}dockerfile:.*\n {2}command:.*\n/m;
-  const example = exampleText('my-kv.mjs')
-    .replaceAll('my-kv', code)
-    .replace('  nodes: 3,\n', '')
-    .replace(image, (keys) => (ownImage === undefined ? '' : `  // ${imageNote(ownImage)}\n${keys}`))
-    .replace('  process:', `  // ${notes.process}\n$&`)
-    .replace('  ready:', '  // CHANGE: whether a node serves clients.\n$&')
-    .replace(
-      '  workloads:',
-      '  // CHANGE: a client for each workload. Remove those that your system does not have.\n$&',
-    )
-    .replace(
-      /^\}\);$/m,
-      `  // ${notes.recovery}\n  promisesRecovery: true,\n  // ${notes.power}\n  // hunt: { faults: ['power'] },\n$&`,
-    );
-  return `// A system for Ballotproof to test. In its package, docs/modules.md explains this file, and docs/reference.md has all keys.\n${example}`;
-}
-
-function imageNote(ownImage: string): string {
-  return `CHANGE: for your own image, write "dockerfile: ${ownImage}", and its command and port.`;
-}
-
-function exampleText(file: string): string {
-  return readFileSync(join(examples, file), 'utf8');
-}
-
-/** Prefers the link in `node_modules`, because with pnpm the real path changes with each version. */
-function schemaPath(folder: string): string {
-  const schema = 'schemas/definition.json';
-  const installed = `./node_modules/ballotproof/${schema}`;
-  if (existsSync(join(folder, installed))) return installed;
-  return relative(realpathSync(folder), fileURLToPath(new URL(schema, packageRoot)));
+/** The name of a system may end in `.yaml` too. */
+function isComposeFile(word: string, folder: string): boolean {
+  if (!/\.ya?ml$/i.test(word)) return false;
+  if (word !== basename(word) || composeNames.includes(word)) return true;
+  const text = fileTextOrNull(join(folder, word)) ?? '';
+  return /^(?:services|include):|"services"\s*:/m.test(text) && !/^(?:compose|containers):/m.test(text);
 }

@@ -1,0 +1,51 @@
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { newSystem } from './new.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-hunt-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => void vi.unstubAllEnvs());
+cpSync(join(import.meta.dirname, '../../examples/systems/visits'), folder, { recursive: true });
+
+/** It gets the clients, and sends them all away. */
+const gate = `
+from http.server import BaseHTTPRequestHandler, HTTPServer
+class Gate(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(301)
+        self.send_header("Location", "https://localhost/")
+        self.end_headers()
+HTTPServer(("", 80), Gate).serve_forever()`;
+
+async function hunt(name: string, bug: string): Promise<readonly unknown[]> {
+  vi.stubEnv('BASE', 'ballotproof-base:bookworm');
+  vi.stubEnv('BUG', bug);
+  await newSystem([name], {}, folder);
+  const options = '--environment sim --nemesis kill@counter --seed 1 --seeds 2 --workers 1 --no-explain'.split(' ');
+  const places = ['--system', join(folder, `${name}.yaml`), '--store', join(folder, 'store')];
+  const { status, stdout, stderr } = await startBallotproof('hunt', ...options, ...places).ended;
+  return [status, /^[A-Z]+: .*/m.exec(stdout)?.[0] ?? stderr];
+}
+
+describe('the first hunt of a Compose file', { tags: ['docker', 'compose', 'simulator'] }, () => {
+  test('finds a service that does not come back', async () => {
+    expect(await hunt('broken', 'keeps-connection')).toEqual([
+      1,
+      expect.stringContaining('web did not serve GET /health'),
+    ]);
+  });
+
+  test('also finds it behind a service that only redirects, which passes when the bug is gone', async () => {
+    const build = { context: '.', args: ['BASE'] };
+    const services = { gate: { build, command: ['python3', '-c', gate], ports: ['80:80'], depends_on: ['web'] } };
+    writeFileSync(join(folder, 'compose.override.yaml'), JSON.stringify({ services }));
+    expect(await hunt('hidden', 'keeps-connection')).toEqual([
+      1,
+      expect.stringContaining('web did not pass its check'),
+    ]);
+    expect(await hunt('correct', 'none')).toEqual([0, expect.stringContaining('no data was checked')]);
+  });
+});
