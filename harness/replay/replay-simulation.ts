@@ -7,9 +7,15 @@ import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { tallyOf } from '../lab/tally.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
-import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
+import {
+  changedInputs,
+  differenceLines,
+  missingSecrets,
+  type RunDifference,
+  runDifference,
+} from '../run/run-difference.ts';
 import type { RunFiles } from '../run/run-store.ts';
-import { modelOf, readSimulationRecord, simulationModel } from '../run/simulation-record.ts';
+import { modelOf, readSimulationRecord, secretDigests, simulationModel } from '../run/simulation-record.ts';
 import { readObservations, readPlan } from '../run/stored-run.ts';
 import type { ReplayedPlan } from './replay-plan.ts';
 
@@ -34,6 +40,9 @@ export async function replaySimulation(
   const other = otherArchitecture(files);
   const isComparable = other === null && isWholeSimulation(files);
   const wanted = existsSync(files.results) ? await storedFailure(files) : null;
+  // The nodes may not even start without them.
+  const missing = missingSecrets(readSimulationRecord(files) ?? {}, secretDigests((await open(plan)).system.secrets));
+  if (missing.length > 0) runner.say(`the stored run had the secret ${missing.join(', ')}, which is not set now`);
   using lab = new Laboratory({ runner, store });
   const runs: Attempt[] = [];
   let comparison: Comparison = { difference: null, changed: [] };
@@ -53,10 +62,12 @@ export async function replaySimulation(
   }
   const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
   const isSame = isComparable && runs.length > 0 && comparison.difference === null;
+  const record = readSimulationRecord(files);
+  const mayBeOfOtherVersion = isOfOtherVersion(files) || (record !== null && modelOf(record) !== simulationModel);
   return {
     version: 1,
     verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
-    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: isOfOtherVersion(files) }),
+    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: mayBeOfOtherVersion }),
     tally: tallyOf(runs, wanted),
     runs,
     isSame,
@@ -75,9 +86,9 @@ export function isOfOtherVersion(files: RunFiles): boolean {
   if (record === null) return false;
   // Drawn scenes have replaced the scripted ones, whose choices had a rival.
   if (readPlan(files).schedule.some(({ plan }) => plan.on === 'quorums' && 'rival' in plan.choice)) return true;
-  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules.
-  const isUnchanged = modelOf(record) === 6 || (modelOf(record) === 4 && readPlan(files).when === undefined);
-  return modelOf(record) !== simulationModel && !isUnchanged;
+  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules. Model 8 changed few runs.
+  const isUnchanged = modelOf(record) >= 6 || (modelOf(record) === 4 && readPlan(files).when === undefined);
+  return modelOf(record) > simulationModel || !isUnchanged;
 }
 
 /** `more`: further lines. */
