@@ -28,7 +28,9 @@ export { type MaelstromOptions, maelstromRun } from './maelstrom/maelstrom-run.t
 export { isMaelstromSource } from './maelstrom/node-program.ts';
 export { networkLogName } from './maelstrom/traffic.ts';
 export { definedSystem } from './nodes/defined-system.ts';
+export { foundSecrets } from './nodes/found-secrets.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
+export { projectSources } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { storedSetting } from './nodes/stored-settings.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';

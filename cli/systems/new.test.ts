@@ -19,11 +19,11 @@ test('the Compose file of the folder is read with its override file and .env', {
   write('docker-compose.yml', stack);
   write(
     'docker-compose.override.yml',
-    'services:\n  web:\n    environment: { PORT: "${PORT}" }\n    healthcheck: { test: "curl localhost:$$PORT/up" }\n',
+    'services:\n  web:\n    environment: { PORT: "${PORT}" }\n    healthcheck: { test: "curl localhost:$$PORT/up?x=${CHECK_TOKEN}" }\n',
   );
-  write('.env', 'PORT=8123');
+  write('.env', 'PORT=8123\nCHECK_TOKEN=s3cr3t-value');
   expect(await newSystem([], {}, folder)).toBe(0);
-  expect(read('shop.yaml')).toMatch(/^compose: .\/docker-compose.yml$[^]*port: 8123[^]*GET \/up/m);
+  expect(read('shop.yaml')).toMatch(/^compose: .\/docker-compose.yml$[^]*port: 8123[^]*GET \/up,/m);
   write('shop.yaml', 'mine');
   await expect(newSystem([], {}, folder)).rejects.toThrow('shop.yaml already exists');
   await expect(newSystem(['compose'], {}, folder)).rejects.toThrow('Compose would take compose.yaml');

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { fileTextOrNull, isObject, jsonOrNull, orElse, type Secrets } from '#foundation';
-import { readProject } from '#harness/environments';
+import { type ProjectSource, readProject } from '#harness/environments';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
@@ -56,7 +56,11 @@ export function secretsOfRun(
 export async function composeSources(name: string, definition: SystemDefinition): Promise<SecretSources | undefined> {
   const source = externalNodes(definition);
   if (source === null || !('compose' in source)) return undefined;
-  const taken = readSecrets(name, definition);
+  return projectSources(source, readSecrets(name, definition));
+}
+
+/** The same for a project alone. `taken`: the declared secrets. @throws UsageError */
+export async function projectSources(source: ProjectSource, taken: Settings = {}): Promise<SecretSources> {
   const variablesOf = (paths: readonly string[]): readonly Variable[] =>
     namedVariables(paths.map(smallText).join('\n'), dirname(paths[0] ?? '.'));
   // Compose may quote a value in an error.

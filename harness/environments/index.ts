@@ -11,11 +11,11 @@ export { AssertionFiles, assertionRecords, withAssertionVariables } from './asse
 export { buildOf } from './compose/built-images.ts';
 export { type ComposeFile, type ComposeService, instancesOf } from './compose/compose-file.ts';
 export type { FoundNode } from './compose/external-node-names.ts';
+export { composeRemedy, externalNodeNames, findCompose, readProject } from './compose/index.ts';
 export { mountOf } from './compose/mounts.ts';
 export { listedPorts } from './compose/ports.ts';
 export { imageOrigin } from './compose/project-nodes.ts';
-export type { UserProject } from './compose/read-project.ts';
-export { composeRemedy, externalNodeNames, findCompose, readProject } from './compose/index.ts';
+export type { ProjectSource, UserProject } from './compose/read-project.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentFile, consentVariable, rememberConsent } from './docker/controller/consent.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';

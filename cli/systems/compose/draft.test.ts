@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'ballotproof-draft-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const draft = (services: Services, disabled: Services = {}): Draft =>
-  draftOf({ file: { name: 'shop', services }, disabled, folder, path: 'compose.yaml' });
+  draftOf({ file: { name: 'shop', services }, disabled, path: 'compose.yaml' }, ['s3cr3t-known']);
 const textOf = (one: Draft): string => definitionText(one, { compose: 'compose.yaml', schema: 'schema.json' });
 const groups = (services: Services): readonly string[] =>
   draft(services).roles.map(({ name, services: own }) => `${name}: ${own.join(' ')}`);
@@ -120,11 +120,10 @@ test('a profile is only enabled if the other services give the clients nothing t
 test.each([
   ['http://me:s3cr3t@localhost/up', '/up'],
   ['http://localhost/up?api_key=s3cr3t', '/up'],
-  ['http://localhost/up?x=s3cr3t-of-service', '/up'],
-  ['http://localhost/up/s3cr3t-of-file', '/'],
+  ['http://localhost/up?x=s3cr3t-known', '/up'],
+  ['http://localhost/up/s3cr3t-known', '/'],
 ])('the secret in %s is not written', (url, path) => {
-  saved('.env', 'CHECK_TOKEN="s3cr3t-of-file"');
-  const found = draft({ web: { ...web, environment: { PASSWORD: 's3cr3t-of-service' }, ...checked(url) } });
+  const found = draft({ web: { ...web, ...checked(url) } });
   expect(target(found)).toBe(`web:80${path}`);
   expect(textOf(found)).not.toContain('s3cr3t');
 });

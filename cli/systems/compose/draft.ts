@@ -5,7 +5,6 @@ import { equalServices, stemOf } from './equal-services.ts';
 import { type FirstOperation, firstOperation, healthProbe, type Probe } from './first-operation.ts';
 import { leftOut } from './service-kinds.ts';
 import { type StackService, stackService } from './stack-service.ts';
-import { secretValues } from './written-path.ts';
 
 export type DraftRole = Readonly<{
   name: string;
@@ -28,19 +27,19 @@ export type Draft = Readonly<{
   guesses: readonly string[];
 }>;
 
-export type DraftedProject = Pick<UserProject, 'file' | 'disabled' | 'folder' | 'path'>;
+export type DraftedProject = Pick<UserProject, 'file' | 'disabled' | 'path'>;
 
 const nameLengthMax = 30;
 
-/** The definition for a project. It takes a profile only if the services without one give the clients nothing to ask. @throws UsageError */
-export function draftOf(project: DraftedProject): Draft {
+/** The definition for a project, without its `secrets`. It takes a profile only if the services without one give the clients nothing to ask. @throws UsageError */
+export function draftOf(project: DraftedProject, secrets: readonly string[]): Draft {
   const { file, disabled, path } = project;
   const off = new Set(Object.values(disabled).flatMap(({ profiles = [] }) => profiles));
   // COMPOSE_PROFILES may not be set when the definition is used.
   const on = Object.values(file.services).flatMap(({ profiles = [] }) => profiles.filter((one) => !off.has(one)));
-  const usual = draftWith(project, [...new Set(on)]);
+  const usual = draftWith(project, [...new Set(on)], secrets);
   const others = [...off].toSorted().map((profile): Draft => {
-    const draft = draftWith(project, [...usual.profiles, profile]);
+    const draft = draftWith(project, [...usual.profiles, profile], secrets);
     return { ...draft, guesses: [`the system needs the profile ${profile}.`, ...draft.guesses] };
   });
   const all = [usual, ...others];
@@ -51,7 +50,11 @@ export function draftOf(project: DraftedProject): Draft {
   );
 }
 
-function draftWith({ file: given, disabled, folder }: DraftedProject, profiles: readonly string[]): Draft {
+function draftWith(
+  { file: given, disabled }: DraftedProject,
+  profiles: readonly string[],
+  secrets: readonly string[],
+): Draft {
   const added = Object.entries(disabled).filter(([, own]) => own.profiles?.some((one) => profiles.includes(one)));
   const file = { ...given, services: { ...given.services, ...Object.fromEntries(added) } };
   const names = Object.keys(file.services).toSorted((one, other) => one.localeCompare(other, 'en', { numeric: true }));
@@ -59,7 +62,6 @@ function draftWith({ file: given, disabled, folder }: DraftedProject, profiles: 
   const reasons = all.map((service) => ({ service, reason: leftOut(service, all) }));
   const tested = reasons.flatMap(({ service, reason }) => (reason === null ? service : []));
   const groups = equalServices(tested);
-  const secrets = secretValues(all, folder);
   const operation = firstOperation(
     groups.flatMap((group) => group.slice(0, 1)),
     secrets,

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
+import { foundSecrets, projectSources } from '#definitions';
 import { errorMessage, UsageError, visibleText } from '#foundation';
 import { composeRemedy, findCompose, readProject } from '#harness/environments';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';
@@ -22,12 +23,18 @@ export async function newFromCompose(path: string, given: string | undefined, fo
     throw new UsageError(`Compose would take ${asked} for its own file; choose another name.`);
   if ((await findCompose()) === null)
     throw new UsageError(`${compose} can only be read with Compose. ${composeRemedy} For an example, add --example.`);
-  const project = await readProject({ compose: [path], isList: false }, {});
+  const source = { compose: [path], isList: false };
+  // This reads the project first, and hides secrets in the errors of Compose.
+  const secrets = Object.values(foundSecrets(await projectSources(source))).filter(({ kind }) => kind !== 'public');
+  const project = await readProject(source, {});
   const own = `${project.file.name.replace(/^[_-]+/, '') || 'system'}.yaml`;
   const file = asked ?? (isReadByCompose(own) || own === basename(path) ? own.replace('.', '-system.') : own);
   if (isTaken(folder, file))
     throw new UsageError(`${file} already exists; choose another name, as in "systems new NAME", or remove it.`);
-  const draft = draftOf(project);
+  const draft = draftOf(
+    project,
+    secrets.map(({ value }) => value),
+  );
   try {
     writeFileSync(join(folder, file), definitionText(draft, { compose, schema: schemaPath(folder) }), { flag: 'wx' });
   } catch (error) {
