@@ -21,6 +21,12 @@ import { noFault, usual, type WrittenStep } from './test-file.ts';
 export type StepSetting = FaultSetting &
   Readonly<{ number: number; count: number; opensRound: boolean; intervalMs: number }>;
 
+/**
+ * A cut that outlasts the timeouts of TCP tests idle connections, because a program notices the loss of a busy one much sooner. So unless its
+ * step has `when`, it waits until the work of the write is done.
+ */
+const longCut = { lengthMs: 50_000, afterMs: 100 } as const;
+
 const keysOfWindows: readonly string[] = ['fault', 'for', 'nth', 'delay', 'offset', 'other'];
 const neededKeys: Readonly<Record<string, keyof WrittenStep>> = {
   by: 'when',
@@ -117,7 +123,7 @@ function eventNodes({ by }: WrittenStep, setting: StepSetting): readonly string[
 
 /** A round begins with a write, which shows that the cluster has recovered from the one before. */
 function cueOf(written: WrittenStep, setting: StepSetting): NonNullable<FaultStep['cue']> | null {
-  const { when = setting.opensRound ? 'write' : null, by, times = 1, within, after = 0 } = written;
+  const { when = setting.opensRound ? 'write' : null, by, times = 1, within } = written;
   if (when === null) return null;
   const [event, ...more] = parseWhen(when, {}, setting).events;
   if (event === undefined || more.length > 0) throw new UsageError(`"when" takes one event, not "${when}".`);
@@ -130,8 +136,12 @@ function cueOf(written: WrittenStep, setting: StepSetting): NonNullable<FaultSte
     ...(among === null ? by !== undefined && { at: nodeOf(by, setting) } : { among }),
     nth: times,
     withinMs,
-    afterMs: after,
+    afterMs: written.after ?? (written.when === undefined && isLongCut(written) ? longCut.afterMs : 0),
   };
+}
+
+function isLongCut({ fault, for: lengthMs = 0 }: WrittenStep): boolean {
+  return fault.startsWith('partition') && lengthMs >= longCut.lengthMs;
 }
 
 function refuseKeys(written: WrittenStep, { hasWindows, number, count }: StepSetting): void {
