@@ -15,6 +15,8 @@ export type Role = Readonly<{
   hasLeader?: boolean;
   /** The roles that have to be ready before its first start (default: none). */
   after?: readonly string[];
+  /** The other roles that its services name in a Compose file, as in `depends_on` or in a variable (default: none). */
+  uses?: readonly string[];
   /** Whether its nodes may exit with any status, and are then started again (default: false). */
   restarts?: boolean;
   /** The names of the only faults that may hit it, such as `kill`. Absent: all may. */

@@ -16,12 +16,6 @@ export const policy = {
       { run: 'slow-kinds', first: 18, every: 12 },
       { run: 'untried-slow-kinds', first: 6, every: 3 },
     ],
-    /** The runs of a system with several roles are dear, so a short hunt has few. It should still try the slow kinds. */
-    ofStack: [
-      { run: 'any-kinds', first: 30, every: 48 },
-      { run: 'slow-kinds', first: 18, every: 12 },
-      { run: 'untried-slow-kinds', first: 3, every: 3 },
-    ],
     /** Wrong picks of a value need faults along the quorums, which have windows. So these systems get them in every second run. */
     withQuorums: [
       { run: 'scenes', first: 2, every: 6 },
@@ -69,8 +63,6 @@ export const policy = {
     ofRun: { timesItsStart: [4, 10], share: 0.5 },
     /** The first run is short, because its interval is only a guess. Others have room for a few episodes, however dear the system is. */
     length: { first: 2, unmeasured: 24, limits: [10, 240] },
-    /** A system of several roles is nearly idle in its first run, and is mostly checked only at the end. So each run may be only this much longer. */
-    growthOfStack: 30,
   },
 
   /** Workloads are drawn by how much they can see. A lost write shows in a set for good, but in a register only until the next write. */
@@ -308,13 +300,38 @@ export const policy = {
     end: { untilServedShare: 0.75, soonShare: 0.25, writes: [1, 2] },
   },
 
-  /** Faults between the effect of a request and its answer, in a system of several roles. Its timeouts have nothing to do with elections. */
-  answers: {
-    /** These episodes are short. They come on top of the others, as a share of those, and there are more while some are untried. */
-    share: { untried: 1.5, usual: 0.5 },
-    /** A lost answer costs least. A kill also ends what the caller would do about an error. The others need a timeout or a lease to end. */
-    weights: { lose: 4, kill: 2, late: 1, pause: 1 },
-    lengthMs: { lose: [80, 150], kill: [50, 500], late: [1000, 12_000], pause: [1000, 12_000] },
+  /** The runs that try the commonest failures of services on a *stack*, which is a system of different programs. Its timeouts have nothing to do with elections. */
+  services: {
+    /**
+     * Each kind of request gets those at an `answer`, and each pair of roles that talk gets those of the `callee`. A run has them in this order,
+     * because a restart or a reset may repair what an earlier failure has left broken. A hang has to outlast the usual timeouts and leases.
+     */
+    failures: {
+      'answer:kill': { fault: 'kill', hits: 'caller', lengthMs: [50, 500], weight: 2 },
+      'answer:pause': { fault: 'pause', hits: 'caller', lengthMs: [11_000, 35_000], weight: 1 },
+      'answer:late': { fault: 'connection:hold-one', hits: 'answer', lengthMs: [1000, 12_000], weight: 1 },
+      'answer:lose': { fault: 'connection:lose', hits: 'answer', lengthMs: [80, 150], weight: 4 },
+      'callee:cut': { fault: 'partition:isolate', hits: 'links', lengthMs: [4000, 12_000], weight: 1 },
+      'callee:hang': { fault: 'pause', hits: 'callee', lengthMs: [11_000, 35_000], weight: 2 },
+      'callee:restart': { fault: 'kill', hits: 'callee', lengthMs: [1000, 12_000], weight: 4 },
+      'callee:move': { fault: 'kill:move', hits: 'callee', lengthMs: [1000, 4000], weight: 3 },
+      'callee:vanish': { fault: 'kill:vanish', hits: 'callee', lengthMs: [1000, 12_000], weight: 3 },
+    },
+    /** These runs come between those of `order`, and more often while a failure is untried. The first run of a hunt shows the traffic. */
+    turns: {
+      untried: [
+        { first: 2, every: 3 },
+        { first: 3, every: 3 },
+      ],
+      usual: [{ first: 2, every: 3 }],
+    },
+    /** A run gets as many failures as usually fit into this time. It leaves out some that were tried before, so that each comes last at times. */
+    runMs: 120_000,
+    keptShare: 0.5,
+    /** Most of the time passes in waiting, so operations are few. Clients give up soon, so requests pile up in a service that does not. */
+    clients: { rate: 3, clientsPerNode: 4, opTimeoutMs: 3000 },
+    /** Before the callee fails again, the caller needs time to connect, and clients to see what the last failure has left. */
+    calmMs: 3000,
     /** A request that is always followed by a sync of its callee has an effect, so it gets this many times the faults. */
     syncedFactor: 5,
     /** A kind of request that has come less often than this may never come again. */
@@ -325,7 +342,7 @@ export const policy = {
     patienceMs: 5000,
   },
 
-  /** Crashes in the very first start of a node, which creates its files. No later start runs that code. */
+  /** Crashes in the very first start of a node, which creates its files. No later start runs that code. In a stack they would mostly test its database. */
   firstStart: {
     /** The dense runs that have them. Each crash costs a part of a start, so they are few. */
     runs: { first: 3, every: 12 },

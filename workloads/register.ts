@@ -18,10 +18,10 @@ export const registers: Workload = {
   },
   optional: ['cas'],
   // One register has to stay in use when a fault retires another, because a node that is cut off may have cached only the old ones.
-  generator: ({ register, nodes, keepsState = false, usesZero = false }) =>
+  generator: ({ register, nodes, clusterSize = nodes.length, keepsState = false, usesZero = false }) =>
     registerOps({
       ...register,
-      ...(keepsState && nodes.length > 1 && { keysInUse: Math.max(2, register.keysInUse) }),
+      ...(keepsState && clusterSize > 1 && { keysInUse: Math.max(2, register.keysInUse) }),
       ...(usesZero && { zero: 'written' }),
     }),
   hasReads: true,

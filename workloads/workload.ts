@@ -60,7 +60,10 @@ export type Workload = Readonly<{
 
 /** The part of a plan that generators use. */
 export type WorkloadOptions = Readonly<{
+  /** Those that serve clients. */
   nodes: readonly string[];
+  /** The number of all nodes (default: only those). */
+  clusterSize?: number;
   register: RegisterOptions;
   append: AppendOptions;
   /** After so many operations, a counter is replaced by a new one (default: 1000). */

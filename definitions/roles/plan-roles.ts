@@ -29,7 +29,8 @@ export function planRoles(
 ): Readonly<{ nodes: readonly string[]; roles?: readonly Role[] }> {
   const declared = declaredRoles(definition);
   refuseOptions(declared, context);
-  const roles = declared.map((role) => plannedRole(role, nodesOf(role, declared, context), context));
+  const planned = declared.map((role) => plannedRole(role, nodesOf(role, declared, context), context));
+  const roles = planned.map((role) => withUses(role, planned, context.found));
   const nodes = roles.flatMap((role) => role.nodes);
   const twice = nodes.find((node, index) => nodes.indexOf(node) < index);
   if (twice !== undefined) throw new UsageError(`two roles have a node that is called ${twice}; rename one of them.`);
@@ -47,6 +48,15 @@ export function planRoles(
 export function hasVolumes({ own: { services }, definition }: DeclaredRole, found: readonly FoundNode[]): boolean {
   const nodes = found.filter(({ service }) => definition.roles === undefined || services?.includes(service) === true);
   return nodes.length > 0 && nodes.every((node) => node.hasVolumes);
+}
+
+function withUses(role: Role, all: readonly Role[], found: readonly FoundNode[]): Role {
+  const foundIn = ({ nodes }: Role): readonly FoundNode[] => found.filter(({ node }) => nodes.includes(node));
+  const named = foundIn(role).flatMap(({ uses = [] }) => uses);
+  const isUsed = (other: Role): boolean =>
+    other !== role && foundIn(other).some(({ node, service }) => named.includes(node) || named.includes(service));
+  const uses = all.filter(isUsed).map(({ name }) => name);
+  return uses.length === 0 ? role : { ...role, uses };
 }
 
 function refuseOptions(roles: readonly DeclaredRole[], { asked, external }: RoleContext): void {

@@ -56,10 +56,13 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
     const [standIn = ''] = plan.on === 'leader' ? leaderNodes(cluster, plan.role) : [step.standIn ?? cluster.nodes[0]];
     const isNewLeader = cue?.on === 'leader-change';
     const isOnLeader = aim === 'leader' || plan.on === 'leader' || (aim === 'cue' && isNewLeader);
+    const exchange = cue?.on === 'answer' ? parseExchange(cue.text ?? '') : null;
     const aimed = isOnLeader
       ? { standIn, noun: isNewLeader ? 'the new leader' : 'the leader', clause: '' }
       : cue && isMuted !== true
-        ? { standIn, noun: 'a node', clause: ` that has just ${eventWords(cue)}` }
+        ? exchange === null
+          ? { standIn, noun: 'a node', clause: ` that has just ${eventWords(cue)}` }
+          : { standIn, noun: cue.isOfCallee === true ? 'the answering node' : 'the asking node', clause: '' }
         : null;
     const own = isOnLeader || aim === 'cue' ? new NodeNames(cluster, aimed) : aim === 'same' ? names : unaimed;
     if (aim !== undefined) names = own;
@@ -76,7 +79,6 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
         ? and
         : own.words;
     const phrase = faultPhrase(fault, who, hasRoles);
-    const exchange = waits && cue.on === 'answer' ? parseExchange(cue.text ?? '') : null;
     if (exchange !== null) return `${phrase}, just after ${answeredText(exchange)}`;
     return waits
       ? `${phrase}, just after ${anyOf(cue.at === undefined ? (cue.among ?? []) : [cue.at], cluster)} ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`

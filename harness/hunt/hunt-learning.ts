@@ -1,5 +1,6 @@
 import { counted } from '#foundation';
 import type { ReachedPlace } from '#interfaces';
+import { isStack } from '#nemesis';
 import { type Coverage, type CoverageReport, reachedIn } from '../coverage/index.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { type RunFiles, runFiles } from '../run/run-store.ts';
@@ -57,7 +58,8 @@ export class HuntLearning implements Disposable {
     const files = directory === null ? null : runFiles(directory);
     const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
     const reached = files === null || performed === undefined ? [] : readPlaces(files);
-    const places = this.memory.isOfStack ? reached.filter((place) => !isOfStart(place)) : reached;
+    const sparesStarts = files !== null && reached.length > 0 && isStack(readPlan(files));
+    const places = sparesStarts ? reached.filter((place) => !isOfStart(place)) : reached;
     const changed = files === null ? [] : (this.coverage?.change?.add(reachedIn(files)) ?? []);
     if (one !== undefined)
       this.memory.changeRuns.learn(
@@ -113,7 +115,7 @@ function exchangesIn(files: RunFiles): Pick<RunStatistics, 'exchanges'> {
   return exchanges === undefined ? {} : { exchanges: betweenRoles(exchanges, readPlan(files)) };
 }
 
-/** Whether nodes mostly reach the place before they serve. A system of several roles gets no faults there, as in its first start. */
+/** Whether nodes mostly reach the place before they serve. A stack gets no faults there, as in its first start. */
 function isOfStart({ occurrences }: ReachedPlace): boolean {
   return 2 * occurrences.filter(({ isStarting }) => isStarting).length >= occurrences.length;
 }

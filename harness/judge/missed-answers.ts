@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { isWantedExchange, parseExchange } from '#nemesis';
+import { hasMissedCaller, isWantedExchange, parseExchange } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { nemesisEvent } from './fault-windows.ts';
 
@@ -12,7 +12,10 @@ export function missedAnswers(plan: Pick<RunPlan, 'when' | 'nodes' | 'roles'>, o
     return !ops.some((op) => {
       const event = nemesisEvent(op);
       const seen = event?.phase === 'inject' ? event.cue?.exchange : undefined;
-      return seen !== undefined && (wanted === null || isWantedExchange(seen, wanted, plan));
+      if (event?.phase !== 'inject' || seen === undefined) return false;
+      return (
+        wanted === null || (isWantedExchange(seen, wanted, plan) && !hasMissedCaller(event.fault, seen, wanted, plan))
+      );
     });
   });
 }

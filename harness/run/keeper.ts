@@ -12,6 +12,9 @@ type Visit = { keys: readonly string[]; dueNs: number; failures: number; process
 /** The pause after a failed read doubles between these limits. */
 const retryMs = { min: 50, max: 400 } as const;
 
+/** A cache that has missed a write during a fault is stale only until the next write, so this many keys are read right after the heal. */
+const recentKeys = 3;
+
 /** Follows the operations of one workload. Chooses the state that is kept from before each fault, and the reads of it. */
 export class Keeper {
   readonly #part: Workload;
@@ -19,13 +22,21 @@ export class Keeper {
   readonly #slowness: number;
   readonly #backlog: Backlog | null;
   readonly #visits = new Map<string, Visit>();
+  readonly #recentMax: number;
   #everyMs: number | null = null;
   #lastWritten: string | undefined;
+  /** The keys that were written last, the newest first. */
+  #recent: readonly string[] = [];
   /** The keys that were kept at the latest fault and at the first one. */
   #kept: readonly string[] = [];
 
-  /** `slowness` stretches the pauses after failed reads. */
-  constructor(part: Workload, nodes: readonly string[], slowness: number) {
+  /** `slowness` stretches the pauses after failed reads. `mayCache`: the keys that were written last are read too. */
+  constructor(
+    part: Workload,
+    nodes: readonly string[],
+    { slowness, mayCache }: Readonly<{ slowness: number; mayCache: boolean }>,
+  ) {
+    this.#recentMax = mayCache && part.kept?.kind === 'retired' ? recentKeys : 0;
     this.#slowness = slowness;
     this.#part = part;
     this.#nodes = nodes;
@@ -51,7 +62,11 @@ export class Keeper {
     this.#backlog?.take(op);
     const { type, process, timeNs } = op;
     if (type === 'invoke') return;
-    if (type === 'ok') this.#lastWritten = keysWritten(this.#part, op).at(-1) ?? this.#lastWritten;
+    const written = type === 'ok' ? keysWritten(this.#part, op).at(-1) : undefined;
+    if (written !== undefined) {
+      this.#lastWritten = written;
+      this.#recent = [...new Set([written, ...this.#recent])].slice(0, this.#recentMax);
+    }
     for (const [node, visit] of this.#visits) {
       if (visit.process !== process) continue;
       visit.process = null;
@@ -80,7 +95,8 @@ export class Keeper {
     this.#visits.clear();
     this.#everyMs = round?.everyMs ?? null;
     const isByKept = this.#backlog === null && this.#kept.length > 0;
-    const keys = isByKept ? this.#kept : [this.#newest].filter((key) => key !== undefined);
+    const kept = isByKept ? this.#kept : [this.#newest].filter((key) => key !== undefined);
+    const keys = this.#everyMs === null ? [...new Set([...this.#recent, ...kept])] : kept;
     // The dequeues of the workload read a single queue all the time.
     if (round === null || keys.length === 0 || (this.#backlog !== null && keys[0] === onlyObject)) return;
     for (const node of this.#readable(nodes)) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });

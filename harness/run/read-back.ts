@@ -9,7 +9,7 @@ import type {
   SystemProfile,
   WindowFault,
 } from '#interfaces';
-import { clientNodes, faultTraits, largestGroup, type NemesisEvent } from '#nemesis';
+import { clientNodes, faultTraits, isStack, largestGroup, type NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Keeper, type Round } from './keeper.ts';
@@ -53,7 +53,8 @@ export class ReadBack {
     this.#rng = rng;
     const keepsState = plan.schedule.length > 0;
     const parts = workload.parts.filter(({ kept }) => keepsState && kept !== undefined);
-    this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, clientNodes(plan), slowness(plan))]));
+    const habits = { slowness: slowness(plan), mayCache: isStack(plan) };
+    this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, clientNodes(plan), habits)]));
     const isAllowed = (op: PlannedOp): boolean => this.#keepers.get(this.#partOf(op.process))?.allows(op) ?? true;
     this.ops = new DrawnOps(workload.generator({ ...plan, keepsState }), isAllowed);
   }

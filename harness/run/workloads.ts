@@ -83,7 +83,11 @@ export function workloadOf(
     partOf,
     generator: (options) =>
       together((part) =>
-        part.generator({ ...options, nodes: clientNodes({ nodes: options.nodes, roles: plan.roles }) }),
+        part.generator({
+          ...options,
+          clusterSize: options.nodes.length,
+          nodes: clientNodes({ nodes: options.nodes, roles: plan.roles }),
+        }),
       ),
     adopt: (generator) => withRules(generator, partOf),
     hasReads: parts.some(({ hasReads }) => hasReads),

@@ -1,6 +1,15 @@
 import { orElse, seededRng, UsageError } from '#foundation';
 import type { ClockMode } from '#interfaces';
-import { aimInRoles, type FaultStep, faultTraits, leaderNodes, nodesCalled, parseWhen, plannedKind } from '#nemesis';
+import {
+  aimAtAnswer,
+  aimInRoles,
+  type FaultStep,
+  faultTraits,
+  leaderNodes,
+  nodesCalled,
+  parseWhen,
+  plannedKind,
+} from '#nemesis';
 import { requireCapabilities } from '../plan/capabilities.ts';
 import { type FaultSetting, stepFault } from './step-fault.ts';
 import { aimOf, isName, nodeOf, wordsOf } from './targets.ts';
@@ -72,6 +81,7 @@ export function plannedStep(
     ...(cue !== null && { cue }),
     ...(aim !== undefined &&
       standIn !== undefined && { ...(!isMuted && aimInRoles({ plan, aim, cue }, standIn, setting)), standIn }),
+    ...(aim === undefined && aimAtAnswer({ plan, cue, target: written.fault.split('@')[1] ?? null }, setting)),
     ...((opensRound || written.afterHeal === true) && { isOpening: true, episode: 'test file' }),
     ...(strikes && { strikeWithinMs: strikeWithin, ...(written.background !== true && { hitWithinMs: strikeWithin }) }),
     ...(writes !== undefined && { burst: { writes, ...(writesBefore !== undefined && { leadMs: writesBefore }) } }),

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { isDeclared } from '#nemesis';
+import { hasMissedCaller, isDeclared, parseExchange } from '#nemesis';
 import { faultWindows, nemesisEvent } from '../judge/fault-windows.ts';
 import type { FilePlan } from './open-test-file.ts';
 import { sceneMisses } from './scene-effects.ts';
@@ -34,7 +34,16 @@ export function stepMisses(
     if (when !== undefined && injection.cue?.node === null)
       return { of: 'event', why: `its event "${when}" did not come` };
     if (fault === noFault || window === undefined) return null;
-    if (plan.schedule[place]?.aim === 'leader' && (injection.anchor ?? injection.leader) === undefined)
+    const { aim, cue } = plan.schedule[place] ?? {};
+    const [seen, wanted] = [injection.cue?.exchange, parseExchange(cue?.text ?? '')];
+    if (
+      aim === undefined &&
+      seen !== undefined &&
+      wanted !== null &&
+      hasMissedCaller(injection.fault, seen, wanted, plan)
+    )
+      return { of: 'target', why: `it did not hit ${seen.caller}, which had asked` };
+    if (aim === 'leader' && (injection.anchor ?? injection.leader) === undefined)
       return { of: 'target', why: 'there was no leader' };
     // A kill or a cut may be too short for a probe. Only a fault that waits for the program can miss it.
     const isCertain = window.isUnprobed === true && !('rules' in injection.fault) && !isDeclared(window.kind);

@@ -20,7 +20,7 @@ import { noFault, usual, type WrittenStep } from './test-file.ts';
 
 /** The first steps of a plan, as a test file has them. Choices without a key, such as the speed of a slow link, are drawn again. Pure. */
 export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep[] {
-  const all = plan.schedule.slice(0, count);
+  const all = plan.schedule.slice(0, count).map(withImpliedCallee);
   const named = new Set<string>();
   const steps = stepsWith(all, plan, (node) => {
     named.add(node);
@@ -37,6 +37,14 @@ export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep
   return stepsWith(all, plan, (node) => (isFree(node) ? `${roleOfNode(plan, node)?.name}:one` : node)).map((step) =>
     step.fault.includes('>') ? step : { ...step, fault: step.fault.replaceAll(':one', '') },
   );
+}
+
+/** In a file, a fault on the role or the node that answers follows that answer without further keys. */
+function withImpliedCallee(step: FaultStep): FaultStep {
+  if (step.cue?.isOfCallee !== true) return step;
+  const { aim: _aim, standIn: _standIn, ...unaimed } = step;
+  const { among: _among, ...cue } = step.cue;
+  return { ...unaimed, cue };
 }
 
 /** `nameOf`: the word for a node that has no position. */

@@ -7,31 +7,6 @@ import { suggestion } from '#foundation';
 import type { Exchange, NodesInRoles } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
 
-/** What can happen to the caller while its answer is on the way, and the kind of fault that does it. */
-export const answerOutcomes = { lose: 'connection', kill: 'kill', late: 'connection', pause: 'pause' } as const;
-
-export type AnswerOutcome = keyof typeof answerOutcomes;
-
-/** The caller and the callee are roles. */
-export type AnswerAim = Exchange & Readonly<{ outcome: AnswerOutcome }>;
-
-/** Whether a cluster consists of different programs. A quorum with its front nodes is one protocol, which has faults of its own. */
-export function isStack({ roles = [] }: Pick<NodesInRoles, 'roles'>): boolean {
-  return roles.length > (roles.some(({ votes }) => votes === true) ? 2 : 1);
-}
-
-/** The name of its episode, such as `answer:kill:worker:db:insert+into+shipments`. */
-export function answerName({ outcome, caller, callee, words }: AnswerAim): string {
-  return ['answer', outcome, caller, callee, words.replaceAll(' ', '+')].join(':');
-}
-
-/** Null: it is another episode. */
-export function aimOfAnswer(name: string): AnswerAim | null {
-  const [head, outcome = '', caller = '', callee = '', words = ''] = name.split(':');
-  if (head !== 'answer' || !Object.hasOwn(answerOutcomes, outcome) || callee === '') return null;
-  return { outcome: outcome as AnswerOutcome, caller, callee, words: words.replaceAll('+', ' ') };
-}
-
 /** The text after `--when answer=`, such as `worker>db:insert into shipments`. */
 export function exchangeText({ caller, callee, words }: Exchange): string {
   return `${caller}>${callee}${words === '' ? '' : `:${words}`}`;

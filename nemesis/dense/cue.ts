@@ -25,6 +25,8 @@ export type Cue = Readonly<{
   at?: string;
   /** The only nodes whose events count; absent: all. */
   among?: readonly string[];
+  /** Whether an answer is an event of the node that has sent it, and not of the node that has asked (default: false). */
+  isOfCallee?: boolean;
   /** A text that the line has to contain; absent: any rare line. Or the name of the function, or an `exchangeText`. */
   text?: string;
   /** 1: the first such event. */

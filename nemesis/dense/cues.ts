@@ -44,7 +44,8 @@ export class Cues implements Disposable {
   }
 
   /** Waits for the event, and then for `afterMs`. `needsLeader`: `leader` is called next. */
-  async waitFor({ on, at, among, text, nth, withinMs, afterMs }: Cue, needsLeader: boolean): Promise<CueOutcome> {
+  async waitFor(cue: Cue, needsLeader: boolean): Promise<CueOutcome> {
+    const { on, at, among, isOfCallee = false, text, nth, withinMs, afterMs } = cue;
     const { cluster, signal } = this.#parts;
     const startNs = cluster.clock.nowNs();
     const nodes = at === undefined ? among : [at];
@@ -52,7 +53,7 @@ export class Cues implements Disposable {
     let exchange: Exchange | undefined;
     const wanted = parseExchange(text ?? '');
     const isMeant = (event: Seen): boolean => {
-      if (nodes?.includes(event.node) === false) return false;
+      if (nodes?.includes(isOfCallee && event.kind === 'answer' ? event.callee : event.node) === false) return false;
       if ('line' in event && !(text === undefined ? this.#isRare(event.line) : event.line.includes(text))) return false;
       if (event.kind === 'answer') {
         exchange = { caller: event.node, callee: event.callee, words: event.words };

@@ -5,12 +5,15 @@ import { FaultPlanError } from '../fault-plan-error.ts';
 import type { SingleSpec } from '../fault-spec.ts';
 import { parsePlace, placeText, printPlace } from '../place.ts';
 import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
-import { aimOfAnswer, answerOutcomes } from './answers.ts';
 import { isScripted, scriptedNames } from './episodes.ts';
 import { familyOf } from './families.ts';
+import { faultOfFailure, serviceAimOf } from './service-failures.ts';
 
 /** The word for any of the episodes that have a name. */
 export const anyScripted = 'scripted';
+
+/** The last entry of a list whose episodes come only once. Without it they repeat until the time limit. */
+export const endName = 'end';
 
 /**
  * An entry of `--episodes`. `name`: of a scripted episode, a pair such as `pause>transfer`, or `single:pause`. With an `aim` it comes once for each
@@ -61,15 +64,19 @@ export function printEpisodes(entries: readonly EpisodeEntry[]): string {
 export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null): readonly EpisodeEntry[] {
   const scripted = [anyScripted, ...scriptedNames, firstStartName];
   const families = [...new Set(specs?.map((spec) => familyOf(faultName(spec))))];
-  return text.split(',').map((entry) => {
+  return text.split(',').map((entry, index, all) => {
     const [name = '', outcomes, place = ''] = entry.trim().split('@');
+    if (name === endName) {
+      if (index > 0 && index === all.length - 1 && outcomes === undefined) return { name };
+      throw new FaultPlanError(`"${endName}" comes last, after the episodes, as in chase,${endName}.`);
+    }
     if (firstChangeOf(name) !== null) {
       if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no place.`);
       return { name };
     }
     const pair = familiesOfPair(name);
-    const answer = aimOfAnswer(name);
-    const single = answer === null ? faultOfSingle(name) : answerOutcomes[answer.outcome];
+    const service = serviceAimOf(name);
+    const single = service === null ? faultOfSingle(name) : faultOfFailure(service.failure).name;
     if (single !== null && specs?.map(faultName).includes(single) === false)
       throw new FaultPlanError(`"${name}": --nemesis has no "${single}"; ${suggestion(single, specs.map(faultName))}`);
     if (pair === null && single === null && name !== anyScripted && !isScripted(name))

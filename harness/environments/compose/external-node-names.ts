@@ -2,7 +2,7 @@ import type { Secrets } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
 import { engineOrThrow } from '../docker/engine.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
-import { imageOrigin, isContacted, projectNodes } from './project-nodes.ts';
+import { imageOrigin, isContacted, namedServices, projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
 import { stateVolumes } from './state-volumes.ts';
 
@@ -13,6 +13,8 @@ export type FoundNode = Readonly<{
   origin: string;
   hasVolumes: boolean;
   isContacted: boolean;
+  /** The services that its own names in a Compose file. */
+  uses?: readonly string[];
 }>;
 
 /**
@@ -35,6 +37,7 @@ export async function externalNodeNames(
       origin: imageOrigin(file.services[node] ?? {}, file),
       hasVolumes: stateVolumes(file, node).length > 0,
       isContacted: isContacted(node, file),
+      uses: namedServices(node, file),
     }));
     return { nodes, found };
   }

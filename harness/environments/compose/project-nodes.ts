@@ -117,6 +117,12 @@ export function isContacted(name: string, { services }: ComposeFile): boolean {
   return (own.ports ?? own.expose) !== undefined || Object.values(others).some((other) => mentions(other, name, own));
 }
 
+/** The other services that a service names. */
+export function namedServices(name: string, { services }: ComposeFile): readonly string[] {
+  const { [name]: own = {}, ...others } = services;
+  return Object.entries(others).flatMap(([other, service]) => (mentions(own, other, service) ? other : []));
+}
+
 function dockerfileOf(build: ComposeService['build']): string {
   if (typeof build !== 'object') return `build ${build}`;
   return JSON.stringify([build.context, build['dockerfile_inline'] ?? build.dockerfile ?? 'Dockerfile', build.target]);

@@ -4,11 +4,12 @@
  */
 
 import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#foundation';
-import type { Rng } from '#interfaces';
+import type { Rng, Role } from '#interfaces';
 import {
   type FaultChoice,
   faultTraits,
   firstStartName,
+  isStack,
   kindOfWord,
   namedFaults,
   policy,
@@ -61,7 +62,7 @@ export class Combinations {
   readonly canEndEarly: boolean;
   /** Whether the runs of two builds can be compared step by step. */
   readonly canCompare: boolean;
-  /** Whether the definition lets a hunt crash a node in its first start. */
+  /** Whether a hunt may crash a node in its first start. */
   readonly strikesFirstStart: boolean;
   /** The names of the system's operator actions. */
   readonly actions: readonly string[];
@@ -69,13 +70,16 @@ export class Combinations {
   readonly givenFaults: readonly SingleSpec[] | null;
   /** The number of nodes, unless a run has its own. */
   readonly usualNodes: number;
+  readonly roles: readonly Role[];
+  readonly isStack: boolean;
+  /** The time that one run may take. */
+  readonly runMaxMs: number;
   readonly fixed: FixedOptions & Readonly<{ environment: string }>;
   readonly #system: TestedSystem;
   /** Finding the faults of a workload and its settings takes a plan for each variant. */
   readonly #faults = new Map<string, readonly SurvivedFault[]>();
   /** The options that the user has given, but for the settings. */
   readonly #given: RunRequest;
-  readonly #runMaxMs: number;
   readonly #check: ((plan: RunPlan) => void) | undefined;
   /** The rate of a busy simulation; null: all runs have that of `run`. */
   readonly busyRate: number | null;
@@ -91,7 +95,7 @@ export class Combinations {
     check?: (plan: RunPlan) => void,
   ) {
     this.#check = check;
-    this.#runMaxMs = (huntMs ?? Number.POSITIVE_INFINITY) / windows.runsMin;
+    this.runMaxMs = (huntMs ?? Number.POSITIVE_INFINITY) / windows.runsMin;
     this.#system = system;
     this.fixed = fixed;
     this.#given = Object.fromEntries(
@@ -101,12 +105,14 @@ export class Combinations {
     this.settings = Object.entries(settings)
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
-    const { workloads, customFaults = {}, actions = {}, defaults, can } = system.plan(fixed, 'register');
+    const { workloads, customFaults = {}, actions = {}, defaults, can, roles = [] } = system.plan(fixed, 'register');
+    this.roles = roles;
+    this.isStack = isStack({ roles });
     this.actions = Object.keys(actions);
     this.keepsLoad = system.hunt?.keepsLoad === true;
     this.canEndEarly = can.has('supervision') && !this.keepsLoad;
     this.canCompare = can.has('supervision');
-    this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName);
+    this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName) && !this.isStack;
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
@@ -259,12 +265,12 @@ export class Combinations {
   /** A run has at least one window for each fault. */
   #withWindowsThatFit(one: Combination): Combination {
     const { nemesis, nemesisInterval, environment } = this.fixed;
-    const longestMs = Math.max(windows.shortestMs, Math.floor(this.#runMaxMs / windows.kindsPerRun / 1000) * 1000);
+    const longestMs = Math.max(windows.shortestMs, Math.floor(this.runMaxMs / windows.kindsPerRun / 1000) * 1000);
     const intervalMs =
       nemesisInterval === undefined
         ? Math.min(one.intervalMs, longestMs)
         : Math.round(durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' }));
-    const fitting = Math.floor(Math.min(windows.runMs, this.#runMaxMs) / intervalMs);
+    const fitting = Math.floor(Math.min(windows.runMs, this.runMaxMs) / intervalMs);
     const most = windows.perRun[traitsOf(environment).isVirtual ? 'simulated' : 'real'];
     const count = Math.max(1, nemesis?.split(',').length ?? one.faults.length, Math.min(most, fitting));
     return { ...one, intervalMs, timeLimitMs: count * intervalMs };

@@ -6,7 +6,6 @@
 import { seededRng } from '#foundation';
 import type { Rng } from '#interfaces';
 import {
-  type EpisodeEntry,
   type FaultChoice,
   faultName,
   faultTraits,
@@ -79,39 +78,13 @@ export class DenseDraws {
       isAlone: Number(nodes) === 1,
       rng: seededRng(one.seed).fork('episodes'),
     });
-    const others = [...singles.map((name) => ({ name: singleName(name) })), ...chosen];
-    const episodes = this.#withAnswers(one, others);
+    const episodes = [...singles.map((name) => ({ name: singleName(name) })), ...chosen];
     return this.#combinations.refusal({ ...one, episodes }) === null ? this.#withFirstStart({ ...one, episodes }) : one;
   }
 
-  /** Puts faults at answers evenly between the other episodes, beginning with one of them. */
-  #withAnswers(one: Combination, others: readonly EpisodeEntry[]): readonly EpisodeEntry[] {
-    // Only the outcome and the roles decide whether a plan allows such an episode, and not the words at the end of its name.
-    const allowed = new Map<string, boolean>();
-    const isAllowed = (whole: string): boolean => {
-      const name = whole.replace(/[^:]*$/, '');
-      if (!allowed.has(name)) allowed.set(name, this.#combinations.refusal({ ...one, episodes: [{ name }] }) === null);
-      return allowed.get(name) === true;
-    };
-    const names = this.#memory.exchanges.choose({
-      isAllowed,
-      others: others.length,
-      rng: seededRng(one.seed).fork('answers'),
-    });
-    const before = (index: number): number => Math.ceil((index * names.length) / others.length);
-    return others.flatMap((other, index) => [
-      ...names.slice(before(index), before(index + 1)).map((name) => ({ name })),
-      other,
-    ]);
-  }
-
-  /**
-   * Adds crashes in the first start if they are due. A run whose faults do not allow them leaves them to the next one. In a system of several
-   * roles they would mostly test the database that it uses, and not how the roles work together.
-   */
+  /** Adds crashes in the first start if they are due. A run whose faults do not allow them leaves them to the next one. */
   #withFirstStart(one: Combination): Combination {
     const { runs, laterChange } = policy.firstStart;
-    if (this.#memory.isOfStack) return one;
     if (!this.#combinations.strikesFirstStart || this.#count < runs.first + this.#firstStarts * runs.every) return one;
     const change = seededRng(one.seed)
       .fork('first start')
@@ -174,8 +147,7 @@ export class DenseDraws {
     const [least, most] = cost.ofRun.timesItsStart;
     const start = cost.start + nodes * this.#nodeStartCost;
     const budget = within(spent * cost.ofRun.share, [least * start, most * start]);
-    const affordable = within((budget / spent) * (nodeIntervals / nodes), limits);
-    return this.#memory.isOfStack ? Math.min(affordable, cost.growthOfStack * this.#spent.runs) : affordable;
+    return within((budget / spent) * (nodeIntervals / nodes), limits);
   }
 }
 

@@ -12,6 +12,7 @@ import type { Combinations } from './combinations.ts';
 import { DenseDraws, isDense, wholeSeconds } from './dense-draws.ts';
 import { isTurn } from './is-turn.ts';
 import { RaceDraws } from './race-draws.ts';
+import { ServiceDraws } from './service-draws.ts';
 import { withVariedClients } from './varied-clients.ts';
 
 /** `sizes`: as in `DenseDraws`. `untriedFaults`: the names of the kinds that no finished run had. */
@@ -30,12 +31,14 @@ const { windows } = policy;
 export class HuntDraws {
   readonly dense: DenseDraws;
   readonly races: RaceDraws;
+  readonly #services: ServiceDraws;
   readonly #combinations: Combinations;
   readonly #circumstances: HuntCircumstances;
   /** The numbers of nodes that have started. */
   readonly #usable: Set<number | undefined>;
   #count = 0;
   #raceRuns = 0;
+  #serviceRuns = 0;
   #windowRuns = 0;
   #denseRuns = 0;
 
@@ -46,17 +49,21 @@ export class HuntDraws {
     this.#usable = new Set([undefined, sizes[0]]);
     this.races = new RaceDraws(combinations, circumstances.say);
     this.dense = new DenseDraws(combinations, sizes, memory);
+    this.#services = new ServiceDraws(combinations, memory);
   }
 
   draw(seed: number): Combination {
     const racing = this.races.draw(seed, (plain) => this.#drawDense(plain, []));
     this.#raceRuns += Number(racing !== null);
     if (racing !== null) return racing;
+    const untried = this.#circumstances.untriedFaults();
+    const ofServices = this.#services.draw(seed, this.dense.intervalMs, untried);
+    this.#serviceRuns += Number(ofServices !== null);
+    if (ofServices !== null) return ofServices;
     const sort = this.#nextSort();
     const seesMost = this.#count <= policy.workloads.firstRuns;
-    const plain = { ...this.#combinations.draw(seed, { seesMost }), sort: 'windows' };
+    const plain = { ...this.#combinations.draw(seed, { turn: seed - this.#serviceRuns, seesMost }), sort: 'windows' };
     if (sort === null) return plain;
-    const untried = this.#circumstances.untriedFaults();
     const slow = sort === 'dense' ? null : this.#withWindows(seed, sort, untried);
     if (slow !== null) return { ...slow, sort };
     const model = this.#circumstances.memory.changeRuns.choose(++this.#denseRuns);
@@ -88,11 +95,11 @@ export class HuntDraws {
     const number = ++this.#count;
     if (fixed.when === undefined && (fixed.nemesisInterval !== undefined || !traitsOf(fixed.environment).isVirtual))
       return null;
-    const usual = this.#circumstances.memory.isOfStack ? 'ofStack' : 'usual';
-    const rows = fixed.when === undefined ? policy.order[hasQuorums ? 'withQuorums' : usual] : [];
-    // A short hunt should try each kind, so runs for races must not put that off.
+    const rows = fixed.when === undefined ? policy.order[hasQuorums ? 'withQuorums' : 'usual'] : [];
+    // A short hunt should try each kind, so runs for races and services must not put that off.
+    const others = this.#raceRuns + this.#serviceRuns;
     const overdue = rows.find(
-      ({ run, first }) => run === 'untried-slow-kinds' && number < first && number + this.#raceRuns >= first,
+      ({ run, first }) => run === 'untried-slow-kinds' && number < first && number + others >= first,
     );
     return (rows.find((row) => isTurn(row, number)) ?? overdue)?.run ?? 'dense';
   }

@@ -1,6 +1,5 @@
 import type { Rng } from '#interfaces';
 import {
-  aimOfAnswer,
   allowsOutcome,
   anyScripted,
   type EpisodeEntry,
@@ -9,6 +8,7 @@ import {
   hasActions,
   pairName,
   policy,
+  serviceAimOf,
 } from '#nemesis';
 import type { HuntMemory } from './hunt-memory.ts';
 import type { Choice, PlaceCell } from './place-table.ts';
@@ -37,7 +37,7 @@ export function chooseEpisodes(
   const families = [...new Set(names.map(familyOf))];
   const isPossible = (cause: string): boolean =>
     familiesOfPair(cause)?.every((family) => family === anyFamily || families.includes(family)) ??
-    (!isAlone && aimOfAnswer(cause) === null);
+    (!isAlone && serviceAimOf(cause) === null);
   const isCommon = ({ count: times }: Pick<PlaceCell, 'count'>): boolean => times >= commonVisits * memory.episodes;
   const choice: Choice = {
     isAllowed: (needs) => allowsOutcome(faults, needs),

@@ -1,6 +1,14 @@
 import * as z from 'zod/mini';
-import type { CountedExchange, NodesInRoles, Rng } from '#interfaces';
-import { type AnswerOutcome, answerName, answerOutcomes, policy, roleOfNode } from '#nemesis';
+import type { CountedExchange, NodesInRoles } from '#interfaces';
+import {
+  isOfRequest,
+  policy,
+  roleOfNode,
+  type ServiceAim,
+  type ServiceFailure,
+  serviceEpisodeName,
+  serviceFailures,
+} from '#nemesis';
 import { exchangeSchema, type RunStatistics } from '../runs/run-statistics.ts';
 
 /** A kind of request between two roles. `tries`: the faults that have waited for its answer, by outcome. `strikes`: those that met it. */
@@ -10,14 +18,13 @@ export const exchangesSchema: z.ZodMiniType<readonly ExchangeCell[]> = z.array(
   z.intersection(exchangeSchema, z.object({ tries: z.record(z.string(), z.number()), strikes: z.number() })),
 );
 
-/** `isAllowed`: whether the run can have the episode with this name. `others`: the number of its other episodes. */
-type Choice = Readonly<{ isAllowed: (name: string) => boolean; others: number; rng: Rng }>;
+/** A kind of request. `tries`: of one failure. `weight`: how much it deserves them. */
+type Request = Readonly<{ words: string; tries: number; weight: number }>;
 
-const { share, weights, syncedFactor, countMin } = policy.answers;
-const outcomes = Object.keys(answerOutcomes) as readonly AnswerOutcome[];
+const { syncedFactor, countMin } = policy.services;
 const cellsMax = 200;
 
-/** Learns which roles talk, and chooses the requests that have had the fewest faults for their weight. Pure. */
+/** Learns which roles talk, and which faults their requests have had. Pure. */
 export class ExchangeTable {
   #cells: readonly ExchangeCell[];
 
@@ -42,40 +49,32 @@ export class ExchangeTable {
       .map((cell) => withTries(cell, episodes));
   }
 
-  /** The names of episodes, the most promising first. */
-  choose({ isAllowed, others, rng }: Choice): readonly string[] {
-    const usable = this.#cells.filter(({ count }) => count >= countMin);
-    const aims = rng
-      .shuffled(usable.flatMap((cell) => outcomes.map((outcome) => aimAt(cell, outcome))))
-      .filter(({ name }) => isAllowed(name));
-    const count = aims.length === 0 ? 0 : others * share[aims.some(({ tries }) => tries === 0) ? 'untried' : 'usual'];
-    // A first try counts for much more than a second one.
-    const debt = ({ tries, weight }: (typeof aims)[number]): number => (tries + 1 / 8) / weight;
-    return Array.from({ length: Math.min(Math.ceil(count), policy.mix.episodesMax.listed) }, () => {
-      const next = aims.reduce((best, aim) => (debt(aim) < debt(best) ? aim : best));
-      next.tries += 1;
-      return next.name;
-    });
+  /** The requests between two roles at whose answers a failure can wait. */
+  requests({ caller, callee, failure }: Omit<ServiceAim, 'words'>): readonly Request[] {
+    return this.#cells
+      .filter((cell) => cell.caller === caller && cell.callee === callee && cell.count >= countMin)
+      .map(({ words, count, synced, tries, strikes }) => {
+        // A request that only a start sends, or that a new build has dropped, is waited for in vain.
+        const chance = (strikes + 1) / (Object.values(tries).reduce((sum, own) => sum + own, 0) + 1);
+        const weight = chance * (1 + ((syncedFactor - 1) * synced) / count);
+        return { words, tries: tries[outcomeOf(failure)] ?? 0, weight };
+      });
   }
-}
-
-function aimAt(cell: ExchangeCell, outcome: AnswerOutcome): { name: string; weight: number; tries: number } {
-  const allTries = Object.values(cell.tries).reduce((sum, count) => sum + count, 0);
-  // A request that only a start sends, or that a new build has dropped, is waited for in vain.
-  const chance = (cell.strikes + 1) / (allTries + 1);
-  const weight = weights[outcome] * chance * (1 + ((syncedFactor - 1) * cell.synced) / cell.count);
-  return { name: answerName({ ...cell, outcome }), weight, tries: cell.tries[outcome] ?? 0 };
 }
 
 function withTries(cell: ExchangeCell, episodes: RunStatistics['episodes']): ExchangeCell {
   const tries = { ...cell.tries };
   let { strikes } = cell;
-  for (const outcome of outcomes) {
-    const own = episodes.filter(({ name }) => name === answerName({ ...cell, outcome }));
-    if (own.length > 0) tries[outcome] = (tries[outcome] ?? 0) + own.length;
+  for (const failure of serviceFailures.filter(isOfRequest)) {
+    const own = episodes.filter(({ name }) => name === serviceEpisodeName({ ...cell, failure }));
+    if (own.length > 0) tries[outcomeOf(failure)] = (tries[outcomeOf(failure)] ?? 0) + own.length;
     strikes += own.filter(({ isEffective }) => isEffective).length;
   }
   return { ...cell, tries, strikes };
+}
+
+function outcomeOf(failure: ServiceFailure): string {
+  return failure.slice('answer:'.length);
 }
 
 /**

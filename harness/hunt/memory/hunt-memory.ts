@@ -43,11 +43,6 @@ export class HuntMemory {
   /** The times that the latest changes of leader took. */
   failoversMs: readonly number[] = [];
 
-  /** Whether the system has shown requests between different roles. */
-  get isOfStack(): boolean {
-    return this.exchanges.save().length > 0;
-  }
-
   /** Takes the result of `save` in place of its own tables. False: it is damaged or from a later release, and nothing has changed. */
   adopt(saved: unknown): boolean {
     const known = schema.safeParse(saved).data;
