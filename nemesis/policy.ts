@@ -332,6 +332,8 @@ export const policy = {
     clients: { rate: 3, clientsPerNode: 4, opTimeoutMs: 3000 },
     /** Before the callee fails again, the caller needs time to connect, and clients to see what the last failure has left. */
     calmMs: 3000,
+    /** The callee fails this long after an answer, when its callers are mostly idle. One that is at work meets an error, and connects again. */
+    idleAfterMs: [100, 400],
     /** A request that is always followed by a sync of its callee has an effect, so it gets this many times the faults. */
     syncedFactor: 5,
     /** A kind of request that has come less often than this may never come again. */

@@ -24,6 +24,18 @@ test.each([
   expect(missedAnswers({ when, nodes, roles }, ops)).toEqual(missed);
 });
 
+test('a fault on another node of the role that has asked does not count', () => {
+  const both = ['api1', 'api2'];
+  const plan = {
+    when: 'answer=api>db',
+    nodes: [...both, 'db'],
+    roles: roles.with(0, { name: 'api', nodes: both, servesClients: true }),
+  };
+  const on = (node: string): readonly Op[] =>
+    ops.map((op) => ({ ...op, value: { ...value, fault: { kind: 'kill', nodes: [node] } } }));
+  expect(['api1', 'api2', 'db'].map((node) => missedAnswers(plan, on(node)).length)).toEqual([0, 1, 0]);
+});
+
 test('the plain event is missed if no request was answered', () => {
   expect(missedAnswers({ when: 'answer', nodes, roles }, [])).toEqual(['answer']);
 });

@@ -1,5 +1,6 @@
 import { suggestion } from '#foundation';
 import type { Place } from '#interfaces';
+import { faultSource } from '../fault-kinds.ts';
 import { faultName } from '../fault-plan.ts';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import type { SingleSpec } from '../fault-spec.ts';
@@ -7,7 +8,7 @@ import { parsePlace, placeText, printPlace } from '../place.ts';
 import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
 import { isScripted, scriptedNames } from './episodes.ts';
 import { familyOf } from './families.ts';
-import { faultOfFailure, serviceAimOf } from './service-failures.ts';
+import { faultOfFailure, type ServiceFailure, serviceAimOf } from './service-failures.ts';
 
 /** The word for any of the episodes that have a name. */
 export const anyScripted = 'scripted';
@@ -79,6 +80,7 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
     const single = service === null ? faultOfSingle(name) : faultOfFailure(service.failure).name;
     if (single !== null && specs?.map(faultName).includes(single) === false)
       throw new FaultPlanError(`"${name}": --nemesis has no "${single}"; ${suggestion(single, specs.map(faultName))}`);
+    if (service !== null && specs !== null) refuseUnnamed(name, service.failure, specs);
     if (pair === null && single === null && name !== anyScripted && !isScripted(name))
       throw new FaultPlanError(
         `"${name}" is neither a pair, such as pause>down, nor an episode; ${suggestion(name, scripted)}`,
@@ -94,6 +96,15 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
 /** Whether these entries of `--nemesis` allow an outcome that `needs` one. A stall at a place is a `delay`, but `stall` allows it too. */
 export function allowsOutcome(entries: readonly string[], needs: string): boolean {
   return entries.includes(needs) || (needs === 'delay' && entries.includes('stall'));
+}
+
+/** Only an entry of `--nemesis` is checked for what its variant needs. @throws FaultPlanError */
+function refuseUnnamed(episode: string, failure: ServiceFailure, specs: readonly SingleSpec[]): void {
+  const { name, variant = '' } = faultOfFailure(failure);
+  const own = specs.filter((spec) => faultName(spec) === name);
+  const hasNeeds = own.some(({ kind }) => faultSource(kind).variantNeeds?.[variant] !== undefined);
+  if (hasNeeds && !own.some(({ variants }) => variants?.includes(variant)))
+    throw new FaultPlanError(`"${episode}": --nemesis has no "${name}:${variant}"; add it.`);
 }
 
 function parseAim(words: string, text: string, specs: readonly SingleSpec[] | null): NonNullable<EpisodeEntry['aim']> {

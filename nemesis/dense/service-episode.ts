@@ -8,11 +8,11 @@ import type { Move } from './episodes.ts';
 import type { FaultDraws } from './fault-draws.ts';
 import { isOfRequest, type ServiceAim } from './service-failures.ts';
 
-const { failures, later, patienceMs, calmMs } = policy.services;
+const { failures, later, patienceMs, calmMs, idleAfterMs } = policy.services;
 
 /**
- * One of the common failures of services. It strikes while an answer is on its way, and so finds the nodes that talk to each other. Where
- * answers cannot be seen, it hits the first node of its role.
+ * One of the common failures of services. It waits for an answer, and so finds the nodes that talk to each other. Where answers cannot be
+ * seen, it hits the first node of its role.
  * @throws FaultPlanError if the roles do not allow it
  */
 export function serviceEpisode(draws: FaultDraws, aim: ServiceAim, seesAnswers: boolean): readonly Move[] {
@@ -27,10 +27,11 @@ export function serviceEpisode(draws: FaultDraws, aim: ServiceAim, seesAnswers: 
     throw new FaultPlanError(`the roles ${aim.caller} and ${aim.callee} do not allow ${fault}.`);
   const isLater = isOfRequest(aim.failure) && draws.chance(later.share[aim.words === '' ? 'withoutWords' : 'usual']);
   const nth = isLater ? draws.count(later.nth) : 1;
+  const afterMs = isOfRequest(aim.failure) ? 0 : logarithmic(rng, ...idleAfterMs);
   return [
     {
       plan: { ...plan, target: null },
-      ...(seesAnswers && { cue: { on: 'answer', text: exchangeText(aim), nth, withinMs: patienceMs, afterMs: 0 } }),
+      ...(seesAnswers && { cue: { on: 'answer', text: exchangeText(aim), nth, withinMs: patienceMs, afterMs } }),
       ...(!isOfRequest(aim.failure) && { gapMs: calmMs }),
       healAfterMs: logarithmic(rng, lengthMs[0], lengthMs[1]),
     },

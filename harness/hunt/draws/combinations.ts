@@ -70,6 +70,8 @@ export class Combinations {
   readonly givenFaults: readonly SingleSpec[] | null;
   /** The number of nodes, unless a run has its own. */
   readonly usualNodes: number;
+  /** The entries of `hunt.without`. */
+  readonly excluded: readonly string[];
   readonly roles: readonly Role[];
   readonly isStack: boolean;
   /** The time that one run may take. */
@@ -106,6 +108,7 @@ export class Combinations {
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
     const { workloads, customFaults = {}, actions = {}, defaults, can, roles = [] } = system.plan(fixed, 'register');
+    this.excluded = without;
     this.roles = roles;
     this.isStack = isStack({ roles });
     this.actions = Object.keys(actions);

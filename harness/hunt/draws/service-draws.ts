@@ -10,6 +10,7 @@ import {
   faultOfFailure,
   isOfRequest,
   policy,
+  printFault,
   type ServiceAim,
   type ServiceFailure,
   serviceEpisodeName,
@@ -109,8 +110,8 @@ export class ServiceDraws {
       return givenFaults.some(
         (spec) => faultName(spec) === name && spec.target === null && (spec.variants?.includes(variant ?? '') ?? true),
       );
-    const kind = this.#combinations.faults(base).find((one) => one.name === name);
-    return kind !== undefined && choicesOf(kind).some((choice) => [undefined, variant].includes(choice.variant));
+    const isExcluded = this.#combinations.excluded.includes(failures[failure].fault);
+    return !isExcluded && this.#combinations.faults(base).some((kind) => kind.name === name);
   }
 
   /** The candidates that can share a run take turns. Those that are due come first. */
@@ -123,10 +124,9 @@ export class ServiceDraws {
   }
 
   #runWith(base: Base, aims: readonly ServiceAim[], untried: readonly string[]): Combination {
-    const kinds = this.#combinations.faults(base).filter(isDense);
-    const singles = kinds.map(({ name }) => name).filter((name) => untried.includes(name));
-    const needed = [...singles, ...aims.map(({ failure }) => faultOfFailure(failure).name)];
-    const names = [...singles.map(singleName), ...aims.map(serviceEpisodeName), endName];
+    const singles = this.#combinations.faults(base).filter((kind) => isDense(kind) && untried.includes(kind.name));
+    const faults = [...singles.flatMap(choicesOf), ...aims.map(({ failure }) => faultOfFailure(failure))];
+    const names = [...singles.map(({ name }) => singleName(name)), ...aims.map(serviceEpisodeName), endName];
     // The run ends with its last episode, so the limit only has to leave time for all of them.
     const waitMs = patienceMs + calmMs + 2 * policy.steps.patience.write * base.intervalMs;
     const faultsMs = aims.reduce((sum, { failure }) => sum + failures[failure].lengthMs[1], 0);
@@ -134,7 +134,7 @@ export class ServiceDraws {
       ...base,
       sort: 'services',
       isDense: true,
-      faults: kinds.filter(({ name }) => needed.includes(name)).flatMap(choicesOf),
+      faults: [...new Map(faults.map((fault) => [printFault(fault), fault])).values()],
       episodes: names.map((name) => ({ name })),
       timeLimitMs: wholeSeconds(faultsMs + names.length * waitMs),
       ...(this.#isSimulated && !this.#combinations.keepsLoad && clients),

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { seededRng } from '#foundation';
 import { betweenRoles, ExchangeTable, exchangesSchema } from './exchange-table.ts';
 
 const link = { caller: 'api', callee: 'db', count: 10, synced: 0 };
@@ -9,20 +8,17 @@ const exchanges = [
   { ...link, words: 'login', count: 1 },
 ];
 
-function choice(table: ExchangeTable, outcome: string): readonly string[] {
-  return table.choose({ isAllowed: (name) => name.startsWith(`answer:${outcome}:`), others: 1, rng: seededRng(1) });
-}
-
-test('a request with an effect comes first, then those without a try, and never one that came only once', () => {
+test('a request with an effect weighs more, one that came only once is left out, and the tries of each failure are stored', () => {
   const table = new ExchangeTable();
   table.learn({ exchanges, episodes: [] });
-  expect(choice(table, 'kill')).toEqual(['answer:kill:api:db:insert+into', 'answer:kill:api:db:select']);
   table.learn({ episodes: [{ name: 'answer:kill:api:db:insert+into', isEffective: true, isNovel: false }] });
   const stored = new ExchangeTable(exchangesSchema.parse(JSON.parse(JSON.stringify(table.save()))));
-  expect([choice(stored, 'kill')[0], choice(stored, 'lose')[0]]).toEqual([
-    'answer:kill:api:db:select',
-    'answer:lose:api:db:insert+into',
+  expect(stored.requests({ ...link, failure: 'answer:kill' })).toEqual([
+    { words: 'select', tries: 0, weight: 1 },
+    { words: 'insert into', tries: 1, weight: 5 },
   ]);
+  expect(stored.requests({ ...link, failure: 'answer:lose' }).map(({ tries }) => tries)).toEqual([0, 0]);
+  expect(stored.save()[1]?.tries).toEqual({ kill: 1 });
 });
 
 test('only requests between two roles count, and those with rare words also count without them', () => {
