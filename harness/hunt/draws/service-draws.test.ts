@@ -7,6 +7,7 @@ import { HuntDraws } from './hunt-draws.ts';
 
 const server = { process: () => 'exec server', ready: async () => true };
 const definition: SystemDefinition = {
+  ready: server.ready,
   roles: {
     api: { ...server, clients: true, after: ['db'] },
     db: { ...server, count: 2 },
