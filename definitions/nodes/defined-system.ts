@@ -47,6 +47,7 @@ export type DefinedSystemParts = NodesInRoles &
     unpackedVersion?: string | undefined;
     /** The declared quorums with which the nodes start (default: none). */
     quorums?: QuorumSystem | null;
+    portOf?: NonNullable<System['portOf']>;
     /** Default: those of earlier releases. */
     rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
     /** Default: none. */
@@ -107,6 +108,9 @@ export function definedSystem(given: DefinedSystemParts): System {
       ...(definition.startsPrograms === true && { removed: removal.signal }),
       all: nodes,
     };
+    // A node may get clients at a new address before anybody has asked whether it is ready.
+    for (const other of place.cluster ?? [])
+      for (const known of [directory, definition.routes?.nodes]) known?.follow(other);
     return inRole(place, parts);
   };
   const refusals = new Map<string, string>();
@@ -242,6 +246,7 @@ export function definedSystem(given: DefinedSystemParts): System {
           ),
       },
     }),
+    ...(parts.portOf !== undefined && { portOf: parts.portOf }),
     act: (request) => attemptAction(request, acting),
     ...(members !== undefined && {
       members: {
