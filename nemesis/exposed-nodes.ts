@@ -1,6 +1,7 @@
 /** Which faults a role may get. A link belongs to both of its ends, so a fault may hit it if one of them is exposed to that fault. */
+
 import type { NodesInRoles, Role } from '#interfaces';
-import { rolesOf } from './roles.ts';
+import { changesMembers, membersMin } from './faults/changes-members.ts';
 
 /** A fault, an entry of `--nemesis` or a plan, as far as it decides which roles it may hit. */
 export type Hazard = Readonly<{
@@ -14,21 +15,23 @@ export type Hazard = Readonly<{
 
 /** The nodes that the fault may hit. */
 export function exposedNodes(cluster: NodesInRoles, hazard: Hazard): readonly string[] {
-  return rolesOf(cluster).flatMap((role) => (protectionOf(role, hazard) === null ? role.nodes : []));
+  return cluster.roles.flatMap((role) => (protectionOf(role, hazard) === null ? role.nodes : []));
 }
 
 /** The nodes among which the fault is drawn, unless its target names a role or a node. */
 export function usualVictims(cluster: NodesInRoles, hazard: Hazard): readonly string[] {
-  const roles = rolesOf(cluster).filter((role) => (role.getsActions ?? role.servesClients) || hazard.kind !== 'action');
+  const roles = cluster.roles.filter((role) => (role.getsActions ?? role.servesClients) || hazard.kind !== 'action');
   return exposedNodes({ nodes: cluster.nodes, roles }, hazard);
 }
 
 /** Why the fault must not hit the role; null: it may. */
 export function protectionOf(role: Role, hazard: Hazard): string | null {
-  const { name, faults, isDataless, servesClients, fixedAddress } = role;
+  const { name, faults, isDataless, hasFixedMembers, fixedAddress, servesClients } = role;
   const missing = faults && permits(hazard).find((words) => !words.some((word) => faults.includes(word)));
   if (missing !== undefined) return `"faults" of the role ${name} does not list ${missing[0]}`;
   if (isDataless === true && needsDisk(hazard)) return `the role ${name} keeps no data`;
+  if (hasFixedMembers === true && changesMembers(hazard))
+    return `the role ${name} needs "members" and ${membersMin} nodes for that`;
   if (fixedAddress !== undefined && hazard.kind === 'kill' && hazard.variant === 'move')
     return `the role ${name} has to keep its address, because ${fixedAddress}`;
   const cutsClients = hazard.kind === 'partition' && hazard.variant === 'clients';

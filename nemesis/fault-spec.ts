@@ -2,10 +2,11 @@ import type { Capability, Role } from '#interfaces';
 import type { Zone } from '#quorums';
 import { faultSource, kindOfWord, namedFaults, type SingleKind } from './fault-kinds.ts';
 import { FaultPlanError, unknownWord } from './fault-plan-error.ts';
+import { changesMembers } from './faults/changes-members.ts';
 import type { FaultEntry } from './faults/fault-type.ts';
-import { changesMembers } from './faults/member.ts';
 import { withSpacedSides } from './link-sides.ts';
 import { parseTarget } from './parse-target.ts';
+import { equalNodes } from './roles.ts';
 import { isWord, namedNodes } from './target.ts';
 
 /** One fault of `--nemesis`. */
@@ -26,8 +27,8 @@ export type FaultNames = Readonly<{
   usualVariants?: Readonly<Partial<Record<SingleKind, string>>>;
   /** Default: none. */
   zones?: readonly Zone[];
-  /** Absent: the nodes are equal. */
-  roles?: readonly Role[] | undefined;
+  /** Default: the nodes are equal. */
+  roles?: readonly Role[];
 }>;
 
 /**
@@ -107,11 +108,11 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 }
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
-  const { customFaults = [], actions = {}, zones = [] } = names;
+  const { customFaults = [], actions = {}, zones = [], roles = equalNodes(nodes).roles } = names;
   const { kindWord, variantWord, targetWord, argument } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
   const isAction = Object.hasOwn(actions, kindWord);
   const aim = targetWord ?? (isAction ? actions[kindWord] : null) ?? null;
-  const target = aim === null ? null : parseTarget(aim, { nodes, roles: names.roles }, zones);
+  const target = aim === null ? null : parseTarget(aim, { nodes, roles }, zones);
   const kind = isAction ? 'action' : customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
   if (kind === null) {
     const defined = [...customFaults, ...Object.keys(actions)];

@@ -1,15 +1,22 @@
 import { rmdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { orElse, UsageError } from '#foundation';
+import { orElse, type Secrets, UsageError } from '#foundation';
 import { externalNodeNames, type FoundNode } from '#harness/environments';
 import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, traitsOf } from '#harness/plan';
 import { createRun, readJson, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, superviseRun, timeStamp } from '#harness/runner';
 import type { NodesInRoles } from '#interfaces';
+import { equalNodes } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
+import { composeSources } from '../nodes/secrets-of-run.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
-import { type DefinedRunPlan, type DefinitionOptions, testedDefinition } from '../tested-definition.ts';
+import {
+  type DefinedRunPlan,
+  type DefinitionOptions,
+  type KnownSecrets,
+  testedDefinition,
+} from '../tested-definition.ts';
 import { commandsWorkload } from './commands-workload.ts';
 import { setUpRoles } from './set-up-roles.ts';
 import { isSuccess, SetUpServices } from './set-up-services.ts';
@@ -38,7 +45,7 @@ export const setUpOptions: Readonly<Record<keyof SetUpOptions, OptionHelp>> = {
 };
 
 type SetUpSystem = TestedSystem<DefinitionOptions, Readonly<{ system: PlannedDefinition }>>;
-type SetUp = NodesInRoles & Readonly<{ source: string; definition: SystemDefinition; controller: URL }>;
+type SetUp = NodesInRoles & KnownSecrets & Readonly<{ source: string; definition: SystemDefinition; controller: URL }>;
 
 /** `environment`: the simulator. `say` gets the choice of the nodes. */
 export type SetUpContext = Readonly<{
@@ -56,7 +63,7 @@ export async function loadSetUp(options: SetUpOptions, place: SetUpContext): Pro
   refuseRealNodes(environment);
   const source = composeFileOf(options.antithesis);
   const definition = definitionOf(source, options.allow ?? []);
-  const setUp = { source, definition, controller };
+  const setUp = { source, definition, controller, composed: await composeSources(source, definition) };
   const names = options.services?.split(',').map((name) => name.trim()) ?? (await chooseNodes(setUp, place));
   const { nodes, found } = await externalNodeNames(externalNodes(definition) ?? { compose: [] }, {}, [
     ...new Set(names),
@@ -65,15 +72,15 @@ export async function loadSetUp(options: SetUpOptions, place: SetUpContext): Pro
 }
 
 /** The system of a planned run of a set-up, whose Compose file is now at `source`. Starts nothing. @throws UsageError */
-export function plannedSetUp({ system, nodes, roles }: DefinedRunPlan, source: string, controller: URL): SetUpSystem {
+export async function plannedSetUp(
+  { system, nodes, roles }: DefinedRunPlan,
+  source: string,
+  { controller, secrets }: Readonly<{ controller: URL; secrets?: Secrets | undefined }>,
+): Promise<SetUpSystem> {
   const file = composeFileOf(source);
-  return setUpSystem({
-    source: file,
-    definition: definitionOf(file, system.allowedAssertions ?? []),
-    controller,
-    nodes,
-    roles,
-  });
+  const definition = definitionOf(file, system.allowedAssertions ?? []);
+  const composed = secrets === undefined ? await composeSources(file, definition) : undefined;
+  return setUpSystem({ source: file, definition, controller, nodes, roles, composed, secrets });
 }
 
 /** The work of the simulated controller for the plan of a set-up. */
@@ -107,7 +114,7 @@ function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly Fo
       const planned = tested.plan(given, preset);
       return {
         ...planned,
-        ...(roles !== undefined && { roles }),
+        roles,
         own: { system: { ...planned.own.system, isSetUp: true } },
         defaults: { ...planned.defaults, nemesis: 'partition,pause' },
         testsClients: true,
@@ -117,10 +124,10 @@ function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly Fo
   };
 }
 
-async function chooseNodes(setUp: Omit<SetUp, 'nodes'>, place: SetUpContext): Promise<readonly string[]> {
+async function chooseNodes(setUp: Omit<SetUp, keyof NodesInRoles>, place: SetUpContext): Promise<readonly string[]> {
   const { environment, store, say } = place;
   say('starting the set-up once, to find its test commands and jobs; --services skips this');
-  const system = setUpSystem({ ...setUp, nodes: ['any'] });
+  const system = setUpSystem({ ...setUp, ...equalNodes(['any']) });
   const plan = prepareRun(undefined, { environment, nemesis: 'none', seed: '0' }, system);
   const { lasting, holders } = await survey(system.open(plan), store);
   const servers = lasting.filter((name) => !holders.includes(name));
@@ -183,5 +190,5 @@ async function surveyServices(run: StoredRun, execution: RunExecution): Promise<
 
 /** No service is a node yet, so each may end. */
 function withoutNodes<Test extends PlannedTest>(test: Test): Test {
-  return { ...test, system: { ...test.system, nodes: [] } };
+  return { ...test, system: { ...test.system, ...equalNodes([]) } };
 }

@@ -1,8 +1,8 @@
 import type { ProbeKey } from '#checker';
-import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { localReadWorkload } from '#harness/run';
 import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
-import { leaderNodes } from '#nemesis';
+import { leaderNodes, peersOf } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
 import { usualAliases } from '#workloads';
 import { definedClaims } from '../claims/defined-claims.ts';
@@ -16,6 +16,7 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
+import { declaresMembers } from '../roles/declared-roles.ts';
 import { listens } from '../roles/listens.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { roleSteps } from '../roles/role-steps.ts';
@@ -50,6 +51,8 @@ export type DefinedSystemParts = NodesInRoles &
     portOf?: NonNullable<System['portOf']>;
     /** Default: those of earlier releases. */
     rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
+    /** Those that the definition does not declare (default: none). */
+    secrets?: Secrets;
     /** Default: none. */
     upgrade?: DefinedUpgrade | null;
   }>;
@@ -65,23 +68,23 @@ export function definedSystem(given: DefinedSystemParts): System {
   const { name, definition, nodes, roles } = parts;
   const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
   const [firstWorkload = ''] = parts.workload.split(',');
-  const secrets = readSecrets(name, definition);
-  refuseHiddenAlarms(parts, secrets);
-  const settings = { ...parts.settings, ...secrets };
+  const variables = readSecrets(name, definition);
+  refuseHiddenAlarms(parts, variables);
+  const secrets = { ...parts.secrets, ...variables };
+  const settings = { ...parts.settings, ...variables };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
   const joined = new Set<string>();
   const upgraded = new Set<string>();
-  const { members } = definition;
   const chosenOf = (node: string): Settings => ({
     ...(assigned.get(node) ?? parts.settings),
-    ...(joined.has(node) && members?.join),
+    ...(joined.has(node) && roleOf(node).members?.join),
     ...(upgraded.has(node) && upgrade?.settings),
   });
   const assignJoin = (node: string): void => {
     joined.add(node);
     // A cluster of upgraded members may refuse an older one.
-    if (upgraded.size > 0) upgraded.add(node);
+    if (peersOf(parts, node).some((peer) => upgraded.has(peer))) upgraded.add(node);
   };
   // Processes are told these addresses when they start.
   const started = new Map<string, LocalNode>();
@@ -134,7 +137,7 @@ export function definedSystem(given: DefinedSystemParts): System {
   const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
     const session = await openSession({ definition, probeErrors }, workload, at(address), {
       ...chosenOf(address.node),
-      ...secrets,
+      ...variables,
     });
     if (session.hasRevisions === true) declared.add('revision');
     return session;
@@ -247,10 +250,10 @@ export function definedSystem(given: DefinedSystemParts): System {
       },
     }),
     ...(parts.portOf !== undefined && { portOf: parts.portOf }),
-    act: (request) => attemptAction(request, acting),
-    ...(members !== undefined && {
+    act: (request) => attemptAction(request, { ...acting, definition: roleOf(request.at.node) }),
+    ...(declaresMembers(definition) && {
       members: {
-        startsFirst: members.startFirst === true,
+        startsFirst: (node) => roleOf(node).members?.startFirst === true,
         asksItself: parts.rules?.asksLeavingMember === true,
         assignJoin,
       },
@@ -309,7 +312,7 @@ async function prepareAt(
 ): Promise<void> {
   if (prepare === undefined) return;
   try {
-    await prepare(first, { ...settings, ...secrets });
+    await prepare(first, { ...settings, ...declaredSecrets(secrets) });
   } catch (error) {
     const why = hiddenSecrets(textOf(error), secrets);
     throw new UsageError(error instanceof UsageError ? why : `${name}: "prepare" failed at ${first.name}: ${why}`);

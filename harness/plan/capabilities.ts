@@ -70,7 +70,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   'new-address': [
     'has no node here that can get another address',
-    'That needs "compose", or an image with --environment sim, and nodes without "ipv4_address" and without {address}',
+    'Use "compose" in its definition, or an image with --environment sim',
   ],
   gate: [
     'has no links here whose messages a scene can hold',

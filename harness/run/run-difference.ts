@@ -10,7 +10,15 @@ import { type RunFiles, readJson } from './run-store.ts';
 import { architectureOf, modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
-export type RunDifference = Readonly<{ place: string; one: string | null; other: string | null }>;
+export type RunDifference = Readonly<{
+  place: string;
+  one: string | null;
+  other: string | null;
+  /** A likely cause and its remedy, in sentences. Absent: none is known. */
+  suspect?: string;
+}>;
+
+type WithSecrets = Pick<SimulationRecord, 'secrets'>;
 
 /** Of a long line, this many characters are shown on each side of the difference. */
 const contextMax = 150;
@@ -20,10 +28,15 @@ const contextMax = 150;
  * Null: they are the same run. @throws OperatingError RUN_UNREADABLE
  */
 export function runDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
-  const hash = recordOf(one).hash;
+  const { hash, unseededPrograms: [program] = [] } = recordOf(one);
   const otherHash = recordOf(other).hash;
-  if (hash === otherHash) return textDifference(one, other, nodes, (text) => text);
-  return traceDifference(one, other, nodes) ?? { place: 'the hash', one: hash, other: otherHash };
+  const found =
+    hash === otherHash
+      ? textDifference(one, other, nodes, (text) => text)
+      : (traceDifference(one, other, nodes) ?? { place: 'the hash', one: hash, other: otherHash });
+  if (found === null || program === undefined) return found;
+  const suspect = `${program} has a static libstdc++ without symbols, whose std::random_device reads the real processor. Do not strip it, or link libstdc++ dynamically.`;
+  return { ...found, suspect };
 }
 
 /** Like `runDifference`, for a run that was stopped early. Null: it is the beginning of `whole`. */
@@ -76,10 +89,21 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
   return [
     ...changedImages(one, other),
     ...changedHashes(relocatedFiles(before, now), now.files, 'read').map((change) => `the file ${change}`),
+    ...otherSecrets(before, now).map((name) => `the secret ${name} has changed`),
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
     ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
   ];
+}
+
+/** The names of the secrets that `before` had, and that `now` has with no value. */
+export function missingSecrets(before: WithSecrets, now: WithSecrets): readonly string[] {
+  return otherSecrets(before, now).filter((name) => now.secrets?.[name] === undefined);
+}
+
+/** A value may have moved to another name. */
+function otherSecrets({ secrets: before = {} }: WithSecrets, { secrets: now = {} }: WithSecrets): readonly string[] {
+  return Object.entries(before).flatMap(([name, digest]) => (Object.values(now).includes(digest) ? [] : name));
 }
 
 /** The images, files and definition in which the programs of two simulated runs differ, in words. */
@@ -100,12 +124,15 @@ export function changedPrograms(one: RunFiles, other: RunFiles): readonly string
 }
 
 /** `names`: those of the two runs. */
-export function differenceLines({ place, one, other }: RunDifference, names: readonly [string, string]): string[] {
+export function differenceLines(
+  { place, one, other, suspect }: RunDifference,
+  names: readonly [string, string],
+): string[] {
   const width = Math.max(...names.map(({ length }) => length)) + 1;
   const records = [one, other].map(
     (text, at) => `  ${`${names[at]}:`.padEnd(width)} ${text ?? 'nothing; it has ended'}`,
   );
-  return [`First difference, at ${place}:`, ...records];
+  return [`First difference, at ${place}:`, ...records, ...(suspect === undefined ? [] : [suspect])];
 }
 
 function traceDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {

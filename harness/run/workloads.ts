@@ -1,7 +1,7 @@
 import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { UsageError } from '#foundation';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#interfaces';
-import { clientNodes } from '#nemesis';
+import { clientNodes, equalNodes } from '#nemesis';
 import {
   bundledWorkload,
   customWorkload,
@@ -86,7 +86,7 @@ export function workloadOf(
         part.generator({
           ...options,
           clusterSize: options.nodes.length,
-          nodes: clientNodes({ nodes: options.nodes, roles: plan.roles }),
+          nodes: clientNodes({ ...equalNodes(options.nodes), ...plan }),
         }),
       ),
     adopt: (generator) => withRules(generator, partOf),

@@ -138,8 +138,8 @@ async function observeCluster(
     if (event.kind === 'op' && nemesisEvent(event.op)?.phase === 'stop') execution.onStuck?.();
     observe(event);
   };
-  const { quorums } = system;
-  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums, observe: observeAll });
+  const { quorums, secrets } = system;
+  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums, secrets, observe: observeAll });
   for (const op of firstStart.ops) stage.recorder.record(op, op.timeNs);
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
@@ -239,6 +239,7 @@ async function observeCluster(
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
   const deviations = cluster.deviations?.() ?? [];
   const restarts = cluster.restarts?.() ?? [];
+  const stopNotes = cluster.stopNotes?.() ?? [];
   const offDisk = cluster.offDisk?.() ?? [];
   const records = {
     ...reports?.records,
@@ -263,6 +264,7 @@ async function observeCluster(
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
     ...(deviations.length > 0 && { mishaps: deviations }),
     ...(restarts.length > 0 && { restarts }),
+    ...(stopNotes.length > 0 && { stopNotes }),
     ...(activity !== null && { activity }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),

@@ -18,7 +18,7 @@ import { holdsText } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { addMessages, type MessageFiles, messageLines } from '../replay/replay-messages.ts';
 import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
-import { type RunResults, writeReport } from '../report/write-report.ts';
+import { type RunResults, readResults, writeReport } from '../report/write-report.ts';
 import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -51,7 +51,7 @@ export type ShrunkPlan = Readonly<{
   explanation?: Explained;
   /** The first run of each other kind of failure that a smaller plan had. Absent: none. */
   otherFailures?: readonly SideFailure[];
-  /** Only in the output, for a simulated run without secrets. */
+  /** Only in the output, for a simulated run. */
   messages?: MessageFiles;
 }>;
 
@@ -159,14 +159,10 @@ export async function shrinkPlan(
   // Its trigger is a step of the original, but what is enough holds here too.
   if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
   // The page and the summary say which faults are needed.
-  const judged = readJson(files.results) as RunResults;
-  const { profile, system } = await run.open(one);
+  const judged = readResults(files);
+  const { profile } = await run.open(one);
   await writeReport({ files, profile }, judged, judged.commit);
   if (!run.isSupervised || runner.stop.aborted) return result;
-  if (Object.keys(system.secrets ?? {}).length > 0) {
-    runner.say('the messages may hold secrets, so only "replay --messages" writes them');
-    return result;
-  }
   const messages = await addMessages({ ...run, files, plan: one }, place);
   return messages === null ? result : { ...result, messages };
 }

@@ -8,7 +8,9 @@ import {
   clientsSender,
   type FaultStep,
   grudgeLinks,
+  hasSeveralRoles,
   type Link,
+  namedRoles,
   namesLinks,
   peersOf,
   type Side,
@@ -25,10 +27,10 @@ export function positionOf(node: string, aim: Aim, cast: Omit<Cast, 'round'>): s
   const order = fromAnchor(cast);
   const place = order.indexOf(node);
   const peers = peersOf(cast, order[0] ?? '');
-  if (!peers.includes(node) || (cast.roles !== undefined && (aim === undefined || peers.length === 1))) return node;
+  if (!peers.includes(node) || (hasSeveralRoles(cast) && (aim === undefined || peers.length === 1))) return node;
   if (aim === undefined) return `node${place + 1}`;
   if (place === 0) return aim === 'cue' ? 'that' : aim;
-  return `${aim === 'leader' && cast.roles === undefined ? 'follower' : 'other'}${place}`;
+  return `${aim === 'leader' && !hasSeveralRoles(cast) ? 'follower' : 'other'}${place}`;
 }
 
 /** The stand-in, the other nodes of its role, and then all others. */
@@ -39,12 +41,13 @@ function fromAnchor(cast: Omit<Cast, 'round'>): readonly string[] {
 
 /** The nodes of a plan for a word: those of a whole role such as `api:all`, or one. @throws UsageError */
 export function nodesOf(word: string, cast: Cast): readonly string[] {
-  return cast.roles?.find(({ name }) => word === `${name}:all`)?.nodes ?? [nodeOf(word, cast)];
+  return namedRoles(cast).find(({ name }) => word === `${name}:all`)?.nodes ?? [nodeOf(word, cast)];
 }
 
 /** The node of a plan for a position such as `leader`, for a role, or for its own name. @throws UsageError */
 export function nodeOf(word: string, cast: Cast): string {
-  const { nodes, roles = [], round } = cast;
+  const { nodes, round } = cast;
+  const roles = namedRoles(cast);
   if (nodes.includes(word)) return word;
   const role = roles.find(({ name }) => word === name || word === `${name}:one`);
   const [, name, digits] = /^(follower|other|node)([1-9]\d*)?$/.exec(word) ?? [];
@@ -66,8 +69,8 @@ export function nodeOf(word: string, cast: Cast): string {
 }
 
 /** Whether the word names a node or a role, and so does not depend on the anchor. */
-export function isName(word: string, { nodes, roles = [] }: NodesInRoles): boolean {
-  return nodes.includes(word) || roles.some(({ name }) => name === word.split(':')[0]);
+export function isName(word: string, cluster: NodesInRoles): boolean {
+  return cluster.nodes.includes(word) || namedRoles(cluster).some(({ name }) => name === word.split(':')[0]);
 }
 
 /** The aim that some positions imply. */
@@ -114,7 +117,7 @@ export function portOf(target: string, cast: Cast): CutPort | undefined {
 }
 
 function sideOf({ words }: Side, cast: Cast): readonly string[] {
-  return words.flatMap((word) => cast.roles?.find(({ name }) => name === word)?.nodes ?? endsOf(word, cast));
+  return words.flatMap((word) => namedRoles(cast).find(({ name }) => name === word)?.nodes ?? endsOf(word, cast));
 }
 
 function endsOf(word: string, cast: Cast): readonly string[] {
@@ -144,10 +147,12 @@ export function shapeOf(
 /** The words for some nodes, with `api:all` for a whole role. */
 export function wordsFor(
   some: readonly string[],
-  { roles = [] }: NodesInRoles,
+  cluster: NodesInRoles,
   wordOf: (node: string) => string,
 ): readonly string[] {
-  const whole = roles.filter(({ nodes }) => nodes.length > 1 && nodes.every((node) => some.includes(node)));
+  const whole = namedRoles(cluster).filter(
+    ({ nodes }) => nodes.length > 1 && nodes.every((node) => some.includes(node)),
+  );
   const words = some.map((node) => {
     const role = whole.find(({ nodes }) => nodes.includes(node));
     return role === undefined ? wordOf(node) : `${role.name}:all`;
@@ -175,7 +180,9 @@ export function linksText(
       [clientsSender, ...cluster.nodes].every(
         (end) => isCut(end, peer) === isCut(end, node) && isCut(peer, end) === isCut(node, end),
       );
-    const role = cluster.roles?.find(({ nodes }) => nodes.length > 1 && nodes.includes(node) && nodes.every(isAlike));
+    const role = namedRoles(cluster).find(
+      ({ nodes }) => nodes.length > 1 && nodes.includes(node) && nodes.every(isAlike),
+    );
     return `${role?.name ?? wordOf(node)}${portAt(node)}`;
   };
   const texts = grudgeLinks(grudge).flatMap(({ from, to }) => {

@@ -1,6 +1,6 @@
 import type { Exchange, NodesInRoles, WindowFault } from '#interfaces';
 import { hitLinks, hitNodes, isAround } from '../allowed-faults.ts';
-import { peersOf, roleOfNode } from '../roles.ts';
+import { hasSeveralRoles, peersOf, roleOfNode } from '../roles.ts';
 import type { FaultStep } from '../schedule.ts';
 import { nodesCalled, parseExchange } from './answers.ts';
 import type { Cue } from './cue.ts';
@@ -13,7 +13,7 @@ export function aimAtAnswer(
   { plan, cue, target }: Pick<FaultStep, 'plan'> & Readonly<{ cue: Cue | null; target: string | null }>,
   cluster: NodesInRoles,
 ): Pick<FaultStep, 'aim' | 'standIn' | 'cue'> {
-  if (cue?.on !== 'answer' || plan.on !== 'nodes') return {};
+  if (cue?.on !== 'answer' || plan.on !== 'nodes' || !hasSeveralRoles(cluster)) return {};
   const { fault } = plan;
   const wanted = parseExchange(cue.text ?? '');
   const isHit = (node: string): boolean =>
@@ -22,7 +22,7 @@ export function aimAtAnswer(
     const ends = wanted === null ? cluster.nodes : nodesCalled(wanted[end], cluster);
     const standIn = ends.flatMap((node) => peersOf(cluster, node)).find(isHit) ?? '';
     const peers = peersOf(cluster, standIn);
-    if (peers.every(isHit) || peers.length === cluster.nodes.length) continue;
+    if (peers.every(isHit)) continue;
     const own = { ...cue, ...(end === 'callee' && { isOfCallee: true }) };
     const words = target?.split(/[\s<>:]+/) ?? ['one'];
     const isOpen = words.includes('one') || words.includes(roleOfNode(cluster, standIn)?.name ?? '');

@@ -6,6 +6,7 @@
 import { suggestion } from '#foundation';
 import type { Exchange, NodesInRoles } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import { namedRoles } from '../roles.ts';
 
 /** The text after `--when answer=`, such as `worker>db:insert into shipments`. */
 export function exchangeText({ caller, callee, words }: Exchange): string {
@@ -25,7 +26,8 @@ export function isWantedExchange(seen: Exchange, wanted: Exchange, cluster: Node
 }
 
 /** The nodes of the role with this name, or else the node. @throws FaultPlanError */
-export function nodesCalled(name: string, { nodes, roles = [] }: NodesInRoles): readonly string[] {
+export function nodesCalled(name: string, cluster: NodesInRoles): readonly string[] {
+  const [{ nodes }, roles] = [cluster, namedRoles(cluster)];
   const found = roles.find((role) => role.name === name)?.nodes ?? nodes.filter((node) => node === name);
   if (found.length > 0) return found;
   const known = new Set([...roles.map((role) => role.name), ...nodes]);

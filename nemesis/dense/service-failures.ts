@@ -12,7 +12,7 @@ export type ServiceAim = Exchange & Readonly<{ failure: ServiceFailure }>;
 export const serviceFailures = Object.keys(policy.services.failures) as readonly ServiceFailure[];
 
 /** Whether a cluster consists of different programs. A quorum with its front nodes is one protocol, which has faults of its own. */
-export function isStack({ roles = [] }: Pick<NodesInRoles, 'roles'>): boolean {
+export function isStack({ roles }: Pick<NodesInRoles, 'roles'>): boolean {
   return roles.length > (roles.some(({ votes }) => votes === true) ? 2 : 1);
 }
 

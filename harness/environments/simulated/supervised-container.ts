@@ -29,6 +29,8 @@ export class SupervisedContainer implements RunningService {
   end: Exit | null = null;
   readonly exits: Exit[] = [];
   restarts = 0;
+  /** Told of each start, with its end. */
+  onStart: ((exited: Promise<Exit>) => void) | null = null;
   readonly #events: ControllerEvents;
   #additions: Additions;
   #installed = '';
@@ -54,7 +56,7 @@ export class SupervisedContainer implements RunningService {
 
   /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
   install(additions: Additions = this.#additions, { isNew }: Readonly<{ isNew: boolean }> = { isNew: false }): void {
-    const { name, hostname, mounts, files, modes, keepsInput } = this.service;
+    const { name, hostname, mounts, files, modes, keepsInput, hasInit } = this.service;
     const { id, settings } = additions.image;
     const container = {
       image: id,
@@ -63,6 +65,7 @@ export class SupervisedContainer implements RunningService {
       folder: settings.folder,
       mounts,
       keepsInput,
+      ...(hasInit !== undefined && { hasInit }),
       ...(modes !== undefined && { modes }),
       files: { ...files, ...additions.files },
     };
@@ -80,6 +83,7 @@ export class SupervisedContainer implements RunningService {
     const exited = this.#events.exitOf(name);
     this.exited = exited;
     ask('start', name, this.#command(words ?? [...entrypoint, ...command]));
+    this.onStart?.(exited);
     void exited.then((exit) => {
       if (this.exited !== exited) return;
       if (!this.#isHeld) this.exits.push(exit);

@@ -107,7 +107,7 @@ export class Combinations {
     this.settings = Object.entries(settings)
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
-    const { workloads, customFaults = {}, actions = {}, defaults, can, roles = [] } = system.plan(fixed, 'register');
+    const { workloads, customFaults = {}, actions = {}, defaults, can, roles } = system.plan(fixed, 'register');
     this.excluded = without;
     this.roles = roles;
     this.isStack = isStack({ roles });

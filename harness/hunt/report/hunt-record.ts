@@ -103,7 +103,7 @@ export class HuntRecord {
     // A dense run injects only some of the faults that it is allowed.
     for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
     this.#done.workloads.add(one.workload);
-    this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true;
+    this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true && one.sort !== 'services';
     this.#done.runs += 1;
     this.#proofs.add(ended);
     this.#yields.add(ended);
