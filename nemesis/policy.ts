@@ -328,6 +328,8 @@ export const policy = {
     /** A run gets as many failures as usually fit into this time. It leaves out some that were tried before, so that each comes last at times. */
     runMs: 120_000,
     keptShare: 0.5,
+    /** One name may stand for several requests, so a run with time left repeats a failure at an answer. */
+    repeatsMax: 6,
     /** Most of the time passes in waiting, so operations are few. Clients give up soon, so requests pile up in a service that does not. */
     clients: { rate: 3, clientsPerNode: 4, opTimeoutMs: 3000 },
     /** Before the callee fails again, the caller needs time to connect, and clients to see what the last failure has left. */

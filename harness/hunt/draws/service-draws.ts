@@ -31,7 +31,7 @@ type Candidate = ServiceAim & TalkingPair & Readonly<{ key: string; tries: numbe
 /** The options of the run that all its episodes share. */
 type Base = Pick<Combination, 'seed' | 'workload' | 'set' | 'intervalMs'>;
 
-const { failures, turns, runMs, keptShare, clients, patienceMs, calmMs } = policy.services;
+const { failures, turns, runMs, keptShare, repeatsMax, clients, patienceMs, calmMs } = policy.services;
 
 /** Draws these runs. They come between the others. */
 export class ServiceDraws {
@@ -146,13 +146,18 @@ function isDue({ tries, isChatter }: Candidate): boolean {
   return tries === 0 && !isChatter;
 }
 
-/** The candidates with the fewest tries for their weight that fit into a run, in the order of the list. */
+/** The untried candidates, and then those with the fewest tries for their weight, as far as they fit into a run. They are in the order of the list. */
 function choose(members: readonly Candidate[], lengthMs: number, rng: Rng): readonly Candidate[] {
-  // A first try counts for much more than a second one.
-  const debt = ({ tries, weight }: Candidate): number => (tries + 1 / 8) / weight;
+  const debt = ({ tries, weight }: Candidate): number => (tries + 1) / weight;
+  const repeated = members.flatMap((one) =>
+    Array.from({ length: isOfRequest(one.failure) ? repeatsMax : 1 }, (_, more) => ({
+      ...one,
+      tries: one.tries + more,
+    })),
+  );
   // The first try of a callee is with its most important caller.
-  const sorted = (members.some(isDue) ? members : rng.shuffled(members)).toSorted(
-    (one, other) => debt(one) - debt(other),
+  const sorted = (members.some(isDue) ? repeated : rng.shuffled(repeated)).toSorted(
+    (one, other) => Number(one.tries > 0) - Number(other.tries > 0) || debt(one) - debt(other),
   );
   const chosen: Candidate[] = [];
   let leftMs = lengthMs;
@@ -160,7 +165,8 @@ function choose(members: readonly Candidate[], lengthMs: number, rng: Rng): read
     const [least, most] = failures[one.failure].lengthMs;
     const usualMs = Math.sqrt(least * most) + calmMs;
     const isWanted = usualMs <= leftMs && (one.tries === 0 || rng.fraction() < keptShare);
-    if (chosen.length > 0 && (!isWanted || chosen.some(({ key }) => key === one.key))) continue;
+    const isTwice = !isOfRequest(one.failure) && chosen.some(({ key }) => key === one.key);
+    if (chosen.length > 0 && (!isWanted || isTwice)) continue;
     chosen.push(one);
     leftMs -= usualMs;
   }
