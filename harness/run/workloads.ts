@@ -82,7 +82,13 @@ export function workloadOf(
     parts,
     partOf,
     generator: (options) =>
-      together((part) => part.generator({ ...options, nodes: clientNodes({ ...equalNodes(options.nodes), ...plan }) })),
+      together((part) =>
+        part.generator({
+          ...options,
+          clusterSize: options.nodes.length,
+          nodes: clientNodes({ ...equalNodes(options.nodes), ...plan }),
+        }),
+      ),
     adopt: (generator) => withRules(generator, partOf),
     hasReads: parts.some(({ hasReads }) => hasReads),
     keysOf: ({ process, f, key, value }) => {

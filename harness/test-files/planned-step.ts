@@ -1,6 +1,7 @@
 import { orElse, seededRng, UsageError } from '#foundation';
 import type { ClockMode } from '#interfaces';
 import {
+  aimAtAnswer,
   aimInRoles,
   equalNodes,
   type FaultStep,
@@ -89,6 +90,7 @@ export function plannedStep(
     ...(cue !== null && { cue }),
     ...(aim !== undefined &&
       standIn !== undefined && { ...(!isMuted && aimInRoles({ plan, aim, cue }, standIn, setting)), standIn }),
+    ...(aim === undefined && aimAtAnswer({ plan, cue, target: written.fault.split('@')[1] ?? null }, setting)),
     ...((opensRound || written.afterHeal === true) && { isOpening: true, episode: 'test file' }),
     ...(strikes && { strikeWithinMs: strikeWithin, ...(written.background !== true && { hitWithinMs: strikeWithin }) }),
     ...(writes !== undefined && { burst: { writes, ...(writesBefore !== undefined && { leadMs: writesBefore }) } }),

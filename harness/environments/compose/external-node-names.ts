@@ -3,7 +3,7 @@ import type { ExternalNodes } from '#interfaces';
 import { engineOrThrow } from '../docker/engine.ts';
 import { hasFixedAddress } from './compose-file.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
-import { imageOrigin, isContacted, projectNodes } from './project-nodes.ts';
+import { imageOrigin, isContacted, namedServices, projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
 import { stateVolumes } from './state-volumes.ts';
 
@@ -14,6 +14,8 @@ export type FoundNode = Readonly<{
   origin: string;
   hasVolumes: boolean;
   isContacted: boolean;
+  /** The services that its own names in a Compose file. */
+  uses?: readonly string[];
   /** Whether its Compose file gives it an address, or a network without names (default: false). */
   hasFixedAddress?: boolean;
 }>;
@@ -38,6 +40,7 @@ export async function externalNodeNames(
       origin: imageOrigin(file.services[node] ?? {}, file),
       hasVolumes: stateVolumes(file, node).length > 0,
       isContacted: isContacted(node, file),
+      uses: namedServices(node, file),
       hasFixedAddress: hasFixedAddress(file.services[node] ?? {}),
     }));
     return { nodes, found };

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { aimOfAnswer, policy } from '#nemesis';
+import { policy, serviceAimOf } from '#nemesis';
 import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
 import type { RunStatistics } from '../runs/run-statistics.ts';
 import { ChangeRuns } from './change-runs.ts';
@@ -46,11 +46,6 @@ export class HuntMemory {
   /** The times that the latest changes of leader took. */
   failoversMs: readonly number[] = [];
 
-  /** Whether the system has shown requests between different roles. */
-  get isOfStack(): boolean {
-    return this.exchanges.save().length > 0;
-  }
-
   /** Takes the result of `save` in place of its own tables. False: it is damaged or from a later release, and nothing has changed. */
   adopt(saved: unknown): boolean {
     const known = schema.safeParse(saved).data;
@@ -88,6 +83,6 @@ function withoutWords(places: readonly PlaceCell[]): readonly PlaceCell[] {
     .filter(({ place }) => place.kind !== 'line')
     .map((cell) => ({
       ...cell,
-      causes: Object.fromEntries(Object.entries(cell.causes).filter(([name]) => aimOfAnswer(name) === null)),
+      causes: Object.fromEntries(Object.entries(cell.causes).filter(([name]) => serviceAimOf(name) === null)),
     }));
 }
