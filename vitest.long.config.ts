@@ -27,13 +27,14 @@ const computing = [
 
 /** Files whose real nodes mostly wait. They measure no speed, and need no leftovers of a killed run, which any other run removes. */
 const waiting = [
-  'cli/{append,call-faults,custom-faults,installed-package,local-reads,own-system,secrets,versions}',
+  'cli/{append,as-in-docker,call-faults,custom-faults,installed-package,local-reads,network-faults,own-system,secrets,stopped-processes,versions}',
   'cli/search/{hunt-system,stored-plan}',
   'cli/systems/check',
   'cluster-node/specification/check-records',
   'definitions/yaml/{prepare-field,program-client}',
   'harness/environments/compose/external-cluster',
   'harness/environments/docker/{own-image,reach-containers,revival,relay/relayed-links}',
+  'harness/environments/simulated/lost-peers',
   'harness/judge/{defined-systems,sabotaged-processes}',
 ].map((name) => `${name}.long.test.ts`);
 
