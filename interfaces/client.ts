@@ -15,6 +15,8 @@ export type OperationRules = Readonly<{
   takesValueSize?: boolean;
   /** What a report calls it if it is no longer served, such as `GET /health` (default: its name). */
   request?: string;
+  /** Whether its answer is an HTTP status (default: false). */
+  answersStatus?: boolean;
 }>;
 
 /** One attempt of an operation, as an endpoint gets it. `client` and `sequence` identify the operation. */

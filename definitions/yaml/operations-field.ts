@@ -58,9 +58,10 @@ export function operationsField(
   if (open === undefined)
     throw place.error('an operation without "request" goes to the client program; add "request", or the key "client".');
   const deck = all.flatMap((one) => Array.from({ length: one.weight }, () => one));
-  const rulesOf = ({ isRead, line }: (typeof all)[number]): OperationRules => ({
+  const rulesOf = ({ isRead, line, statusBelow }: (typeof all)[number]): OperationRules => ({
     access: isRead ? 'read' : 'write',
     records: 'response',
+    ...(statusBelow !== undefined && { answersStatus: true }),
     ...(isRead && line !== null && { request: `${line.method} ${line.target.replace(/\?.*/, '')}` }),
   });
   const workload: WorkloadDefinition = {

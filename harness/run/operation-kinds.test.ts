@@ -7,7 +7,11 @@ import { Outages } from './outages.ts';
 import { workloadOf } from './workloads.ts';
 
 const next: WorkloadDefinition['next'] = () => ({ f: 'order' });
-const custom = { shop: { next, check: () => [] }, cells: { next, check: 'register' } } as const;
+const custom = {
+  shop: { next, check: () => [] },
+  cells: { next, check: 'register' },
+  site: { next, check: () => [], operations: { order: { access: 'read', records: 'response', answersStatus: true } } },
+} as const;
 
 /** The faults last from second 5 to second 10. */
 function kindsOf(workload: string, calls: readonly TimedCall[], judgesRefusals = true): OperationKinds {
@@ -47,6 +51,32 @@ test.each<[string, string, Partial<TimedCall>, string]>([
   const calls = [{ at: 1, f }, ...failing(f, failure)];
   expect(lostIn(workload, calls)).toEqual([`${f}: ${doubt}`]);
   expect(lostIn(workload, [...calls, { at: 25.5, f }])).toEqual([]);
+});
+
+test.each([
+  [200, 404, ['order: may-fail']],
+  [302, 401, ['order: may-fail']],
+  [200, 204, []],
+  [404, 404, []],
+  [404, 200, []],
+])('status %i before the faults and %i after them loses %j', (before, after, lost) => {
+  const later = failing('order', { type: 'ok', value: after });
+  expect(lostIn('site', [{ at: 1, f: 'order', value: before }, ...later])).toEqual(lost);
+});
+
+test.each([
+  [30, false],
+  [40, true],
+])('failures until %i s after a move are an outage: %s', (seconds, isOutage) => {
+  const outages = new Outages({ ...equalNodes(['n1']), judgesRefusals: true }, workloadOf({ workload: 'log' }, {}), {});
+  const fault = { kind: 'kill', variant: 'move', nodes: ['db'] };
+  const value = { phase: 'probe', window: 0, when: 'injected', fault, effective: true, evidence: '' };
+  const calls = Array.from({ length: seconds }, (_, at): TimedCall => ({ at: 10.5 + at, f: 'send', type: 'fail' }));
+  for (const op of timedHistory([{ at: 1, f: 'send' }, ...calls], [[5, 10]])) {
+    if (op.f === 'heal-all') outages.take({ ...op, f: 'kill', value });
+    outages.take(op);
+  }
+  expect([outages.withoutWrites !== null, outages.kinds.open.length === 0]).toEqual([isOutage, isOutage]);
 });
 
 test('a stored plan keeps the rules of its release', () => {

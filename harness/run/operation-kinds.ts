@@ -19,6 +19,8 @@ type Kind = {
   wasTried: boolean;
   readonly usualErrors: Set<string>;
   hasWorked: boolean;
+  /** The highest status that it answered before the first fault, if its answers are statuses. */
+  usualStatus?: number;
   /** Whether it has succeeded since the final heal. */
   isBack: boolean;
   /** The failures after the final heal and after its last success, and those of them that no state of the data explains. */
@@ -28,7 +30,8 @@ type Kind = {
   readonly ofNodes: Map<string, Kind>;
 };
 
-type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean }>;
+/** `excusedUntilNs`: as in `Outages`. */
+type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean; excusedUntilNs: number }>;
 
 /** `answer`: a healthy cluster ends the operation in this way too. `refusal`: it does not. `unclear`: it may. */
 type Failure = 'answer' | 'unclear' | 'refusal';
@@ -96,7 +99,8 @@ export class OperationKinds {
   }
 
   /** Takes the two lines of an operation. `began`: before the first fault, during the faults, or after the final heal. */
-  take(part: Workload, [invoke, end]: readonly [Op, Op], { began, isServed }: Moment): void {
+  take(part: Workload, [invoke, end]: readonly [Op, Op], moment: Moment): void {
+    const { began, isServed, excusedUntilNs } = moment;
     const { f, key = '', final = false } = invoke;
     const isDue = this.#objects?.end(invoke, end) === true;
     // Such a workload only reads to check its state, which the final reads do through each node.
@@ -110,12 +114,20 @@ export class OperationKinds {
     if (began === 'before' && !isServed && this.#isUsual(kind, end)) kind.usualErrors.add(this.#wording(end));
     const failure = isServed ? null : isDue ? 'refusal' : this.#failureOf(part, kind, end);
     const works = failure === null || (failure === 'answer' && (mayBeHeld || part.isCustom === true));
-    if (began === 'after') follow(kind, [invoke, end], works ? null : failure);
-    if (part.isCustom === true && this.#objects !== null) this.#takeAtNode(kind, [invoke, end], { began, isServed });
+    const status = isServed && part.operations[f]?.answersStatus === true ? Number(end.value) : null;
+    if (began === 'before' && status !== null) kind.usualStatus = Math.max(kind.usualStatus ?? 0, status);
+    const error = status === null ? null : worseStatus(status, kind);
+    if (began === 'after' && error !== null) follow(kind, [invoke, { ...end, error }], 'unclear', excusedUntilNs);
+    else if (began === 'after') follow(kind, [invoke, end], works ? null : failure, excusedUntilNs);
+    if (part.isCustom === true && this.#objects !== null) this.#takeAtNode(kind, [invoke, end], moment);
   }
 
   /** Only a refusal counts against one node, because a node with another answer works. */
-  #takeAtNode({ name, f, ofNodes }: Kind, [invoke, end]: readonly [Op, Op], { began, isServed }: Moment): void {
+  #takeAtNode(
+    { name, f, ofNodes }: Kind,
+    [invoke, end]: readonly [Op, Op],
+    { began, isServed, excusedUntilNs }: Moment,
+  ): void {
     const { node = '' } = invoke;
     // The client may have gone on to another node.
     const isOwn = (end.answeredBy ?? node) === node;
@@ -124,7 +136,8 @@ export class OperationKinds {
     const kind = ofNodes.get(node);
     const isRefused = !isServed && isOwn && !mayBeOfData(end);
     if (began === 'before' && isRefused) kind?.usualErrors.add(this.#wording(end));
-    if (began === 'after' && kind !== undefined) follow(kind, [invoke, end], isRefused ? 'refusal' : null);
+    if (began === 'after' && kind !== undefined)
+      follow(kind, [invoke, end], isRefused ? 'refusal' : null, excusedUntilNs);
   }
 
   #kindOf(part: Workload, invoke: Op): Kind {
@@ -165,11 +178,17 @@ function blankKind(name: string, f: string): Kind {
   return { name, f, wasTried: false, hasWorked: false, isBack: false, usualErrors: new Set(), ofNodes: new Map() };
 }
 
+/** A proxy that has lost its service may answer 404 where it answered 200. Null: the status is of no higher class than the usual one. */
+function worseStatus(status: number, { usualStatus = status }: Kind): string | null {
+  const isWorse = Math.floor(status / 100) > Math.floor(usualStatus / 100);
+  return isWorse ? `status ${status}, and ${usualStatus} before the faults` : null;
+}
+
 /** Notes an operation after the final heal. `failure` null: it shows that the kind works. */
-function follow(kind: Kind, [invoke, end]: readonly [Op, Op], failure: Failure | null): void {
+function follow(kind: Kind, [invoke, end]: readonly [Op, Op], failure: Failure | null, excusedUntilNs: number): void {
   if (failure === null) Object.assign(kind, { isBack: true, failures: undefined, refusals: undefined });
-  else kind.failures = extended(kind.failures, invoke, end);
-  if (failure === 'refusal') kind.refusals = extended(kind.refusals, invoke, end);
+  else kind.failures = extended(kind.failures, invoke, end, excusedUntilNs);
+  if (failure === 'refusal') kind.refusals = extended(kind.refusals, invoke, end, excusedUntilNs);
 }
 
 /** The nodes that each have to serve a kind again. If only one served it without errors, that may have been the leader, which can change. */

@@ -2,8 +2,9 @@ import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import type { Workload } from '#workloads';
+import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { extended, type FailureStreak, longOutage, type Outage } from './failure-streak.ts';
+import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
 import { keysWritten } from './object-access.ts';
 import { OperationKinds } from './operation-kinds.ts';
 import type { RunWorkload } from './workloads.ts';
@@ -35,6 +36,7 @@ export class Outages {
   readonly #silent = new Map<string, Outage>();
   #ofWrites: FailureStreak | undefined;
   #healedNs = Number.POSITIVE_INFINITY;
+  #excusedUntilNs = 0;
   #writtenNs: number | null = null;
   #earlier: Outage | null = null;
 
@@ -49,6 +51,11 @@ export class Outages {
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;
     this.#hasFinalReads = parts.some(({ kept }) => kept !== undefined);
+  }
+
+  /** Until this time, a caller may still use the old address of a node that has moved. */
+  get excusedUntilNs(): number {
+    return this.#excusedUntilNs;
   }
 
   /** The start of the latest write after the final heal; null: it has failed, or there was none. */
@@ -82,6 +89,7 @@ export class Outages {
     if (process === 'nemesis') {
       this.#hasRoles ??= this.#asked.size > this.#served.size;
       if (f === 'heal-all') this.#healedNs = timeNs;
+      if (isMove(op)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
     }
     if (type === 'invoke') {
@@ -98,7 +106,7 @@ export class Outages {
     const part = this.#partOf(process);
     const isServed = type === 'ok' || this.#limitErrors.includes(error);
     const began = invoke.timeNs >= this.#healedNs ? 'after' : this.#hasRoles === undefined ? 'before' : 'during';
-    this.kinds.take(part, [invoke, op], { began, isServed });
+    this.kinds.take(part, [invoke, op], { began, isServed, excusedUntilNs: this.#excusedUntilNs });
     if (began !== 'after') return;
     const isWrite = !final && keysWritten(part, invoke).length > 0;
     const canTell = isJudged(part) && part.operations[f]?.refusedBy !== 'value';
@@ -107,19 +115,29 @@ export class Outages {
       if (ended?.nodes.length === this.#nodeCount && ended.attempts >= writesEach * this.#nodeCount)
         this.#earlier = ended;
       this.#writtenNs = isServed ? invoke.timeNs : null;
-      this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op);
+      this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op, this.#excusedUntilNs);
     }
     const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
     const isFollower = isNotLeader.test(error) || (this.#hasRoles === true && !isUnanswered.test(error));
     if (isServed || isFollower) this.#ofNodes.delete(node);
     // An error of another node, to which the client has gone on, says nothing about this one.
     else if (isTest && (canTell || final) && (op.answeredBy ?? node) === node) {
-      const streak = extended(this.#ofNodes.get(node), invoke, op);
+      const streak = extended(this.#ofNodes.get(node), invoke, op, this.#excusedUntilNs);
       this.#ofNodes.set(node, streak);
       const outage = longOutage(streak);
       if (outage !== null) this.#silent.set(node, outage);
     }
   }
+}
+
+function isMove(op: Op): boolean {
+  const event = nemesisEvent(op);
+  return (
+    event?.phase === 'probe' &&
+    event.when === 'injected' &&
+    event.fault.kind === 'kill' &&
+    event.fault.variant === 'move'
+  );
 }
 
 /** Whether failed writes of a workload show an outage. A lock may be held for ever, and custom operations are only judged kind by kind. */

@@ -186,9 +186,13 @@ async function observeCluster(
 
   observe({ kind: 'phase', phase: 'heal' });
   const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
+  // Only this wait can show that a role without clients is stuck, so a lost node does not shorten it.
+  const judgesReady = profile.promisesRecovery && plan.roles.some(({ hasReady }) => hasReady === true);
+  const excusedMs = Math.ceil(((stage.outages?.excusedUntilNs ?? 0) - cluster.clock.nowNs()) / 1e6);
+  const patienceMs = stop.aborted || isDecided() ? readyMs : Math.max(readyMs, excusedMs);
   const { notReady, ...unready } = await waitUntilReady(
     cluster,
-    hasLostNode ? timeouts.convicted.readyMs : readyMs,
+    hasLostNode && !judgesReady ? timeouts.convicted.readyMs : patienceMs,
     abandon,
   );
 
