@@ -181,3 +181,12 @@ test.each([
 ])('with roles, %s is refused', async (step, reason) => {
   await expect(opened(`{ system: shop.yml, steps: [${step}] }`)).rejects.toThrow(reason);
 });
+
+test.each([
+  ['{ fault: "partition@api>db", for: 60s }', 100],
+  ['{ fault: "partition@api>db", for: 60s, when: write }', 0],
+  ['{ fault: "partition@api>db", for: 5s }', 0],
+])('the first step %s begins %d ms after a write', async (step, afterMs) => {
+  const { schedule } = (await opened(`{ system: shop.yml, steps: [${step}] }`)).plan(1).plan;
+  expect(schedule[0]?.cue).toMatchObject({ on: 'write', afterMs });
+});

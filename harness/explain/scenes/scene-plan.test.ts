@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
+import { equalNodes as inOneRole } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { avoidedScenes, avoiding } from '../avoidance.ts';
 import { equalNodes, recastScenes } from './scene-plan.ts';
@@ -21,7 +22,7 @@ test.each([
 ])('a hunt avoids only the scenes of the sort %s', (sort, wanted) => {
   const scenes = { seed: 1, count: 1, ending: 'power' } as const;
   const drawn: Partial<RunPlan> = {
-    nodes: ['n1'],
+    ...inOneRole(['n1']),
     nemesis: 'quorum:scenes',
     schedule: [{ atMs: 0, healAfterMs: 1, plan: { on: 'quorums', choice: { variant: 'scenes' }, order: [], scenes } }],
   };
