@@ -63,6 +63,7 @@ describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, (
 
 test('a node for Maelstrom also runs as a process, and must not exit', async () => {
   const options = '-w echo --time-limit 1 --environment process';
-  expect((await maelstrom(options)).stdout).toMatch(/^VALID/);
+  const valid = await maelstrom(options);
+  expect(valid.stdout, valid.stderr).toMatch(/^VALID/);
   expect((await maelstrom(`${options} dying`)).stdout).toMatch(/^INVALID: n\d ended by itself .* out of luck\n/);
 });

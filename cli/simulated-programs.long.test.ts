@@ -183,7 +183,12 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   });
 
   test.each([
-    ['partition', '!route.admits() || this.#isIgnored', 'my-kv-process', '0 of \\d links let nothing pass'],
+    [
+      'partition',
+      '!route.admits(this.peer.address, this.address) || this.#isIgnored',
+      'my-kv-process',
+      '0 of \\d links let nothing pass',
+    ],
     ['disk:full', 'disk.errorOf(room < length && !isShort)', 'renaming-kv', 'the disk of n1 is fine'],
     ['starve:files', 'world.named(node).processes.has(pid)', 'renaming-kv', 'n1 may open up to 65536 files'],
     ['disk:slow', 'disk.drawSyncNs()', 'renaming-kv', 'the disk of n1 is fine'],

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { invariant, seededRng, UsageError } from '#foundation';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import type { Capability } from '#interfaces';
-import { playsScenes } from '#nemesis';
+import { equalNodes, playsScenes } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { majorities } from '../quorums/majority.ts';
@@ -66,7 +66,7 @@ function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefi
       if (given.nemesis?.includes('quorum:scenes') === true) can.add('known-quorums');
       return {
         ...planned,
-        nodes: nodes?.slice(0, planned.nodes.length) ?? planned.nodes.map((_node, place) => `n${place}`),
+        ...equalNodes(nodes?.slice(0, planned.nodes.length) ?? planned.nodes.map((_node, place) => `n${place}`)),
         can,
         ...(can.has('known-quorums') && { quorums: majorities(planned.nodes.length) }),
         own: { system: { ...planned.own.system, ...(eventual.includes(workload) && { agreeMs }) } },

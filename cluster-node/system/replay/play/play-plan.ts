@@ -1,4 +1,5 @@
 import type { SimScenario } from '#cluster-node/simulator';
+import { equalNodes } from '#nemesis';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 import { preparePaxosRun } from '../../plan/prepare-paxos-run.ts';
@@ -36,7 +37,7 @@ export function playPlan(scenario: SimScenario, request: PlayRequest): PaxosRunP
   return {
     ...plan,
     scenario: request.name,
-    nodes: nodeNames(system),
+    ...equalNodes(nodeNames(system)),
     clock: clockModeOf(scenario),
     // the run has to prove that messages were held back; crashes and clocks are steps of the scenario
     faultKinds: ['partition'],
