@@ -43,7 +43,7 @@ const clusters = ['**/*.{process,docker}.long.test.ts'];
 
 /** Files whose real nodes have to keep their timing. They bear one neighbour of their kind, but no busy machine. */
 const paced = [
-  'cli/{documented-definitions,long-run,mutants,network-faults-in-docker,quorum/break,search/play}',
+  'cli/{documented-definitions,long-run,mutants,quorum/break,search/play}',
   'cluster-node/{large-values,system/replay/nodes/broken-protocol}',
   'harness/injectors/clock/{clocks-in-containers,patched-clocks}',
 ].map((name) => `${name}.long.test.ts`);
