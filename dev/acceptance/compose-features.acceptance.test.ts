@@ -8,7 +8,8 @@ describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
   useComposeRuns();
 
   test('may have a profile, an override file, a build, quoted values, two networks, a gateway and replicas beside them', async () => {
-    const faults = ['--nemesis', 'partition,kill', '--time-limit', '12', '--nemesis-interval', '3'];
+    // A container needs a second to start again, and an election may follow before the next window.
+    const faults = ['--nemesis', 'partition,kill', '--time-limit', '24', '--nemesis-interval', '6'];
     const { status, stdout, stderr } = await startRun('--system', join(folder, 'shop.yaml'), ...faults).ended;
     const recorded = join(store, 'latest/images.json');
     expect(existsSync(recorded), stderr).toBe(true);
