@@ -1,8 +1,7 @@
 import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
-import { clientNodes } from '#nemesis';
+import { clientNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
-import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
 import { keysWritten } from './object-access.ts';
@@ -89,7 +88,7 @@ export class Outages {
     if (process === 'nemesis') {
       this.#hasRoles ??= this.#asked.size > this.#served.size;
       if (f === 'heal-all') this.#healedNs = timeNs;
-      if (isMove(op)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
+      if (isMove(op.value as NemesisEvent | null)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
     }
     if (type === 'invoke') {
@@ -130,8 +129,7 @@ export class Outages {
   }
 }
 
-function isMove(op: Op): boolean {
-  const event = nemesisEvent(op);
+function isMove(event: NemesisEvent | null): boolean {
   return (
     event?.phase === 'probe' &&
     event.when === 'injected' &&
