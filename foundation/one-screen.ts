@@ -1,0 +1,121 @@
+import { visibleText } from './visible-text.ts';
+
+/** The room for the answer of a command. */
+export const screenSize = { lines: 24, columns: 120 } as const;
+
+/** One fact of an answer, such as its trigger. A part without items is left out. */
+export type AnswerPart = Readonly<{
+  /** Up to ten letters, so that the items stand in one column. */
+  label?: string;
+  /** Each begins a line. */
+  items: readonly string[];
+  /** The screen may leave out items beyond this number, and says how many. With 0 the whole part may go. Default: all items stay. */
+  itemsMin?: number;
+  /** The items are commands or paths. Each gets the label, as in `Page: PATH`, and is never wrapped or cut. */
+  isToCopy?: boolean;
+}>;
+
+/** Groups of parts, with an empty line between them. */
+export type Answer = readonly (readonly AnswerPart[])[];
+
+/** What is left of an answer while it is made to fit. `counts`: the items that each part shows. */
+type Layout = Readonly<{ counts: ReadonlyMap<AnswerPart, number>; itemLinesMax: number; isSpaced: boolean }>;
+
+const labelWidth = 'Not tested: '.length;
+/** Only a line that continues an item has this indent, so a program can join the lines again. */
+const continued = ' '.repeat(labelWidth + 2);
+
+/**
+ * The text of an answer, in 24 lines of 120 columns. If the answer is longer, it loses its optional items, beginning at the end. After
+ * that it loses its empty lines, the ends of long items, and at last the items of its longest parts. Only items to copy may be wider.
+ */
+export function oneScreen(answer: Answer): string {
+  let lines: readonly string[] = [];
+  for (const layout of tighterLayouts(answer.flat())) {
+    lines = linesOf(answer, layout);
+    if (lines.length <= screenSize.lines) break;
+  }
+  return `${lines.join('\n')}\n`;
+}
+
+/** The same answer with all its items and words, for a file. */
+export function wholeAnswer(answer: Answer): string {
+  const layout = { counts: new Map(), itemLinesMax: Number.POSITIVE_INFINITY, isSpaced: true };
+  return `${linesOf(answer, layout).join('\n')}\n`;
+}
+
+/** Undoes the wrapping of a screen, so that each item is one line. */
+export function unwrapped(screen: string): string {
+  return screen.replaceAll(new RegExp(`\n${continued}(?=\\S)`, 'g'), ' ');
+}
+
+/** A text as one line of up to `columns`, such as a line of progress. It is cut between words where it can be. */
+export function oneLine(text: string, columns: number = screenSize.columns): string {
+  return wrapped('', text, { linesMax: 1, columns })[0] ?? '';
+}
+
+function* tighterLayouts(parts: readonly AnswerPart[]): Generator<Layout> {
+  const counts = new Map(parts.map((part) => [part, Math.min(part.items.length, screenSize.lines)]));
+  const countOf = (part: AnswerPart): number => counts.get(part) ?? 0;
+  const roomy = { counts, itemLinesMax: 3, isSpaced: true };
+  yield roomy;
+  for (const part of parts.toReversed()) {
+    while (countOf(part) > (part.itemsMin ?? part.items.length)) {
+      counts.set(part, countOf(part) - 1);
+      yield roomy;
+    }
+  }
+  for (const itemLinesMax of [3, 2, 1]) yield { counts, itemLinesMax, isSpaced: false };
+  for (;;) {
+    const [longest] = parts.toSorted((one, other) => countOf(other) - countOf(one));
+    if (longest === undefined || countOf(longest) <= 1) return;
+    counts.set(longest, countOf(longest) - 1);
+    yield { counts, itemLinesMax: 1, isSpaced: false };
+  }
+}
+
+function linesOf(answer: Answer, layout: Layout): readonly string[] {
+  const groups = answer.map((parts) => parts.flatMap((part) => partLines(part, layout)));
+  return groups
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, at) => (layout.isSpaced && at > 0 ? ['', ...lines] : lines));
+}
+
+function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly string[] {
+  const { label, items, isToCopy = false } = part;
+  const shown = items.slice(0, counts.get(part) ?? items.length);
+  const head = label === undefined ? '' : `${label}: `;
+  if (isToCopy) return shown.map((item) => visibleText(`${head}${item}`));
+  return shown.flatMap((item, at) => {
+    const start = label === undefined ? '' : (at === 0 ? head : '').padEnd(labelWidth);
+    const end =
+      at === shown.length - 1 && shown.length < items.length ? ` (and ${items.length - shown.length} more)` : '';
+    return wrapped(start, item, { linesMax: itemLinesMax, columns: screenSize.columns, end });
+  });
+}
+
+type Room = Readonly<{ linesMax: number; columns: number; end?: string }>;
+
+/** Spaces within the text stay, because an item may be a row of a table. `end` follows the text, also if that is cut. */
+function wrapped(start: string, text: string, { linesMax, columns, end = '' }: Room): readonly string[] {
+  const lines: string[] = [];
+  let indent = start;
+  let rest = visibleText(text.trimEnd().replaceAll(/\s*\n\s*|\t/g, ' '));
+  while (indent.length + rest.length + end.length > columns) {
+    const room = Math.max(1, columns - indent.length - end.length);
+    if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, room - 1)}…${end}`];
+    const words = firstWords(rest, room);
+    lines.push(`${indent}${words}`);
+    rest = rest.slice(words.length).trimStart();
+    indent = continued;
+  }
+  return [...lines, `${indent}${rest}${end}`];
+}
+
+/** A word is only split if it would leave half of the line empty, and never inside a character. */
+function firstWords(text: string, room: number): string {
+  const space = text.lastIndexOf(' ', room);
+  if (space > room / 2) return text.slice(0, space).trimEnd();
+  const start = text.slice(0, Math.max(room, 2));
+  return /[\uD800-\uDBFF]$/.test(start) ? start.slice(0, -1) : start;
+}
