@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { manual } from './testing/documented-definitions.ts';
 import { documentedSteps } from './testing/documented-steps.ts';
 
-/** The other pages directly in `docs` are the index and the reference. */
-const isGuide = (page: string): boolean => /^docs\/(?!(?:README|reference|features|track-record)\.md)[^/]+$/.test(page);
+/** The only other page directly in `docs` is the index. */
+const isGuide = (page: string): boolean => /^docs\/(?!README\.md)[^/]+$/.test(page);
 
 /** Blocks that need no output, by their page and a part of their command. */
 const exceptions: readonly Readonly<{ page: string; part: string; reason: string }>[] = [

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExpectStatic } from 'vitest';
+import { unwrapped } from '#foundation';
 import { missingLine } from './documented-output.ts';
 import { type Printout, renewedPage } from './documented-renewal.ts';
 
@@ -10,7 +11,9 @@ export const renewal: string | null = process.env['RENEW_SAMPLES'] ?? null;
 /** Reports a sample that was not printed, unless it is about to be renewed. */
 export function expectSample({ script, printed }: Printout, expect: ExpectStatic): void {
   if (renewal !== null) return;
-  const line = missingLine(script.output ?? '', printed, script.numbers);
+  const sample = script.output ?? '';
+  // Other numbers can move the place at which a long sentence is wrapped.
+  const line = missingLine(unwrapped(sample), unwrapped(printed), script.numbers);
   expect.soft(line, `${script.place} shows a line that is not in:\n${printed}\n`).toBeNull();
 }
 

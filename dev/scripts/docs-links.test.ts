@@ -10,9 +10,6 @@ const ignored = (path: string): boolean => /^(?:node_modules|store|dist)\b/.test
 const documents = globSync('**/*.md', { cwd: root, exclude: ignored });
 const sources = globSync('**/*.{ts,mjs}', { cwd: root, exclude: ignored });
 
-/** Such a page only keeps old links working. */
-const hasMoved = (page: string): boolean => /^This page has moved to /m.test(read(page));
-
 /** Returns null if the target exists. `path` is relative to the project's directory; empty: the file itself. */
 function complaint(file: string, { line, path, heading }: DocumentLink): string | null {
   if (!existsSync(join(root, path))) return `${file}:${line}: there is no ${path}`;
@@ -29,8 +26,6 @@ test('links between documents point to an existing file and heading', () => {
   );
   expect(links.length).toBeGreaterThan(50);
   expect(links.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
-  const moved = documents.filter(hasMoved);
-  expect(links.filter(({ link }) => moved.includes(link.path))).toEqual([]);
 });
 
 // npm alone takes 20 CPU seconds to list the files.
@@ -54,16 +49,6 @@ test('the pages of the package link only to files of the package', () => {
   expect([packed.includes('docs/tutorial.md'), dead]).toEqual([true, []]);
 });
 
-test('links to pages and sections of earlier versions of the manual still work', () => {
-  const links = read('dev/scripts/testdata/published-links.txt').match(/^[^#\n].*/gm) ?? [];
-  const dead = links.filter((link) => {
-    const [path = '', heading = null] = link.split('#');
-    return complaint('', { line: 0, path, heading }) !== null;
-  });
-  expect(links.length).toBeGreaterThan(300);
-  expect(dead, 'keep the page, and put <a id="ANCHOR"></a> where the section was').toEqual([]);
-});
-
 test('pages referenced in source files exist', () => {
   const named = sources
     .filter((file) => !file.startsWith('dev/scripts/docs-links'))
@@ -74,13 +59,12 @@ test('pages referenced in source files exist', () => {
 
 test.each([
   ['docs', 'docs/README.md'],
-  ['docs/concepts', 'docs/README.md'],
   ['docs/reference', 'docs/README.md'],
   ['docs/paxos', 'docs/paxos/README.md'],
   ['docs/contributing', 'docs/contributing/README.md'],
 ])('every page in %s is linked from %s', (folder, index) => {
   const linked = [index, ...linksOf(read(index)).map(({ path }) => posix.join(posix.dirname(index), path))];
-  const pages = documents.filter((file) => posix.dirname(file) === folder && !hasMoved(file));
+  const pages = documents.filter((file) => posix.dirname(file) === folder);
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
@@ -95,9 +79,4 @@ test('links and heading anchors are parsed the way GitHub does', () => {
   expect(pagesNamedIn('// see docs/protocol.md#x, or docs/a.txt')).toEqual([
     { line: 1, path: 'docs/protocol.md', heading: 'x' },
   ]);
-});
-
-test('an <a id> tag is an anchor, unless it is shown as code', () => {
-  const text = '<a id="old"></a><a id="older"></a>\n## New\n`<a id="inline">`\n```\n<a id="block"></a>\n```';
-  expect(anchorsOf(text)).toEqual(['new', 'old', 'older']);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { remedyOf } from '../verdict/remedies.ts';
 import { combinedVerdict } from './proofs.ts';
 import { rowOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -202,7 +203,7 @@ const cases: readonly Case[] = [
     { lacksHolds: true },
     'unknown',
     2,
-    '--races held no thread: it needs a compiled or JVM program with several threads, and functions that run and are not inlined',
+    '--races delayed no thread: it needs a compiled or JVM program with several threads, and functions that run and are not inlined',
   ],
   [
     'an action that never succeeded',
@@ -463,17 +464,24 @@ const cases: readonly Case[] = [
   ],
   [
     'the files of the nodes differ from the record',
-    { doubts: ['n2 has another state than its log gives'] },
+    { doubts: ['n2 has a state after instance 9 that does not match its log'] },
     'unknown',
     2,
-    'n2 has another state than its log gives',
+    'n2 has a state after instance 9 that does not match its log',
   ],
   [
     'a checker could not decide',
-    { verdicts: [{ checker: 'linearizability', verdict: { kind: 'unknown', reasons: ['out of time at key r3'] } }] },
+    {
+      verdicts: [
+        {
+          checker: 'linearizability',
+          verdict: { kind: 'unknown', reasons: ['Key "r3" is undecided: the limit of 60 s was reached'] },
+        },
+      ],
+    },
     'unknown',
     2,
-    'linearizability: out of time at key r3',
+    'linearizability: Key "r3" is undecided: the limit of 60 s was reached',
   ],
   [
     'a planted violation was not convicted',
@@ -687,6 +695,11 @@ describe('the verdict table', () => {
     const names = verdictTable.map(({ rule }) => rowOf(rule));
     expect(new Set(names).size).toBe(names.length);
     expect(new Set(cases.map(([row]) => row))).toEqual(new Set(names));
+  });
+
+  test('has a remedy for each reason for unknown', () => {
+    const reasons = cases.flatMap(([, , verdict, , sentence]) => (verdict === 'unknown' ? sentence : []));
+    expect(reasons.filter((reason) => remedyOf(reason) === null)).toEqual([]);
   });
 
   test('ranks invalid above unknown', () => {

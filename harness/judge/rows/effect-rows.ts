@@ -88,8 +88,8 @@ export const effectRows: readonly VerdictRow[] = [
       const { count = 0, missing = [], problems = [] } = simulation?.holds ?? {};
       const lack =
         count > 0
-          ? `found no place for a hold in ${missing.join(', ')}. Check the spelling, and name the caller of an inlined function`
-          : `held no thread: ${problems[0] ?? 'it needs a compiled or JVM program with several threads, and functions that run and are not inlined'}`;
+          ? `found nowhere to delay a thread in ${missing.join(', ')}. Check the spelling, and name the caller of an inlined function`
+          : `delayed no thread: ${problems[0] ?? 'it needs a compiled or JVM program with several threads, and functions that run and are not inlined'}`;
       return lacksHolds === true ? [`--races ${lack}`] : [];
     },
   },

@@ -1,0 +1,47 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { remedyOf, remedyPart } from './remedies.ts';
+import { remedyTable } from './remedy-table.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+test('a remedy is plain text', () => {
+  expect(remedyOf('no operation was issued, so nothing was tested')).toBe('Raise --rate or --time-limit.');
+  expect(remedyOf('n1 was ended for using more than 512 MiB of memory')).toMatch(/raise "memoryMegabytes"\.$/);
+});
+
+test('a hunt that quotes the reason of a run gets the remedy of that reason', () => {
+  const hidden = 'a run ended unknown, and may hide a bug';
+  expect(remedyOf(`${hidden}: none of 9 operations succeeded`)).toMatch(/^Check the requests/);
+  expect(remedyOf(`${hidden}: the moon is full`)).toMatch(/^Your system or your check has complained/);
+});
+
+test('the first reason that has a remedy counts, and none is made up', () => {
+  expect(remedyPart('the moon is full', 'no run ended in time', 'no fault took effect').items).toEqual([
+    'Raise --time-limit.',
+  ]);
+  expect(remedyPart('the moon is full').items).toEqual([]);
+});
+
+test('each message of the table stands in the source, or in a test of what the source prints', () => {
+  const isOther = (path: string): boolean => /^(?:node_modules|dist|store|dev)$|\/remed[\w.-]+$/.test(path);
+  const files = globSync('**/*.ts', { cwd: root, exclude: isOther });
+  const text = files.map((file) => readFileSync(join(root, file), 'utf8')).join('\n');
+  const messages = remedyTable.flatMap(({ rows }) => rows.flatMap(([texts]) => texts));
+  expect(messages.filter((message) => message.split('…').some((piece) => !text.includes(piece.trim())))).toEqual([]);
+});
+
+test('the manual has the table of remedies; "npm run docs:generate" renews it', async () => {
+  const page = join(root, 'docs/reference/verdicts.md');
+  const sections = remedyTable.map(({ heading, rows }) => {
+    const lines = rows.map(
+      ([messages, remedy]) => `|${messages.map((message) => `\`${message}\``).join(', ')}|${remedy}|`,
+    );
+    return `### ${heading}\n\n|the message has|what to do|\n|---|---|\n${lines.join('\n')}\n`;
+  });
+  const generated = /(?<=<!-- generated: remedies -->\n)[^]*?(?=<!-- end of generated -->)/;
+  const text = readFileSync(page, 'utf8');
+  expect(text).toMatch(generated);
+  await expect(text.replace(generated, () => `\n${sections.join('\n')}\n`)).toMatchFileSnapshot(page);
+});
