@@ -17,7 +17,7 @@ export function checkCustomWorkloads(system: string, definition: SystemDefinitio
     if (typeof check === 'function' && plant === undefined)
       warnOnce(
         system,
-        `the workload ${name} has a function as "check", but no "plant" that tests it, so its runs cannot be valid. Add "plant"; see docs/custom-faults.md.`,
+        `the workload ${name} has a function as "check", but no "plant" that tests it, so its runs cannot be valid. Add "plant"; see docs/own-workloads.md.`,
       );
     try {
       if (typeof check === 'string' && !isModelFile(check)) knownModel(check);

@@ -26,9 +26,15 @@ export const proposerData: is.Shape = {
   services: optional(list(text, 1), 'With `compose` or `containers`: those of the nodes that are the proposers.'),
 };
 
-/** What the key `proposers` means in both formats. */
-export const proposersMeaning: string =
-  'Further nodes that serve the clients and never vote. The other nodes are then only acceptors, and `quorums`, `nodes` and `needs` count only those.';
+/** What the key `proposers` means in YAML. */
+export const proposersMeaning: readonly [summary: string, ...rules: string[]] = [
+  'An earlier way to write two roles: further nodes that serve the clients and never vote. The other nodes are then only acceptors, and `quorums`, `nodes` and `needs` count only those.',
+  '`{acceptors}` and `{proposers}` list the two roles. `{nodes}`, `{peers}`, actions, and the targets `one`, `minority`, `majority` and `all` cover both.',
+  'Both roles share the image, `port`, `ports`, `data`, `environment`, `files` and `processes`. If the acceptors keep data, a hunt also kills proposers without a disk.',
+  'An acceptor is ready when one of its ports takes a TCP connection. Only proposers get operations, `leader`, `digest` and `localRead`. With `claims`, acceptors report promises and votes, and proposers may report choices and elections.',
+  'With `quorums` or `needs`, operations have to succeed while one proposer is connected to its clients and to enough acceptors.',
+  'The proposers come first among the nodes, so `p1` gets the steps of `prepare` and the first place in `zones`. `--concurrency 2n` counts the proposers.',
+];
 
 /** The keys whose values are plain data, and the same in YAML and in a module. After a change, run `npm run schemas`. */
 export const dataKeys: is.Shape = {
@@ -38,27 +44,42 @@ export const dataKeys: is.Shape = {
     'The image of the nodes: its name, or an archive `FILE.tar`.',
     'It may contain settings: `postgres:{tag}`.',
   ),
-  dockerfile: optional(text, 'The folder of a Dockerfile that builds the image of the nodes.'),
+  dockerfile: optional(
+    text,
+    'The folder of a Dockerfile that builds the image of the nodes.',
+    'Each run builds it with your own `docker` command, so your build cache, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`.',
+    'The build argument `BASE` names a local Debian image. A Dockerfile that begins with `ARG BASE` and `FROM ${BASE}` needs no registry.',
+  ),
   versions: optional(
     fields({
       conda: optional(packageNames, 'Packages on conda-forge.'),
       debian: optional(packageNames, 'Packages in Debian.'),
     }),
     'Packages that have releases of your system. `--set version=3.5` then installs that version of the first package, and `--set upgrade=3.6` names the version for upgrades.',
-    'If `settings` has a default for `version`, the definition needs no other image.',
+    'Ballotproof looks on conda-forge first, and then in Debian bookworm, trixie and sid. `version=3` is the newest 3.x of the first source that has one. The report names the installed version.',
+    'Without a version, the nodes run their usual image or program. If `settings` has a default for `version`, the definition needs no other image.',
+    'Real processes cannot run a downloaded version. With `--set version=`, they run the program that is installed on your machine.',
+    'In an image, the packages of conda-forge are in `/opt/conda` and on the `PATH`. The latest 20 images are kept as `ballotproof-version`. Remove one to get a newer 3.x.',
+    'For a simulated `process`, the packages are unpacked into `~/.cache/ballotproof/versions`, and `$BALLOTPROOF_UNPACKED` is their folder. Those of Debian need `apt-get`, but no root, and their shared libraries have to be installed on your machine.',
   ),
-  compose: optional(either(text, items(text, 1)), 'The Compose file or files that define the nodes.'),
-  containers: optional(text, 'A label, as `name=value`. The running containers that have it are the nodes.'),
+  compose: optional(
+    either(text, items(text, 1)),
+    'The Compose file or files that define the nodes.',
+    'Compose itself reads them, so variables, `.env`, `extends` and `include` work.',
+    'For one file with a default name, such as `compose.yaml`, its override file is read too. If `COMPOSE_FILE` begins with that file, the files in that variable are read instead. To read only the files that you name, write a list.',
+  ),
+  containers: optional(
+    text,
+    'A label, as `name=value`. The running containers that have it are the nodes.',
+    'A node has the name of its service, or that of its container if the service has several. It keeps its restart policy.',
+  ),
   profiles: optional(list(text), 'The Compose profiles to enable (default: `COMPOSE_PROFILES`).'),
   services: optional(
     list(text),
     'The services that are nodes (default: those with the same image, or all running containers).',
+    'The default leaves out one-off jobs that other services wait for. Services that are no nodes run too, but get no faults.',
   ),
-  nodes: optional(
-    wholeNumber(1, 31),
-    'The number of nodes (default: 3).',
-    '`--nodes` overrides it. Externally defined nodes determine their own count.',
-  ),
+  nodes: optional(wholeNumber(1, 31), 'The number of nodes (default: 3).', '`--nodes` overrides it.'),
   quorums: optional(
     text,
     'The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic rounds and 4 in fast rounds. It replaces `nodes` and `needs`.',
@@ -81,7 +102,7 @@ export const dataKeys: is.Shape = {
   settings: optional(
     byName(text, '{ sync: always }'),
     'Your own settings, with their defaults. Each is a placeholder, and `--set name=value` changes it.',
-    '`--set` refuses other names.',
+    '`--set` refuses other names. A value is plain text, so a placeholder in it stays.',
   ),
   choices: optional(
     byName(either(items(text, 1), word('number')), '{ sync: [always, never] }'),
@@ -104,38 +125,48 @@ export const dataKeys: is.Shape = {
       ),
       onlyWith: optional(
         byName(list(text, 1), '{ power: [fsync=always] }'),
-        'For a fault, the values of `hunt.settings` that a run needs for it, as `key=value`.',
+        'For a fault, the values of `hunt.settings` that a run needs for it, such as `{ power: [fsync=always] }`.',
       ),
-      without: optional(list(text), 'Workloads and faults that a hunt leaves out.'),
+      without: optional(
+        list(text),
+        'Workloads and faults that a hunt leaves out.',
+        "`kill` also removes `stop` and `crash`, `pause` removes `stall`, and `link` removes `connection`. It also takes variants, actions, and `first-start` for the crashes in a node's first start.",
+      ),
       nodes: optional(
         list(wholeNumber(1, 31), 1),
-        'The cluster sizes for the simulated runs with many short faults (default: 3, 3, 5, 3, unless the definition fixes the number of nodes).',
+        'The cluster sizes for simulated runs with overlapping faults (default: 3, 3, 5, 3, unless the definition fixes the number of nodes).',
+        'If the system does not start with one of them, the hunt says so and leaves it out.',
       ),
     }),
     'Changes the settings, faults and workloads from which a hunt chooses its runs.',
   ),
   known: optional(
     items(knownBugSchema),
-    'Bugs that are being worked on. Hunts, nights and `retest` show them, but do not fail because of them.',
+    'Bugs that are being worked on. Hunts, nightly runs and `retest` show them, but do not fail because of them.',
   ),
   secrets: optional(
     list(textLike(/^[A-Za-z_]\w*$/, 'names of environment variables, such as "PASSWORD"')),
     'Environment variables that nodes and clients get, and that are never stored.',
-    'Their values are also among the settings.',
+    'Each is a placeholder, also in base64 as `{NAME|base64}`. The functions of a module find them among the settings.',
+    'In a shell command, the placeholder becomes a reference to the variable, so the stored command does not contain the value.',
+    'Such a secret is hidden everywhere, however short it is. In texts, so are any 8 consecutive characters of it.',
+    'The command of `eventually` gets the true answers.',
+    'If Ballotproof itself is killed during a Docker run with secrets, that run has no `node.log`.',
   ),
   data: optional(
     list(text),
-    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node that has no place for its data.',
+    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data folder.',
   ),
   start: optional(
     word('together', 'first-alone'),
     'How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready.',
+    'It needs an image.',
   ),
   startSeconds: optional(seconds(1, 3600), 'The time that a node may take to become ready (default: 60).'),
   memoryMegabytes: optional(
     wholeNumber(16, 1_048_576),
     'The memory limit of a node, except in real containers. A node that uses more is killed (default: 4096 in the simulator).',
-    'It applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.',
+    'It replaces `mem_limit` of a Compose file. Real processes have no limit without it. A run that passes the limit is `unknown`, unless it has found a violation.',
   ),
   needsFolderSync: optional(
     flag,
@@ -145,7 +176,6 @@ export const dataKeys: is.Shape = {
   logMegabytes: optional(
     wholeNumber(1, 2000),
     'The size limit for the log of a node, except in real containers. A longer log is cut, and the run cannot be `valid` (default: 256).',
-    'It applies to simulated nodes and to processes.',
   ),
   needs: optional(
     wholeNumber(1, 31, 'majority'),
@@ -193,7 +223,7 @@ export const dataKeys: is.Shape = {
   agreeSeconds: optional(
     seconds(0.001, 3600),
     'The time that replicas may take to agree. The final reads wait this long (default: no wait).',
-    'It is for a system that spreads writes in the background, and begins after the last write and heal.',
+    'It begins after the last write and heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability.',
   ),
   deduplicates: optional(
     flag,
@@ -203,15 +233,16 @@ export const dataKeys: is.Shape = {
   alarms: optional(
     logPatterns,
     'Log texts or `/patterns/` which show that a node has detected damage.',
-    'A text between slashes is a regular expression, unless it is a path.',
+    'A text between slashes is a regular expression, unless it is a path such as `/var/lib/db/`. `/.../i` ignores case. A module may also give a `RegExp`.',
   ),
   allowedAlarms: optional(
     logPatterns,
     'Log lines that are no violation, although they match `alarms` or look like a crash.',
+    'They never excuse the exit of a node.',
   ),
   allowedExits: optional(
     list(wholeNumber(0, 255)),
-    'Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again.',
+    'Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again after 100 ms.',
   ),
   allowedAssertions: optional(list(text), 'The messages of Antithesis assertions that may fail.'),
   leaderLog: optional(

@@ -45,7 +45,7 @@ const files: Readonly<Record<string, () => string>> = {
     publishedSchema({ title: 'Ballotproof test file', ...partOf(testFileSchema) }, { isYaml: true }),
   'schemas/quorums.json': () =>
     publishedSchema({ title: 'Ballotproof quorum file', ...partOf(quorumsSchema) }, { isYaml: false }),
-  'docs/reference.md': referencePage,
+  'docs/reference/keys.md': referencePage,
 };
 
 test.each(Object.entries(files))('%s is what the schemas give; "npm run schemas" writes it', async (path, textOf) => {

@@ -6,11 +6,22 @@ export type DefinitionData = Readonly<{
   packages?: readonly string[];
   /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
   image?: string;
-  /** The folder of a Dockerfile that builds the image of the nodes. */
+  /**
+   * The folder of a Dockerfile that builds the image of the nodes. Each run builds it with your own `docker` command, so your build
+   * cache, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`. The build
+   * argument `BASE` names a local Debian image. A Dockerfile that begins with `ARG BASE` and `FROM ${BASE}` needs no registry.
+   */
   dockerfile?: string;
   /**
    * Packages that have releases of your system. `--set version=3.5` then installs that version of the first package, and `--set
-   * upgrade=3.6` names the version for upgrades. If `settings` has a default for `version`, the definition needs no other image.
+   * upgrade=3.6` names the version for upgrades. Ballotproof looks on conda-forge first, and then in Debian bookworm, trixie and sid.
+   * `version=3` is the newest 3.x of the first source that has one. The report names the installed version. Without a version, the
+   * nodes run their usual image or program. If `settings` has a default for `version`, the definition needs no other image. Real
+   * processes cannot run a downloaded version. With `--set version=`, they run the program that is installed on your machine. In an
+   * image, the packages of conda-forge are in `/opt/conda` and on the `PATH`. The latest 20 images are kept as `ballotproof-version`.
+   * Remove one to get a newer 3.x. For a simulated `process`, the packages are unpacked into `~/.cache/ballotproof/versions`, and
+   * `$BALLOTPROOF_UNPACKED` is their folder. Those of Debian need `apt-get`, but no root, and their shared libraries have to be
+   * installed on your machine.
    */
   versions?: Readonly<{
     /** Packages on conda-forge. */
@@ -18,15 +29,25 @@ export type DefinitionData = Readonly<{
     /** Packages in Debian. */
     debian?: readonly string[];
   }>;
-  /** The Compose file or files that define the nodes. */
+  /**
+   * The Compose file or files that define the nodes. Compose itself reads them, so variables, `.env`, `extends` and `include` work.
+   * For one file with a default name, such as `compose.yaml`, its override file is read too. If `COMPOSE_FILE` begins with that file,
+   * the files in that variable are read instead. To read only the files that you name, write a list.
+   */
   compose?: string | readonly string[];
-  /** A label, as `name=value`. The running containers that have it are the nodes. */
+  /**
+   * A label, as `name=value`. The running containers that have it are the nodes. A node has the name of its service, or that of its
+   * container if the service has several. It keeps its restart policy.
+   */
   containers?: string;
   /** The Compose profiles to enable (default: `COMPOSE_PROFILES`). */
   profiles?: readonly string[];
-  /** The services that are nodes (default: those with the same image, or all running containers). */
+  /**
+   * The services that are nodes (default: those with the same image, or all running containers). The default leaves out one-off jobs
+   * that other services wait for. Services that are no nodes run too, but get no faults.
+   */
   services?: readonly string[];
-  /** The number of nodes (default: 3). `--nodes` overrides it. Externally defined nodes determine their own count. */
+  /** The number of nodes (default: 3). `--nodes` overrides it. */
   nodes?: number;
   /**
    * The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic
@@ -46,7 +67,10 @@ export type DefinitionData = Readonly<{
    * use `{port:raft}` and `{address:raft}`, or in a module `namedPorts` and `advertised` of the node.
    */
   ports?: Readonly<Record<string, number>>;
-  /** Your own settings, with their defaults. Each is a placeholder, and `--set name=value` changes it. `--set` refuses other names. */
+  /**
+   * Your own settings, with their defaults. Each is a placeholder, and `--set name=value` changes it. `--set` refuses other names. A
+   * value is plain text, so a placeholder in it stays.
+   */
   settings?: Readonly<Record<string, string>>;
   /** The values that a setting may have (default: any): a list, or `number` for whole numbers from 0. */
   choices?: Readonly<Record<string, readonly string[] | 'number'>>;
@@ -61,39 +85,52 @@ export type DefinitionData = Readonly<{
     settings?: Readonly<Record<string, readonly string[]>>;
     /** Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them. */
     faults?: readonly string[];
-    /** For a fault, the values of `hunt.settings` that a run needs for it, as `key=value`. */
+    /** For a fault, the values of `hunt.settings` that a run needs for it, such as `{ power: [fsync=always] }`. */
     onlyWith?: Readonly<Record<string, readonly string[]>>;
-    /** Workloads and faults that a hunt leaves out. */
+    /**
+     * Workloads and faults that a hunt leaves out. `kill` also removes `stop` and `crash`, `pause` removes `stall`, and `link` removes
+     * `connection`. It also takes variants, actions, and `first-start` for the crashes in a node's first start.
+     */
     without?: readonly string[];
     /**
-     * The cluster sizes for the simulated runs with many short faults (default: 3, 3, 5, 3, unless the definition fixes the number of
-     * nodes).
+     * The cluster sizes for simulated runs with overlapping faults (default: 3, 3, 5, 3, unless the definition fixes the number of
+     * nodes). If the system does not start with one of them, the hunt says so and leaves it out.
      */
     nodes?: readonly number[];
   }>;
-  /** Bugs that are being worked on. Hunts, nights and `retest` show them, but do not fail because of them. */
+  /** Bugs that are being worked on. Hunts, nightly runs and `retest` show them, but do not fail because of them. */
   known?: readonly Readonly<{
-    /** Copy it from the report of a hunt, a night or a retest. */
+    /** Copy it from the report of a hunt, a nightly run or a retest. */
     fingerprint: string;
     /** Where the finding is tracked. */
     ticket?: string;
     /** The last day on which it is excused, such as `2027-01-31`. */
     until?: string;
   }>[];
-  /** Environment variables that nodes and clients get, and that are never stored. Their values are also among the settings. */
+  /**
+   * Environment variables that nodes and clients get, and that are never stored. Each is a placeholder, also in base64 as
+   * `{NAME|base64}`. The functions of a module find them among the settings. In a shell command, the placeholder becomes a reference
+   * to the variable, so the stored command does not contain the value. Such a secret is hidden everywhere, however short it is. In
+   * texts, so are any 8 consecutive characters of it. The command of `eventually` gets the true answers. If Ballotproof itself is
+   * killed during a Docker run with secrets, that run has no `node.log`.
+   */
   secrets?: readonly string[];
   /**
-   * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node that has no
-   * place for its data.
+   * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data
+   * folder.
    */
   data?: readonly string[];
-  /** How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready. */
+  /**
+   * How a new cluster starts (default: `together`). With `first-alone`, the other nodes start when the first one is ready. It needs an
+   * image.
+   */
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
   /**
    * The memory limit of a node, except in real containers. A node that uses more is killed (default: 4096 in the simulator). It
-   * applies to simulated nodes and to processes, and replaces `mem_limit` of a Compose file.
+   * replaces `mem_limit` of a Compose file. Real processes have no limit without it. A run that passes the limit is `unknown`, unless
+   * it has found a violation.
    */
   memoryMegabytes?: number;
   /**
@@ -103,7 +140,7 @@ export type DefinitionData = Readonly<{
   needsFolderSync?: boolean;
   /**
    * The size limit for the log of a node, except in real containers. A longer log is cut, and the run cannot be `valid` (default:
-   * 256). It applies to simulated nodes and to processes.
+   * 256).
    */
   logMegabytes?: number;
   /**
@@ -144,8 +181,8 @@ export type DefinitionData = Readonly<{
    */
   promisesRecovery?: boolean;
   /**
-   * The time that replicas may take to agree. The final reads wait this long (default: no wait). It is for a system that spreads
-   * writes in the background, and begins after the last write and heal.
+   * The time that replicas may take to agree. The final reads wait this long (default: no wait). It begins after the last write and
+   * heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability.
    */
   agreeSeconds?: number;
   /**
@@ -155,12 +192,12 @@ export type DefinitionData = Readonly<{
   deduplicates?: boolean;
   /**
    * Log texts or `/patterns/` which show that a node has detected damage. A text between slashes is a regular expression, unless it is
-   * a path.
+   * a path such as `/var/lib/db/`. `/.../i` ignores case. A module may also give a `RegExp`.
    */
   alarms?: readonly (string | RegExp)[];
-  /** Log lines that are no violation, although they match `alarms` or look like a crash. */
+  /** Log lines that are no violation, although they match `alarms` or look like a crash. They never excuse the exit of a node. */
   allowedAlarms?: readonly (string | RegExp)[];
-  /** Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again. */
+  /** Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again after 100 ms. */
   allowedExits?: readonly number[];
   /** The messages of Antithesis assertions that may fail. */
   allowedAssertions?: readonly string[];
@@ -170,22 +207,38 @@ export type DefinitionData = Readonly<{
 
 /** The keys of a role whose values are plain data. */
 export type RoleData = Readonly<{
-  /** The number of its nodes (default: 1). One node has the name of the role, and several are numbered: api1, api2. */
+  /** The number of its nodes (default: 1). One node has the name of the role, and several are numbered: api1, api2, or s3-1, s3-2. */
   count?: number;
-  /** Whether the clients of the workload go to its nodes. At least one role needs it. */
+  /** Whether the clients of the workload go to its nodes. Among several roles, at least one needs it. */
   clients?: boolean;
   /** The roles that have to be ready before it starts for the first time. */
   after?: readonly string[];
   /**
    * With `always`, a node that exits is started again after a second, and its exit is no violation. `on-failure` leaves out status 0
-   * (default: `never`).
+   * (default: `never`). `always` allows any exit status, also after an uncaught exception or a panic. Fatal signals, reports of
+   * sanitizers and `alarms` are still violations. The report counts the restarts. The run is `unknown` if a node keeps failing without
+   * a fault. That means two errors before the first fault, or errors for more than 20 seconds after the last one. In a role without
+   * clients, errors between the faults count too. Status 0 and `allowedExits` are no errors. Within ten seconds, one process has to
+   * last a second or end without an error. Otherwise the run is refused at the start, and is not `valid` at the end. A kill or a pause
+   * between two processes keeps the node down until it is healed. It replaces the restart policy of a Compose service, so that a fault
+   * can keep the node down.
    */
   restart?: 'always' | 'on-failure' | 'never';
-  /** Its port in a container. With `none` it does not listen, and is ready as soon as it runs. */
+  /**
+   * Its port in a container. With `none` it does not listen, and is ready as soon as it runs. Without this key, a role in YAML has a
+   * port if it serves clients, has `ports`, or gets HTTP requests of the definition. Outside of Compose, it also has one if its own
+   * texts use `{port}`, `{nodes}` or `{peers}`, or if any text uses its name as a placeholder. In an image, that port is the `port` of
+   * the top level, or else 8080. A role without clients and without `ready` is ready when one of its ports takes a TCP connection. It
+   * also has to stay up for a second.
+   */
   port?: 'none' | number;
   /** How many of its nodes have to be up and connected for the system to serve clients (default: all). */
   needs?: 'majority' | number;
-  /** The only faults that may hit it, such as `[pause, partition]` (default: all). */
+  /**
+   * The only faults that may hit it, such as `[pause, partition]` (default: all). It also takes actions and custom faults. `kill` also
+   * allows `crash`. A fault that ends in `+kill` or `+power` needs that word too. `quorum` needs that word, or else `partition`,
+   * `kill` and `pause`, in every role.
+   */
   faults?: readonly string[];
   /** With `compose` or `containers`: the services that are its nodes (default: the one with its name). */
   services?: readonly string[];
@@ -193,7 +246,11 @@ export type RoleData = Readonly<{
   packages?: readonly string[];
   /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
   image?: string;
-  /** The folder of a Dockerfile that builds the image of the nodes. */
+  /**
+   * The folder of a Dockerfile that builds the image of the nodes. Each run builds it with your own `docker` command, so your build
+   * cache, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`. The build
+   * argument `BASE` names a local Debian image. A Dockerfile that begins with `ARG BASE` and `FROM ${BASE}` needs no registry.
+   */
   dockerfile?: string;
   /**
    * The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic
@@ -207,8 +264,8 @@ export type RoleData = Readonly<{
    */
   ports?: Readonly<Record<string, number>>;
   /**
-   * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node that has no
-   * place for its data.
+   * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data
+   * folder.
    */
   data?: readonly string[];
 }>;

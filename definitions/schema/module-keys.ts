@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { is, keyName } from '#harness/yaml';
 import type { DefinitionFunctions } from '../definition.ts';
-import { claimsFile, memberData, proposerData, proposersMeaning } from './data-keys.ts';
+import { claimsFile, memberData, proposerData } from './data-keys.ts';
 import { rolesKey } from './role-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
@@ -65,12 +65,26 @@ const faults = byName(
 
 const workloads = byName(
   fields({
-    next: required(code('(number, random) => operation'), 'Returns the next operation for a client.'),
-    operations: optional(byName(z.unknown(), '{ read: rules }'), 'The rules of its operations.'),
-    final: optional(is.items(z.unknown()), 'The operations to perform at the end, when all faults have ended.'),
+    next: required(
+      code('(number, random) => operation'),
+      'Returns the next operation for a client.',
+      'It gets a number that counts from 0, and `random`. Take everything random from there, so that a seed repeats the operations.',
+    ),
+    operations: optional(
+      byName(z.unknown(), '{ read: rules }'),
+      "How its operations are recorded, such as `{ get: { access: 'read', records: 'response' } }`.",
+      '`access` is `read`, `write` or `transaction`. Any error of a read is recorded as `fail`. For other operations, only a `DefiniteFailure` is.',
+      '`records` says whether an `ok` has the value of the `request` or of the `response`. By default it has what the client returned, or else the value of the request.',
+    ),
+    final: optional(
+      is.items(z.unknown()),
+      'The operations to perform at the end, when all faults have ended.',
+      'Each is sent to every node.',
+    ),
     check: required(
       either(code('(history) => messages'), text),
       'A function that returns a list with one message for each problem in the history, or the name of a model of `check --model`.',
+      'If it throws, the command ends with status 254, and `check DIRECTORY` can judge the run again. If it or `plant` takes too long, the run is `unknown`.',
     ),
     plant: optional(
       code('(history, random) => history'),
@@ -96,8 +110,16 @@ const topKeys = {
     byName(code('(node, settings) => text'), '{ agent: agentCommand }'),
     'A function for each command that runs beside `command`, or else beside `process`.',
   ),
-  proposers: optional(fields(proposerKeys, unknownKey(proposerKeys)), proposersMeaning),
-  environment: optional(code('(settings, node) => variables'), 'Returns the environment variables of a node.'),
+  proposers: optional(
+    fields(proposerKeys, unknownKey(proposerKeys)),
+    'An earlier way to write two roles, as in YAML.',
+    '`ready` is called for both roles. A function finds the names of the proposers in `proposers` of its node.',
+  ),
+  environment: optional(
+    code('(settings, node) => variables'),
+    'Returns the environment variables of a node.',
+    'Unlike the other functions, it gets the settings first.',
+  ),
   files: optional(code('(node, settings) => files'), 'Returns the files of a container: the text for each path.'),
   claims: optional(
     either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
@@ -107,7 +129,11 @@ const topKeys = {
     code('(node, settings) => text'),
     'Returns a command that prints, as a number, how recent the data of a stopped node is. After all nodes of its role have died, the one with the highest number starts first.',
   ),
-  ready: required(readyCode, readyMeaning),
+  ready: required(
+    readyCode,
+    readyMeaning,
+    "If it only opens a connection, let it return `'listening'`, because even a paused node accepts one.",
+  ),
   once: optional(
     code('(node, settings) => text'),
     'Returns the command that fills `node.data`. It runs once for a hunt, as in YAML.',
@@ -123,6 +149,7 @@ const topKeys = {
   digest: optional(
     code('(node, settings) => promise'),
     'Returns `{ applied, hash }`: the index of the last applied log entry, and a hash of the state.',
+    'Use a `bigint` for numbers from 2⁵³ on.',
   ),
   localRead: optional(
     code('(node, settings, key) => promise'),
@@ -135,8 +162,13 @@ const topKeys = {
   workloads: required(
     byName(code('(node, settings) => session'), '{ register: openSession }'),
     'A client for each workload, such as `register`.',
+    'A client may set its property `revision` after each operation.',
   ),
-  actions: optional(actions, 'What operators do to a running node, with a function for each action.'),
+  actions: optional(
+    actions,
+    'What operators do to a running node, with a function for each action.',
+    'It gets the node, the settings and `{ other, run, signal }`, and has succeeded unless it throws or returns false. `run(script)` runs a shell command, and `signal` aborts when the attempt is over.',
+  ),
   members: optional(
     fields(memberKeys, unknownKey(memberKeys)),
     'How a node is removed from the cluster and added again.',
@@ -150,16 +182,12 @@ const topKeys = {
 /** The keys of commands and clients in a module, where they are functions. ../definition.ts has their types. */
 export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> = {
   ...topKeys,
-  roles: rolesKey({ ...topKeys, ready: optional(readyCode, readyMeaning) }, [
-    'command',
-    'process',
-    'environment',
-    'files',
-    'once',
-    'prepare',
-    'ready',
-    'leader',
-    'members',
-    'progress',
-  ]),
+  roles: rolesKey(
+    { ...topKeys, ready: optional(readyCode, readyMeaning) },
+    ['command', 'process', 'environment', 'files', 'once', 'prepare', 'ready', 'leader', 'members', 'progress'],
+    'A function finds the name of its role in `node.role`, and the nodes of each role in `node.roles`. A process reaches the node `db` at `node.peers.db`.',
+    "A role that does not listen has to say `port: 'none'`.",
+    'In a container, `process` does not replace a missing `command`, and `data` has no default. The `files` of a role replace those of the top level.',
+    '`prepare` of a role is called once, with its first node, when the role is ready.',
+  ),
 };

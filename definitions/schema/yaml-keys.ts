@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 import { is } from '#harness/yaml';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { claimsFile, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';
-import { rolesKey } from './role-keys.ts';
+import { headers, leaseKeys, logKeys, registerKeys, request } from './request-keys.ts';
+import { rolesKey, yamlRoleRules } from './role-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
 const { byName, either, fields, items, list, optional, required, text, textLike, wholeNumber, word } = is;
@@ -17,17 +18,6 @@ export const workloadNames: readonly string[] = [
 export const keysOfRequests = ['headers', 'tls', 'fail', 'notLeader', 'missing'] as const;
 export const keysOfProgram = ['workloads', 'without', 'keys'] as const;
 
-const headers = byName(text, '{ Accept: text/plain }');
-const request = is.noted(
-  either(
-    text,
-    fields({
-      request: required(text, 'A line such as `GET /kv/{key}`.'),
-      headers: optional(headers, 'Headers for this request only.'),
-    }),
-  ),
-  { label: 'request', tsType: 'YamlRequest' },
-);
 const askingKeys = {
   command: optional(text, 'A shell command, which runs on your machine. Its output is the answer.'),
   ask: optional(text, 'The name of an operation that the `client` program answers.'),
@@ -40,6 +30,7 @@ const probeKeys = {
   status: optional(
     list(wholeNumber(200, 599), 1),
     'The statuses that mean yes, if the body of the answer does not matter.',
+    'All others but 500 mean no.',
   ),
   statusBelow: optional(wholeNumber(300, 500), 'Each status below this one means yes.'),
   part: optional(text, 'A part of the answer to `command` or `ask`, such as `role == primary`.'),
@@ -52,11 +43,17 @@ const operationKeys = {
   value: optional(
     is.noted(z.unknown(), { label: 'any', tsType: 'unknown' }),
     'The value that the program gets: a text, a list or a map, with placeholders.',
+    'A text that spells a number becomes that number.',
   ),
-  read: optional(is.flag, 'Whether it has no effect, so that each error is a definite failure (default: false).'),
+  read: optional(
+    is.flag,
+    'Whether it has no effect, so that each error is a definite failure (default: false).',
+    'Status 404 then gives the answer `null`.',
+  ),
   statusBelow: optional(
     wholeNumber(300, 500),
     'For a read: each status below this one is a success, also a redirect out of the system. The status is the answer.',
+    'If it stays in a higher class after the faults than before them, such as 404 after 200, the run is `unknown`.',
   ),
   weight: optional(wholeNumber(1, 1000), 'How often it is chosen, relative to the others (default: 1).'),
 };
@@ -80,6 +77,7 @@ const claimKeys = {
   id: optional(
     textLike(/\{(node|index|number)\}/, 'a text with {node}, {index} or {number}'),
     'The name of a node among voters, such as `1.{number}`.',
+    'The default is `{node}`.',
   ),
   promise: optional(list(text), 'Patterns of the lines that report a promise, with the named group `round`.'),
   vote: optional(
@@ -121,37 +119,12 @@ const proposerKeys = {
   process: optional(text, 'Runs a proposer as a local process or in the simulator (default: as the acceptors).'),
 };
 
-const logKeys = {
-  send: required(request, 'Appends `{value}` to a log, and returns its offset.'),
-  poll: required(request, 'Returns the messages from the offset `{from}` on.'),
-  offset: optional(text, 'Where a message has its offset (default: `0`, the first element of a list).'),
-  value: optional(text, 'Where a message has its value (default: `1`, the second element of a list).'),
-  start: optional(
-    text,
-    'Where the answer to a poll has the oldest offset that still exists. Set it only if the server deletes old messages.',
-  ),
-  commit: optional(request, 'Stores `{offset}` as the committed offset.'),
-  committed: optional(request, 'Returns the committed offset.'),
-};
-
-const leaseKeys = {
-  grant: required(
-    request,
-    'Creates `{lease}` for `{ttl}` seconds. If the server chooses the id of the lease, name it after `->`.',
-  ),
-  attach: required(request, 'Writes `{value}` to `{key}`, which then belongs to `{lease}`.'),
-  renew: optional(request, 'Gives `{lease}` its full time again.'),
-  revoke: optional(request, 'Ends `{lease}`, and so deletes its keys.'),
-  read: required(request, 'Returns a list or a map with an entry for each of these keys.'),
-  value: optional(text, 'Where such an entry has its value (default: the entry is the value).'),
-  term: optional(
-    text,
-    'Where the answer to a read has the term. Set it if a new leader gives each lease its full time again.',
-  ),
-};
-
 const topKeys: is.Shape = {
-  port: optional(port, 'The client port of a container; required with an image.'),
+  port: optional(
+    port,
+    'The client port of a container; required with an image.',
+    'Clients reach a Compose service at its first port by default.',
+  ),
   command: optional(
     either(text, items(text, 1)),
     "Runs a node in its container, in the foreground (default: the image's command). A list needs no shell.",
@@ -159,47 +132,51 @@ const topKeys: is.Shape = {
   process: optional(
     text,
     'Runs a node as a local process or in the simulator. It needs no image.',
-    'The node has to listen on `{port}`, and may keep its data in `{data}`.',
+    'The node has to listen on `{port}`, and may keep its data in `{data}`. A signal that Ballotproof sends to the node also reaches its children.',
+    'In `process`, and in a `command` that is no list, `{occasion}` says why the node starts. It is `first` in a new cluster, `join` without data beside nodes that already run, and `restart` with its old data. It is `after-all-died` if all nodes of its role were down at the same time.',
   ),
   processes: optional(
     byName(text, '{ agent: ./agent }'),
     'Commands that run beside `command`, or else beside `process`. In an image, `kill@NAME` and `pause@NAME` hit one of them.',
+    '`kill@agent` kills the process `agent` of one node, with its children. A target can follow, as in `kill@agent:leader`. The image needs the program `setsid`.',
+    'Without an image, a fault hits all processes of a node together. To hit one alone, make it one of the `roles`.',
+    'If one of them exits by itself, the run is `invalid`, whatever `allowedExits` says. During a fault that excuses errors, it is started again after a second instead.',
+    'They are killed when the main process of their node ends.',
   ),
-  proposers: optional(fields(proposerKeys, unknownKey(proposerKeys)), proposersMeaning),
+  proposers: optional(fields(proposerKeys, unknownKey(proposerKeys)), ...proposersMeaning),
   environment: optional(byName(text, '{ NODE_ID: "{number}" }'), 'The environment variables of a node.'),
   files: optional(
     byName(either(text, fields(fileKeys, unknownKey(fileKeys))), '{ node.conf: "port {port}" }'),
     'Files that each node gets, such as its configuration. Each has a name, and a text with placeholders.',
     '`{file:NAME}` is the path of one. In a container, the name is its path.',
+    'A process gets the files only if the definition uses `{file:NAME}`. They are written anew at each start, outside of its data and of the stored results.',
+    'An unknown placeholder stays as it is, with a warning, because many file formats use braces themselves.',
   ),
   once: optional(
     text,
     'A command that fills `{data}`, such as `initdb -D {data}`.',
-    'It runs once for a hunt, and each node begins each run with a copy of its result.',
+    'Each node begins each run with a copy of its result, and so does a node whose data a fault has erased. A power failure does not lose that copy.',
+    'It gets the `environment` and the `files` of its node, and may use `{port}` for a temporary server. The result must not depend on that port or on its path.',
+    'It has to exit with status 0 within `startSeconds`. Processes that it leaves are killed.',
+    'Each `run`, `hunt` or `replay` makes its own result. Processes share it if their commands are the same, so a command with `{number}` runs once for each node.',
+    'In the simulator, it has a fixed seed, and runs again after a change to any file that it has read. That needs GNU `tar`.',
+    'For real processes, it runs again after a change to a file or folder that the command or one of its scripts names.',
+    'In Docker and in pods, it runs in each new container, and so in every run.',
   ),
   prepare: optional(
     list(step),
     'Actions that run at the start of each run, in order, when the nodes listen.',
-    'Each is repeated until it succeeds. The nodes have to be ready only after the last one.',
+    'A text that is no HTTP request is a shell command. Each step is repeated until it succeeds, for up to `startSeconds`. The nodes have to be ready only after the last one.',
+    '`at` chooses where a step runs, as in `{ request: POST /init, at: all }`. It takes `leader`, `all`, or `others` for every node but the first.',
+    'A step with `{other}` or `{otherAddress}` runs once for each other node. With `at: others`, the other node is the first one.',
+    'The steps of a role run when it listens, and before the roles that start `after` it. Those of the top level come last. A command gets the `environment` of the level at which it is written.',
   ),
   claims: optional(
     either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
     'Where the nodes of a Paxos system report their promises, votes and chosen values, so that every run can check them. `log` means as JSON in their logs.',
   ),
   register: optional(
-    fields({
-      read: required(request, 'Returns the value, such as `GET /kv/{key}`.'),
-      write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),
-      cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
-      version: optional(
-        text,
-        'Where the answer to a read has the version of the key. `cas` can send it as `{version}`.',
-      ),
-      revision: optional(
-        text,
-        'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.',
-      ),
-    }),
+    fields(registerKeys),
     'The HTTP requests that read and write a key. It is required unless the definition has `client`, `operations`, `log` or `leases`.',
   ),
   log: optional(
@@ -213,19 +190,30 @@ const topKeys: is.Shape = {
   operations: optional(
     byName(either(text, fields(operationKeys)), '{ pay: "POST /pay/{unique}" }', /^[A-Za-z][\w-]*$/),
     'The operations of your own workload, with `{unique}`, `{shared}` and `{random:1-9}`. They need `eventually` or `promisesRecovery`.',
+    'Without `eventually`, no data is checked. Either all of them are requests, or none is.',
   ),
   eventually: optional(
     either(text, fields(eventuallyKeys)),
     'A command that checks the system after all faults. Status 0 passes. With status 1, each line of its output is a violation.',
+    'With `operations`, it follows only that workload. Without them it follows every workload, in addition to the usual check.',
+    'The first attempt comes after a quarter of `within`, and after 20 seconds at the latest. The pauses between attempts double. Write `within: 0` for a check that only reads the history.',
+    'With status 0, the run is still `unknown` if the check prints a stack trace or a line that begins with `op INDEX:`. The same holds for any new line, if the check was never seen to exit with another status.',
+    'A failed connection in a line of the check counts as a failure of the check itself. A line with `op INDEX:` may mention one in quotes, or if its operation did not succeed.',
   ),
   ready: optional(
     probe,
     'Succeeds when a node serves clients (default: a read, or with only `operations` a connection).',
+    'Any success means yes, unless the answer is `false`.',
   ),
-  leader: optional(probe, 'Asks a node whether it is the leader, such as `GET /status -> leader`.'),
+  leader: optional(
+    probe,
+    'Asks a node whether it is the leader, such as `GET /status -> leader`.',
+    "`true` or the node's own name means yes. A command may instead print nothing, and exit with status 0 for yes and 1 for no.",
+  ),
   term: optional(
     probe,
     'Where the answer to `leader` has the term, or a probe that returns it. A run is `invalid` if two nodes lead the same term.',
+    'A probe is asked before and after `leader`, and counts only if both answers agree.',
   ),
   digest: optional(
     fields({
@@ -239,6 +227,7 @@ const topKeys: is.Shape = {
   localRead: optional(
     probe,
     "Reads `{key}` from the node's own copy, to check that all nodes agree at the end. It needs `agreeSeconds`.",
+    'A client program gets the field `key`. A workload without keys asks for the empty key. With `ranges` and `leases`, the answer then has to be like that of a `read` of all keys. A log may list its messages with or without their offsets.',
   ),
   headers: optional(headers, 'Headers of all requests.'),
   tls: optional(
@@ -255,7 +244,11 @@ const topKeys: is.Shape = {
     either(missingStatuses, fields(missingKeys, unknownKey(missingKeys))),
     'The answer for a missing key or lease (default: 404).',
   ),
-  client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
+  client: optional(
+    text,
+    'A client program instead of `register`: `./client {address} {port}`.',
+    'The command needs `{address}`, `{nodes}` or the name of a role. It may also use `{node}`, `{peers}`, `{workload}` and named ports.',
+  ),
   workloads: optional(
     list(word(...workloadNames)),
     'The workloads that the `client` program implements (default: `register`, or none beside `operations`).',
@@ -271,6 +264,7 @@ const topKeys: is.Shape = {
   members: optional(
     fields(memberKeys, unknownKey(memberKeys)),
     'How a node is removed from the cluster and added again, for the faults `remove-member` and `replace-member`.',
+    'A leaving node that still runs is asked for its own removal too, but last. A role without clients also needs `ready`, which shows that a new member has joined.',
   ),
   $schema: is.schemaKey,
 };
@@ -278,16 +272,9 @@ const topKeys: is.Shape = {
 /** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
 export const yamlKeys: is.Shape = {
   ...topKeys,
-  roles: rolesKey(topKeys, [
-    'command',
-    'process',
-    'environment',
-    'files',
-    'once',
-    'prepare',
-    'ready',
-    'leader',
-    'term',
-    'members',
-  ]),
+  roles: rolesKey(
+    topKeys,
+    ['command', 'process', 'environment', 'files', 'once', 'prepare', 'ready', 'leader', 'term', 'members'],
+    ...yamlRoleRules,
+  ),
 };

@@ -22,7 +22,7 @@ import { namesFile, textsIn } from './template.ts';
 const requestKeys = ['register', 'log', 'leases'] as const;
 
 /**
- * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/reference.md lists its keys.
+ * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/reference/keys.md lists its keys.
  * @throws UsageError with the file, the line and the expected value
  */
 export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRoutes()): SystemDefinition {

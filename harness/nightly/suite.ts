@@ -44,13 +44,20 @@ const suiteFile = is.fields({
     is.items(testEntry, 1),
     'Commands of `run`, `hunt` and `retest`, such as `run register --environment sim` or `retest faults/*.yaml`.',
   ),
-  controls: is.optional(is.items(testEntry), 'Tests that must fail, because something in them is broken on purpose.'),
+  controls: is.optional(
+    is.items(testEntry),
+    'Canaries: tests that must fail, because something in them is broken on purpose.',
+  ),
   known: is.optional(
     is.items(knownBugSchema),
-    'Findings that do not fail a night, besides those that the definitions list.',
+    'Findings that do not fail a nightly run, besides those that the definitions list.',
   ),
   'time-limit': is.optional(is.time, 'The total time (default: `15m`).', '`--time-limit` overrides it.'),
-  keep: is.optional(is.size, 'The limit for the files of passed runs (default: `1GB`, which is 10⁹ bytes).'),
+  keep: is.optional(
+    is.size,
+    'The limit for the files of passed runs (default: `1GB`, which is 10⁹ bytes).',
+    'The oldest ones are removed first. Failing runs always stay.',
+  ),
   $schema: is.schemaKey,
 });
 

@@ -21,19 +21,27 @@ export function noted<Value>(schema: Schema<Value>, notes: Notes): Schema<Value>
   return schema;
 }
 
-/** A key that may be absent. The reference has its `summary`; editors also show its `details`. */
-export function optional<Value>(value: Schema<Value>, summary: string, details = ''): z.ZodMiniOptional<Schema<Value>> {
-  return z.optional(value).register(z.globalRegistry, { summary, description: `${summary} ${details}`.trim() });
+/** A key that may be absent. Editors and docs/reference/keys.md show its `summary` and its `rules`. */
+export function optional<Value>(
+  value: Schema<Value>,
+  summary: string,
+  ...rules: readonly string[]
+): z.ZodMiniOptional<Schema<Value>> {
+  return z.optional(value).register(z.globalRegistry, keyNotes(summary, rules));
 }
 
-/** A key that has to be there. */
-export function required<Value>(value: Schema<Value>, summary: string): Schema<Value> {
+/** A key that has to be there. If it is missing, the error has its `summary`, but not its `rules`. */
+export function required<Value>(value: Schema<Value>, summary: string, ...rules: readonly string[]): Schema<Value> {
   const message = `"${keyName}" is missing: ${summary.replace(/^./, (first) => first.toLowerCase()).replaceAll('`', '"')}`;
   const present = z.transform((input: unknown, { issues }) => {
     if (input === undefined) issues.push({ code: 'custom', input, message });
     return input;
   });
-  return noted(z.pipe(present, value), { summary, description: summary });
+  return noted(z.pipe(present, value), keyNotes(summary, rules));
+}
+
+function keyNotes(summary: string, rules: readonly string[]): Notes {
+  return { summary, rules, description: [summary, ...rules].join(' ') };
 }
 
 /** One value, which `read` gets as text. `read` throws a UsageError, in which `keyName` stands for the key. */

@@ -13,6 +13,7 @@ export type Part = Readonly<{
   pattern?: string;
   required?: readonly string[];
   summary?: string;
+  rules?: readonly string[];
   description?: string;
   tsType?: string;
   label?: string;
@@ -29,7 +30,7 @@ export function partOf(schema: is.Schema): Part {
 export function publishedSchema(root: object, { isYaml }: Readonly<{ isYaml: boolean }>): string {
   const publish = (_key: string, value: unknown): unknown => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-    const { summary: _, tsType: _type, label: _label, isList: _isList, anyOf, ...part } = value as Part;
+    const { summary: _, rules: _rules, tsType: _type, label: _label, isList: _isList, anyOf, ...part } = value as Part;
     // Ajv in strict mode refuses a list of types.
     if (Array.isArray(part.type)) return { ...part, type: undefined, anyOf: part.type.map((type) => ({ type })) };
     const forms = anyOf?.filter(({ isOnlyInModules }) => isOnlyInModules !== true);
