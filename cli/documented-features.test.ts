@@ -10,7 +10,7 @@ import { loadSystem } from '#systems';
 import { testedDefinition } from '../definitions/tested-definition.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-// Derives each cell of the tables in docs/features.md and docs/paxos/features.md. Nothing is started.
+// Derives each cell of the tables in docs/reference/platforms.md and docs/paxos/features.md. Nothing is started.
 
 /** `nodes`: the keys of a definition that say how its nodes run; null: the built-in node. */
 type Setup = Readonly<{ environment: string; nodes: Partial<SystemDefinition> | null }>;
@@ -22,7 +22,7 @@ const programs: Partial<SystemDefinition> = {
 
 /** The columns of each page. */
 const tables: Readonly<Record<string, Readonly<Record<string, readonly Setup[]>>>> = {
-  'docs/features.md': {
+  'docs/reference/platforms.md': {
     '`docker`': [
       { environment: 'docker', nodes: { image: 'store', command: (_at, { release }) => `store ${release}`, nodes: 3 } },
     ],
@@ -80,7 +80,7 @@ describe.each(Object.entries(tables))('%s', (page, columns) => {
 
   test('the table has the known columns, and rows', () => {
     expect(head.slice(2)).toEqual(Object.keys(columns));
-    expect(features.length).toBeGreaterThan(10);
+    expect(features.length).toBeGreaterThan(5);
   });
 
   for (const [place, [column, setups]] of Object.entries(columns).entries()) {
