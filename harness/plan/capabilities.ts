@@ -78,7 +78,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   power: ['has no disks on this machine that can lose power', 'Run as root, or use --environment sim'],
   supervision: [
-    'has no connections and threads here that can be held',
+    'has no connections and threads here that can be delayed',
     'Use --environment sim, with a definition that has "process"',
   ],
   cues: ['has a hunt of its own, and its faults wait for no events', null],

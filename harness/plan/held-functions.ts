@@ -21,8 +21,8 @@ export function withPortableHolds(plan: RunPlan): RunPlan {
   };
 }
 
-/** Such as `holds of threads in put`. */
+/** Such as `thread delays in put`. */
 export function holdsText(sites: 'all' | readonly string[]): string {
   const names = sites === 'all' ? ['all functions'] : new Set(sites.map((site) => shortName(functionOfSite(site))));
-  return `holds of threads in ${[...names].join(', ')}`;
+  return `thread delays in ${[...names].join(', ')}`;
 }

@@ -69,10 +69,10 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
     const [name = '', outcomes, place = ''] = entry.trim().split('@');
     if (name === endName) {
       if (index > 0 && index === all.length - 1 && outcomes === undefined) return { name };
-      throw new FaultPlanError(`"${endName}" comes last, after the episodes, as in chase,${endName}.`);
+      throw new FaultPlanError(`"${endName}" comes last, after the fault sequences, as in chase,${endName}.`);
     }
     if (firstChangeOf(name) !== null) {
-      if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no place.`);
+      if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no injection point.`);
       return { name };
     }
     const pair = familiesOfPair(name);
@@ -83,7 +83,7 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
     if (service !== null && specs !== null) refuseUnnamed(name, service.failure, specs);
     if (pair === null && single === null && name !== anyScripted && !isScripted(name))
       throw new FaultPlanError(
-        `"${name}" is neither a pair, such as pause>down, nor an episode; ${suggestion(name, scripted)}`,
+        `"${name}" is neither a pair, such as pause>down, nor a fault sequence; ${suggestion(name, scripted)}`,
       );
     if (pair !== null && pair.length !== 2) throw new FaultPlanError(`"${name}": a pair has two steps.`);
     const missing = pair?.find((family) => specs !== null && !families.includes(family));
@@ -110,7 +110,7 @@ function refuseUnnamed(episode: string, failure: ServiceFailure, specs: readonly
 function parseAim(words: string, text: string, specs: readonly SingleSpec[] | null): NonNullable<EpisodeEntry['aim']> {
   const place = parsePlace(text);
   if (place === null)
-    throw new FaultPlanError(`"${text}" is not a place; copy the whole list from the report of the hunt.`);
+    throw new FaultPlanError(`"${text}" is not an injection point; copy the whole list from the report of the hunt.`);
   const entries = specs?.map((spec) => spec.text);
   const outcomes = words.split('+').map((word) => {
     const all = placeOutcomes(place);
