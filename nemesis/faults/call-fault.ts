@@ -20,6 +20,7 @@ type Variant = Readonly<{ call: CallKind; outcome: CallAction['outcome'] }>;
 
 /** Slows every write or sync. With an ending, the node halts while one of the calls waits, so that the kill cannot miss it. */
 export const delay: CallFaultType<'delay'> = callFault('delay', {
+  meaning: 'Each such system call waits for 50 to 300 ms.',
   traits: { isDense: true, sort: 'slowing', trigger: 'network', isRepeatable: true },
   variants: { write: { call: 'write', outcome: 'run' }, sync: { call: 'sync', outcome: 'run' } },
   rules: (rule, hasEnding, rng) => {
@@ -32,6 +33,7 @@ export const delay: CallFaultType<'delay'> = callFault('delay', {
 
 /** Ends the nodes just before or after a call. */
 export const crash: CallFaultType<'crash'> = callFault('crash', {
+  meaning: 'The node is killed at one such system call.',
   traits: { ...downTraits, uses: ['crash', 'inCatchUp', 'inWrite'] },
   variants: {
     'before-write': { call: 'write', outcome: 'halt-before' },
@@ -50,6 +52,7 @@ const retryMs = 600;
 
 /** Lets all writes, syncs or reads fail, from one of them on. */
 export const error: CallFaultType<'error'> = callFault('error', {
+  meaning: 'One such system call fails with that error, and so do all later ones until the heal.',
   traits: { isDense: true, sort: 'slowing', trigger: 'disk', endsNodes: true },
   variants: {
     'write-eio': { call: 'write', outcome: 'EIO' },
@@ -72,6 +75,7 @@ export function hitsCalls(fault: WindowFault): boolean {
 const nthMax: Readonly<Record<CallKind, number>> = { write: 6, sync: 6, rename: 2, read: 2 };
 
 type CallFaultOptions = Readonly<{
+  meaning: string;
   traits: FaultTraits;
   variants: Readonly<Record<string, Variant>>;
   namedVariants?: readonly string[];
@@ -86,6 +90,7 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
   const { variants, namedVariants = [], targets = ['one', 'leader', 'minority'], rules = (rule) => [rule] } = options;
   const names = Object.keys(variants).filter((name) => !namedVariants.includes(name));
   return {
+    meaning: options.meaning,
     variants: names,
     namedVariants,
     shorthands: { ...partsOfNames(namedVariants), ...partsOfNames(names) },

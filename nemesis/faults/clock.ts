@@ -24,6 +24,12 @@ const variants = Object.keys(clockVariantModes).filter(isClockVariant);
 
 /** Sets the clocks of nodes wrong. Only the variants of the run's clock mode are drawn. */
 export const clock: FaultType<WrongClocks, OnLeader> = {
+  meaning: {
+    bump: 'The wall clock of the node jumps ahead by 0.2 to 60 s.',
+    back: 'The wall clock jumps back by 0.2 to 60 s.',
+    strobe: 'The wall clock switches quickly between two such times, one ahead and one behind.',
+    rate: 'All clocks of the node run at 0.9 to 1.1 times their speed.',
+  },
   variants,
   needs: ['clock'],
   hits: 'nodes',

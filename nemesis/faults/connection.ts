@@ -5,13 +5,9 @@ import type { FaultType, OnNodes } from './fault-type.ts';
 import { aimedGrudge } from './partition.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
-/**
- * `hold`: all data on a link waits, and arrives at the heal. `hold-one`: only that of the first connection that sends. `overtake`: the
- * sender of that one also gets a reset, so its next connection is faster than the old data. `reset`: connections break while they send.
- */
 const variants = ['hold', 'hold-one', 'overtake', 'reset'] as const;
 
-/** `lose`: the next data on a link is lost with its connection, and all later data passes. It is of use only at a chosen moment. */
+/** `lose` lets all later data pass, so it is of use only at a chosen moment. */
 const namedVariants = ['lose'] as const;
 
 /** `seed`: for the choices that the simulator makes during the fault. */
@@ -28,6 +24,13 @@ type Plan = OnNodes<OnLinks> | OnLeader;
 
 /** Holds or resets TCP connections between nodes. */
 export const connection: FaultType<OnLinks, OnLeader> = {
+  meaning: {
+    hold: 'All TCP data on some links waits. It arrives at the heal, even if its sender has restarted.',
+    'hold-one': 'Only the first connection that sends on a link is held.',
+    overtake: 'One connection is held, and its sender sees it break. So new data overtakes the old.',
+    reset: 'Connections break at random, just before or just after data arrives.',
+    lose: 'The next data on a link is lost, and its connection is reset.',
+  },
   variants,
   namedVariants,
   needs: ['supervision', 'bad-links'],

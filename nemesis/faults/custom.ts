@@ -4,6 +4,7 @@ import { targetDeck, targetsOf } from './target-deck.ts';
 /** The custom faults of a system definition. `--nemesis` knows each by its own name; stored files call their kind `own`. */
 export const custom: TypeOn<Readonly<{ kind: 'own'; name: string }>> = {
   word: null,
+  meaning: 'The functions of your module inject and heal it.',
   variants: [],
   needs: ['shell'],
   hits: 'nodes',

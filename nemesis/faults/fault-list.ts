@@ -41,14 +41,15 @@ export type FaultList = Readonly<{
 export const faultList: FaultList = {
   partition,
   kill,
-  // SIGTERM, so the nodes run their code for a clean end.
   stop: nodeFault('stop', {
+    meaning: 'As `kill`, but the node first gets SIGTERM, and 10 s to end by itself.',
     effect: 'down',
     state: 'stopped',
     traits: { ...downTraits, excludedWith: 'kill', noun: 'a clean stop' },
     risk: () => 'memory',
   }),
   pause: nodeFault('pause', {
+    meaning: 'The node gets SIGSTOP, and SIGCONT at the heal.',
     effect: 'down',
     state: 'paused',
     traits: {
@@ -62,9 +63,13 @@ export const faultList: FaultList = {
     },
     note: () => 'is paused',
   }),
-  // The nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are ready;
-  // `swizzle`: they stop in one order and start in another.
   restart: nodeFault('restart', {
+    meaning: {
+      rolling: 'One node after the other is killed and started again.',
+      storm: 'Nodes are killed and started again at short intervals.',
+      early: 'Nodes are killed again and again while they start.',
+      swizzle: 'Nodes are killed one by one. At the heal they start in the opposite order.',
+    },
     variants: ['rolling', 'storm', 'early', 'swizzle'],
     targets: (variant) => (variant === 'rolling' ? ['all'] : ['leader', 'minority', 'majority']),
     isOrdered: true,
@@ -72,16 +77,23 @@ export const faultList: FaultList = {
     risk: () => 'memory',
     effect: 'unsteady',
   }),
-  // The nodes die, and their disks lose unsynced data.
   power: nodeFault('power', {
+    meaning: 'The node gets SIGKILL, and its disk loses writes that were not synced.',
     needs: ['disks', 'data'],
     effect: 'down',
     state: 'down, without power',
     traits: { ...downTraits, uses: ['removal', 'crash'], noun: 'a power failure' },
     risk: () => 'damage',
   }),
-  // The disk is full, slow or fails; or the data of a killed node has a flipped bit, a torn last write or a missing end.
   disk: nodeFault('disk', {
+    meaning: {
+      full: 'The disk has no space left.',
+      slow: 'Writes to the disk take long.',
+      failing: 'Writes to the disk fail.',
+      flipped: 'The node is killed, and one bit changes in recent data, but not in the last write.',
+      torn: 'The node is killed during a write, of which only the first sectors reach the file.',
+      short: 'The node is killed, and a file is cut off before its last write. Even a correct system may fail.',
+    },
     variants: ['full', 'slow', 'failing', 'flipped', 'torn', 'short'],
     onlyByName: ['short'], // even a correct node loses data
     targets: () => ['one', 'leader', 'minority'],
@@ -91,8 +103,11 @@ export const faultList: FaultList = {
     traits: { endsNodes: true, noun: 'a fault of the disk' },
     note: (variant) => `disk: ${variant}`,
   }),
-  // The nodes lack CPU time, or cannot open more files and connections.
   starve: nodeFault('starve', {
+    meaning: {
+      cpu: 'The node gets little processor time.',
+      files: 'The node cannot open any more files or connections.',
+    },
     variants: ['cpu', 'files'],
     risk: (variant) => (variant === 'files' ? 'damage' : null), // many servers stop on purpose if they cannot open a file
     targets: () => ['one', 'leader', 'minority'],
@@ -110,8 +125,11 @@ export const faultList: FaultList = {
   action,
   'remove-member': memberFault('remove-member'),
   'replace-member': memberFault('replace-member'),
-  // The nodes restart one by one with other settings or another version. With `rollback`, the heal undoes that.
   upgrade: nodeFault('upgrade', {
+    meaning: {
+      keep: 'The nodes restart one by one with other settings or another version.',
+      rollback: 'As `keep`, but the heal undoes the upgrade.',
+    },
     variants: ['keep', 'rollback'],
     onlyByName: ['rollback'],
     targets: () => ['all'],

@@ -21,6 +21,7 @@ export interface FaultType<F, OnLeader = never> extends FaultSource<OnNodes<F> |
 export interface FaultSource<Plan> {
   /** The name in `--nemesis` (default: the kind). Null: it has none. */
   readonly word?: string | null;
+  readonly meaning: FaultMeaning;
   readonly variants: readonly string[];
   /** More variants, which come only if an entry names them (default: none). */
   readonly namedVariants?: readonly string[];
@@ -44,6 +45,12 @@ export interface FaultSource<Plan> {
   /** The cards that the schedule deals for an entry. Null: the cluster allows none. @throws FaultPlanError */
   deck(entry: FaultEntry, cluster: ClusterShape, rng: Rng): FaultDeck<Plan> | null;
 }
+
+/**
+ * What a fault does, in Markdown, for the table in docs/reference/faults.md: one text for the whole kind, or one for each variant. The
+ * variant '' is the plain fault.
+ */
+export type FaultMeaning = string | Readonly<Record<string, string>>;
 
 /** `memory`: nodes lose what is not on disk. `damage`: even a system that stores its data may lose some, or crash. */
 export type FaultRisk = 'memory' | 'damage';

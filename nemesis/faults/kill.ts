@@ -1,12 +1,16 @@
 import { downTraits } from './fault-traits.ts';
 import { nodeFault, type TypeOn } from './node-fault.ts';
 
-/** `vanish`: its peers get no FIN and no reset, as when its machine goes away. `move`: it comes back at another address. */
 type KillVariant = 'vanish' | 'move';
 type KillType = TypeOn<Readonly<{ kind: 'kill'; variant?: KillVariant }>>;
 
-/** SIGKILL, and a start with the same data at the heal. A kill has a variant only if its entry names one. */
+/** Ends nodes at once. A kill has a variant only if its entry names one. */
 export const kill: KillType = nodeFault<'kill', KillVariant>('kill', {
+  meaning: {
+    '': 'The node gets SIGKILL. At the heal it starts again with the same data.',
+    vanish: 'The killed node sends no FIN and no reset, as when its machine goes away.',
+    move: 'The killed node comes back at another address.',
+  },
   variantNeeds: { vanish: 'half-open', move: 'new-address' },
   effect: 'down',
   state: 'down',

@@ -31,6 +31,14 @@ const variants = Object.keys(draws).filter((word): word is Variant => word in dr
 
 /** Delays, loses, repeats or reorders messages between nodes. */
 export const link: FaultType<BadLinks, OnLeader> = {
+  meaning: {
+    delay: 'Packets between nodes arrive late.',
+    loss: 'Some packets are lost.',
+    duplicate: 'Some packets arrive twice.',
+    reorder: 'Some packets arrive out of order.',
+    slow: 'The link carries few bytes a second.',
+    flap: 'The link goes down and up again and again.',
+  },
   variants,
   // A link that loses everything is a partition.
   percentsMax: { loss: 99, duplicate: 100, reorder: 100 },

@@ -11,6 +11,10 @@ export type MemberFaultType<Kind extends string> = TypeOn<
 export function memberFault<Kind extends 'remove-member' | 'replace-member'>(kind: Kind): MemberFaultType<Kind> {
   return {
     ...nodeFault(kind, {
+      meaning:
+        kind === 'remove-member'
+          ? 'A killed or running node is removed from the cluster. At the heal it joins again without data.'
+          : 'As `remove-member`, but the node joins again at once.',
       variants: ['dead', 'alive'],
       targets: () => ['one', 'leader'],
       needs: ['members'],

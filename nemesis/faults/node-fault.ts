@@ -1,7 +1,7 @@
 import type { Capability } from '#interfaces';
 import { drawVictims, isWord, printTarget, type Target, type TargetWord } from '../target.ts';
 import type { FaultTraits } from './fault-traits.ts';
-import type { FaultRisk, FaultType, OnNodes } from './fault-type.ts';
+import type { FaultMeaning, FaultRisk, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
 /** The type of a kind of fault that hits whole nodes. Its faults are `{ kind, variant, nodes }`, or `{ kind, nodes }` without variants. */
@@ -15,6 +15,7 @@ type OnVictims<Trouble> = Trouble & Readonly<{ nodes: readonly string[] }>;
 type OnLeader<Trouble> = Trouble & Readonly<{ on: 'leader' }>;
 
 export type NodeFaultOptions<Variant extends string> = Readonly<{
+  meaning: FaultMeaning;
   /** Default: none. */
   variants?: readonly Variant[];
   /** Variants that are drawn only if `--nemesis` names them. */
@@ -52,6 +53,7 @@ export function nodeFault(
   const namedVariants = Object.keys(variantNeeds);
   const usual = variants.filter((variant) => !onlyByName.includes(variant));
   return {
+    meaning: options.meaning,
     variants,
     namedVariants,
     variantNeeds,

@@ -41,6 +41,16 @@ const nodesMin: Readonly<Record<Variant, number>> = {
 
 /** Cuts links between nodes, or between nodes and clients. */
 export const partition: FaultType<Partition, OnLeader> = {
+  meaning: {
+    isolate: 'The target is cut off from the other nodes, in both directions.',
+    deaf: 'The target can send to the other nodes, but receives nothing from them.',
+    mute: 'The target receives from the other nodes, but they receive nothing from it.',
+    clients: 'The clients cannot reach the target. The links between the nodes stay.',
+    halves: 'The first nodes, which form the largest minority, are cut off from the majority.',
+    'random-halves': 'The nodes form two random halves. With an even number, neither is a majority.',
+    ring: 'Each of at least four nodes reaches a different majority.',
+    bridge: 'Two halves cannot reach each other, but one node reaches both.',
+  },
   variants,
   shorthands: { 'one-way': ['deaf', 'mute'] },
   needs: [],

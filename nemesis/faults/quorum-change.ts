@@ -7,6 +7,7 @@ import type { FaultType } from './fault-type.ts';
 /** Switches the running cluster to other quorums. Stored files call its kind `quorums`. */
 export const quorumChange: FaultType<QuorumsFault> = {
   word: 'quorum-change',
+  meaning: 'The running cluster gets other quorums.',
   variants: [],
   needs: ['quorum-change'],
   hits: 'cluster',

@@ -26,6 +26,7 @@ const withoutLeader: readonly string[] = leaderlessVariants;
 
 /** Faults along the edges of quorums. They become stages of other faults once the leader is known, if there is one. */
 export const quorum: FaultSource<QuorumPlan> = {
+  meaning: 'Faults aim at the edges of the Paxos quorums.',
   variants: quorumVariants,
   needs: ['known-quorums'],
   hits: 'cluster',

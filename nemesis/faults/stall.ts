@@ -2,7 +2,6 @@ import type { Rng } from '#interfaces';
 import { nodeCard, type TypeOn } from './node-fault.ts';
 import { targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
-/** `sync`: a sync waits until the heal. `calls` and `code`: threads wait briefly at system calls, or where they meet other threads. */
 const variants = ['sync', 'calls', 'code'] as const;
 
 /** `seed`: for the choices that the simulator makes during the fault. */
@@ -10,6 +9,11 @@ type Trouble = Readonly<{ kind: 'stall'; variant: (typeof variants)[number]; see
 
 /** Stalls single threads of nodes, while their other threads run. */
 export const stall: TypeOn<Trouble> = {
+  meaning: {
+    sync: 'One sync of a file, or every sync, waits until the heal. Other threads go on.',
+    calls: 'Threads wait for up to 40 ms at random system calls.',
+    code: 'Threads wait at locks, atomic instructions and accesses to memory. In a script or with one thread, it acts as `calls`.',
+  },
   variants,
   needs: ['supervision'],
   hits: 'nodes',
