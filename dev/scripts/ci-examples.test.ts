@@ -99,8 +99,13 @@ test('GitLab caches the same files, and calls the same script', () => {
   expect(job.script.at(-1)).toContain('/bin/ci-job.mjs');
 });
 
-test.each(['pull-request', 'github-actions', 'gitlab-ci'])('the manual shows %s.yml as it is shipped', (name) => {
-  expect(textOf('docs/ci.md')).toContain(textOf(`examples/ci/${name}.yml`));
+test('the manual shows pull-request.yml as it is shipped', () => {
+  expect(textOf('docs/ci.md')).toContain(textOf('examples/ci/pull-request.yml'));
+});
+
+test.each(['github-actions', 'gitlab-ci'])('the manual links to %s.yml, and says where to copy it', (name) => {
+  const [, place] = /^# (\S+)\n/.exec(textOf(`examples/ci/${name}.yml`)) ?? [];
+  expect(textOf('docs/ci.md')).toContain(`(../examples/ci/${name}.yml) to \`${place}\``);
 });
 
 /** The first major version of each action that runs on Node 24. GitHub has deprecated Node 20. */
