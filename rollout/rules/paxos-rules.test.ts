@@ -114,7 +114,13 @@ test('a request that a follower only passes to its leader is not of a fast round
 });
 
 test('the manual lists the same rules', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../docs/paxos-rules.md'), 'utf8');
-  const listed = Array.from(page.matchAll(/^\| `([\w-]+)` \| (.*?) \|/gm), ([, id, words]) => ({ id, words }));
+  const rowsOf = (path: string, heading: string): readonly Readonly<Record<'id' | 'words', string | undefined>>[] => {
+    const page = readFileSync(join(import.meta.dirname, '../..', path), 'utf8');
+    const section = page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`)) ?? '';
+    return Array.from(section.matchAll(/^\| `([\w-]+)` \| (.*?) \|/gm), ([, id, words]) => ({ id, words }));
+  };
+  const listed = rowsOf('docs/certificates.md', 'The rules of Paxos');
   expect(listed).toEqual(paxosRules.map(({ id, words }) => ({ id, words })));
+  const situations = rowsOf('docs/contributing/certificates.md', 'What tests a rule');
+  expect(situations.map(({ id }) => id)).toEqual(paxosRules.map(({ id }) => id));
 });
