@@ -7,7 +7,7 @@ import { knownSystems } from './known-systems.ts';
 import { openTestFiles } from './open-test-files.ts';
 import type { PublishedBug } from './published-bug.ts';
 
-const page = ['../docs/track-record.md', 'README.md']
+const page = ['track-record.md', 'README.md']
   .map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
   .join('')
   .replaceAll(/ ?\| ?/g, '|');

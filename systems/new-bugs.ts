@@ -35,7 +35,7 @@ export const newBugs: readonly PublishedBug[] = [
       'time-limit': '120',
     },
     control: { ...notDense, nemesis: 'partition:isolate@leader', 'nemesis-interval': '40', 'time-limit': '80' },
-    controlSentence: 'No release has a fix, so the control cuts off the leader, but kills no node.',
+    controlSentence: 'No release has a fix, so the comparison run cuts off the leader, but kills no node.',
   },
   {
     name: 'dqlite-no-leader',
@@ -59,7 +59,7 @@ export const newBugs: readonly PublishedBug[] = [
       'time-limit': '400',
     },
     control: { ...notDense, nemesis: 'partition:isolate@leader', 'nemesis-interval': '40', 'time-limit': '80' },
-    controlSentence: 'No release has a fix, so the control cuts off the leader, but interrupts no election.',
+    controlSentence: 'No release has a fix, so the comparison run cuts off the leader, but interrupts no election.',
   },
   {
     name: 'etcd-swallowed-sync',
@@ -80,7 +80,7 @@ export const newBugs: readonly PublishedBug[] = [
       'time-limit': '20',
     },
     control: { ...notDense, nemesis: 'replace-member', 'nemesis-interval': '20' },
-    controlSentence: 'No release has a fix, so the control replaces a member on a disk that works.',
+    controlSentence: 'No release has a fix, so the comparison run replaces a member on a disk that works.',
   },
   {
     name: 'ovsdb-early-compaction',
@@ -100,6 +100,6 @@ export const newBugs: readonly PublishedBug[] = [
       'time-limit': '30',
     },
     control: { nemesis: 'replace-member:dead@n3+compact@n3' },
-    controlSentence: 'No release has a fix, so the control lets the server join before it compacts.',
+    controlSentence: 'No release has a fix, so the comparison run lets the server join before it compacts.',
   },
 ];

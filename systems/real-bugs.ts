@@ -166,7 +166,7 @@ const pairs: readonly RealBug[] = [
     broken: '3.5.30',
     fixed: {
       set: ['version=3.5.30', 'old-reads=no'],
-      sentence: 'No package has the fix, so the control reads no old revision in a transaction that writes.',
+      sentence: 'No package has the fix, so the comparison run reads no old revision in a transaction that writes.',
     },
     symptoms: ['Refused write took effect'],
     workload: 'ranges',

@@ -50,7 +50,7 @@ export const weaknesses: readonly PublishedBug[] = [
     workload: 'set',
     options: { system: 'redis', nemesis: 'partition:isolate@leader', 'nemesis-interval': '14', 'time-limit': '15' },
     control: { nemesis: 'none' },
-    controlSentence: 'No setting prevents it, so the control is the same run without the fault.',
+    controlSentence: 'No setting prevents it, so the comparison run is the same run without the fault.',
   },
   {
     name: 'redis-wait',
