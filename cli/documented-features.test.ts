@@ -2,65 +2,28 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { type SystemDefinition } from '#definitions';
-import { UsageError } from '#foundation';
 import type { TestedSystem } from '#harness/plan';
-import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
-import { loadSystem } from '#systems';
-import { testedDefinition } from '../definitions/tested-definition.ts';
+import { planTests } from '#harness/runner';
 import { callBallotproof } from './testing/call-ballotproof.ts';
+import { canPlan, cellOf, nodeForms, type Setup } from './testing/planned-features.ts';
 
 // Derives each cell of the tables in docs/reference/platforms.md and docs/paxos/features.md. Nothing is started.
-
-/** `nodes`: the keys of a definition that say how its nodes run; null: the built-in node. */
-type Setup = Readonly<{ environment: string; nodes: Partial<SystemDefinition> | null }>;
-
-const programs: Partial<SystemDefinition> = {
-  process: ({ data }, { release }) => `store ${data} ${release}`,
-  nodes: 3,
-};
 
 /** The columns of each page. */
 const tables: Readonly<Record<string, Readonly<Record<string, readonly Setup[]>>>> = {
   'docs/reference/platforms.md': {
-    '`docker`': [
-      { environment: 'docker', nodes: { image: 'store', command: (_at, { release }) => `store ${release}`, nodes: 3 } },
-    ],
-    '`process`': [{ environment: 'process', nodes: programs }],
-    '`sim`': [{ environment: 'sim', nodes: programs }],
+    '`docker`': [{ environment: 'docker', nodes: nodeForms.image }],
+    '`process`': [{ environment: 'process', nodes: nodeForms.programs }],
+    '`sim`': [{ environment: 'sim', nodes: nodeForms.programs }],
     'Compose or running containers in `docker`': [
-      { environment: 'docker', nodes: { compose: 'compose.yaml' } },
-      { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
+      { environment: 'docker', nodes: nodeForms.compose },
+      { environment: 'docker', nodes: nodeForms.containers },
     ],
   },
   'docs/paxos/features.md': {
     '`docker`': [{ environment: 'docker', nodes: null }],
     '`process`': [{ environment: 'process', nodes: null }],
     '`sim`': [{ environment: 'sim', nodes: null }],
-  },
-};
-
-const nothing = async (): Promise<null> => null;
-const client = () => ({ perform: nothing });
-
-/** The optional keys of a definition that a feature may need. */
-const keys: Partial<SystemDefinition> = {
-  leader: async () => true,
-  quorums: '3/2/2',
-  changeQuorums: 'rolling-restart',
-  data: ['/data'],
-  deduplicates: true,
-  workloads: { register: client, set: client, bank: client },
-  actions: { compact: nothing },
-  members: { remove: nothing },
-  upgrade: { release: 'new' },
-  customFaults: {
-    'my-fault': {
-      needsContainers: false,
-      inject: nothing,
-      heal: nothing,
-      probe: async () => ({ isInForce: true, evidence: '' }),
-    },
   },
 };
 
@@ -84,58 +47,18 @@ describe.each(Object.entries(tables))('%s', (page, columns) => {
   });
 
   for (const [place, [column, setups]] of Object.entries(columns).entries()) {
-    const isSupervised = setups.some(({ environment, nodes }) => environment === 'sim' && nodes !== null);
-    test.each(features)(
-      `$example works as the column "${column}" says`,
-      { tags: isSupervised ? ['simulator'] : [] },
-      async ({ example, cells }) => {
-        const answers = new Set<string>();
-        for (const setup of setups) answers.add(await cellOf(example, setup));
-        expect([...answers].join(' or ')).toBe(cells[place]);
-      },
-    );
+    test.each(features)(`$example works as the column "${column}" says`, async ({ example, cells }) => {
+      const answers = new Set<string>();
+      for (const setup of setups) answers.add(await cellOf(setup, (system) => works(example, setup, system)));
+      expect([...answers].join(' or ')).toBe(cells[place]);
+    });
   }
 });
 
-/** `yes`, `no`, or the keys without which the feature is refused. */
-async function cellOf(example: string, setup: Setup): Promise<string> {
-  if (await works(example, setup, {})) return 'yes';
-  if (!(await works(example, setup, keys))) return 'no';
-  const needed: string[] = [];
-  for (const key of Object.keys(keys)) {
-    const others = Object.fromEntries(Object.entries(keys).filter(([other]) => other !== key));
-    if (!(await works(example, setup, others))) needed.push(`\`${key}\``);
-  }
-  return needed.join(', ');
-}
-
-async function works(example: string, setup: Setup, added: Partial<SystemDefinition>): Promise<boolean> {
-  const system = await systemOf(setup, added);
-  if (example.startsWith('--')) return canPlan(system, setup.environment, example);
+async function works(example: string, setup: Setup, system: TestedSystem): Promise<boolean> {
+  if (example.startsWith('--')) return canPlan(system, setup, example);
   if (example === 'replay' || example === 'shrink') return takesStoredRun(example, system, setup.environment);
   return takesOptions(example, setup);
-}
-
-async function systemOf({ nodes }: Setup, added: Partial<SystemDefinition>): Promise<TestedSystem> {
-  if (nodes === null) return loadSystem();
-  const definition = { ready: nothing, workloads: { register: client }, ...nodes, ...added };
-  const names = nodes.nodes === undefined ? ['a', 'b', 'c'] : null; // as Docker would report them
-  return testedDefinition({ name: 'store', source: 'store.mjs', definition, nodes: names });
-}
-
-async function canPlan(system: TestedSystem, environment: string, example: string): Promise<boolean> {
-  const [flag = '', value] = example.split(' ');
-  const option = flag.slice(2).replaceAll(/-(.)/g, (_dash, letter: string) => letter.toUpperCase());
-  try {
-    for (const { plan, profile } of planTests(system, { environment, seed: '1', [option]: value })) {
-      // The other environments lack faults only on some machines.
-      if (environment === 'sim') await environmentNamed(environment, faultsOfPlan(plan), profile);
-    }
-    return true;
-  } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
-  }
 }
 
 /** The stored run has only a plan. So a command that accepts its system stops at the next missing file, or at its options. */

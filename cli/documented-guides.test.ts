@@ -7,10 +7,8 @@ const isGuide = (page: string): boolean => /^docs\/(?!README\.md)[^/]+$/.test(pa
 
 /** Blocks that need no output, by their page and a part of their command. */
 const exceptions: readonly Readonly<{ page: string; part: string; reason: string }>[] = [
-  { page: 'docs/kubernetes.md', part: 'nightly', reason: 'it prints the report that docs/nightly.md shows' },
   { page: 'docs/nightly.md', part: 'nightly merge', reason: 'it prints a report like the one earlier on the page' },
   { page: 'docs/rollouts.md', part: 'certify 5/3/3/4', reason: 'it prints a report like those earlier on the page' },
-  { page: 'docs/rollouts.md', part: '--change-to', reason: 'it only shows an option of "run"' },
 ];
 
 test('in a guide, each block of Ballotproof commands is followed by its output', () => {
