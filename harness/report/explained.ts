@@ -1,6 +1,15 @@
 import { existsSync, rmSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { type AnswerPart, counted, fileTextOrNull, isObject, jsonOrNull, orElse, withShortNames } from '#foundation';
+import {
+  type AnswerPart,
+  counted,
+  fileTextOrNull,
+  isObject,
+  jsonOrNull,
+  oneLine,
+  orElse,
+  withShortNames,
+} from '#foundation';
 import type { Scene } from '#nemesis';
 import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
@@ -85,6 +94,13 @@ export function explanationParts(explained: Explained): readonly AnswerPart[] {
   );
 }
 
+/** The gist of an explanation, as a line of progress. */
+export function explanationLine({ needsNoFault, scene, enough, trigger }: Explained): string {
+  const steps = scene?.title ?? enough?.steps.join('; then ') ?? trigger?.text;
+  if (needsNoFault) return '  it needs no fault';
+  return oneLine(steps === undefined ? '  no trigger was found' : `  trigger: ${withShortNames(steps)}`);
+}
+
 /** The whole explanation for a page, which draws the story of a scene itself. */
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
   const { notNeeded, soFar = [], scene } = explained;
@@ -122,7 +138,9 @@ function stepLines(explained: Explained): readonly string[] {
 
 function triggerPart({ text, atMs, isOfShortRun, twins }: Trigger): ExplainedPart {
   const lines = [`${text}, at ${(atMs / 1000).toFixed(2)} s${isOfShortRun ? ' of a short run' : ''}.`, ...twins];
-  return { label: 'Trigger', lines, linesMin: Math.max(1, lines.indexOf(dataLossSentence) + 1) };
+  // These sentences tell the cause. The others only prove it.
+  const last = lines.findLastIndex((line) => line === dataLossSentence || line.startsWith('Meanwhile '));
+  return { label: 'Trigger', lines, linesMin: Math.max(1, last + 1) };
 }
 
 function storyParts({ scene }: Explained): readonly ExplainedPart[] {

@@ -16,8 +16,8 @@ test.each<[WindowFault, string]>([
   [{ kind: 'stop', nodes }, 'Stop n1 cleanly. Then start it again.'],
   [{ kind: 'pause', nodes }, 'Pause n1.'],
   [{ kind: 'partition', variant: 'isolate', grudge }, 'Cut n1 off from the rest.'],
-  [{ kind: 'connection', variant: 'reset', links }, 'Reset the connections from n2 to n1.'],
-  [{ kind: 'connection', variant: 'lose', links }, 'Drop a message from n2 to n1, with its connection.'],
+  [{ kind: 'connection', variant: 'reset', seed: 1, links }, 'Reset the connections from n2 to n1.'],
+  [{ kind: 'connection', variant: 'lose', seed: 1, links }, 'Drop a message from n2 to n1, with its connection.'],
   [
     {
       kind: 'overlap',
@@ -37,6 +37,12 @@ test('the moment of a step stays, and only the last step is followed by its rest
   const step = 'a clean stop of the leader, just after db answered the request "stop and go" of web';
   expect(stepInstruction(step, { isLast: false })).toBe(
     'Stop the leader cleanly, just after db answered the request "stop and go" of web. Start it again later.',
+  );
+});
+
+test('a long description of a node stands at the end of its instruction', () => {
+  expect(stepInstruction('a partition of a node that has just started from the rest', { isLast: true })).toBe(
+    'Cut the network between the rest of the cluster and a node that has just started.',
   );
 });
 

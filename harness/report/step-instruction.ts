@@ -15,6 +15,7 @@ const verbs: readonly (readonly [noun: RegExp, verb: string])[] = [
   [/^stalled threads of /, 'stall the threads of '],
   [/^a wrong clock on /, 'set a wrong time on '],
   [/^the action /, 'run the action '],
+  [/^a partition of (.+? that has just .+?) from the rest/, 'cut the network between the rest of the cluster and $1'],
   [/^a partition of (.+?) from the rest/, 'cut $1 off from the rest'],
   [/^a partition that cuts /, 'cut '],
   [/^a cut of the messages /, 'drop the messages '],
