@@ -6,6 +6,7 @@ import { type Experiment, type Experimenter, type Failed, odds, type Passed } fr
 import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, isOwnTwin, likelySteps } from './last-step.ts';
 import { canSpareData, withoutDataLoss } from './milder-twins.ts';
+import { and } from './node-names.ts';
 import { asHappened, atAnyMoment } from './without-cues.ts';
 
 /** `rounds`: the candidates, the smallest first. `last`: the index of the last step that the stored run needs. */
@@ -64,7 +65,7 @@ export class EnoughSteps {
   /** @throws OutOfTime */
   async find(): Promise<void> {
     await this.findAny();
-    await this.#simplify(withoutRaces, 'these faults without holds of threads');
+    await this.#simplify(withoutRaces, 'these faults without thread delays');
     await this.#simplify(withUsualLoad, 'these faults with fewer operations');
     await this.#dropSteps();
     await this.#dropDataLoss();
@@ -178,7 +179,7 @@ export class EnoughSteps {
       if (this.best !== null && live.length > 0 && this.#mayDrop())
         await this.#fails(
           { ...this.best.round, live },
-          `only ${live.length} of these ${this.best.round.live.length} faults`,
+          withoutText(this.best.round.live, dropped),
           dropped.includes(last) ? odds.unlikely : odds.likely,
         );
     };
@@ -278,6 +279,14 @@ export class EnoughSteps {
   #seed(number: number): number {
     return (this.#search.stored.seed + 500_000 + number) % 2 ** 31;
   }
+}
+
+/** Such as `without faults 1 and 2 of these 3`. */
+function withoutText(live: readonly number[], dropped: readonly number[]): string {
+  const numbers = live.flatMap((index, at) => (dropped.includes(index) ? String(at + 1) : []));
+  if (numbers.length > 3)
+    return `without ${numbers.length} of these ${live.length} faults, from fault ${numbers[0]} on`;
+  return `without ${numbers.length === 1 ? 'fault' : 'faults'} ${and(numbers)} of these ${live.length}`;
 }
 
 /** The share of its schedule that a run had behind it when its last step before the violation began. */

@@ -58,6 +58,8 @@ export class Experiments implements Disposable {
   readonly #runs = new EarlyRuns((asked, unwanted) => this.#perform(asked, unwanted));
   /** By directory. */
   readonly #asked = new Map<string, Asked>();
+  /** By question. Runs with other seeds or timing may have the same one. */
+  readonly #tries = new Map<string, number>();
   readonly #source = new SourceLines();
 
   constructor(parts: ExperimentsParts) {
@@ -125,8 +127,11 @@ export class Experiments implements Disposable {
     this.others.addOthers(attempt, [{ ...found.violation, isAnyFailedStart }, ...ignored], whyAside);
     if (experiment.outcome === 'fails') this.seen.push(attempt.violations ?? []);
     const answer = { fails: 'it fails', passes: 'it passes', open: 'no answer' }[experiment.outcome];
-    this.lines.push(`${question}: ${answer}`);
-    log(`  ${question}: ${answer}`);
+    const tries = (this.#tries.get(question) ?? 0) + 1;
+    this.#tries.set(question, tries);
+    const line = `${question}${tries === 1 ? '' : `, try ${tries}`}: ${answer}`;
+    this.lines.push(line);
+    log(`  ${line}`);
   }
 
   async #repeats([{ files, plan }, passing]: readonly [Failed, Passed], ms: number): Promise<boolean> {

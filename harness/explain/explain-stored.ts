@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync } from 'node:fs';
-import { orElse, visibleText } from '#foundation';
+import { orElse } from '#foundation';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import type { SideFailures } from '../lab/side-failures.ts';
-import { type Explained, explainedLines, readExplained, runLines } from '../report/explained.ts';
+import { type Explained, explanationLine, readExplained } from '../report/explained.ts';
 import { runFiles } from '../run/run-store.ts';
 import { type ExplainRequest, explainFailure } from './explain-failure.ts';
 
@@ -25,7 +25,6 @@ export async function explainStored(
   const remedy = 'Raise --time-limit to make them all.';
   const { explained, others } = await explainFailure(run, { ...place, violation, ignored, isOwnPage, remedy });
   for (const other of others) aside.add(other);
-  if (explained.scene === undefined)
-    for (const line of [...explainedLines(explained), ...runLines(explained)]) place.runner.say(visibleText(line));
+  place.runner.say(explanationLine(explained));
   return { explained, isNew: true };
 }

@@ -13,6 +13,11 @@ import { roundWords, triggerWords } from './step-words.ts';
 type Asking = Readonly<{ lines: readonly string[]; remedy: string }>;
 
 const withoutWait = 'Without this wait, and with everything before it unchanged, the run passes.';
+/** A passing run shows that the trigger matters in this run. It does not show that other runs need any fault. */
+const withoutControl = {
+  alone: 'The failure may need no fault at all. ',
+  besideTrigger: 'The trigger matters in this run, but it may only have shifted the timing. ',
+} as const;
 /** The first that fits. */
 const moments = [
   [SITE.afterUnlock, 'just after it has released a lock'],
@@ -30,7 +35,7 @@ export function explanationWords(concluded: Conclusion, { lines, remedy }: Askin
     trigger: trigger && triggerOf(trigger, facts.needsDataLoss),
     enough: enough && { ...enough, steps: stepsWords(enough.steps) },
     notNeeded: notNeeded.map(sparedWords),
-    gap: gaps.length === 0 ? null : gaps.map((gap) => gapSentence(gap, remedy)).join(' '),
+    gap: gaps.length === 0 ? null : gaps.map((gap) => gapSentence(gap, remedy, trigger !== null)).join(' '),
     ...(isUnfinished && lines.length > 0 && { soFar: lines }),
     runs: lines.length,
   };
@@ -122,7 +127,7 @@ function sparedWords(spared: Spared): string {
     case 'data-loss':
       return 'the loss of unsynced data';
     case 'holds':
-      return 'the holds of threads';
+      return 'the thread delays';
     case 'all-faults':
       return 'any other fault';
     case 'later-faults':
@@ -130,7 +135,7 @@ function sparedWords(spared: Spared): string {
     case 'other-faults':
       return `${counted(spared.count, 'other fault')} of the run`;
     case 'other-places':
-      return `the holds at ${counted(spared.count, 'other place')}`;
+      return `the thread delays at ${counted(spared.count, 'other point')}`;
     case 'one-part':
       return 'the fault that overlapped it';
     case 'plain-kill':
@@ -148,22 +153,22 @@ function sparedWords(spared: Spared): string {
   }
 }
 
-function gapSentence(gap: Gap, remedy: string): string {
+function gapSentence(gap: Gap, remedy: string, hasTrigger: boolean): string {
   switch (gap.kind) {
     case 'cut-short':
-      return `A time limit or Ctrl-C has stopped the experiments. ${gap.hasControl ? '' : 'The failure may need no fault at all. '}${remedy}`;
+      return `A time limit or Ctrl-C has stopped the experiments. ${gap.hasControl ? '' : withoutControl[hasTrigger ? 'besideTrigger' : 'alone']}${remedy}`;
     case 'ended-early':
-      return 'The experiments ended when the sort of the trigger was clear. "shrink" makes them all.';
+      return 'The experiments ended when the kind of trigger was clear. "shrink" makes them all.';
     case 'not-again':
       return 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.';
     case 'not-repeated':
-      return 'No step is called the trigger, because the system does not repeat: two runs of one plan differed. "replay" shows where.';
+      return 'No trigger is known, because the system does not repeat: two runs of one plan differed. "replay" shows where.';
     case 'no-twin':
-      return 'No step is called the trigger, because the run without the last one did not pass either: it ended unknown, or failed in another way.';
+      return 'No trigger is known, because the run without the last fault did not pass either: it ended unknown, or failed in another way.';
     case 'only-timing':
-      return 'Threads were held too. No few places were shown to be enough, so the holds may only have shifted the timing.';
+      return 'Threads were delayed too. No short list of these delays brings the failure back, so they may only have shifted the timing.';
     case 'last-hold':
-      return `The last hold that the failure needs is on ${gap.hold.node}, in ${stackText(gap.hold.stack)}.`;
+      return `The last thread delay that the failure needs is on ${gap.hold.node}, in ${stackText(gap.hold.stack)}.`;
     default:
       return assertNever(gap);
   }

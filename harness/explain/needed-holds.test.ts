@@ -55,7 +55,7 @@ test('a race that needs one site is reduced to it, and its trigger names both th
   expect(explained).toMatchObject({ needs: ['race'], racing: ['f13'], gap: null });
   expect(explained.trigger?.text).toBe('a thread of n1 waits in f13, just after it has released a lock');
   expect(explained.trigger?.twins).toContain('Meanwhile another thread runs rival.');
-  expect(explained.notNeeded).toEqual(['the holds at 19 other places']);
+  expect(explained.notNeeded).toEqual(['the thread delays at 19 other points']);
 });
 
 test('a race that needs two sites keeps both', async () => {
@@ -65,7 +65,7 @@ test('a race that needs two sites keeps both', async () => {
 
 test('a failure that needs no hold is no race', async () => {
   const { racing, notNeeded, trigger } = await explain(() => true);
-  expect([racing, notNeeded, trigger]).toEqual([undefined, ['the holds of threads'], null]);
+  expect([racing, notNeeded, trigger]).toEqual([undefined, ['the thread delays'], null]);
 });
 
 test.each([
@@ -79,7 +79,7 @@ test.each([
 test('beside another fault, the last needed hold is named although no race was shown', async () => {
   const base = densePlan([on('kill', 'n1')]);
   const { gap } = await explain((held, { seed }) => seed === base.seed && held.length > 3, base);
-  expect(gap).toMatch(/The last hold that the failure needs is on n1, in \w/);
+  expect(gap).toMatch(/The last thread delay that the failure needs is on n1, in \w/);
 });
 
 test('a bug that one run without holds misses by chance is no race', async () => {

@@ -103,7 +103,7 @@ export class NeededHolds {
     const plan = { ...this.#plan, races: sites.toSorted(), isEdited: true };
     const run = await this.#lab.run(
       plan,
-      `with holds at only ${counted(sites.length, 'place')}${this.isAlone ? ', and no other fault' : ''}`,
+      `with thread delays at only ${counted(sites.length, 'point')}${this.isAlone ? ', and no other fault' : ''}`,
     );
     if (run.outcome !== 'fails') return false;
     this.best = {
@@ -117,7 +117,7 @@ export class NeededHolds {
     const { log = [], beforeSign = 0 } = holds ?? {};
     return this.#lab.run(
       withFirstHolds(plan, log.slice(0, most)),
-      `with the first ${most} of ${counted(log.length, 'hold')}`,
+      `with the first ${most} of ${counted(log.length, 'thread delay')}`,
       {
         keepsMessages: true,
         failing: most >= beforeSign ? odds.sure : odds.likely,
@@ -148,7 +148,9 @@ export class NeededHolds {
     while (best !== null && this.withoutHolds === null && measured.length < (isSure() ? seeds.least : seeds.most)) {
       const seed = (this.#plan.seed + seeds.offset + measured.length) % 2 ** 31;
       measured.push(
-        await this.#lab.run({ ...best.run.plan, seed }, `those holds with seed ${seed}`, { failing: odds.likely }),
+        await this.#lab.run({ ...best.run.plan, seed }, `those thread delays with seed ${seed}`, {
+          failing: odds.likely,
+        }),
       );
       await this.#control(seed);
     }
@@ -156,7 +158,9 @@ export class NeededHolds {
 
   async #control(seed: number): Promise<void> {
     const plan = withFirstHolds(withoutRaces({ ...this.#plan, seed }), []);
-    this.controls.push(await this.#lab.run(plan, 'without any hold', { keepsMessages: true, failing: odds.rare }));
+    this.controls.push(
+      await this.#lab.run(plan, 'without any thread delay', { keepsMessages: true, failing: odds.rare }),
+    );
   }
 }
 

@@ -106,8 +106,8 @@ test('a measured run is the failing twin, and a short run without faults is the 
   const { lines, plans } = await explain(hasKill);
   expect(lines.map((line) => line.replaceAll(/\d{4,}/g, 'N'))).toEqual([
     'only the last 3 faults, in a fresh cluster',
-    'only 2 of these 3 faults',
-    'only 1 of these 2 faults',
+    'without fault 1 of these 3',
+    'without fault 1 of these 2',
     'those faults with seed N',
     'those faults with seed N',
     'a fresh cluster without any fault',
@@ -136,6 +136,17 @@ test('an explanation that is cut short lists its experiments, and says that it l
   expect(explainedLines((await explain(hasKill, { runsMax: 2 })).explained).join('\n')).toMatch(
     /^Steps: +1\. [^]*^So far: +only the last 3 faults[^]*may need no fault/m,
   );
+});
+
+test('no explanation that is cut short has a trigger, and also says that the failure may need no fault', async () => {
+  const inRunItself = (plan: RunPlan): boolean => hasKill(plan) && !isFresh(plan);
+  const gaps = new Set<string | null>();
+  for (let runsMax = 1; runsMax < 12; runsMax++) {
+    const { trigger, gap } = (await explain(inRunItself, { runsMax })).explained;
+    if (trigger !== null) gaps.add(gap);
+  }
+  expect([...gaps].join()).toContain('it may only have shifted the timing');
+  expect([...gaps].join()).not.toContain('may need no fault');
 });
 
 test.each([{}, { suspected: [] }])('more workers give the same explanation in fewer turns: %j', async (setting) => {

@@ -237,7 +237,7 @@ export class Baseline {
   }
 
   #comparison({ violation, run: { plan }, attempt }: Suspect, { runs, seen, violations }: Twin): Comparison {
-    const { say, log, canEndEarly } = this.#parts;
+    const { log, canEndEarly } = this.#parts;
     const isAlone = violations.every((one) => isSameViolation(violation, one) || mayFollow(one, violation));
     const isSimulated = traitsOf(plan.environment).isVirtual;
     const earlyEnd = {
@@ -248,7 +248,6 @@ export class Baseline {
       violation,
       plan,
       isSimulated,
-      say,
       log,
       shortened: (one) => ({ ...one, ...earlyEnd }),
       run: async (build, one) => {

@@ -14,7 +14,7 @@ const pairPlan = (kind: PairPlan['kind'], mayExcuse = false): PairPlan => ({
   kind,
   mayExcuse,
   planOf: (seed) => planNamed(kind, seed),
-  ...(kind === 'branch' ? { controls: [planNamed('control')] } : { steps: ['kill n1'], round }),
+  ...(kind === 'branch' ? { controls: [planNamed('control')] } : { round }),
 });
 const explained: ExplainedPlan = {
   plan: planNamed('explained'),
@@ -39,8 +39,7 @@ function comparison(
     shortened: (plan) => plan,
     mayHide: () => true,
     isOnBaseline: () => isOnBaseline,
-    say: (line) => said.push(line),
-    log: () => undefined,
+    log: (line) => said.push(line),
     run: async (build, { scenario }) => {
       const name = `${build} ${scenario}`;
       runs.push(name);
@@ -100,7 +99,9 @@ test('the first short sequence that fails is printed, and that run does not coun
   expect(await made.first([pairPlan('short')])).toMatchObject({ is: 'new' });
   expect(made.newRound).toBe(round);
   expect(runs.filter((run) => run === 'now short')).toHaveLength(6);
-  expect(said.join('\n')).toMatch(/fail in a fresh cluster.*\n +1\. kill n1$/);
+  expect(said.join('\n')).toMatch(
+    /^ +1 fault in a fresh cluster, .*: it fails\n.*this build has it, and the baseline does not/,
+  );
 });
 
 test('an old bug in the same steps excuses nothing until the steps are explained', async () => {

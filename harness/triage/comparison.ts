@@ -24,7 +24,6 @@ export type ComparisonParts = Readonly<{
   isOnBaseline(): boolean;
   /** The plan that ends at its first violation, if no other one is to be expected. */
   shortened(plan: RunPlan): RunPlan;
-  say(line: string): void;
   log(line: string): void;
 }>;
 
@@ -54,7 +53,6 @@ export class Comparison {
   readonly #all: Series[] = [];
   #open: readonly Series[] = [];
   #seeds = 0;
-  #hasTold = false;
 
   constructor(parts: ComparisonParts) {
     this.#parts = parts;
@@ -164,7 +162,8 @@ export class Comparison {
     tested.push(onset);
     // Most short sequences never fail. So the baseline joins only after the first failure, which therefore does not count.
     if (of.kind === 'short' && steps.length === 0) {
-      this.#tell(of, onset !== null);
+      const faults = counted(of.round?.live.length ?? 0, 'fault');
+      log(`  ${faults} in a fresh cluster, seed ${plan.seed}: it ${onset === null ? 'passes' : 'fails'}`);
       return null;
     }
     const old = await run('baseline', plan);
@@ -188,12 +187,13 @@ export class Comparison {
       return this.#giveUp(`${counted(series.inVain, 'run')} of the baseline did not count: ${doubt}`);
     if (of.kind !== 'explained' && series.inVain >= limits.inVain.first) this.#close(series);
     if (doubt !== null) {
-      log(`  a run of the baseline does not count: ${doubt}`);
+      log(`  seed ${plan.seed}: the run of the baseline does not count: ${doubt}`);
       return null;
     }
     series.pairs.push({ now: onset, baseline });
     series.hasShownKind ||= (old.violations ?? []).some((one) => isSameViolation(violation, one));
-    log(`  it ${this.#evidence}`);
+    const [own, ofBaseline] = [onset, baseline].map((one) => (one === null ? 'does not have it' : 'has it'));
+    log(`  seed ${plan.seed}: this build ${own}, and the baseline ${ofBaseline}`);
     return this.#answer(series);
   }
 
@@ -267,15 +267,6 @@ export class Comparison {
     return faults.every((subject) => proved.includes(subject) || isImmune(subject))
       ? null
       : 'a step took no effect there';
-  }
-
-  #tell({ steps = [] }: PairPlan, hasFailed: boolean): void {
-    const { say, log } = this.#parts;
-    if (!hasFailed || this.#hasTold || steps.length === 0)
-      return log(`  ${counted(steps.length, 'fault')} in a fresh cluster: it ${hasFailed ? 'fails' : 'passes'}`);
-    this.#hasTold = true;
-    say('  these steps fail in a fresh cluster, and the baseline gets them now:');
-    for (const [at, step] of steps.entries()) say(`    ${at + 1}. ${step}`);
   }
 
   #close(series: Series): void {

@@ -5,7 +5,6 @@ import type { Failed } from '../explain/experimenter.ts';
 import { freshPlan, type Round, withUsualLoad } from '../explain/fresh-plans.ts';
 import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { withWaits } from '../explain/questions.ts';
-import { roundWords } from '../explain/step-words.ts';
 import { asHappened } from '../explain/without-cues.ts';
 import { endingWith } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -20,8 +19,6 @@ export type PairPlan = Readonly<{
   mayExcuse: boolean;
   /** The steps that a short plan repeats. */
   round?: Round;
-  /** Its steps in words (default: none). */
-  steps?: readonly string[];
   /** Each has to pass on the baseline before the pairs may make a finding new (default: none). */
   controls?: readonly RunPlan[];
 }>;
@@ -81,7 +78,6 @@ function shortPlans(found: Failed): readonly PairPlan[] {
       kind: 'short',
       mayExcuse: false,
       round,
-      steps: roundWords(round, plan),
       planOf: (seed, lastStep) => {
         const fresh = freshPlan(withUsualLoad(plan), round, seed).plan;
         // A passing run costs all its repetitions, so it gets only about twice as many as a failure has needed.

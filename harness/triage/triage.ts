@@ -1,6 +1,6 @@
 /** Gives each violation of a run its standing. A run needs no attention only if none of its violations does. */
 
-import { visibleText } from '#foundation';
+import { oneLine } from '#foundation';
 import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
 import { systemOfPlan } from '../failure/fingerprint.ts';
 import { entriesFor } from '../failure/known-findings.ts';
@@ -10,6 +10,7 @@ import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
+import { briefFailure } from '../report/failure-words.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { Baseline } from './baseline.ts';
@@ -118,8 +119,9 @@ export class Triage {
       canExplain: explains,
       explain: async (question) => {
         if (!explains || lab.isOver || failure !== null) return failure;
-        (runner.log ?? runner.say)(visibleText(`  experiments look for the trigger of: ${violation.sentence}`));
         const isOwnPage = isSameViolation(violation, (await storedViolations(run.files))[0] ?? violation);
+        const subject = isOwnPage ? 'its trigger' : `the trigger of: ${briefFailure(violation.sentence)}`;
+        (runner.log ?? runner.say)(oneLine(`  experiments look for ${subject}`));
         failure = await explainFailure(run, { ...this.#parts, violation, ignored: [], isOwnPage, ...question });
         discardOthers(failure, (other) => this.addStray(other), runner.say);
         return failure;
