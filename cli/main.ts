@@ -51,7 +51,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     const guard = guardOf(name, named.opts());
     if (guard !== null) guards.use(guard);
     if (slowCommands.test(name)) {
-      progress.use(await showProgress(name));
+      progress.use(showProgress(name));
       progress.defer(async () => (await import('#harness/environments')).endIdleSupervisors());
     }
     await announceBuiltIn(named);

@@ -7,7 +7,7 @@ import { isWorker, sendVersion } from '#harness/subcommand';
 import { CommandGuard } from './guard/command-guard.ts';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
-import { commandProgress, logOnly, logStep } from './progress/show-progress.ts';
+import { commandProgress, logOnly, logStep, sayEvent } from './progress/show-progress.ts';
 
 /** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: a log gets no lines about the phases of a run. */
 export function terminalRunner(
@@ -18,7 +18,7 @@ export function terminalRunner(
   const { stop } = interrupts;
   const runner: TestRunner = {
     stop,
-    say,
+    say: sayEvent,
     log: logStep,
     show: (progress) => commandProgress().show(progress),
     run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {

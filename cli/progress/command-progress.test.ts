@@ -10,23 +10,30 @@ function runAt(seconds: number): Parameters<CommandProgress['begin']>[0] {
   return { plan: { environment: 'sim', timeLimitMs: 60_000, seed: 7 }, progress };
 }
 
-test('it tells the times, the runs under way and the ended ones', () => {
+test('it tells the times, the ended runs, and the one under way', () => {
   let nowMs = 0;
   const progress = new CommandProgress('hunt', () => nowMs);
   progress.show({ timeLimitMs: 600_000 });
   progress.begin(runAt(60))('valid');
   progress.begin(runAt(20));
   nowMs = 42_000;
-  expect([progress.title, ...progress.lines]).toEqual([
-    'hunt: 42 s so far, 9 min 18 s left, 80 s of virtual time',
-    'seed 7: testing, 20 s of about 60 s of virtual time; operations: 2 ok, 0 failed, 0 unknown; fault: none',
-    '1 run: 1 valid, 0 unknown, 0 invalid',
-  ]);
+  expect(progress.line()).toBe(
+    'hunt: 42 s so far, 9 min 18 s left | 1 run: 1 valid | seed 7: testing, 20 s of about 60 s of virtual time | fault: none',
+  );
+  expect(progress.line(60)).toBe('hunt: 42 s so far, 9 min 18 s left | 1 run: 1 valid | seed…');
 });
 
-test('many workers do not make the block taller than a terminal', () => {
+test('a single run has room for its operations', () => {
+  const progress = new CommandProgress('run', () => 0);
+  progress.begin(runAt(20));
+  expect(progress.line()).toContain('of virtual time | operations: 2 ok, 0 failed, 0 unknown');
+});
+
+test('many workers and a long step still make one short line', () => {
   const progress = new CommandProgress('hunt', () => 0);
   for (let count = 0; count < 64; count++) progress.begin(runAt(1));
   progress.show({ results: ['no finding'] });
-  expect(progress.lines.slice(4)).toEqual(['and 60 more runs', 'no finding']);
+  expect(progress.line()).toBe('hunt: 0 s so far | no finding | 64 runs under way');
+  progress.show({ doing: 'a\nlong step '.repeat(50) });
+  expect(progress.line()).toMatch(/^hunt: 0 s so far \| no finding \| a long .{60,80}…$/);
 });

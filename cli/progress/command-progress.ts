@@ -1,13 +1,10 @@
 import type { VerdictKind } from '#checker';
-import { counted, spanText } from '#foundation';
-import { type RunPlan, traitsOf } from '#harness/plan';
+import { counted, oneLine, screenSize, spanText, withShortNames } from '#foundation';
+import type { RunPlan } from '#harness/plan';
 import type { RunProgress } from '#harness/report';
 import type { JobProgress } from '#harness/runner';
 
 type ShownRun = Readonly<{ plan: Pick<RunPlan, 'environment' | 'timeLimitMs' | 'seed'>; progress: RunProgress }>;
-
-/** A block has to fit a small terminal. */
-const runsShownMax = 4;
 
 /** What a command is doing, and what it has so far. It only makes the words; `showProgress` prints them. */
 export class CommandProgress {
@@ -16,7 +13,6 @@ export class CommandProgress {
   readonly #startMs: number;
   readonly #running = new Set<ShownRun>();
   readonly #verdicts: VerdictKind[] = [];
-  #virtualMs = 0;
   #endMs: number | null = null;
   #doing: string | null = null;
   #results: readonly string[] | null = null;
@@ -40,38 +36,39 @@ export class CommandProgress {
     return (verdict) => {
       this.#running.delete(run);
       if (verdict !== null) this.#verdicts.push(verdict);
-      this.#virtualMs += virtualMsOf(run);
     };
   }
 
-  /** The command with its times. */
-  get title(): string {
+  /** The command with its times, its results, and as much about the present step as fits. */
+  line(columns: number = screenSize.columns): string {
+    const known = [this.#title, ...(this.#results ?? this.#tally)];
+    const [first = '', ...details] = this.#present;
+    let line = withShortNames([...known, first].filter((part) => part !== '').join(' | '));
+    for (const detail of details) if (`${line} | ${detail}`.length <= columns) line += ` | ${detail}`;
+    return oneLine(line, columns);
+  }
+
+  get #title(): string {
     const nowMs = this.#nowMs();
-    const virtualMs = [...this.#running].reduce((sum, run) => sum + virtualMsOf(run), this.#virtualMs);
     const left = this.#endMs === null ? [] : [nowMs < this.#endMs ? `${spanText(this.#endMs - nowMs)} left` : 'ending'];
-    const virtual = this.#virtualMs > 0 ? [`${spanText(virtualMs)} of virtual time`] : [];
-    return `${this.#name}: ${[`${spanText(nowMs - this.#startMs)} so far`, ...left, ...virtual].join(', ')}`;
+    return `${this.#name}: ${[`${spanText(nowMs - this.#startMs)} so far`, ...left].join(', ')}`;
   }
 
-  /** What is running now, and then the results. */
-  get lines(): readonly string[] {
-    const runs = [...this.#running].map(({ plan, progress }) => {
-      const figures = progress.phase === 'start' ? '' : `; ${progress.line()}`;
-      return `seed ${plan.seed}: ${progress.stage(plan)}${figures}`;
-    });
-    const more = runs.length - runsShownMax;
-    const count = (verdict: VerdictKind): string =>
-      `${this.#verdicts.filter((one) => one === verdict).length} ${verdict}`;
-    const tally = `${counted(this.#verdicts.length, 'run')}: ${count('valid')}, ${count('unknown')}, ${count('invalid')}`;
-    return [
-      ...runs.slice(0, runsShownMax),
-      ...(more > 0 ? [`and ${counted(more, 'more run')}`] : []),
-      ...(this.#doing === null ? [] : [this.#doing]),
-      ...(this.#results ?? (this.#verdicts.length === 0 ? [] : [tally])),
-    ];
+  get #tally(): readonly string[] {
+    const counts = [...Map.groupBy(this.#verdicts, (verdict) => verdict)].map(([one, all]) => `${all.length} ${one}`);
+    return counts.length === 0 ? [] : [`${counted(this.#verdicts.length, 'run')}: ${counts.join(', ')}`];
   }
-}
 
-function virtualMsOf({ plan, progress }: ShownRun): number {
-  return traitsOf(plan.environment).isVirtual ? progress.timeMs : 0;
+  /** The most telling comes first. */
+  get #present(): readonly string[] {
+    const doing = this.#doing === null ? [] : [this.#doing];
+    const [run, ...others] = this.#running;
+    if (run === undefined) return doing;
+    if (others.length > 0) return [...doing, `${others.length + 1} runs under way`];
+    const { plan, progress } = run;
+    const figures = progress.phase === 'start' ? [] : progress.line().split('; ');
+    const stage = progress.stage(plan);
+    const isFirst = this.#verdicts.length === 0 && this.#results === null;
+    return [...doing, isFirst ? stage : `seed ${plan.seed}: ${stage}`, ...figures];
+  }
 }

@@ -1,6 +1,7 @@
-import { visibleText } from '#foundation';
 import { say } from '../print.ts';
 import { CommandProgress } from './command-progress.ts';
+import { LiveLine } from './live-line.ts';
+import { eventLines, stepLine } from './progress-lines.ts';
 import { watchWrites } from './watch-writes.ts';
 
 /** A log gets a line after this time without one. */
@@ -15,38 +16,43 @@ export function commandProgress(): CommandProgress {
   return current;
 }
 
+/** Prints an event that the user has to see, in a log and on a terminal. */
+export function sayEvent(line: string): void {
+  say(eventLines(line));
+}
+
 /** Prints a step in a log. A terminal shows it only until the next one. */
 export function logStep(line: string): void {
   if (isLive) current.show({ doing: line });
-  else say(line);
+  else say(stepLine(line));
 }
 
-/** Prints a line that only a log needs, because the block on a terminal has the same facts. */
+/** Prints a line that only a log needs, because the line on a terminal has the same facts. */
 export function logOnly(line: string): void {
-  if (!isLive) say(line);
+  if (!isLive) say(stepLine(line));
 }
 
 /**
- * Shows the progress of a command until the result is disposed: on a terminal as a block that updates, and in a log as a line whenever it has
+ * Shows the progress of a command until the result is disposed: on a terminal as one line that updates, and in a log as a line whenever it has
  * long been silent. Both go to stderr, because stdout is for results.
  */
-export async function showProgress(name: string): Promise<AsyncDisposable> {
+export function showProgress(name: string): Disposable {
   const progress = new CommandProgress(name, () => performance.now());
   current = progress;
-  const stack = new AsyncDisposableStack();
+  const stack = new DisposableStack();
   const { isTTY, columns } = process.stderr;
   // Some terminals report no width, or cannot move the cursor.
   isLive = isTTY && columns > 0 && process.env['TERM'] !== 'dumb';
   stack.defer(() => void (isLive = false));
   if (isLive) {
-    const { LiveBlock } = await import('./live-block.ts');
-    stack.use(new LiveBlock(() => [progress.title, ...progress.lines].map(visibleText)));
+    const lineOf = (): string => progress.line(process.stderr.columns - 1);
+    stack.use(new LiveLine(lineOf, { terminal: process.stderr, other: process.stdout }));
     return stack;
   }
   let writtenMs = performance.now();
   stack.use(watchWrites(process.stderr, () => void (writtenMs = performance.now())));
   const timer = setInterval(() => {
-    if (performance.now() - writtenMs >= silenceMsMax) say([progress.title, ...progress.lines].join(' | '));
+    if (performance.now() - writtenMs >= silenceMsMax) say(progress.line());
   }, lookEveryMs).unref();
   stack.defer(() => clearInterval(timer));
   return stack;

@@ -3,7 +3,7 @@ import { type CertifyOptions, certifiedText, certify } from '#rollout';
 import { systemNamed } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
-import { commandProgress } from '../progress/show-progress.ts';
+import { commandProgress, sayEvent } from '../progress/show-progress.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { askedSystem } from './asked-system.ts';
 
@@ -18,7 +18,7 @@ export async function certifyCommand(file: string, options: CertifyCommandOption
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
   const progress = commandProgress();
   const tell = (line: string): void => {
-    say(line);
+    sayEvent(line);
     progress.show({ doing: `last: ${line}` });
   };
   const request = { candidate, file, circumstances, options, source, signal: interrupts.stop, say: tell };

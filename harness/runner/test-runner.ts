@@ -8,7 +8,7 @@ export type JobProgress = Readonly<{
   doing?: string;
   /** From now on; null: there is none. */
   timeLimitMs?: number | null;
-  /** What it has so far, such as findings and coverage. They replace the count of runs. */
+  /** What it has so far, in a few words, because they share one line with the present step. They replace the count of runs. */
   results?: readonly string[];
 }>;
 
