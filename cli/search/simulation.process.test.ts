@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
+import { expectOneScreen } from '../testing/screen-limits.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store: string;
@@ -20,7 +21,8 @@ describe('hunt', () => {
     const { status, stdout, stderr } = await run('hunt', '--seed', '1', '--seeds', '4', '--store', store);
     expect(status, stderr).toBe(0);
     expect(stdout).toMatch(/^VALID: 4 seeds, starting at 1; 0 failed\n/);
-    expect(stdout).toContain('Situations that never occurred:');
+    expect(stdout).toMatch(/^Not tested: \w/m);
+    expectOneScreen(stdout);
     expect(stderr).toMatch(/4 seeds, [\d.]+ s simulated, \d+ events\/s, \d+ of \d+ situations, 0 failed\n$/);
     expect(readdirSync(store)).toEqual([]);
   });
