@@ -36,5 +36,5 @@ describe.each(['sim', 'process'])('the stop of a process in %s', { tags: ['simul
 
 test('a hunt tells of a server that has to be killed', { tags: ['simulator', 'python3'] }, () => {
   const output = outputOf(`trap '' TERM; ${server('none')}`, 'hunt --environment sim --seeds 1 --workers 1 --rate 5');
-  expect(output).toMatch(/^Worth knowing: n1 ignored SIGTERM/m);
+  expect(output).toMatch(/^Note: +n1 ignored SIGTERM/m);
 });

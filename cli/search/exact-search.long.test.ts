@@ -23,7 +23,7 @@ test('a simulated store is hunted, replayed and stopped exactly, and a changed p
   const options =
     '--environment sim --nodes 2 --nemesis kill@n1 --nemesis-interval 1 --rate 40 --seed 1 --workers 1 --no-explain';
   const hunt = await call('hunt', '--system', join(folder, 'cached-kv.yaml'), ...options.split(' '));
-  expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringContaining('ran twice, with the same run both times')]);
+  expect([hunt.status, hunt.stderr]).toEqual([1, expect.stringContaining('invalid (a second run was the same)')]);
   expect(hunt.stdout).toMatch(/^Reproduce: npx ballotproof run register --environment sim .* --seed \d+/m);
   expect(stored()).toHaveLength(1);
 

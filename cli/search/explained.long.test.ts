@@ -65,7 +65,7 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
     const { stdout, stderr } = await call(`${hunt} --seed 1 --seeds 2 --workers 1 --continue --json`);
     const { failures, avoided, avoidingRuns, runs }: HuntedSystem = JSON.parse(stdout);
     expect([failures.length, avoided, avoidingRuns]).toEqual([1, [failures[0]?.sentence], 1]);
-    expect(stderr).toContain('most further runs avoid this trigger');
+    expect(stderr).toContain('most further runs avoid the triggers found');
     expect([runs.invalid, runs.valid + runs.unknown]).toEqual([1, 1]);
   });
 });

@@ -27,7 +27,7 @@ function smallStore(mode: string) {
 test('a hunt draws the offered setting, and stops at the violation with its run and the next commands', async () => {
   const { store, hunt } = smallStore('lazy');
   const { status, stdout, stderr } = await hunt('--nemesis-interval', '1');
-  expect(stderr).toMatch(/^run 1, .* --set mode=lazy /m);
+  expect(stderr).toMatch(/^run 1, .*, mode=lazy\b/m);
   const [directory = '', ...others] = runDirectories(store).filter((path) => existsSync(join(path, 'plan.json')));
   expect(stdout).toMatch(/^INVALID: /);
   expect(stdout).toContain(`Shrink: npx ballotproof shrink ${directory} --store ${store}\n`);

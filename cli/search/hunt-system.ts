@@ -6,7 +6,7 @@ import {
   type FixedOptions,
   type HuntContext,
   type HuntedSystem,
-  huntedSystemText,
+  huntScreen,
   huntSystem,
   likelyCombinations,
 } from '#harness/hunt';
@@ -161,7 +161,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt(system.name, store) }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
-  printResult(options, report, () => huntedSystemText(report));
+  printResult(options, report, () => huntScreen(report));
   const { verdict, sentence, failures } = report;
   const directory = verdict === 'invalid' ? (failures[0]?.directory ?? null) : null;
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });

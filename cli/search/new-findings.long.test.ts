@@ -3,7 +3,9 @@ import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, w
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { runCommand } from '#harness/subcommand';
+import { expectOneScreen } from '../testing/screen-limits.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** Changes of a correct store. The first two both lose writes: one in a power failure, and one in any restart. */
@@ -36,6 +38,12 @@ function inNewFolder() {
   return { store: join(folder, 'store'), built, copied };
 }
 
+/** The whole report of the hunt that has printed this answer. */
+function summaryOf(stdout: string): string {
+  const page = /^Page: (.*)$/m.exec(stdout)?.[1] ?? expect.fail(stdout);
+  return readFileSync(join(dirname(page), 'summary.txt'), 'utf8');
+}
+
 describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_000 }, () => {
   test('fails a hunt only for the bug that its baseline lacks, although both lose writes', async () => {
     const { store, built, copied } = inNewFolder();
@@ -46,18 +54,17 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     };
     const unchanged = await hunt(copied(baseline));
     // The command names the power failure, and no run survives one.
-    expect(unchanged.stdout).toMatch(
-      /^UNKNOWN: no new finding in .* power.*, because of a bug of the baseline\.\nAlso on the baseline: /,
+    expect(unwrapped(unchanged.stdout)).toMatch(
+      /^UNKNOWN: no new finding in .* power.*, because of a bug of the baseline\.\n[^]*^Also: .* that the baseline has too/m,
     );
     expect(unchanged.stdout).toContain('Change of kv: none, the baseline runs the same program.');
     const changed = await hunt(built('neverSyncs', 'forgets'));
-    expect(changed.stdout).toMatch(
-      /^INVALID: 1 new finding\.\nNew: .*\n +fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
+    expect(unwrapped(changed.stdout)).toMatch(
+      /^INVALID: 1 new finding\.\nNew: .*\n +It fails \d+ of \d+ runs, and 0 of \d+ on the baseline/,
     );
-    expect(changed.stdout).toMatch(
-      /\nBoth builds do the same until .* load \(changed\).*\n {2}your change .*404.*\n {2}the baseline .*200/,
-    );
-    const page = /^Side by side: (.*)#builds$/m.exec(changed.stdout)?.[1] ?? '';
+    expect(unwrapped(changed.stdout)).toMatch(/\nChanged: +load\n.* n1 .*404.*\n +On the baseline, .*200/);
+    expectOneScreen(changed.stdout);
+    const page = /^Side by side: (.*)#builds$/m.exec(summaryOf(changed.stdout))?.[1] ?? '';
     expect(readFileSync(page, 'utf8')).toMatch(/<h3>Your change<.*404.*<h3>The baseline<.*200/s);
     expect([unchanged.status, changed.status]).toEqual([2, 1]);
   });
@@ -68,7 +75,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const words = `hunt ${systems} ${load} --nemesis kill --no-explain --seed 1 --seeds 1 --workers 1`;
     const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
     expect(stdout).toMatch(/^INVALID: 1 new finding\.\nNew: .*SIGABRT/);
-    expect(stdout).toMatch(/\nBoth builds do the same until .*\n {2}your change +ends with status 134/);
+    expect(unwrapped(stdout)).toMatch(/\nChanged: (?:.*\n)?.*, n1 ends with status 134/);
   });
 
   test('has a check of the tested definition on its baseline too, unless that runs the tested file', async () => {
@@ -84,9 +91,9 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
       const words = `hunt --system ${tested} --baseline ${baseline} ${load} --nemesis none --no-explain --seed 1 --seeds 1`;
       return (await startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended).stdout;
     };
-    expect(await hunt()).toMatch(/^Also on the baseline: .*a write has no receipt/m);
+    expect(summaryOf(await hunt())).toMatch(/^Also on the baseline: .*a write has no receipt/m);
     writeFileSync(baseline, readFileSync(baseline, 'utf8').replace('./kv', join(dirname(tested), 'kv')));
-    expect(await hunt()).toMatch(/^UNKNOWN: .*\nUndecided: .*\n.* runs the very files of the tested build/);
+    expect(unwrapped(await hunt())).toMatch(/^UNKNOWN: .*\nUndecided: .*\n.* runs the very files of the tested build/);
   });
 
   test('names the one of two changed functions that never ran', { tags: ['x64'] }, async () => {
@@ -145,5 +152,5 @@ test.for([
   });
   const words = `hunt --system ${tested} --baseline ${baseline} --environment sim --seed 1 --seeds 1 --no-explain`;
   const { stdout, stderr } = await startBallotproof(...words.split(' '), '--store', store).ended;
-  expect(stdout, stderr).toMatch(expected);
+  expect(summaryOf(stdout), stderr).toMatch(expected);
 });

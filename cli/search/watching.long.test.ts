@@ -33,9 +33,7 @@ test('a log gets a line while a node is slow to start', async () => {
   const child = execa(process.execPath, [bin, ...words, ...options], { env: { GATE: gate }, reject: false });
   onTestFinished(() => void child.kill());
   for await (const line of child.iterable({ from: 'stderr' })) if (line.includes('so far')) writeFileSync(gate, '');
-  expect((await child).stderr).toMatch(
-    /^run: \d+ s so far \| seed 1: starting the nodes, until each is ready; logs in /m,
-  );
+  expect((await child).stderr).toMatch(/^run: \d+ s so far \| starting the nodes, until each is ready; logs in/m);
 });
 
 describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
@@ -54,7 +52,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     expect(ended.stdout).toMatch(/n1 logged last .*: reading the log\n[^]*Faults that took effect: 1 of 1 /);
   });
 
-  test('a terminal shows a block, and the finding before its second run', async () => {
+  test('a terminal shows a live line, and the finding before its second run', async () => {
     const command = [process.execPath, bin, ...hunt, ...optionsFor('cached-kv').options].map(shellQuoted).join(' ');
     const { stdout, exitCode } = await execa('script', ['-qec', `stty cols 200 rows 50; ${command}`, '/dev/null'], {
       env: { TERM: 'xterm' },
@@ -63,7 +61,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     });
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /hunt: \d+ s so far, .* left[^]*of virtual time[^]*again to confirm it: Stale read[^]*INVALID: Stale read/,
+      /hunt: \d+ s so far, .* left[^]*of virtual time[^]*has failed: Stale read[^]*INVALID: Stale read/,
     );
   });
 

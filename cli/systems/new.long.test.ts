@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { newSystem } from './new.ts';
 
@@ -27,7 +28,7 @@ async function hunt(name: string, bug: string): Promise<readonly unknown[]> {
   const options = '--environment sim --nemesis kill@counter --seed 1 --seeds 2 --workers 1 --no-explain'.split(' ');
   const places = ['--system', join(folder, `${name}.yaml`), '--store', join(folder, 'store')];
   const { status, stdout, stderr } = await startBallotproof('hunt', ...options, ...places).ended;
-  return [status, /^[A-Z]+: .*/m.exec(stdout)?.[0] ?? stderr];
+  return [status, /^(?:[A-Z]+: .*)(?:[^]*^Not tested: .*(?:\n +.*)*)?/m.exec(unwrapped(stdout))?.[0] ?? stderr];
 }
 
 describe('the first hunt of a Compose file', { tags: ['docker', 'compose', 'simulator'] }, () => {

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { counted } from '#foundation';
 import { tellingSorts } from '#nemesis';
 import { type Avoided, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
 import { type Confirmation, type ConfirmRequest, confirmFailure } from '../explain/confirm-failure.ts';
@@ -17,12 +18,13 @@ import { removeRun } from '../lab/remove-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { type SideFailure } from '../lab/side-failures.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
-import { explainedLines } from '../report/explained.ts';
+import { explanationLine } from '../report/explained.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { isNew, type Triaged } from '../triage/suspect.ts';
 import type { MemoryFolders } from './hunt-learning.ts';
+import { type HuntLog } from './hunt-log.ts';
 import { type KnownTrigger, keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
 import { type Finding, type Sighting } from './report/findings.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
@@ -49,6 +51,7 @@ export type ExplainerParts = Readonly<{
   hasTimeForRun: () => boolean;
   memory: MemoryFolders | undefined;
   say: (line: string) => void;
+  lines: Pick<HuntLog, 'failed'>;
 }>;
 
 /** `goesOn`: whether the hunt does. `isOwnPage`: whether the report of the run is about this finding. */
@@ -87,8 +90,8 @@ export class HuntExplainer implements Disposable {
       // The first run avoids nothing, because a short hunt would otherwise never try these faults.
       this.#drawn = -1;
       this.#avoided.set(trigger.kind, trigger);
-      say(`most runs avoid the trigger of a known finding: ${trigger.sentence}`);
     }
+    if (this.#avoided.size > 0) say(`most runs avoid the triggers of ${counted(this.#avoided.size, 'old finding')}`);
   }
 
   /** The sentences of the findings whose triggers most runs avoid. */
@@ -197,16 +200,18 @@ export class HuntExplainer implements Disposable {
     finding: Finding,
     { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Triaged }>,
   ): Promise<ExplainedFailure | null> {
-    const { record, runner, store, workers, deadline, say } = this.#parts;
+    const { record, runner, store, workers, deadline, say, lines } = this.#parts;
     if (run.directory === null) return null;
     const begun = this.#begun.get(run.directory);
     const isOver = this.#isOver;
     if (isOver && begun === undefined) return null;
     const tries = this.#tries.get(finding) ?? 0;
     this.#tries.set(finding, tries + 1);
-    say(`${tries === 0 ? 'found' : 'found again, although its trigger was avoided'}: ${violation.sentence}`);
-    if (finding.first === run) say(`  ${run.directory}`);
-    if (!isOver) say('  experiments now look for its trigger; Ctrl-C ends with what is known');
+    lines.failed(run.number, violation);
+    if (finding.first === run) say(`  files: ${run.directory}`);
+    const which = tries === 0 ? '' : `, which failed like run ${finding.first.number} although it avoided that trigger`;
+    const remark = this.#tries.size === 1 && tries === 0 ? '; Ctrl-C ends with what is known' : '';
+    if (!isOver) say(`experiments look for the trigger of run ${run.number}${which}${remark}`);
     const oldSorts = record.findings.all
       .filter((old) => old.violation.standing?.is === 'baseline' && old.kinds.has(violation.kind))
       .flatMap(({ explanations }) => explanations[0]?.needs ?? []);
@@ -239,19 +244,18 @@ export class HuntExplainer implements Disposable {
   }
 
   #learn(
-    counted: Finding,
+    sighted: Finding,
     { explained, avoided, seen, others }: ExplainedFailure,
     { goesOn, isOwnPage, ...sighting }: Circumstances & Sighting,
   ): void {
     const { record, runner, say } = this.#parts;
-    const finding = record.findings.separate(counted, explained, sighting);
+    const finding = record.findings.separate(sighted, explained, sighting);
     const owner = record.findings.explain(finding, explained, seen);
     if (!owner.explanations.includes(explained) && !isOwnPage)
       for (const directory of new Set(Object.values(explained.directories)))
         if (others.every((other) => other.directory !== directory)) removeRun(directory, runner.say);
-    const lines =
-      owner === finding ? explainedLines(explained) : [`it is the same finding as: ${owner.violation.sentence}`];
-    if (goesOn) for (const line of lines) say(`  ${line}`);
+    if (goesOn)
+      say(owner === finding ? explanationLine(explained) : `  it is the finding of run ${owner.first.number}`);
     if (avoided !== null && (owner === finding || owner.explanations.includes(explained)))
       this.#avoid(owner, [avoided], goesOn);
   }
@@ -282,8 +286,8 @@ export class HuntExplainer implements Disposable {
     if (!goesOn) return;
     // Another bug may need the same faults, and the first runs are short. So already the second run from now avoids nothing.
     if (this.#avoided.size === 0 && isNew(finding.violation)) this.#drawn = checkingEvery - 2;
+    if (this.#avoided.size === 0) say('  most further runs avoid the triggers found, so that they hide no other bug');
     this.#avoided.set(kind, { sentence, avoided });
-    say('  most further runs avoid this trigger, so that it hides no other bug');
   }
 
   #remember({ violation, explanations }: Finding, ofKind: readonly Avoided[]): void {

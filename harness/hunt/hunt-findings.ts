@@ -17,6 +17,7 @@ import { Baseline } from '../triage/baseline.ts';
 import { isNew } from '../triage/suspect.ts';
 import { Triage } from '../triage/triage.ts';
 import { type ExplainerParts, HuntExplainer } from './hunt-explainer.ts';
+import type { HuntLog } from './hunt-log.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
 import type { KnownTrigger } from './known-triggers.ts';
 import type { Finding } from './report/findings.ts';
@@ -30,7 +31,7 @@ export type HuntFindingsParts = Omit<HuntContext, 'known'> &
   Readonly<{ known: readonly string[] }> &
   Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
   Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
-  Readonly<Record<'say' | 'log', (line: string) => void>>;
+  Readonly<Record<'say' | 'log', (line: string) => void> & { lines: HuntLog }>;
 
 /** If experiments have to decide whether a failure is new, no run begins in this last share of the time. */
 const decidingShare = 1 / 5;

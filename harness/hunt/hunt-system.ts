@@ -3,7 +3,6 @@ import { counted, visibleText } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { policy, printFault } from '#nemesis';
 import { Change } from '../coverage/index.ts';
-import { subjectText } from '../judge/proofs.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import { SideFailures } from '../lab/side-failures.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
@@ -19,9 +18,11 @@ import { isDense } from './draws/dense-draws.ts';
 import { FailingSettings } from './draws/failing-settings.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
+import { leftOutFaults } from './draws/left-out.ts';
 import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
 import { HuntFindings } from './hunt-findings.ts';
 import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './hunt-learning.ts';
+import { HuntLog } from './hunt-log.ts';
 import { type KnownTrigger, rememberedFingerprints } from './known-triggers.ts';
 import type { Findings } from './report/findings.ts';
 import type { HuntOffer } from './report/hunt-proofs.ts';
@@ -77,11 +78,6 @@ export type WholeHunt = Readonly<{
 
 export type OpenedHunt = HuntOffer & Readonly<{ combinations: Combinations; isSimulated: boolean; title: string }>;
 
-const withoutPower = {
-  usual: 'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"',
-  withScenes: 'no power failures outside of scenes; to try them, add "hunt: { faults: [power] }"',
-} as const;
-
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(
   system: TestedSystem,
@@ -102,6 +98,7 @@ export async function huntSystem(
   } = context;
   const say = (line: string): void => runner.say(visibleText(line));
   const log = (line: string): void => (runner.log ?? runner.say)(visibleText(line));
+  const lines = new HuntLog({ say, log });
   const startMs = performance.now();
   const deadline =
     timeLimitMs === null
@@ -120,7 +117,7 @@ export async function huntSystem(
   const fingerprints = known.map(({ fingerprint }) => fingerprint);
   const remembered = rememberedFingerprints(context.memory?.from ?? null, system.name, known);
   using findings = await HuntFindings.open(
-    { ...context, ...opened, known: fingerprints, system, record, lab, deadline, leftMs, say, log },
+    { ...context, ...opened, known: fingerprints, system, record, lab, deadline, leftMs, say, log, lines },
     change,
   );
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
@@ -159,7 +156,7 @@ export async function huntSystem(
   const isRepeated = (number: number): boolean => policy.order.repeated.some((row) => isTurn(row, number));
   const runsTwice = (number: number, ended: PlanAttempt): boolean => {
     if (!record.isNewFailure(ended)) return isRepeated(number);
-    say(`run ${number} has failed, and runs again to confirm it: ${ended.sentence}`);
+    lines.failed(number, ended);
     watch.suspect(number, ended.sentence);
     return true;
   };
@@ -204,24 +201,18 @@ export async function huntSystem(
       ...(runsMax !== null && { runsMax }),
       onStart: ({ number, one }) => {
         if (lab.isOver || !findings.hasTimeForRun) return;
-        log(`run ${number}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`);
+        lines.started(number, one, performance.now() - startMs);
       },
       onEnd: async (run, fresh) => {
-        if (run.verdict === 'invalid') whole?.suspect(run);
+        if (run.verdict === 'invalid') {
+          whole?.suspect(run);
+          lines.failed(run.number, run);
+        }
         const ended = await findings.triaged(run);
-        const { number, verdict, sentence, directory, second } = ended;
+        const { number, verdict, directory, second } = ended;
         uncounted.delete(number);
-        const differs = second !== undefined && second.difference !== null;
-        const again = second === undefined ? '' : ` (a second run ${differs ? 'differed' : 'was the same'})`;
-        const missingProofs = (ended.missingProofs ?? []).map(({ subject }) => subjectText(subject));
-        const lack =
-          missingProofs.length === 0
-            ? ''
-            : `, but a later run still has to show that these work: ${[...new Set(missingProofs)].join(', ')}`;
-        const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
         const isFinding = record.isNewFailure(ended);
-        // A simulated finding has been announced.
-        (isFinding && !isSimulated ? say : log)(`  run ${number}: ${outcome}${again}`);
+        lines.ended(ended);
         const statistics = learning.learnFrom(ended);
         failing.learn(ended.one, verdict);
         draws.races.learn(ended);
@@ -277,8 +268,8 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   const title = `${system.name} on ${environment}`;
   say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (entries.join(', ') || 'none')}`);
-  if (combinations.lacksPower(first))
-    say(withoutPower[isSimulated && combinations.hasQuorums ? 'withScenes' : 'usual']);
+  const leftOut = leftOutFaults(combinations, first);
+  for (const faults of leftOut) say(`no ${faults}`);
   if (combinations.settings.length > 0) say(`settings: ${[...new Set(combinations.settings.flat())].join(', ')}`);
   // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
   const offered = (system.hunt?.faults ?? [])
@@ -294,6 +285,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
     workloads: combinations.workloads,
     settings: combinations.settings.flat(),
     races: fixed.races,
+    leftOut,
     isSimulated,
     title,
   };

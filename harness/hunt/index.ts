@@ -9,5 +9,5 @@
 export { type FixedOptions, likelyCombinations } from './draws/combinations.ts';
 export { type HuntContext, huntSystem } from './hunt-system.ts';
 export type { HuntedSystem } from './report/hunt-report.ts';
-export { huntedSystemText } from './report/hunt-text.ts';
+export { huntScreen } from './report/hunt-screen.ts';
 export { nothingTried, triedLines, triedTogether } from './runs/tried.ts';

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { counted, errorLine, visibleText, waitUntil } from '#foundation';
 import type { FixedOptions } from '../hunt/draws/combinations.ts';
 import { HuntLearning } from '../hunt/hunt-learning.ts';
+import { withSentence } from '../hunt/hunt-log.ts';
 import { type HuntContext, openHunt } from '../hunt/hunt-system.ts';
 import { knownTriggersPath, rememberedFingerprints } from '../hunt/known-triggers.ts';
 import { HuntRecord } from '../hunt/report/hunt-record.ts';
@@ -100,7 +101,7 @@ export async function huntOnWorkers(
     suspects.delete(part);
     const isFinding = record.isNewFailure(run);
     if (isFinding || (run.verdict === 'unknown' && record.keptDirectories(run).length > 0))
-      say(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: ${run.sentence}`);
+      say(withSentence(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: `, run.sentence));
     if (isFinding && run.directory !== null) say(`  ${run.directory}`);
     record.add(run);
     learning.take(message.update);

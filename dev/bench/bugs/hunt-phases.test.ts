@@ -6,9 +6,9 @@ const log = Object.entries({
   'run 1, after 0 s: register': 2,
   '  run 1: valid': 9,
   'run 2, after 9 s: register': 10,
-  'run 2 has failed, and runs again to confirm it: Stale read.': 30,
-  '  run 2: invalid: Stale read.': 44,
-  'found: Stale read.': 45,
+  'run 2 has failed: Stale read.': 30,
+  '  run 2: invalid': 44,
+  'experiments look for the trigger of run 2': 45,
 }).map(([text, cpuMs]) => ({ text, cpuMs }));
 
 test('the phases of a finding add up to the whole time', () => {

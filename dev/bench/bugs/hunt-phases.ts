@@ -23,7 +23,7 @@ export function huntPhases(lines: readonly TimedLine[], cpuMs: number): HuntPhas
       ? ['unfinished run', finished ?? firstRun]
       : ['failing run', first(new RegExp(`^run ${/\d+/.exec(failed.text)?.[0]}, after `))],
     ['confirmation', failed],
-    ['explanation', first(/^found: /)],
+    ['explanation', first(/^(?:found: |experiments look for the trigger of run )/)],
   ];
   const begun = marks.flatMap(([phase, line]) => (line === undefined ? [] : { phase, atMs: line.cpuMs }));
   const spans = begun.map(({ phase, atMs }, index) => [phase, (begun[index + 1]?.atMs ?? cpuMs) - atMs] as const);

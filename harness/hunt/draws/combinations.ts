@@ -3,7 +3,7 @@
  * draws only from these, so that each failure is the fault of the system.
  */
 
-import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#foundation';
+import { durationMs, seededRng, suggestion, UsageError } from '#foundation';
 import type { Rng, Role } from '#interfaces';
 import {
   type FaultChoice,
@@ -224,19 +224,6 @@ export class Combinations {
     const { timeLimitMs, rate } = policy.clients.trial;
     const calm = { nemesis: 'none', timeLimit: `${timeLimitMs}ms`, rate: String(rate), seed: String(one.seed) };
     return prepareRun(undefined, { ...request, ...calm }, this.#system);
-  }
-
-  /** The options of `run` that were drawn. With the options of the user, they give the same run. */
-  text(one: Combination): string {
-    const { workload, nemesis, nemesisInterval, timeLimit, seed, ...others } = this.#request(one);
-    const set = one.set.flatMap((setting) => ['--set', setting]);
-    const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
-    const drawn = Object.entries(others)
-      .filter(([name]) => name !== 'set' && !(name in this.#given))
-      .flatMap(([name, value]) => [`--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`, value]);
-    const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...drawn, '--seed', seed];
-    const options = words.map((word) => shellQuoted(String(word))).join(' ');
-    return one.avoided === undefined ? options : `${options}   # without the steps that trigger earlier findings`;
   }
 
   /** Adds a fault of `kind`, if it can be planned with the others. */

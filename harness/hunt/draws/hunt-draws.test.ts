@@ -3,7 +3,6 @@ import { namesIn } from '#nemesis';
 import type { SystemDefinition } from '../../../definitions/definition.ts';
 import { testedDefinition } from '../../../definitions/tested-definition.ts';
 import type { RunCost } from '../../lab/run-cost.ts';
-import { prepareRun } from '../../plan/prepare-run.ts';
 import { HuntMemory } from '../memory/hunt-memory.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
@@ -154,25 +153,6 @@ test.each([
   [{ when: 'write' }, 12],
 ])('a hunt with %o has %i dense runs of 12', (given, count) => {
   expect(plansAfter([200], given).dense).toHaveLength(count);
-});
-
-test('the options in the progress line give the same run', () => {
-  const system = testedDefinition({ name: 'kv', source: 'kv', definition });
-  const combinations = new Combinations(system, { environment: 'sim' }, null);
-  const draws = new HuntDraws(combinations, {
-    memory: new HuntMemory(),
-    sizes: [],
-    untriedFaults: () => [],
-    say: () => {},
-  });
-  const one = { ...draws.draw(1), episodes: [{ name: 'chase' }] };
-  const options = [...combinations.text(one).matchAll(/--(\S+) '?([^ ']+)/g)].map(([, flag = '', value]) => [
-    flag.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
-    value,
-  ]);
-  expect(prepareRun(undefined, { environment: 'sim', ...Object.fromEntries(options) }, system)).toEqual(
-    combinations.plan(one),
-  );
 });
 
 test('every second dense run is like the only one that has reached a changed function', () => {

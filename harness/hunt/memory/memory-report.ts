@@ -46,7 +46,7 @@ export function memoryLines({ earlierRuns, pairs, places, exchanges = [] }: Memo
     ...(places.length === 0
       ? []
       : [
-          `Faults have hit ${struck} of the ${calls.length} places where the program uses the disk, and ${counted(others, 'place')} in code that rarely runs${since}.`,
+          `Faults have hit ${struck} of the ${calls.length} points where the program uses the disk, and ${counted(others, 'point')} in code that rarely runs${since}.`,
         ]),
   ];
 }
@@ -56,6 +56,6 @@ function exchangeLines(exchanges: readonly ExchangeCell[], since: string): reado
   const links = [...new Set(exchanges.map(({ caller, callee }) => `${caller}>${callee}`))].toSorted().join(', ');
   const struck = exchanges.filter(({ strikes }) => strikes > 0).length;
   return [
-    `The roles talk over ${links}. Faults have hit the answers to ${struck} of their ${exchanges.length} kinds of request${since}. No crash was aimed at the start of a node.`,
+    `The roles talk over ${links}. Faults have hit the answers to ${struck} of their ${exchanges.length} kinds of request${since}.`,
   ];
 }

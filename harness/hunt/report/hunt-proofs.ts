@@ -24,6 +24,8 @@ export type HuntOffer = Readonly<{
   settings?: readonly string[];
   /** The value of `--races`; absent: the hunt decides. */
   races?: string | undefined;
+  /** As `leftOutFaults` (default: none). */
+  leftOut?: readonly string[];
 }>;
 
 /** After so many runs that have not shown a fault, a hunt stops preferring it. */
@@ -112,7 +114,7 @@ export class HuntProofs {
       ...mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
       ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
       ...(isForRaces || (hasBusyThreads && races === undefined)
-        ? [{ subject: heldThreads, isRequired: isForRaces, why: 'no run that passed has held a thread' }]
+        ? [{ subject: heldThreads, isRequired: isForRaces, why: 'no run that passed has delayed a thread' }]
         : []),
       ...(waitedForLeader
         ? [required(leaderChange, 'the leader never changed; raise --time-limit, or remove "leader" if it never does')]

@@ -136,6 +136,8 @@ export class HuntRecord {
       shown: { ...shown, doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])] },
       name: this.#name,
       kinds: this.#offer.kinds,
+      leftOut: this.#offer.leftOut ?? [],
+      workloads: [...this.#done.workloads],
       untriedChoices: this.#proofs.untriedChoices,
       isOneShortRun: this.#isOneShortRun,
       unknown: this.#unknown.all,

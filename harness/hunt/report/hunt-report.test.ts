@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { parseFaultSpecs, partsOf } from '#nemesis';
+import { expectOneScreen } from '../../../cli/testing/screen-limits.ts';
 import { violationOfKind } from '../../failure/testing/violation-of-kind.ts';
 import { evidenceOfRun } from '../../verdict/evidence-of-run.ts';
 import { type MadeRun, madeRun } from '../../verdict/testing/made-run.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { nothingTried } from '../runs/tried.ts';
 import { HuntRecord } from './hunt-record.ts';
-import { huntedSystemText } from './hunt-text.ts';
+import type { HuntedSystem } from './hunt-report.ts';
+import { huntScreen } from './hunt-screen.ts';
+import { huntSummary } from './hunt-text.ts';
 
 /** `kinds`: the faults that the hunt can draw. `nemesis`: those of the user instead. */
 type Circumstances = Partial<
@@ -16,7 +20,14 @@ type Circumstances = Partial<
 >;
 type Run = MadeRun & Readonly<{ more?: Partial<HuntedPlan> }>;
 
+/** The summary of a hunt. It also checks that its answer fits one screen. */
 function reportOf(runs: readonly Run[], circumstances: Circumstances = {}): string {
+  const hunted = huntOf(runs, circumstances);
+  expectOneScreen(huntScreen(hunted));
+  return huntSummary(hunted);
+}
+
+function huntOf(runs: readonly Run[], circumstances: Circumstances = {}): HuntedSystem {
   const { hasAllRuns = true, reached = [], nemesis, slow = [], listed = [] } = circumstances;
   const { kinds = nemesis === undefined ? ['kill', 'pause', 'power'] : [] } = circumstances;
   const asked = parseFaultSpecs(nemesis ?? 'none', ['api', 'db']).flatMap(partsOf);
@@ -43,7 +54,7 @@ function reportOf(runs: readonly Run[], circumstances: Circumstances = {}): stri
   const known = [{ fingerprint: 'f', ticket: 'ABC-12', until: null }];
   const ending = { store: 'store', firstSeed: 1, durationMs: 1, isInterrupted: false, known };
   const runsMax = hasAllRuns ? runs.length : null;
-  return huntedSystemText(record.report({ counts, reached: new Set(reached) }, { ...ending, runsMax }));
+  return record.report({ counts, reached: new Set(reached) }, { ...ending, runsMax });
 }
 
 const kill = { struck: ['kill'] };
@@ -70,6 +81,16 @@ test('a hunt of a given number of seeds is valid, and says what it never tried',
   expect(reportOf([kill])).toMatch(
     /^VALID: .*; 2 of 3 kinds of fault are untried; [^]*Faults never tried: pause, power\.\nWorkloads never tried: set\./,
   );
+});
+
+test('the screen of a valid hunt has each limit of its sentence, with its reason', () => {
+  const runs = [known, { ...pause, muted: ['kill'] }, { ...pause, findings: [busy] }, pause];
+  const screen = unwrapped(huntScreen(huntOf(runs)));
+  expect(screen).toMatch(/^VALID: no new finding in 2 valid runs\.\nTested: /);
+  expect(screen).toMatch(
+    /^Not tested: kill, because of ABC-12\.\n +power, the workload set \(.*; raise --seeds\)\.\n/m,
+  );
+  expect(screen).toMatch(/^Unknown: +Run 3/m);
 });
 
 test('a fault that the definition lists needs its turn also with a given number of seeds', () => {
@@ -209,5 +230,5 @@ test('the report says whether races were tested, if the program has busy threads
   const threaded = { ...kill, more: { hasBusyThreads: true } };
   expect(reportOf([kill])).not.toContain('Races');
   expect(reportOf([threaded])).toMatch(/^VALID: .* not tested: races [^]*Races were not tested/);
-  expect(reportOf([threaded, { ...kill, more: { hasHolds: true } }])).toContain('Races: 1 of 2 runs held threads.');
+  expect(reportOf([threaded, { ...kill, more: { hasHolds: true } }])).toContain('Races: 1 of 2 runs delayed threads.');
 });

@@ -20,7 +20,7 @@ import { huntedProperties } from '../runs/hunted-properties.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
 import type { Tried } from '../runs/tried.ts';
 import { type Finding } from './findings.ts';
-import { huntSentence } from './hunt-sentence.ts';
+import { huntSentence, untestedPhrases } from './hunt-sentence.ts';
 import type { RuleYield } from './rule-yields.ts';
 import type { RunsOfKind } from './runs-by-kind.ts';
 
@@ -41,6 +41,9 @@ export type ReportedFailure = ReportedRun &
   Readonly<{
     replay: string;
     shrink: string;
+    /** Those of its first run. The faults have their names in `--nemesis`. Absent in the reports of earlier releases. */
+    workload?: string;
+    faults?: readonly string[];
     /** Only of a new finding in `sim`: the path of its test file, or else why it has none, as a sentence. */
     test?: string;
     whyNoTest?: string;
@@ -82,6 +85,12 @@ export type HuntedSystem = Readonly<{
   /** The number of the last run that showed a new kind of log line, error or change of leader. */
   lastNewsRun: number;
   untried: Untried;
+  /** The workloads of its runs. Absent in the reports of earlier releases, like the next two. */
+  workloads?: readonly string[];
+  /** All that no passing run has tested, each with the reason. They continue `Not tested:`, and have no full stop. */
+  notTested?: readonly string[];
+  /** The results folder, as the user has named it. */
+  store?: string;
   /** The faults that were injected, and never had an effect. */
   idleFaults: readonly string[];
   /** The checks and faults that no run has seen at work, although the hunt owes them. */
@@ -131,6 +140,7 @@ type Circumstances = Pick<
   | 'runsWithHolds'
   | 'lastNewsRun'
   | 'untried'
+  | 'workloads'
   | 'idleFaults'
   | 'otherFailures'
   | 'yields'
@@ -143,6 +153,8 @@ type Circumstances = Pick<
     /** As for `huntSentence`. */
     kinds: readonly string[];
     untriedChoices: readonly string[];
+    /** As `leftOutFaults`. */
+    leftOut: readonly string[];
     isOneShortRun: boolean;
     failures: readonly Finding[];
     /** Of the system. */
@@ -155,7 +167,7 @@ type Circumstances = Pick<
 
 export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
   const { failures, unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
-  const { known = [], remembered = [], kinds, untriedChoices, isOneShortRun, ...rest } = ofVerdict;
+  const { known = [], remembered = [], kinds, untriedChoices, leftOut, isOneShortRun, ...rest } = ofVerdict;
   const findings = [
     ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
     ...remembered.map((knownAs) => countedFinding({ is: 'known', knownAs }, known)),
@@ -167,8 +179,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
     reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
   );
   const properties = huntedProperties(reached);
-  const command = (name: string, directory: string | null): string =>
-    `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
+  const command = (name: string, directory: string | null): string => storeCommand(name, directory ?? '', store);
   const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
     reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
   const reported = ({ first, count: runs, later }: RunsOfKind): ReportedRun => ({
@@ -210,6 +221,8 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       directory,
       replay: command('replay', directory),
       shrink: command('shrink', directory),
+      workload: first.one.workload,
+      faults: [...new Set(first.injected ?? first.one.faults.map(({ name }) => name))],
       explanations,
       alsoSeen: others.map(({ sentence }) => sentence),
       violations: [own, ...others],
@@ -236,6 +249,8 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       .filter(({ subject, isRequired }) => isRequired && /^(?!turn:|part:)/.test(subject))
       .map(({ subject, why }) => ({ subject: subject.replace(/^effect:/, faultSubject('')), why })),
     ...rest,
+    notTested: [...untestedPhrases(decided), ...leftOut],
+    store,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
@@ -246,6 +261,11 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
     }),
   };
+}
+
+/** A command about a path, which keeps its runs in the results folder of the hunt. */
+export function storeCommand(name: string, path: string, store = 'store'): string {
+  return `npx ballotproof ${name} ${shellQuoted(path)}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
 }
 
 /** The subjects that the runs of a finding could not show. */

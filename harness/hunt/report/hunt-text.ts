@@ -1,10 +1,8 @@
 import { counted, spanText, visibleText } from '#foundation';
-import { changeLines, coverageHead, coverageLines } from '../../coverage/index.ts';
+import { changeLines, coverageLines } from '../../coverage/index.ts';
 import { knownEntryText } from '../../failure/known-bug.ts';
 import { sideFailureLines } from '../../lab/side-failures.ts';
 import { explainedLines, labelled, runLines } from '../../report/explained.ts';
-import { isTooLongToPrint } from '../../report/reproduce-line.ts';
-import type { Reader } from '../../report/summary.ts';
 import { differenceLines } from '../../run/run-difference.ts';
 import { memoryLines } from '../memory/memory-report.ts';
 import { propertyLines } from '../runs/hunted-properties.ts';
@@ -13,38 +11,30 @@ import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.
 import type { WatchedHunt } from './page/hunt-watch.ts';
 
 const lostShownMax = 10;
-const changedShownMax = 20;
 
-/** The report of a hunt. If it has findings, only the file says what else was tried. */
-export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
-  const { verdict, sentence, runs, failures, unknown, coverage, outlook, page = null } = hunted;
-  const isWhole = verdict !== 'invalid' || reader === 'file';
-  const isAlone = failures.length === 1 && runs.invalid === 1;
-  const alone = isAlone ? failures.flatMap(explanationLines) : [];
-  const code = coverage?.programs.map((program) => `${coverageHead(program)}.`) ?? [];
+export const unknownChange = 'The changed functions are not known: that takes a finished run in the simulator.';
+
+/** The whole report of a hunt, for its summary file. */
+export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string {
+  const { verdict, sentence, failures, unknown, coverage, outlook, page = null } = hunted;
   const lines = [
     `${verdict.toUpperCase()}: ${sentence}`,
     ...standingLines(hunted),
     ...failures.flatMap((failure) => buildsLines(failure, failures)),
     '',
-    ...(alone.length > 0 ? [...alone, ''] : []),
     runsLine(hunted),
     ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
     ...comparedLines(hunted),
-    ...changedLines(hunted, reader === 'file' ? Number.POSITIVE_INFINITY : changedShownMax),
-    ...(reader === 'file' ? [reachedLine(hunted)] : []),
-    ...(isWhole
-      ? [
-          ...triedLines(hunted.tried),
-          ...raceLines(hunted),
-          ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
-          ...untriedLines(hunted),
-          ...assertionLines(hunted),
-        ]
-      : []),
+    ...changedLines(hunted, Number.POSITIVE_INFINITY),
+    reachedLine(hunted),
+    ...triedLines(hunted.tried),
+    ...raceLines(hunted),
+    ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
+    ...untriedLines(hunted),
+    ...assertionLines(hunted),
     ...stopLines(hunted.tried),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
-    ...(coverage !== undefined && isWhole ? coverageLines(coverage) : code),
+    ...(coverage === undefined ? [] : coverageLines(coverage)),
     ...(typeof coverage?.lcov === 'string' ? [`All lines: ${coverage.lcov}`] : []),
     ...repeatLines(hunted),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
@@ -54,41 +44,29 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
     ]),
     ...avoidedLines(hunted),
     ...sideFailureLines(hunted.otherFailures),
-    ...(isWhole && outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
+    ...(outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
     ...(page === null ? [] : [`Page: ${page}`]),
-    ...(isAlone || failures.length === 0 ? [] : ['', `${counted(failures.length, 'finding')}:`]),
-    ...failures.flatMap((failure, index) => {
-      const { count, sentence: what, directory, reproduce, replay, shrink } = failure;
-      const heading = [
-        `${index + 1}. ${what}   (${counted(count, 'run')})`,
-        ...explanationLines(failure).map((line) => `   ${line}`),
-      ];
-      return [
-        '',
-        ...(isAlone ? [] : heading),
-        `Files: ${directory}`,
-        ...(reproduce === undefined
-          ? []
-          : [`Reproduce: ${reader !== 'file' && isTooLongToPrint(reproduce) ? replay : reproduce}`]),
-        `Replay: ${replay}`,
-        `Shrink: ${shrink}`,
-        ...(failure.test === undefined ? [] : [`Test: ${failure.test}`]),
-        ...(failure.whyNoTest === undefined ? [] : [`No test file: ${failure.whyNoTest}`]),
-        ...entryLines(failure),
-        ...laterLines(failure, reader),
-      ];
-    }),
+    ...(failures.length === 0 ? [] : ['', `${counted(failures.length, 'finding')}:`]),
+    ...failures.flatMap(findingLines),
   ];
   return visibleText(`${lines.join('\n')}\n`);
 }
 
-/** The files of these runs are gone, so only their commands repeat them. */
-function laterLines({ later }: ReportedFailure, reader: Reader): readonly string[] {
-  return later.flatMap(({ run, reproduce }) => {
-    if (reproduce === undefined) return [];
-    const isOnPage = reader !== 'file' && isTooLongToPrint(reproduce);
-    return [`Run ${run} has it too: ${isOnPage ? 'its command is on the page' : reproduce}`];
-  });
+function findingLines(failure: ReportedFailure, index: number): readonly string[] {
+  const { count, sentence, directory, reproduce, replay, shrink, later } = failure;
+  return [
+    '',
+    `${index + 1}. ${sentence}   (${counted(count, 'run')})`,
+    ...explanationLines(failure).map((line) => `   ${line}`),
+    `Files: ${directory}`,
+    `Reproduce: ${reproduce ?? replay}`,
+    `Shrink: ${shrink}`,
+    ...(failure.test === undefined ? [] : [`Test: ${failure.test}`]),
+    ...(failure.whyNoTest === undefined ? [] : [`No test file: ${failure.whyNoTest}`]),
+    ...entryLines(failure),
+    // The files of these runs are gone, so only their commands repeat them.
+    ...later.flatMap((one) => (one.reproduce === undefined ? [] : `Run ${one.run} has it too: ${one.reproduce}`)),
+  ];
 }
 
 export const standingLabels = {
@@ -132,8 +110,7 @@ function comparedLines({ compared, verdict }: HuntedSystem): readonly string[] {
 /** Says which functions differ from the baseline, and which of them ran. Empty: the hunt had no baseline. */
 export function changedLines({ baseline, coverage }: HuntedSystem, namesMax: number): readonly string[] {
   if (baseline === undefined) return [];
-  const unknown = 'The changed functions are not known: that takes a finished run in the simulator.';
-  return coverage?.changes?.flatMap((change) => changeLines(change, namesMax)) ?? [unknown];
+  return coverage?.changes?.flatMap((change) => changeLines(change, namesMax)) ?? [unknownChange];
 }
 
 function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {
@@ -151,11 +128,11 @@ function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly
 export function raceLines({ runsWithHolds, runs }: HuntedSystem): readonly string[] {
   if (runsWithHolds === undefined) return [];
   if (runsWithHolds === 0)
-    return ['Races were not tested: the program has busy threads, but no run held one; see --races.'];
-  return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} held threads.`];
+    return ['Races were not tested: the program has busy threads, but no run delayed one; see --races.'];
+  return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} delayed threads.`];
 }
 
-function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {
+export function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {
   if (avoidingRuns === 0) return [];
   const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
   return [
@@ -171,6 +148,13 @@ export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedS
 export function countsText({ runs, failures }: HuntedSystem): string {
   const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
   return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}: ${verdictCounts(runs)}; ${found}`;
+}
+
+/** The results so far, for the line of progress. */
+export function progressText({ runs, failures }: HuntedSystem): string {
+  const unknown = runs.unknown === 0 ? '' : ` (${runs.unknown} unknown)`;
+  const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
+  return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}${unknown}, ${found}`;
 }
 
 function verdictCounts({ valid, unknown, invalid }: HuntedSystem['runs']): string {
@@ -204,8 +188,9 @@ export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): 
   ];
 }
 
-function untriedLines({ untried: { faults, workloads }, idleFaults }: HuntedSystem): readonly string[] {
+function untriedLines({ untried: { faults, workloads }, idleFaults, notTested = [] }: HuntedSystem): readonly string[] {
   return [
+    ...notTested.map((text) => `Not tested: ${text}.`),
     ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
     ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
     ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),

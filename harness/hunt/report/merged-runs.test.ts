@@ -3,7 +3,7 @@ import type { VerdictKind } from '#checker';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { MergedRuns, seedsOfPart } from '../runs/merged-runs.ts';
 import { HuntRecord } from './hunt-record.ts';
-import { huntedSystemText } from './hunt-text.ts';
+import { huntSummary } from './hunt-text.ts';
 
 const offer = { workloads: ['register'], kinds: [], listed: [], asked: [], isSimulated: true };
 
@@ -86,5 +86,5 @@ test('the report has the command of a later run of a finding', () => {
   for (const seed of [1, 2])
     record.add(merged.add(1, { ...run('invalid', seed, 'a'), reproduce: `run --seed ${seed}` }, []));
   const ending = { store: 'store', firstSeed: 1, runsMax: null, durationMs: 1, isInterrupted: false };
-  expect(huntedSystemText(record.report(merged.hunted, ending))).toContain('Run 2 has it too: run --seed 2\n');
+  expect(huntSummary(record.report(merged.hunted, ending))).toContain('Run 2 has it too: run --seed 2\n');
 });

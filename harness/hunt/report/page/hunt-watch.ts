@@ -1,13 +1,12 @@
 import { renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { errorLine, orElse } from '#foundation';
-import { coverageHead } from '../../../coverage/index.ts';
 import { listInIndex, writeIndex } from '../../../report/store-index.ts';
 import { newDirectory, writeJson } from '../../../run/run-store.ts';
 import { timeStamp } from '../../../run/time-stamp.ts';
 import type { TestRunner } from '../../../runner/test-runner.ts';
 import type { HuntedSystem } from '../hunt-report.ts';
-import { countsText, huntedSystemText } from '../hunt-text.ts';
+import { countsText, huntSummary, progressText } from '../hunt-text.ts';
 import { huntPage } from './hunt-page.ts';
 import { type Outlook, outlookOf, Timeline, type TimelinePoint } from './timeline.ts';
 
@@ -105,9 +104,7 @@ export class HuntWatch implements Disposable {
     const outlook = outlookOf(timeline, [...report.untried.faults, ...report.untried.workloads]);
     const page = this.#directory === null ? null : join(this.#directory, 'hunt.html');
     const hunt = { ...report, title, timeline, outlook, page };
-    const findings = report.failures.map(({ sentence }) => `found: ${sentence}`);
-    const code = (report.coverage?.programs ?? []).filter((program) => 'parts' in program).map(coverageHead);
-    runner.show?.({ results: [countsText(report), ...findings.slice(-3), ...code.slice(0, 1)] });
+    runner.show?.({ results: [progressText(report)] });
     try {
       if (page !== null) this.#write(hunt, page);
       return hunt;
@@ -131,7 +128,7 @@ export class HuntWatch implements Disposable {
     renameSync(`${page}.new`, page);
     if (running === null) {
       writeJson(join(directory, 'hunt.json'), hunt);
-      writeFileSync(join(directory, 'summary.txt'), huntedSystemText(hunt, 'file'));
+      writeFileSync(join(directory, 'summary.txt'), huntSummary(hunt));
     }
     listInIndex(store, directory, {
       kind: 'hunt',

@@ -1,0 +1,104 @@
+/** The parts of a hunt's screen that are about its findings. */
+
+import { basename } from 'node:path';
+import { type AnswerPart, oneLine, withShortNames } from '#foundation';
+import { knownEntryLine } from '../../failure/known-bug.ts';
+import type { Standing } from '../../failure/sent-finding.ts';
+import { type ShownDifference, watchedMs } from '../../report/builds-compared.ts';
+import { explanationLine, explanationParts } from '../../report/explained.ts';
+import { briefFailure, failureWords } from '../../report/failure-words.ts';
+import { isTooLongToPrint } from '../../report/reproduce-line.ts';
+import { type HuntedSystem, type ReportedFailure, storeCommand } from './hunt-report.ts';
+
+/** The room for an item of one line, beside its label and a count of the items that are left out. */
+export const briefColumns = 92;
+const othersMin = 4;
+
+export function standingOf({ violations: [own] = [] }: ReportedFailure): Standing['is'] {
+  return own?.standing ?? 'new';
+}
+
+/** What has failed, and what the change has to do with it. `label` null: the first line of the screen has its sentence. */
+export function failureParts(failure: ReportedFailure, label: string | null): readonly AnswerPart[] {
+  const { sentence, difference, violations: [own] = [] } = failure;
+  const evidence = own?.evidence?.replace(/^(?=fails )/, 'It ').replace(/^the /, 'The ');
+  const items = [
+    ...(label === null ? [] : [failureWords(sentence).what]),
+    ...(evidence === undefined ? [] : [`${withShortNames(evidence)}.`]),
+  ];
+  return [
+    { label: label ?? 'New', items },
+    { label: 'Changed', items: difference === undefined ? [] : changedItems(difference).map(withShortNames) },
+  ];
+}
+
+/** How to provoke it, and where it happens. `isCrowded`: other findings need the room of the experiments. */
+export function stepsParts(failure: ReportedFailure, isCrowded: boolean): readonly AnswerPart[] {
+  const { sentence, explanations } = failure;
+  const explained = explanations.find(({ enough }) => enough !== null) ?? explanations[0];
+  const parts = explained === undefined ? [unexplainedPart(failure)] : explanationParts(explained);
+  const { code } = failureWords(sentence);
+  return [
+    ...parts.map((part) => (isCrowded ? { ...part, items: part.items.slice(0, part.itemsMin) } : part)),
+    { label: 'Code', items: code === null ? [] : [code.replaceAll(' < ', ', called by ')] },
+  ];
+}
+
+/** One line for each of the `others`. None repeats the sentence of `lead`, or another line. */
+export function othersPart(lead: ReportedFailure, others: readonly ReportedFailure[]): AnswerPart {
+  const lines = Map.groupBy(others, (other) => otherLine(lead, other));
+  const items = [...lines].map(([line, { length }]) => (length === 1 ? line : `${line} (${length} findings)`));
+  return { label: 'Also new', items, itemsMin: othersMin };
+}
+
+/** The paths and commands of a finding, in the order in which a user needs them. */
+export function commandParts(failure: ReportedFailure, { repeats, store }: HuntedSystem): readonly AnswerPart[] {
+  const { directory, reproduce, replay, shrink, test, explanations, violations: [own] = [] } = failure;
+  const isExplained = explanations.some(({ gap }) => gap === null);
+  // Only a simulated run can be retested.
+  const retested = test ?? (repeats === undefined || standingOf(failure) !== 'new' ? null : directory);
+  const toCopy = (label: string, item: string | null | undefined): AnswerPart => ({
+    label,
+    items: typeof item === 'string' ? [item] : [],
+    isToCopy: true,
+  });
+  return [
+    toCopy('Files', directory),
+    toCopy('Reproduce', reproduce === undefined || isTooLongToPrint(reproduce) ? replay : reproduce),
+    toCopy('Shrink', isExplained ? null : shrink),
+    toCopy('After a fix', retested && storeCommand('retest', retested, store)),
+    toCopy('Entry for "known"', own && knownEntryLine(own.fingerprint)),
+  ];
+}
+
+function changedItems({ code, shifted, node, tested, baseline }: ShownDifference): readonly string[] {
+  const inBaseline = `On the baseline, it ${baseline}.`;
+  if (code === 'unknown') return [`With your change, ${node} ${tested}.`, inBaseline];
+  if (code === 'none')
+    return [
+      `No changed function ran in the ${watchedMs / 1000} s before the builds differ.`,
+      `With your change, ${node} ${tested}.`,
+      inBaseline,
+    ];
+  const place = code.file === null || code.line === null ? '' : ` (${basename(code.file)}:${code.line})`;
+  const when = shifted === null && code.isSinceInput ? 'After it' : 'Later';
+  return [`${code.function}${place}`, `${when}, ${node} ${tested}.`, inBaseline];
+}
+
+function unexplainedPart({ run, workload, faults }: ReportedFailure): AnswerPart {
+  if (workload === undefined || faults === undefined) return { items: [] };
+  const steps =
+    faults.length === 0
+      ? `Run the workload ${workload}. Run ${run} failed without any fault.`
+      : `Run the workload ${workload} with the faults of run ${run}: ${faults.join(', ')}. "shrink" finds those that it needs.`;
+  return { label: 'Steps', items: [steps] };
+}
+
+function otherLine(lead: ReportedFailure, other: ReportedFailure): string {
+  const [first, own] = [lead, other].map(({ sentence }) => failureWords(sentence));
+  if (first?.what !== own?.what) return briefFailure(other.sentence, briefColumns);
+  if (own?.code && own.code !== first?.code) return oneLine(`The same failure in ${own.code}`, briefColumns);
+  const [explained] = other.explanations;
+  const cause = explained === undefined ? ', perhaps with another cause' : `; ${explanationLine(explained).trim()}`;
+  return oneLine(`The same failure${cause}`, briefColumns);
+}

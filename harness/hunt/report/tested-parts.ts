@@ -1,0 +1,120 @@
+/** The parts of a hunt's screen that say what its runs have tested, and what limits its verdict. Only `Tested` may lose items. */
+
+import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
+import { type CueKind, cueTexts } from '#nemesis';
+import { changeLines, type ProgramChange, percentText } from '../../coverage/index.ts';
+import { stopSentences } from '../../judge/stop-notes.ts';
+import { briefFailure } from '../../report/failure-words.ts';
+import { briefColumns } from './finding-parts.ts';
+import type { HuntedSystem } from './hunt-report.ts';
+import { avoidedLines, runsLine, unknownChange } from './hunt-text.ts';
+
+/** A list of names fills about one line. */
+const listColumns = 130;
+const unknownKindsMin = 2;
+
+export function testedPart(hunted: HuntedSystem): AnswerPart {
+  const { tried, workloads = [], coverage, runsWithHolds = 0, baseline } = hunted;
+  const faults = Object.entries(tried.faults)
+    .toSorted(([, one], [, other]) => other - one)
+    .map(([name, count]) => `${count} ${name}`);
+  const clients = `${workloads.length === 1 ? 'Workload' : 'Workloads'}: ${listed(workloads)}`;
+  const shares = (coverage?.programs ?? []).flatMap((program) =>
+    'obstacle' in program ? [] : `${percentText(program)} of ${program.name}`,
+  );
+  const changes = baseline === undefined ? [] : (coverage?.changes ?? []);
+  const items = [
+    runsLine(hunted),
+    ...(workloads.length === 0 ? [] : [`${clients}. Faults: ${faults.length === 0 ? 'none' : listed(faults)}.`]),
+    ...changes.flatMap((change) => ('obstacle' in change ? [] : changeLines(change, 0).slice(0, 1))),
+    ...(runsWithHolds === 0 ? [] : [`Races, with thread delays in ${counted(runsWithHolds, 'run')}.`]),
+    ...(shares.length === 0 ? [] : [`Code coverage: ${listed(shares)}.`]),
+  ];
+  return { label: 'Tested', items, itemsMin: 2 };
+}
+
+/** `head`: the first line of the screen, whose limits are not repeated. */
+export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
+  const { notTested = [], tried, assertions, properties, repeats } = hunted;
+  const cues = Object.entries(tried.events) as readonly [CueKind, number][];
+  const missed = cues.filter(([, count]) => count === 0).map(([on]) => cueTexts[on]);
+  const unreached = properties?.flatMap(({ name, result }) => (result === 'never reached' ? name : []));
+  const neverTrue = (unreached ?? assertions?.neverTrue ?? []).map((message) => `"${message}"`);
+  const items = [
+    ...untestedChange(hunted),
+    ...notTested.filter((text) => !head.includes(text)).map((text) => `${text}.`),
+    ...(missed.length === 0 ? [] : [`faults just after a node ${missed.join(', or ')}. No such event came in time.`]),
+    ...(neverTrue.length === 0
+      ? []
+      : [`${counted(neverTrue.length, 'assertion')} never came true: ${listed(neverTrue)}.`]),
+    ...avoidedLines(hunted),
+    ...(repeats?.twice === 0 && hunted.verdict === 'valid' ? ['whether the system repeats: no seed ran twice.'] : []),
+  ];
+  return { label: 'Not tested', items };
+}
+
+/** The runs that ended `unknown`, by reason. The reason that `head` has is not repeated. */
+export function unknownPart({ unknown }: HuntedSystem, head: string): AnswerPart {
+  const items = unknown.map(({ run, count, sentence }) => {
+    const runs = `Run ${run}${count === 1 ? '' : ` and ${count - 1} more`}`;
+    if (head.includes(withShortNames(sentence).replace(/\.$/, ''))) return `${runs}, for the reason above.`;
+    return `${runs}: ${unknown.length === 1 ? withShortNames(sentence) : briefFailure(sentence, briefColumns - runs.length)}`;
+  });
+  return { label: 'Unknown', items, itemsMin: unknownKindsMin };
+}
+
+export function differencePart({ repeats }: HuntedSystem): AnswerPart {
+  if (!repeats?.first) return { items: [] };
+  const { twice, different, first } = repeats;
+  const { place, suspect } = first.difference;
+  const usual =
+    'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.';
+  return {
+    label: 'Differs',
+    items: [
+      `${different} of ${counted(twice, 'seed')} gave another run the second time. Seed ${first.seed} first differs at ${place}.`,
+      suspect ?? usual,
+    ],
+  };
+}
+
+export function workersPart({ workers }: HuntedSystem): AnswerPart {
+  if (workers === undefined) return { items: [] };
+  const { wanted, started, lost, obstacle } = workers;
+  const reasons = [obstacle, lost[0]].flatMap((sentence) => (sentence ? oneLine(sentence, 2 * briefColumns) : []));
+  return { label: 'Workers', items: [`${wanted} wanted, ${started} started, ${lost.length} lost.`, ...reasons] };
+}
+
+export function notesPart({ tried: { stopNotes = [] } }: HuntedSystem): AnswerPart {
+  return { label: 'Note', items: stopSentences(stopNotes).map((sentence) => `${sentence}.`), itemsMin: 1 };
+}
+
+function untestedChange({ baseline, coverage }: HuntedSystem): readonly string[] {
+  if (baseline === undefined) return [];
+  return coverage?.changes?.flatMap(untestedFunctions) ?? [unknownChange];
+}
+
+function untestedFunctions(change: ProgramChange): readonly string[] {
+  if ('obstacle' in change) return changeLines(change, 0);
+  const { name, functions, leftOut } = change;
+  const sentence = (wanted: 'untested' | 'unknown', verb: string): readonly string[] => {
+    const names = functions.filter(({ state }) => state === wanted).map((one) => withShortNames(one.name));
+    const share = `${names.length} of ${counted(functions.length, 'changed function')} of ${name}`;
+    return names.length === 0 ? [] : [`${share} ${verb}: ${listed(names)}.`];
+  };
+  return [
+    ...sentence('untested', 'never ran'),
+    ...sentence('unknown', 'may have run inlined, or not at all'),
+    ...(leftOut.length === 0 ? [] : [`changes of ${name} that were not compared: ${listed(leftOut)}.`]),
+  ];
+}
+
+/** The first texts, and the number of the others. */
+function listed(texts: readonly string[]): string {
+  const count = Math.max(
+    1,
+    texts.findLastIndex((_, at) => texts.slice(0, at + 1).join(', ').length <= listColumns) + 1,
+  );
+  const shown = oneLine(texts.slice(0, count).join(', '), listColumns);
+  return count < texts.length ? `${shown}, and ${texts.length - count} more` : shown;
+}
