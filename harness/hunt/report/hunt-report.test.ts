@@ -93,6 +93,14 @@ test('the screen of a valid hunt has each limit of its sentence, with its reason
   expect(screen).toMatch(/^Unknown: +Run 3/m);
 });
 
+test('the screen of an unknown hunt does not repeat what its first line has left untested', () => {
+  const screen = unwrapped(huntScreen(huntOf([kill], { listed: ['power'] })));
+  expect(screen).toMatch(
+    /^UNKNOWN: .* not tested: power \([^]*^Not tested: also pause, the workload set, for the same/m,
+  );
+  expect(screen.match(/raise --seeds/g)).toHaveLength(1);
+});
+
 test('a fault that the definition lists needs its turn also with a given number of seeds', () => {
   expect(reportOf([kill], { listed: ['power'] })).toMatch(/^UNKNOWN: .* not tested: power \(.* raise --seeds\)/);
 });

@@ -42,7 +42,7 @@ export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
   const neverTrue = (unreached ?? assertions?.neverTrue ?? []).map((message) => `"${message}"`);
   const items = [
     ...untestedChange(hunted),
-    ...notTested.filter((text) => !head.includes(text)).map((text) => `${text}.`),
+    ...notTested.flatMap((text) => beyondHead(text, head)),
     ...(missed.length === 0 ? [] : [`faults just after a node ${missed.join(', or ')}. No such event came in time.`]),
     ...(neverTrue.length === 0
       ? []
@@ -87,6 +87,15 @@ export function workersPart({ workers }: HuntedSystem): AnswerPart {
 
 export function notesPart({ tried: { stopNotes = [] } }: HuntedSystem): AnswerPart {
   return { label: 'Note', items: stopSentences(stopNotes).map((sentence) => `${sentence}.`), itemsMin: 1 };
+}
+
+/** The first line of an unknown answer names only the subjects that the hunt owes. Others may have the same reason. */
+function beyondHead(text: string, head: string): readonly string[] {
+  const [, subjects = '', reason] = /^(.*?)( \(.*\)|, because of .*)$/s.exec(text) ?? [];
+  if (reason === undefined || !head.includes(reason)) return [`${text}.`];
+  const named = head.split(/[,:;] | \(/);
+  const others = subjects.split(', ').filter((subject) => !named.includes(subject));
+  return others.length === 0 ? [] : [`also ${others.join(', ')}, for the same reason.`];
 }
 
 function untestedChange({ baseline, coverage }: HuntedSystem): readonly string[] {
