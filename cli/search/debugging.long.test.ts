@@ -53,7 +53,7 @@ describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium',
 
   test('gets its messages as text, and as packets that Wireshark decodes', () => {
     expect(readFileSync(join(run, 'messages.txt'), 'utf8')).toMatch(
-      /^! +[\d.]+ +n1 → client \d+ +404 Not Found ⏎ <\/script>/m,
+      /^! +[\d.]+ +n1 → client \d+ +404 Not Found <\/script>/m,
     );
     const shown = (filter: string): string =>
       execFileSync(

@@ -1,20 +1,24 @@
 /** The name of a request says what it does, and never has its arguments. Plans, pages and the memory of hunts have these names. */
+import { httpRequestStart } from './protocols/http.ts';
+import { redisCommandAt, redisCommandName } from './protocols/redis.ts';
 
 /** How an encrypted record of TLS begins. */
 const tlsRecord = /^[\x14-\x17]\x03[\x01-\x04]/; // oxlint-disable-line no-control-regex -- the protocol is binary
 const wordsMax = 4;
 
-const redisCommand = /^\*\d+\r\n\$\d+\r\n([A-Za-z][\w.]{1,23})\r\n(?:\$\d+\r\n([A-Za-z][A-Za-z-]{1,23})\r\n)?/;
+const subcommand = /^[A-Za-z][A-Za-z-]{1,23}$/;
 const hasSubcommands =
   /^(?:acl|client|cluster|command|config|debug|function|latency|memory|module|object|pubsub|script|sentinel|slowlog|xgroup|xinfo)$/i;
 
-const httpLine = /^([A-Z]{3,9}) (?:https?:\/\/[^/\s]*)?(\/[^\s?#;]*)/;
 /** Words, also with hyphens or in camel case. An id has digits, or is hexadecimal. */
 const pathWord = /^(?![a-f]{8,}$)_?[A-Za-z][a-z]+(?:[_-]?[A-Za-z][a-z]{2,}|[_-][a-z]+)*$/;
 /** What follows such a part of a path is a key or a credential. */
 const beforeValue = /^(?:kv|keys?|tokens?|secrets?|passwords?|sessions?)$/i;
 
-/** A statement begins a request, or follows the binary head of a message. The last byte of that may look like a letter. */
+/**
+ * A statement begins a request, or follows the binary head of a message, as in the protocols of PostgreSQL and MySQL. The last byte of that
+ * head may look like a letter.
+ */
 const sqlStatement =
   // oxlint-disable-next-line no-control-regex -- the protocols are binary
   /(?:^|[\0-\x1f]|\0\0[\0-\x08].)\s*(?:\/\*.*?\*\/\s*)?(select|insert|update|delete|replace|merge|with|begin|start transaction|commit|rollback|savepoint|release|create|alter|drop|truncate|lock table|listen|notify|call|copy)(?![\w-])([^\0]*)/is;
@@ -35,22 +39,24 @@ const firstWord = /^([A-Za-z]+)[ \r\n]|"(?:op|cmd|command|method|action|type)": 
 /** Such as `SADD`, `CLIENT SETNAME`, `POST orders pay` or `insert into orders`. `text`: its first bytes, as Latin-1. Empty: it has none. */
 export function requestName(text: string): string {
   if (tlsRecord.test(text)) return '';
-  const words = redisWords(text) ?? httpWords(text) ?? sqlWords(text) ?? otherWords(text);
+  const words = redisWords(Buffer.from(text, 'latin1'), 0) ?? httpWords(text) ?? sqlWords(text) ?? otherWords(text);
   return words.filter(Boolean).slice(0, wordsMax).join(' ');
 }
 
 /** A transaction is told by its first command. */
-function redisWords(text: string): readonly string[] | null {
-  const [all = '', command, next = ''] = redisCommand.exec(text) ?? [];
-  if (command === undefined) return /^\*\d+\r\n/.test(text) ? [] : null;
-  if (command.toUpperCase() === 'MULTI') return [command, ...(redisWords(text.slice(all.length)) ?? [])];
-  return hasSubcommands.test(command) ? [command, next] : [command];
+function redisWords(data: Buffer, start: number): readonly string[] | null {
+  const found = redisCommandAt(data, start);
+  if (found === null) return null;
+  const [command = '', next = ''] = found.words.slice(0, 2).map((word) => word.toString('latin1'));
+  if (!redisCommandName.test(command)) return [];
+  if (command.toUpperCase() === 'MULTI') return [command, ...(redisWords(data, found.end ?? data.length) ?? [])];
+  return hasSubcommands.test(command) && subcommand.test(next) ? [command, next] : [command];
 }
 
 function httpWords(text: string): readonly string[] | null {
-  const [, method, path = ''] = httpLine.exec(text) ?? [];
-  if (method === undefined) return null;
-  const parts = path.split('/');
+  const { method = '', target = '' } = httpRequestStart(text) ?? {};
+  if (!target.startsWith('/')) return null;
+  const parts = target.replace(/[?#;].*/, '').split('/');
   const isWord = (part: string, at: number): boolean =>
     part.length >= 3 && part.length <= 24 && pathWord.test(part) && !beforeValue.test(parts[at - 1] ?? '');
   return [method, ...parts.filter(isWord)];

@@ -73,11 +73,11 @@ function sentDeed({ kind, to, size }: BuildEffect, { host, atNs }: Moment, { cap
   const whole = messages.findLast(
     ({ kind, end, sentNs }) => kind === 'DATA' && end === packet.end && sentNs <= atNs + 1,
   );
-  const data = whole?.data.includes(packet.data) === true ? whole.data : packet.data;
+  const sent = whole?.data.includes(packet.data) === true ? whole : { data: packet.data };
   const operation = to === clientsSender ? whole?.operation : null;
   const asked = operation && [operation.f, operation.key].filter((word) => word !== null).join(' ');
   const words = asked ? `answers "${asked}"` : `sends to ${receiver}`;
-  return { words, content: contentOf(data), atNs: packet.writtenNs };
+  return { words, content: contentOf(sent), atNs: packet.writtenNs };
 }
 
 function localDeed({ kind, size }: BuildEffect, { host, atNs }: Moment, { capture }: BuildView): Deed {
@@ -95,7 +95,8 @@ function localDeed({ kind, size }: BuildEffect, { host, atNs }: Moment, { captur
   if (kind === 'truncation') return { ...plain, words: `truncates ${path} to ${size} bytes` };
   if (kind === 'name')
     return { ...plain, words: event?.is === 'call' ? `calls ${event.place.call} for ${path}` : 'changes a folder' };
-  const content = event?.is === 'write' && event.data !== '' ? contentOf(Buffer.from(event.data, 'base64')) : null;
+  const content =
+    event?.is === 'write' && event.data !== '' ? contentOf({ data: Buffer.from(event.data, 'base64') }) : null;
   return { words: `writes ${size} bytes to ${path}`, content, atNs };
 }
 
@@ -104,7 +105,8 @@ function isAt(oneNs: number, otherNs: number): boolean {
   return Math.abs(oneNs - otherNs) <= 1;
 }
 
-function contentOf(data: Buffer): string {
+function contentOf({ data, read }: Pick<Message, 'data' | 'read'>): string {
+  if (read !== undefined) return read.texts.join('; ');
   const { text, fields } = fieldsOf(data) ?? {};
   return fields?.replaceAll(/\s+/g, ' ') ?? text ?? labelOf(data);
 }

@@ -1,4 +1,4 @@
-import { textOf } from './formats/value.ts';
+import { printableText } from '#foundation';
 import type { Message } from './messages.ts';
 
 /** A series needs so many messages. */
@@ -15,7 +15,7 @@ export function heartbeatsOf(messages: readonly Message[]): ReadonlySet<Message>
   const parsed = messages
     .filter(({ data }) => data.length > 0 && data.length <= sizeMax)
     .map((message) => {
-      const text = textOf(message.data);
+      const text = printableText(message.data);
       const shape = text?.replaceAll(/\d+/g, '0') ?? message.data.length;
       return {
         message,

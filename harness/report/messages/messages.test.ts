@@ -7,7 +7,8 @@ import { pageMessages } from './page-messages.ts';
 import { labelOf } from './payload-text.ts';
 import { pcapngBlocks } from './pcapng.ts';
 import { type Capture, captureOf, fateText } from './read-capture.ts';
-import type { Row } from './timeline.ts';
+import { type Row, timelineOf } from './timeline.ts';
+import { withFields } from './with-fields.ts';
 
 /** Hosts 0 and 1 are nodes, and 2 is the clients. `fates`: by their delay in ms (default: delivered after 1 ms). */
 type Sent = Readonly<{
@@ -98,11 +99,32 @@ test('an operation gets the answer that arrived when it completed, and none afte
 });
 
 test.each([
-  ['PUT /a HTTP/1.1\r\nHost: n1\r\n\r\n7', 'PUT /a ⏎ 7'],
+  ['PUT /a HTTP/1.1\r\nHost: n1\r\n\r\n7', 'PUT /a 7'],
+  ['GET http://ann:sesame@shop/a?b=1 HTTP/1.1\r\nAuthorization: sesame\r\nHost: sh', 'GET /a?b=1'],
+  ['PUT /a HTTP/1.1\r\nContent-Length: 1\r\n\r\n7GET /b HTTP/1.1\r\nHost: n1\r\n\r\n', 'PUT /a 7; GET /b'],
+  ['HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n1\r\n0\r\n\r\nHTTP/1.1 204 \r\n\r\n', '200 OK 1; 204'],
+  ['HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\n\xff\0\x01', '200 OK ff0001'],
+  ['GET /a\r\nHost: n1\r\n', 'GET /a ⏎ Host: n1'],
+  ['*2\r\n$4\r\nINCR\r\n$1\r\nk\r\n*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$900\r\nabc', 'INCR k; SET k …'],
+  ['*2\r\n$9\r\nINCR\r\n', '*2 ⏎ $9 ⏎ INCR'],
   [`\x02\0\0\0r1\0\0${'\0'.repeat(32)}`, 'u32 2 "r1" 0×8'],
   ['\x08\x96key\x1b[2J\xff', '0896 "key" 1b "[2J" ff'],
 ])('%j has the label %s', (text, label) => {
   expect(labelOf(Buffer.from(text, 'latin1'))).toBe(label);
+});
+
+test('rows show the requests and answers of a connection of Redis, and the last of many', () => {
+  const capture = captured([
+    { ms: 0, text: '*3\r\n$4\r\nSADD\r\n$6\r\norders\r\n$3\r\n271\r\n' },
+    { ms: 2, text: `${':1\r\n'.repeat(99)}-ERR full\r\n`, from: 1, to: 0, end: 1 },
+    { ms: 4, text: ':1\r\n', from: 1, to: 0, end: 3 },
+  ]);
+  const parts = { capture, messages: messagesOf(capture, []), operations: [], blamed: new Set([]), logs: null };
+  expect(withFields(timelineOf(parts), 0).map(({ text, format }) => [text, format])).toEqual([
+    ['SADD orders 271', 'Redis'],
+    [expect.stringMatching(/^\(integer\) 1; .* … \d+ more \(error\) ERR full$/), 'Redis'],
+    [':1', undefined],
+  ]);
 });
 
 test('a connection of HTTP/2 gets the port at which Wireshark expects it', () => {

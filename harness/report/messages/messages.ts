@@ -1,11 +1,14 @@
 import type { Operation } from '#checker';
 import { firstWhere } from '#foundation';
+import { type ReadWrite, readConnection } from '#simulator';
 import type { Capture, Packet } from './read-capture.ts';
 
 /** What a program wrote at once, or a packet without data. It has arrived when all its packets have. */
 export type Message = Omit<Packet, 'continues'> & {
   /** The operation that it asks for or answers; null: none, or it is between nodes. */
   operation: Operation | null;
+  /** Its requests or answers. Absent: its connection is not surely one of Redis or PostgreSQL. */
+  read?: ReadWrite;
 };
 
 /** Programs often write the head and the body of an answer with two calls. */
@@ -29,6 +32,7 @@ export function messagesOf({ hosts, packets }: Capture, operations: readonly Ope
     else latest.set(connection, parts[parts.push([packet]) - 1] as Packet[]);
   }
   const messages = parts.map(joined);
+  readConnections(messages);
   findOperations(
     messages.filter(({ from, to, data }) => (from === clients) !== (to === clients) && data.length > 0),
     clients,
@@ -50,8 +54,20 @@ function joined(packets: readonly Packet[]): Message {
   return { ...last, sentNs: first.sentNs, writtenNs: first.writtenNs, data, obstacle, operation: null };
 }
 
+function readConnections(messages: readonly Message[]): void {
+  // The end that has dialled has the even number.
+  const writes = messages.flatMap((message) => {
+    const { end, data } = message;
+    return end === undefined || data.length === 0
+      ? []
+      : { message, data, connection: end >> 1, isOfClient: end % 2 === 0 };
+  });
+  for (const ofConnection of Map.groupBy(writes, ({ connection }) => connection).values())
+    for (const [{ message }, read] of readConnection(ofConnection)) message.read = read;
+}
+
 /**
- * No protocol is known here, but virtual time is exact: an operation completes at the instant at which its answer arrives. Its request is what
+ * This needs no protocol, because virtual time is exact: an operation completes at the instant at which its answer arrives. Its request is what
  * the client sent on that connection since the operation began. An operation without an answer gets a request that left at its start.
  */
 function findOperations(

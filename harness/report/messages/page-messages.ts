@@ -1,9 +1,9 @@
-import { firstWhere } from '#foundation';
-import { textOf } from './formats/value.ts';
+import { firstWhere, printableText } from '#foundation';
 import type { Row } from './timeline.ts';
 
 /** `body`: the start of its bytes, as text, or else in base64. `size`: of all its bytes. */
-export type PageRow = Omit<Row, 'data' | 'caption'> & Readonly<{ body?: string; isBinary?: true; size?: number }>;
+export type PageRow = Omit<Row, 'data' | 'caption' | 'leftMs'> &
+  Readonly<{ body?: string; isBinary?: true; size?: number }>;
 
 /** The part of a timeline that the page has. `lanes`: the hosts, in their order. */
 export type PageMessages = Readonly<{
@@ -57,9 +57,9 @@ function around(rows: readonly Row[], focusMs: number, budget: number): readonly
   return rows.slice(from, to);
 }
 
-function pageRow({ data, caption: _caption, ...row }: Row): PageRow {
+function pageRow({ data, caption: _caption, leftMs: _leftMs, ...row }: Row): PageRow {
   if (data === undefined) return row;
-  const text = textOf(data)?.slice(0, bodyBytesMax);
+  const text = printableText(data)?.slice(0, bodyBytesMax);
   return {
     ...row,
     size: data.length,

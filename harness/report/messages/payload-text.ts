@@ -1,21 +1,25 @@
-import { visibleText } from '#foundation';
-import { textOf } from './formats/value.ts';
+import { printableText, visibleText } from '#foundation';
+import { type HttpMessage, httpMessagesIn, redisCommandsIn } from '#simulator';
 
 const labelLength = 160;
 const readBytes = 2048;
 
-/** The bytes in one short line. A text loses the headers of HTTP. */
+/** The bytes in one short line. Those of HTTP and the commands of Redis are shown as requests and answers. */
 export function labelOf(data: Buffer): string {
-  const text = textOf(data)?.slice(0, readBytes);
-  const line =
-    text === undefined
-      ? binaryLabel(data.subarray(0, readBytes))
-      : text.replace(/(?: HTTP\/1\.\d)?(?:\r\n[\w-]+: [^\r]*)+\r\n\r\n/, '\n').replace(/^HTTP\/1\.\d /, '');
-  const flat = line
+  const texts = httpMessagesIn(data)?.map(httpText) ?? redisCommandsIn(data.subarray(0, readBytes));
+  const line = texts?.join('; ') ?? bytesText(data);
+  return visibleText(line.length > labelLength ? `${line.slice(0, labelLength)}…` : line);
+}
+
+function httpText({ line, body }: HttpMessage): string {
+  return `${line} ${bytesText(body)}`.trimEnd();
+}
+
+function bytesText(data: Buffer): string {
+  return (printableText(data)?.slice(0, readBytes) ?? binaryLabel(data.subarray(0, readBytes)))
     .trim()
     .replaceAll(/[\r\n]+/g, ' ⏎ ')
     .replaceAll('\t', ' ');
-  return visibleText(flat.length > labelLength ? `${flat.slice(0, labelLength)}…` : flat);
 }
 
 /** Structures in memory are mostly small numbers, so they are shown as such. Other bytes are hexadecimal, with their words in quotes. */

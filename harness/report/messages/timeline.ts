@@ -1,11 +1,12 @@
 import type { Operation } from '#checker';
-import { visibleText } from '#foundation';
+import { counted, visibleText, withShortNames } from '#foundation';
 import { stackText } from '#nemesis';
 import type { PageLogs } from '../page/page-logs.ts';
 import { heartbeatsOf } from './heartbeats.ts';
 import type { Message } from './messages.ts';
 import { labelOf } from './payload-text.ts';
 import { type Capture, fateText, type NodeEvent } from './read-capture.ts';
+import { requestsOf } from './with-fields.ts';
 
 /**
  * `heartbeat`: a message that tells nothing new. `routine`: a connection that opens or closes in order, traffic within a node, or a question of
@@ -24,8 +25,10 @@ export type Row = Readonly<{
   fate?: string;
   /** When a message arrived or a sync ended; null: never. */
   endMs?: number | null;
+  /** When a message left, if it had to wait in its socket. */
+  leftMs?: number;
   data?: Buffer;
-  /** The part of `text` before the label of `data`. Absent: `data` is not the whole payload. */
+  /** The part of `text` before the label of `data`. Absent: `data` is not the whole payload, or has been read already. */
   caption?: string;
   /** The format of `data`, and its fields if `text` has no room for all. */
   format?: string;
@@ -56,7 +59,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
   // A connection that cannot be made is tried again and again.
   const lastFates = new Map<string, string>();
   const messageRow = (message: Message): Row => {
-    const { kind, from, to, data, operation, writtenNs, arrivedNs } = message;
+    const { kind, from, to, data, operation, writtenNs, sentNs, arrivedNs } = message;
     const laneOf = (host: number): string =>
       host !== clients ? (names[host] ?? '') : operation === null ? controller : clientLane(operation);
     const fate = fateText(message);
@@ -70,10 +73,10 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
       kind: isRoutine ? 'routine' : heartbeats.has(message) ? 'heartbeat' : 'message',
       lane: laneOf(from),
       to: laneOf(to),
-      text: data.length > 0 ? labelOf(data) : kind === 'SYN' ? `connects to port ${message.toPort}` : kind,
+      ...contentOf(message),
       endMs: arrivedNs === null ? null : arrivedNs / 1e6,
+      ...(sentNs > writtenNs && { leftMs: sentNs / 1e6 }),
       ...(fate !== '' && { fate }),
-      ...(data.length > 0 && { data, caption: '' }),
       ...blame(operation),
     };
   };
@@ -94,7 +97,15 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
     ...(logs?.events ?? []).flatMap(({ kind, atMs, text }): Row[] =>
       kind === 'violation'
         ? []
-        : [{ atMs, kind: 'fault', lane: null, text, ...(kind === 'crash' && { isBlamed: true }) }],
+        : [
+            {
+              atMs,
+              kind: 'fault',
+              lane: null,
+              text: withShortNames(text),
+              ...(kind === 'crash' && { isBlamed: true }),
+            },
+          ],
     ),
     ...steps((one) => [one.completeNs, `op ${one.completeIndex}: ${asked(one)} → ${describe(one)}`]),
     ...steps((one) => [
@@ -109,6 +120,16 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
         : [{ atMs, kind: 'log', lane: logs?.nodes[node] ?? '', text: `log:${line} ${text}` }],
     ),
   ].toSorted((one, other) => one.atMs - other.atMs);
+}
+
+function contentOf({
+  kind,
+  toPort,
+  data,
+  read,
+}: Message): Pick<Row, 'text' | 'data' | 'caption' | 'format' | 'fields'> {
+  if (data.length === 0) return { text: kind === 'SYN' ? `connects to port ${toPort}` : kind };
+  return read === undefined ? { text: labelOf(data), data, caption: '' } : { ...requestsOf(read), data };
 }
 
 function clientLane({ process }: Operation): string {
@@ -139,7 +160,7 @@ function nodeRows(events: readonly NodeEvent[], names: readonly string[]): reado
     const lane = names[event.host] ?? '';
     if (event.is !== 'call') return eventRow(event, lane, stacks.get(`${lane} ${event.is}`) ?? '');
     const { call, stack } = event.place;
-    const where = stackText(stack.slice(0, framesShown));
+    const where = withShortNames(stackText(stack.slice(0, framesShown)));
     stacks.set(`${lane} ${call}`, where);
     if (call === 'write' || call === 'sync') return [];
     return { atMs: event.atNs / 1e6, lane, kind: 'disk', text: visibleText(`${call} ${event.path}${where}`) };
@@ -160,7 +181,7 @@ function eventRow(event: Exclude<NodeEvent, { is: 'call' }>, lane: string, where
       ...(!event.isDone && { fate: 'did not succeed' }),
     };
   const data = Buffer.from(event.data, 'base64');
-  const caption = `write ${event.size} bytes to ${path}: `;
+  const caption = `write ${counted(event.size, 'byte')} to ${path}: `;
   return {
     atMs,
     lane,

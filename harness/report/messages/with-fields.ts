@@ -1,8 +1,11 @@
-import { visibleText } from '#foundation';
+import { printableText, visibleText } from '#foundation';
+import type { ReadWrite } from '#simulator';
 import { decodePayload, payloadBytesMax } from './formats/decode-payload.ts';
-import { textOf } from './formats/value.ts';
 import { valuesLine, valuesLines } from './formats/value-text.ts';
 import type { Row } from './timeline.ts';
+
+/** A payload in one short line, and in indented lines if that line does not have it all. */
+type ShownFields = Readonly<{ format: string; text: string; fields?: string }>;
 
 /** Two lines of the diagram. */
 const labelLength = 200;
@@ -25,7 +28,7 @@ export function withFields(rows: readonly Row[], focusMs: number): readonly Row[
     const sort = `${row.kind} ${data.length}`;
     const missed = misses.get(sort) ?? 0;
     misses.set(sort, missed + 1);
-    if (missed > triesInVain && missed % triesInVain !== 0 && textOf(data) === null) continue;
+    if (missed > triesInVain && missed % triesInVain !== 0 && printableText(data) === null) continue;
     const found = fieldsOf(data);
     if (found !== null) misses.set(sort, Number.NEGATIVE_INFINITY);
     usedBytes += Math.min(data.length, payloadBytesMax) + (found === null ? work.failureBytes : work.rowBytes);
@@ -34,8 +37,8 @@ export function withFields(rows: readonly Row[], focusMs: number): readonly Row[
   return rows.map((row) => decoded.get(row) ?? row);
 }
 
-/** The fields in one short line, and in indented lines if that line does not have them all. Null: the format is not known. */
-export function fieldsOf(data: Buffer): Readonly<{ format: string; text: string; fields?: string }> | null {
+/** Null: the format is not known. */
+export function fieldsOf(data: Buffer): ShownFields | null {
   const decoded = decodePayload(data);
   if (decoded === null) return null;
   const { format, values } = decoded;
@@ -48,6 +51,16 @@ export function fieldsOf(data: Buffer): Readonly<{ format: string; text: string;
   }
   const text = shown(valuesLine(values, labelLength), 1.2 * labelLength);
   return { format, text, fields: shown(lines.trimEnd(), fieldsLengthMax) };
+}
+
+/** The last of many requests or answers stays in the line, because it says how they have ended. */
+export function requestsOf({ protocol: format, texts }: ReadWrite): ShownFields {
+  const flat = texts.join('; ');
+  if (flat.length <= labelLength) return { format, text: visibleText(flat) };
+  const last = shown(texts.at(-1) ?? '', texts.length === 1 ? labelLength : labelLength / 3);
+  const others = texts.slice(0, -1).map((text) => `${text};`);
+  const text = `${valuesLine(others, labelLength - last.length)} ${last}`.trimStart();
+  return { format, text: visibleText(text), fields: shown(texts.join('\n'), fieldsLengthMax) };
 }
 
 function shown(text: string, length: number): string {

@@ -1,7 +1,8 @@
+import { printableText } from '#foundation';
 import { readJson } from './json.ts';
 import { readMessagePack } from './message-pack.ts';
 import { readProtocolBuffer } from './protocol-buffers.ts';
-import { hexOf, type Reading, textOf, type Value } from './value.ts';
+import { hexOf, type Reading, type Value } from './value.ts';
 
 /** `values`: the messages, and between them the bytes of their headers, except for lengths. */
 export type Decoded = Readonly<{ format: string; values: readonly Value[] }>;
@@ -17,7 +18,11 @@ const formats: readonly Format[] = [
   { name: 'JSON', prefixMax: 8, read: readJson },
   { name: 'MessagePack', prefixMax: 8, read: (data) => readMessagePack(data) },
   // Many words are valid messages, and so is the end of any message.
-  { name: 'Protocol Buffers', prefixMax: 1, read: (data) => (textOf(data) === null ? readProtocolBuffer(data) : null) },
+  {
+    name: 'Protocol Buffers',
+    prefixMax: 1,
+    read: (data) => (printableText(data) === null ? readProtocolBuffer(data) : null),
+  },
 ];
 
 /** A length that fits is evidence too. */
@@ -58,7 +63,7 @@ const gaps = [0, 1, 2, 4];
 /** The messages in some bytes of a stream. Null unless all bytes are messages of one format, or their short headers and trailers. */
 export function decodeStream(data: Buffer): Decoded | null {
   const whole = afterPrefix(data, 0);
-  if (whole !== null || textOf(data) !== null) return whole;
+  if (whole !== null || printableText(data) !== null) return whole;
   for (const gap of gaps) {
     const framed = inFrames(data, gap);
     if (framed !== null) return framed;

@@ -1,4 +1,5 @@
-import { depthMax, fieldName, type Reading, textOf, unlessMalformed, type Value } from './value.ts';
+import { printableText } from '#foundation';
+import { depthMax, fieldName, type Reading, unlessMalformed, type Value } from './value.ts';
 
 /** It also matches a string without an end, so that no text takes more than one pass. */
 const string = String.raw`"(?:[^"\\]|\\.)*"?`;
@@ -7,7 +8,7 @@ const scalars = new RegExp(String.raw`${string}|-?\d[\d.eE+-]*`, 'gs');
 
 /** Objects or arrays, one after the other. Null: the bytes are something else. */
 export function readJson(data: Buffer): Reading | null {
-  const values = /^[[{]/.test(data.toString('latin1', 0, 1)) ? jsonValues(textOf(data) ?? '', 0) : null;
+  const values = /^[[{]/.test(data.toString('latin1', 0, 1)) ? jsonValues(printableText(data) ?? '', 0) : null;
   return values === null ? null : { values, evidence: data.length > 3 ? 3 : 0 };
 }
 

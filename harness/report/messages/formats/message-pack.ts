@@ -1,7 +1,8 @@
 import { isDate } from 'node:util/types';
 import { type DecoderOptions, decodeMulti, ExtData } from '@msgpack/msgpack';
+import { printableText } from '#foundation';
 import { textValue } from './json.ts';
-import { depthMax, fieldName, hexOf, type Reading, textOf, unlessMalformed, type Value } from './value.ts';
+import { depthMax, fieldName, hexOf, type Reading, unlessMalformed, type Value } from './value.ts';
 
 const longArrayMarks = [0xdc, 0xdd];
 
@@ -18,7 +19,7 @@ export function readMessagePack(data: Buffer, depth = 0): Reading | null {
     if (level > depthMax) throw new RangeError('too deep');
     if (item instanceof Uint8Array) {
       const bytes = Buffer.from(item.buffer, item.byteOffset, item.length);
-      const text = textOf(bytes);
+      const text = printableText(bytes);
       countLetters(text ?? '');
       return text === null ? innerValue(bytes, level + 1) : textValue(text, level);
     }

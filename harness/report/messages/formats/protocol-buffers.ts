@@ -1,6 +1,7 @@
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
+import { printableText } from '#foundation';
 import { textValue } from './json.ts';
-import { depthMax, type Entry, hexOf, type Reading, textOf, unlessMalformed, type Value } from './value.ts';
+import { depthMax, type Entry, hexOf, type Reading, unlessMalformed, type Value } from './value.ts';
 
 /** The highest number whose tag has two bytes. */
 const fieldNumberMax = 2047;
@@ -56,7 +57,7 @@ function readField(
 
 /** The wire format does not say whether bytes are a string, a message or packed numbers. */
 function readBytes(bytes: Buffer, depth: number): Reading {
-  const text = textOf(bytes);
+  const text = printableText(bytes);
   const inner = text === null || text.startsWith('\n') ? readProtocolBuffer(bytes, depth) : null;
   if (inner !== null && inner.evidence >= (bytes.length > 2 && bytes.length <= 16 ? 1.5 : 1)) return inner;
   const value: Value = text === null ? hexOf(bytes) : textValue(text, depth);

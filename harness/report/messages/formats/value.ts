@@ -1,5 +1,3 @@
-import { isUtf8 } from 'node:buffer';
-
 /** A decoded value: a scalar as it is printed, or a map or list. The entries of a list have no name. */
 export type Value = string | Readonly<{ isList: boolean; entries: readonly Entry[] }>;
 
@@ -13,12 +11,6 @@ export type Reading = Readonly<{ values: readonly Value[]; evidence: number }>;
 
 /** Deeper values are not decoded. */
 export const depthMax = 32;
-
-/** Null: the bytes are no text. */
-export function textOf(data: Buffer): string | null {
-  const text = isUtf8(data) ? data.toString() : null;
-  return text === null || /[^\P{Cc}\t\n\r]/u.test(text) ? null : text;
-}
 
 /** The name of a field has quotes only if it needs them. */
 export function fieldName(name: string): string {
