@@ -14,11 +14,32 @@ test('twins part where a node first differs, and only lines of a kind that the o
     [log(1, 'started'), message(3), log(4, 'term 8')],
     10,
   );
-  expect([twins.partedMs, twins.shared.map(({ text }) => text)]).toEqual([4, ['started', 'kill n2', 'append']]);
+  expect([twins.partedMs, twins.shared.map(({ text }) => text)]).toEqual([4, ['started', 'append']]);
   expect(twins.failing.map(({ text, isOwn }) => [text, isOwn])).toEqual([
+    ['kill n2', undefined],
     ['term 7', undefined],
     ['log is cut', true],
   ]);
+});
+
+test.each<[string, Partial<Row>, Partial<Row>]>([
+  ['finds its socket closed', { endMs: 600, fate: 'held, its socket was closed' }, { endMs: 600, fate: 'held' }],
+  ['never arrives', { endMs: null, fate: 'held, never arrived' }, { endMs: 600, fate: 'held' }],
+])('twins part when a waiting message %s in one of them, and not when it was sent', (_what, failingEnd, passingEnd) => {
+  const busy = Array.from({ length: 500 }, (_, at) => log(at + 2, 'busy'));
+  const failing = [{ ...message(1), ...failingEnd }, ...busy, log(700, 'value is dropped')];
+  const twins = compared(failing, [{ ...message(1), ...passingEnd }, ...busy], 1000);
+  expect(twins).toMatchObject({
+    partedMs: 600,
+    failing: [{ text: 'append', fate: failingEnd.fate }, { text: 'value is dropped' }],
+    passing: [{ text: 'append', fate: 'held' }],
+  });
+  expect(twins.shared.at(-1)?.atMs).toBe(501);
+});
+
+test('twins part when a message leaves in only one of them, and not when it was written', () => {
+  const twins = compared([log(5, 'busy')], [{ ...message(1), leftMs: 600 }, log(5, 'busy')], 1000);
+  expect(twins).toMatchObject({ partedMs: 600, shared: [{ text: 'busy' }], passing: [{ text: 'append' }] });
 });
 
 test('twins that part after the operation of the violation show what follows', () => {
