@@ -42,7 +42,7 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
     for (const twin of [failingTwin, passingTwin]) expect(before(twin)).toEqual(before(original));
     expect((await call(`replay ${result}`)).stdout).toMatch(/^INVALID: the same run/);
     expect((await call(`replay ${passingTwin}`)).stdout).toMatch(/^(VALID|UNKNOWN): the same run/);
-    expect(readFileSync(`${failingTwin}/report.html`, 'utf8')).toContain('The failing run beside its passing twin');
+    expect(readFileSync(`${failingTwin}/report.html`, 'utf8')).toContain('The failing run beside a passing run');
     expect(JSON.parse(readFileSync(`${result}/found-plan.json`, 'utf8')).seed).toBe(failures[0]?.seed);
 
     const archive = join(folder, 'bug.tar.gz');

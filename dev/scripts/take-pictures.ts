@@ -15,6 +15,8 @@ type Picture = Readonly<{
   parts: string;
   /** Rules of CSS that make it compact. */
   style?: string;
+  /** Default: 900. */
+  widthPx?: number;
 }>;
 
 const root = join(import.meta.dirname, '../..');
@@ -38,8 +40,9 @@ const pictures: readonly Picture[] = [
     file: 'docs/pictures/twins.png',
     page: twins,
     parts: 'header, h2:has(+ .explained), .explained, #twins, #twins + p, .twins',
-    style:
-      '.explained :is(dt:last-of-type, dd:has(a)), .twins > .shared, .twins tr:nth-child(n + 11) { display: none }',
+    style: `.explained :is(dt:last-of-type, dd:has(a)), .twins > :is(p, details) { display: none }
+      h1 { font-size: 1.2rem } h2 { margin-top: 1rem } p { margin: 0.3rem 0; max-width: none }`,
+    widthPx: 1200,
   },
   {
     file: 'docs/pictures/diagram.png',
@@ -60,7 +63,8 @@ await using browser = await chromium.launch({
   args: ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run'],
 });
 mkdirSync(join(root, 'docs/pictures'), { recursive: true });
-for (const picture of pictures) await take(await browser.newPage({ viewport: { width: 900, height: 900 } }), picture);
+for (const picture of pictures)
+  await take(await browser.newPage({ viewport: { width: picture.widthPx ?? 900, height: 900 } }), picture);
 if (kept === undefined) rmSync(folder, { recursive: true });
 
 async function runUnless(result: string, command: string): Promise<void> {

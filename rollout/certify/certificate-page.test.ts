@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
+import { unlabelledBars } from '../../harness/report/page/testing/unlabelled-bars.ts';
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
@@ -123,4 +124,9 @@ test('each rule has its count, or the reason why it was not tested', () => {
   ];
   const page = certificatePage({ ...certificate, rules }, { verdict: 'valid', words: '', reason: '' });
   expect(page).toMatch(/1 of the 2 rules.*One rule.*7 in the simulator.*Another.*not tested.*no fast rounds/s);
+});
+
+test('every bar of the comparison has a label', () => {
+  const page = certificatePage(certificate, { verdict: 'valid', words: '', reason: '' });
+  expect(unlabelledBars(page)).toEqual([]);
 });

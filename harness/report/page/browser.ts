@@ -1,9 +1,10 @@
 /// <reference lib="dom" />
+import { laneLabels, type Scale, windowLabels } from './bar-labels.ts';
 import type { PageData } from './page-data.ts';
 import type { LogRow } from './page-logs.ts';
 
-// The script of a run's page. It draws the operations, and lets users zoom, filter and inspect them. It imports nothing, because the page
-// is one file.
+// The script of a run's page. It draws the operations, and lets users zoom, filter and inspect them. The page is one file, so it includes
+// what this one imports.
 
 const data = JSON.parse(element('data').textContent ?? '{}') as PageData;
 const { operations, functions, keys, nodes, windows, lanes, laneNames } = data;
@@ -247,16 +248,16 @@ function draw(): void {
 }
 
 function drawWindows(): void {
-  for (const { number, startMs, endMs: untilMs } of windows) {
+  for (const { startMs, endMs: untilMs } of windows) {
     const left = xOf(Math.max(startMs, fromMs));
     const right = xOf(Math.min(untilMs, toMs));
-    if (right <= left) continue;
+    if (right < left) continue;
     pen.fillStyle = colour('--band');
-    pen.fillRect(left, topPx, right - left, lanesTop() - topPx - 8);
-    pen.fillStyle = colour('--faint');
-    pen.textAlign = 'left';
-    pen.fillText(String(number), left + 2, topPx - 6);
+    pen.fillRect(left, topPx, Math.max(1, right - left), lanesTop() - topPx - 8);
   }
+  pen.fillStyle = colour('--faint');
+  pen.textAlign = 'left';
+  for (const { text, leftPx: x } of windowLabels(windows, scale())) pen.fillText(text, x, topPx - 6);
 }
 
 function drawLatencies(width: number): void {
@@ -268,6 +269,7 @@ function drawLatencies(width: number): void {
     pen.fillStyle = colour('--faint');
     pen.fillText(`${10 ** power} ms`, leftPx - 6, y + 4);
   }
+  pen.fillText('latency of each operation', width - 4, topPx + latencyPx + 14);
   const ofOutcome = [colour('--ok'), colour('--fail'), colour('--info')];
   for (const at of shown.filter(isInView)) {
     const isBlamed = operations.isBlamed[at] === 1;
@@ -299,6 +301,7 @@ function drawCounts(width: number): void {
   pen.fillStyle = colour('--faint');
   pen.textAlign = 'right';
   pen.fillText(String(most), leftPx - 6, bottom - countPx + 10);
+  pen.fillText('operations started', width - 4, bottom + 14);
 }
 
 function drawLanes(): void {
@@ -308,19 +311,24 @@ function drawLanes(): void {
     pen.fillText(node, leftPx - 6, lanesTop() + place * lanePx + 13);
   }
   pen.textAlign = 'left';
-  for (const { node, startMs, endMs: untilMs, text, isGap } of lanes) {
+  for (const { node, startMs, endMs: untilMs, isGap } of lanes) {
     const left = xOf(Math.max(startMs, fromMs));
     const right = xOf(Math.min(untilMs, toMs));
     if (right < left) continue;
     const y = lanesTop() + node * lanePx;
     pen.fillStyle = colour(node < nodes.length ? '--lane' : isGap ? '--line' : '--leader');
     pen.fillRect(left, y + 2, Math.max(1, right - left - 1), lanePx - 4);
-    const labels = node < nodes.length ? [text] : [text, text.split(isGap ? ' (' : ' ')[0] ?? '']; // a leader's label may omit details
-    const label = labels.find((each) => pen.measureText(each).width + 6 <= right - left);
-    if (label === undefined) continue;
-    pen.fillStyle = colour('--ink');
-    pen.fillText(label, left + 3, y + 13);
   }
+  pen.fillStyle = colour('--ink');
+  for (const place of laneNames.keys()) {
+    const own = lanes.filter(({ node }) => node === place);
+    for (const { text, leftPx: x } of laneLabels(own, place < nodes.length ? 'faults' : 'periods', scale()))
+      pen.fillText(text, x, lanesTop() + place * lanePx + 13);
+  }
+}
+
+function scale(): Scale {
+  return { fromMs, toMs, xOf, widthOf: (text) => pen.measureText(text).width };
 }
 
 /** A tick below a node's lane for each log line that matches the filter. */

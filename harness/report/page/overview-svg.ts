@@ -1,5 +1,6 @@
 import { type Content, drawingStyle, type Markup, markup } from '#foundation';
-import type { PageData } from './page-data.ts';
+import { estimatedWidthPx, laneLabels, type Scale, windowLabels } from './bar-labels.ts';
+import type { Lane, PageData, PageWindow } from './page-data.ts';
 
 const widthPx = 960;
 const leftPx = 64;
@@ -22,14 +23,25 @@ export function overviewSvg(data: PageData): Markup {
   const countTopPx = topPx + latencyPx + gapPx;
   const lanesTopPx = countTopPx + countPx + gapPx;
   const heightPx = lanesTopPx + laneNames.length * lanePx + gapPx;
-  const bands = windows.map(
-    ({ startMs, endMs: untilMs, number, text }) =>
-      markup`<g><title>${text}</title><rect class="band" x="${x(startMs)}" y="${topPx}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanesTopPx - topPx - 8}"/><text class="faint" x="${x(startMs) + 2}" y="${topPx - 6}">${number}</text></g>`,
+  const scale: Scale = { fromMs: 0, toMs: endMs, xOf: x, widthOf: estimatedWidthPx };
+  const span = ({ startMs, endMs: untilMs }: Lane | PageWindow): Markup =>
+    markup`x="${x(startMs)}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}"`;
+  const band = (window: PageWindow): Markup =>
+    markup`<rect class="band" ${span(window)} y="${topPx}" height="${lanesTopPx - topPx - 8}"><title>${window.text}</title></rect>`;
+  const bands = windowLabels(windows, scale).map(
+    ({ text, leftPx: textPx, bars }) =>
+      markup`<g>${bars.map(band)}<text class="faint" x="${round(textPx)}" y="${topPx - 6}">${text}</text></g>`,
   );
-  const laneBars = lanes.map(
-    ({ node, startMs, endMs: untilMs, text, isGap }) =>
-      markup`<rect class="${node < nodes.length ? 'lane' : isGap ? 'gap' : 'faint'}" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${laneNames[node] ?? ''}: ${text}</title></rect>`,
-  );
+  const laneBars = laneNames.map((name, place) => {
+    const [y, isOfNode] = [lanesTopPx + place * lanePx, place < nodes.length];
+    const bar = (lane: Lane): Markup =>
+      markup`<rect class="${isOfNode ? 'lane' : lane.isGap ? 'gap' : 'leader'}" ${span(lane)} y="${y + 1}" height="${lanePx - 2}"><title>${name}: ${lane.text}</title></rect>`;
+    const own = lanes.filter(({ node }) => node === place);
+    return laneLabels(own, isOfNode ? 'faults' : 'periods', scale).map(
+      ({ text, leftPx: textPx, bars }) =>
+        markup`<g>${bars.map(bar)}<text x="${round(textPx)}" y="${y + 12}">${text}</text></g>`,
+    );
+  });
   const names = laneNames.map(
     (node, place) =>
       markup`<text x="${leftPx - 6}" y="${lanesTopPx + place * lanePx + 12}" text-anchor="end">${node}</text>`,
@@ -107,10 +119,8 @@ function countBars(slices: readonly Slice[], x: (ms: number) => number, top: num
         : markup`<rect class="${['ok', 'fail', 'info'][outcome] ?? ''}" x="${x(atMs)}" y="${round(bottom)}" width="${width}" height="${height}"/>`;
     });
   });
-  return [
-    ...bars,
-    markup`<text class="faint" x="${widthPx - rightPx}" y="${top + countPx + 14}" text-anchor="end">operations started: ok blue, fail grey, unknown orange</text>`,
-  ];
+  return markup`<g>${bars}<text class="faint" x="${leftPx - 6}" y="${top + 10}" text-anchor="end">${most}</text>
+<text class="faint" x="${widthPx - rightPx}" y="${top + countPx + 14}" text-anchor="end">operations started: ok blue, fail grey, unknown orange</text></g>`;
 }
 
 function timeAxis(endMs: number, x: (ms: number) => number, y: number): Content {

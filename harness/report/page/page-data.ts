@@ -2,7 +2,7 @@ import { type Op, type Operation, pairOps } from '#checker';
 import { visibleText } from '#foundation';
 import type { WindowFault } from '#interfaces';
 import { describeFault } from '#nemesis';
-import { faultWindows } from '../../judge/fault-windows.ts';
+import { faultWindows, partsOfWindow } from '../../judge/fault-windows.ts';
 import type { WindowFacts } from '../../judge/run-facts.ts';
 import type { LeaderSpan } from '../../run/leader-spans.ts';
 import { windowStartMs } from '../window-start.ts';
@@ -44,8 +44,15 @@ export type PageData = Readonly<{
 /** One fault window. */
 export type PageWindow = Readonly<{ number: number; text: string; outcome: string; startMs: number; endMs: number }>;
 
-/** `isGap`: the leader is not known in this time. */
-export type Lane = Readonly<{ node: number; startMs: number; endMs: number; text: string; isGap?: true }>;
+/** `fault`: its kind, and the number of its window; absent in the lane of the leader. `isGap`: the leader is not known in this time. */
+export type Lane = Readonly<{
+  node: number;
+  startMs: number;
+  endMs: number;
+  text: string;
+  fault?: Readonly<{ kind: string; number: number }>;
+  isGap?: true;
+}>;
 
 const textMax = 120;
 const outcomes = ['ok', 'fail', 'info'] as const;
@@ -98,9 +105,16 @@ export function pageData(
     })),
     laneNames: leaders.length === 0 ? nodes : [...nodes, 'leader'],
     lanes: [
-      ...faultWindows(ops).flatMap(({ kind, fault, injectedNs, startNs, endNs }) => {
+      ...faultWindows(ops).flatMap(({ number, kind, fault, injectedNs, startNs, endNs }) => {
         const startMs = windowStartMs({ kind, startMs: ms(startNs), injectedMs: ms(injectedNs) });
-        return fault === null ? [] : lanesOf(fault, nodes).map((lane) => ({ ...lane, startMs, endMs: ms(endNs) }));
+        return partsOfWindow({ fault }).flatMap((part) =>
+          lanesOf(part, nodes).map((lane) => ({
+            ...lane,
+            startMs,
+            endMs: ms(endNs),
+            fault: { kind: part.kind, number },
+          })),
+        );
       }),
       ...leaderLane(leaders, runMs).map((span) => ({ ...span, node: nodes.length })),
     ],

@@ -7,6 +7,7 @@ import { readRun } from '#systems';
 import { simulatedRun } from '../../../cli/testing/simulated-run.ts';
 import { writeReport } from '../write-report.ts';
 import { findBrowser } from './testing/find-browser.ts';
+import { unlabelledBars } from './testing/unlabelled-bars.ts';
 
 describe('the page of a run', { tags: ['chromium'] }, () => {
   let browser: Browser;
@@ -83,6 +84,23 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     expect(verdict).toBe('invalid');
     expect(await page.locator('svg.timeline, svg .timeline').count()).toBeGreaterThan(0);
     expect(await page.locator('#rows tr.blamed').count()).toBeGreaterThanOrEqual(2);
+    expect(unlabelledBars(await page.locator('svg.timeline').first().innerHTML())).toEqual([]);
+  });
+
+  test('names the faults in its chart, also if their bars are too narrow for a word', async () => {
+    await page.setViewportSize({ width: 400, height: 800 });
+    await page.addInitScript(`
+      window.written = [];
+      CanvasRenderingContext2D.prototype.fillText = (text) => window.written.push(text);`);
+    await openRun('register', { timeLimit: '10', nemesis: 'pause', nemesisInterval: '0.3' });
+    const written = await page.evaluate<readonly string[]>('window.written');
+    expect(written).toEqual(
+      expect.arrayContaining([
+        expect.stringMatching(/^pause/),
+        expect.stringMatching(/^(?:faults? )?1(?:$|[–:])/),
+        'operations started',
+      ]),
+    );
   });
 
   test('of broken transactions draws the cycle', async () => {

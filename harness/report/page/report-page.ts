@@ -12,6 +12,7 @@ import {
   moduleUrl,
   styleOf,
   trusted,
+  withShortNames,
 } from '#foundation';
 import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
@@ -27,11 +28,12 @@ import { sceneTitle } from '../scene/scene-story.ts';
 import { sceneFigure } from '../scene/scene-svg.ts';
 import { findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
-import { buildsSection, twinsSection } from './explained-section.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
+import { buildsSection, twinsSection } from './side-by-side.ts';
 import { violationContext } from './violation-context.ts';
+import { wholeSentence } from './whole-sentence.ts';
 
 export type ReportPageParts = Readonly<{
   judgement: Judgement;
@@ -68,18 +70,19 @@ export function reportPage(parts: ReportPageParts): string {
   const style = styleOf(
     'run',
     ...(messages === null ? [] : ['run-messages' as const]),
-    ...(explained === null && builds === null ? [] : ['explained' as const]),
+    ...(explained === null && twins === null && builds === null ? [] : ['explained' as const]),
   );
   const inShort = [
     ...(verdict === 'invalid' ? violationContext(facts) : []),
     ...(explained === null ? cause.faults : []),
   ];
   return htmlPage({ title, style }, [
-    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${cause.sentence}</h1>
+    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${withShortNames(cause.sentence)}</h1>${wholeSentence(cause.sentence)}
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
-<p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
+<p class="command"><span>Reproduce:</span><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
     builds !== null && buildsSection(builds),
     explained !== null && [markup`<h2>What the experiments show</h2>`, explained],
+    twins !== null && twinsSection(twins),
     cause.scene !== undefined && sceneSection(cause.scene, explained !== null),
     inShort.length > 0 && foldedSection('In short', inShort, inShortShown),
     cause.crashes.length > 0 && listSection('Crashes', cause.crashes),
@@ -87,7 +90,6 @@ export function reportPage(parts: ReportPageParts): string {
     cause.errors.length > 0 && listSection('The servers said', cause.errors),
     logs !== null && markup`<p><a href="#logs">Logs of the nodes</a></p>`,
     explanation !== null && violationSection(explanation),
-    twins !== null && twinsSection(twins),
     messages !== null && messagesSection(messages),
     findingSections(judgement, cause),
     systemTable(facts.system.violation),
@@ -229,9 +231,15 @@ function browserScript(name: 'chart' | 'logs' | 'messages'): string {
     logs: moduleUrl('harness/report/page/log-browser.ts'),
     messages: moduleUrl('harness/report/page/message-browser.ts'),
   }[name];
-  const source = readFileSync(url, 'utf8');
-  // The package ships JavaScript, and runs on Node versions that lack this function.
-  const script = url.pathname.endsWith('.ts') ? module.stripTypeScriptTypes(source) : source;
+  // The package ships bundles of JavaScript, and runs on Node versions that cannot strip types.
+  const script = url.pathname.endsWith('.ts') ? unbundledScript(url) : readFileSync(url, 'utf8');
   scripts.set(name, script);
   return script;
+}
+
+/** A source without its types, and with each file that it imports in place of the import. */
+function unbundledScript(url: URL): string {
+  return module
+    .stripTypeScriptTypes(readFileSync(url, 'utf8'))
+    .replaceAll(/^import \{.*\} from '(.*)';$/gm, (_, path: string) => unbundledScript(new URL(path, url)));
 }

@@ -1,0 +1,7 @@
+import { type Content, markup, withShortNames } from '#foundation';
+
+/** For a heading that has short names: the sentence with its whole names, folded. Null: the heading has lost nothing. */
+export function wholeSentence(sentence: string): Content {
+  if (withShortNames(sentence) === sentence) return null;
+  return markup`<details><summary class="faint">With whole names</summary><p>${sentence}</p></details>`;
+}
