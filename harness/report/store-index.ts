@@ -142,10 +142,10 @@ document.getElementById('search').addEventListener('input', ({ target }) => {
 function jobsSection(jobs: readonly IndexedJob[]): Content {
   const rows = jobs.map(({ kind, startedAt, page, what, verdict, word, sentence, findings }) => {
     const found = findings.map((one) => (one.page === null ? one.sentence : pageLink(one.page, one.sentence)));
-    const name = `${kind} of ${startedAt.replace('T', ' ').slice(0, 16)} UTC`;
+    const name = `${kind === 'night' ? 'nightly run' : kind} of ${startedAt.replace('T', ' ').slice(0, 16)} UTC`;
     const link = markup`<a href="${page}">${name}</a>`;
     return htmlRow([markup`<strong>${word.toUpperCase()}</strong>`, link, what, [sentence, htmlList(found)]], verdict);
   });
   const table = htmlTable(['Verdict', 'Page', 'What', 'Result'], rows);
-  return jobs.length > 0 && markup`<h2>Hunts and nights</h2><div class="scroll wide">${table}</div>`;
+  return jobs.length > 0 && markup`<h2>Hunts and nightly runs</h2><div class="scroll wide">${table}</div>`;
 }

@@ -1,5 +1,6 @@
 import { chromium } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
+import { withShortNames } from '#foundation';
 import { findBrowser } from '../../../report/page/testing/find-browser.ts';
 import { huntPage } from './hunt-page.ts';
 import { longHunt } from './testing/long-hunt.ts';
@@ -20,7 +21,7 @@ test('names of functions and log lines stay text, and an old page says that the 
   const running = { leftMs: 1000, suspected: [markupText], updatedAt: new Date(0) };
   await page.setContent(huntPage(longHunt(10_000, markupText), '/store/hunts/1', running));
   expect(await page.locator('img, i').count()).toBe(0);
-  expect(await page.locator('h1').innerText()).toBe(`INVALID ${markupText}`);
+  expect(await page.locator('h1').innerText()).toBe(`INVALID ${withShortNames(markupText)}`);
   expect(await page.locator('.finding').count()).toBe(20);
   await page.locator('#running', { hasText: 'may have been killed' }).waitFor();
 });

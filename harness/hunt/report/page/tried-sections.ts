@@ -20,6 +20,15 @@ export function pairsSection({ pairs }: MemoryReport): Content {
 <div class="scroll">${htmlTable(['', ...families], rows)}</div>`;
 }
 
+export function requestsSection({ exchanges = [] }: MemoryReport): Content {
+  if (exchanges.length === 0) return null;
+  const rows = exchanges.map(({ caller, callee, words, count, strikes }) =>
+    htmlRow([`${caller} → ${callee}`, words === '' ? 'other requests' : markup`<code>${words}</code>`, count, strikes]),
+  );
+  const head = ['Roles', 'Request', 'Times sent', 'Faults just after its answer'];
+  return markup`<h2>Requests between roles</h2><div class="scroll">${htmlTable(head, rows)}</div>`;
+}
+
 export function placesSection({ places }: MemoryReport): Content {
   if (places.length === 0) return null;
   const strikesOf = ({ strikes }: (typeof places)[number]): readonly string[] =>
@@ -33,18 +42,21 @@ export function placesSection({ places }: MemoryReport): Content {
       .slice(0, placesShownMax)
       .map((place) => htmlRow([markup`<code>${place.text}</code>`, place.count, strikesOf(place).join(', ')]));
     const more = some.length > placesShownMax && markup`<p class="faint">hunt.json has the others.</p>`;
-    const head = ['Place, the rarest first', 'Times reached', 'Faults there'];
+    const head = ['Injection point, the rarest first', 'Times reached', 'Faults there'];
     return some.length > 0 && markup`<details><summary>${heading}</summary>${htmlTable(head, rows)}${more}</details>`;
   };
-  return markup`<h2>Places in the program</h2>
-<p class="faint">Faults wait at calls to the disk, at functions that rarely run, and at rare log lines.</p>
-<div class="wide">${table(struck, `${counted(struck.length, 'place')} struck`)}${table(missed, `${counted(missed.length, 'call')} to the disk never struck`)}</div>`;
+  return markup`<h2>Injection points</h2>
+<p class="faint">A fault can wait until the program reaches a call to the disk, a function that rarely runs, or a rare log line.</p>
+<div class="wide">${table(struck, `${counted(struck.length, 'injection point')} that a fault has hit`)}${table(missed, `${counted(missed.length, 'call')} to the disk that no fault has hit`)}</div>`;
 }
 
 export function codeSection({ programs, lcov }: CoverageReport): Content {
   return [
-    markup`<h2>What never ran</h2>`,
-    programs.map((program) => [markup`<p>${coverageHead(program)}.</p>`, 'parts' in program && partsTable(program)]),
+    markup`<h2>Code coverage</h2>`,
+    programs.map((program) => [
+      markup`<p>${coverageHead(program)}.${'unit' in program && program.unit !== 'line' && ' Build it with debug information to see lines.'}</p>`,
+      'parts' in program && partsTable(program),
+    ]),
     lcov !== null && markup`<p class="faint">All lines, for genhtml or an editor: <code>${lcov}</code></p>`,
   ];
 }
@@ -52,7 +64,8 @@ export function codeSection({ programs, lcov }: CoverageReport): Content {
 function partsTable({ parts, neverRan, unit }: CoveredProgram): Content {
   const functionsOf = (part: string | null): readonly string[] =>
     neverRan.filter((one) => one.part === part).map(({ name, size }) => `${name} (${counted(size, unit)})`);
-  if (parts.length === 0) return htmlList(functionsOf(null));
+  if (parts.length === 0)
+    return neverRan.length > 0 && markup`<p>The largest functions that never ran:</p>${htmlList(functionsOf(null))}`;
   const rows = parts.map((part) =>
     htmlRow([
       `${part.name}${part.isDependency ? ' (dependency)' : ''}`,
