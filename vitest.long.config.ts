@@ -1,5 +1,4 @@
 import type { ViteUserConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { commonSettings } from './dev/scripts/vitest-settings.ts';
 
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
@@ -7,17 +6,19 @@ const computing = [
   '**/*.sim',
   'checker/**/*',
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
-  'cli/{antithesis,ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,restarted-roles,role-members,stacks}',
+  'cli/{antithesis,ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,one-screen,restarted-roles,role-members,stacks}',
   'cli/quorum/simulated-paxos',
   'cli/systems/new',
   'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
+  'definitions/roles/role-runs',
+  'dev/bench/bugs/bugs-benchmark',
   'dev/scripts/*',
   'harness/coverage/go-lines',
   'harness/environments/compose/read-project',
-  'harness/environments/simulated/{crashes-and-limits,native-comparison,system-calls}',
+  'harness/environments/simulated/{crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/{report,hunt/report}/page/*',
   'harness/run/data-bugs',
@@ -31,6 +32,7 @@ const waiting = [
   'cli/search/{hunt-system,stored-plan}',
   'cli/systems/check',
   'cluster-node/specification/check-records',
+  'definitions/nodes/named-processes',
   'definitions/yaml/{prepare-field,program-client}',
   'harness/environments/compose/external-cluster',
   'harness/environments/docker/{own-image,reach-containers,revival,relay/relayed-links}',
@@ -48,24 +50,12 @@ const paced = [
   'harness/injectors/clock/{clocks-in-containers,patched-clocks}',
 ].map((name) => `${name}.long.test.ts`);
 
-/** They take over a minute, so they begin first, and do not leave a core idle at the end. */
-const slowest =
-  /cli\/(?:disk-bugs|documented-steps|maelstrom|search\/(?:crossed-checks|declared-checks|excuses|explained|failed-scenes|stored-plan)|simulated-programs)\./;
-
-class SlowestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (slowest.test(moduleId) ? 0 : 1);
-    return (await super.sort(files)).toSorted((one, other) => rank(one) - rank(other));
-  }
-}
-
 const together = [...computing, ...waiting, ...clusters];
 
 /** Tests that take minutes: `npm run test:long`. While some files wait for real nodes, others compute. The rest runs afterwards. */
 const config: ViteUserConfig = {
   test: {
     ...commonSettings,
-    sequence: { sequencer: SlowestFirst },
     projects: [
       { extends: true, test: { name: 'together', include: together, maxWorkers: 4 } },
       { extends: true, test: { name: 'paced', include: paced, maxWorkers: 2, sequence: { groupOrder: 1 } } },

@@ -17,7 +17,8 @@ let root = '';
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'ballotproof-reporter-'));
-  symlinkSync(join(projectRoot, 'node_modules'), join(root, 'node_modules'));
+  mkdirSync(join(root, 'node_modules'));
+  symlinkSync(join(projectRoot, 'node_modules/vitest'), join(root, 'node_modules/vitest'));
 });
 
 afterEach(() => rmSync(root, { recursive: true, force: true }));

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import type { TestTagDefinition } from 'vitest/config';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import { recordTime } from './test-times.ts';
 
 /** The result of a test run. `failed` includes files that could not be loaded and errors outside of tests. */
 export type TestCounts = Readonly<{ passed: number; failed: number; skipped: number }>;
@@ -16,10 +17,20 @@ const allowedSkips: readonly RegExp[] = [
 const slowFilesMax = 10;
 
 /**
- * Lists the slowest files and what skipped tests need. Closes a run with the line `N passed, N failed` (`, N skipped` if any), after
- * everything else. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a caller that prints more.
+ * Records the time of each file, and lists the slowest files and what skipped tests need. Closes a run with the line `N passed, N failed`
+ * (`, N skipped` if any), after everything else. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a
+ * caller that prints more.
  */
 export default class ClosingLineReporter implements Reporter {
+  onTestModuleEnd(module: TestModule): void {
+    const { root, testNamePattern } = module.project.vitest.config;
+    // `PAGES` selects a part of the acceptance case `manual`.
+    const isWhole = testNamePattern === undefined && process.env['PAGES'] === undefined;
+    if (!isWhole || module.state() !== 'passed') return;
+    const { collectDuration, duration } = module.diagnostic();
+    recordTime(root, module.relativeModuleId, (collectDuration + duration) / 1000);
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
     if (modules.length > 1) printSlowest(modules);
     printRemedies(modules);

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname, join } from 'node:path';
 import type { TestTagDefinition, TestUserConfig } from 'vitest/config';
+import { SlowestFirst } from './slowest-first.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -29,6 +30,7 @@ export const commonSettings: TestUserConfig = {
   root,
   exclude: ['**/node_modules/**', 'store/**', 'dist/**'],
   reporters: ['default', './dev/scripts/closing-line-reporter.ts'],
+  sequence: { sequencer: SlowestFirst },
   // Threads start no faster here, and only a process may take signals.
   pool: 'forks',
   // Node imports the sources itself, from its cache. Vite would transform each file again, and calls between modules would be slower.
