@@ -1,10 +1,8 @@
 import { test } from 'vitest';
 import { type QuorumSystem, systemText } from '#quorums';
 import { expectTightEvents } from './testing/expect-tight-events.ts';
-import { slowVariants } from './testing/slow-variants.ts';
 
 const systems: readonly QuorumSystem[] = [
-  ...slowVariants({ kind: 'cardinality', nodes: 10, phase1: 8, classic: 3, fast: 7 }),
   { kind: 'cardinality', nodes: 9, phase1: 8, classic: 5, fast: 6 },
   { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 },
   { kind: 'weighted', nodes: ['n1', 'n2', 'n3'], weights: [2, 1, 1], phase1: 3, classic: 2, fast: 3 },

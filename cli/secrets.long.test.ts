@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { callBallotproof } from './testing/call-ballotproof.ts';
-import { slowVariants } from './testing/slow-variants.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
 const token = 'x7/Qp+z 9&"k$Lm=v?4Tt~w';
@@ -21,7 +20,7 @@ const nodes = {
   },
 };
 
-for (const environment of ['process', ...slowVariants('docker')] as const) {
+for (const environment of ['process', 'docker'] as const) {
   const keys = nodes[environment];
   test(`a crashing node leaves no part of a secret: ${environment}`, {
     tags: environment === 'docker' ? ['docker'] : ['python3'],

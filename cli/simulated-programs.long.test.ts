@@ -7,7 +7,6 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fileTextOrNull } from '#foundation';
 import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
-import { slowVariants } from './testing/slow-variants.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
@@ -139,13 +138,13 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     expectRefusal(folder, ended, '\\S*sh on n1 spins: .* starts processes in a loop');
   });
 
-  test.each(slowVariants('client.py'))('the client program %s, which dials out, gets one line', async (client) => {
+  test('a client program that dials out gets one line', async () => {
     const folder = newFolder();
     const { port, connections } = await outsidePort();
     const definition = {
       process: server(folder, 'mark start 0'),
       startSeconds: 1,
-      client: `${python()} -S ${join(examples, client)} {address} ${port} {port}`,
+      client: `${python()} -S ${join(examples, 'client.py')} {address} ${port} {port}`,
     };
     const ended = await simulateDefined(folder, definition, `${calm} 4`).ended;
     expectCause(ended, `the client program python\\S* ${outside.replace('PORT', String(port))}`);
@@ -167,11 +166,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   });
 
   test.each([
-    ...slowVariants<[string, string, string]>([
-      'leased-kv',
-      '--nemesis clock:bump@n1,clock:back@n2 --nemesis-interval 3 --time-limit 12',
-      'clock=monotonic',
-    ]),
+    ['leased-kv', '--nemesis clock:bump@n1,clock:back@n2 --nemesis-interval 3 --time-limit 12', 'clock=monotonic'],
     ['renaming-kv', '--nemesis crash:rename+power --nemesis-interval 3 --time-limit 9', 'order=sync-first'],
   ])('the example %s is convicted, and its corrected version is valid', async (name, faults, correction) => {
     const verdictOf = async (options: string): Promise<unknown> => {

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { RunResults } from '#cli';
-import { slowVariants } from '../cli/testing/slow-variants.ts';
 import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
 
 const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
@@ -11,7 +10,7 @@ const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 /** Each system keeps its guarantees with these settings and faults. */
 const systems = [
   { system: 'etcd', options: 'register', faults: 'partition,kill' },
-  ...slowVariants({ system: 'etcd', options: 'ranges,leases', faults: 'partition,kill' }),
+  { system: 'etcd', options: 'ranges,leases', faults: 'partition,kill' },
   // A primary that is cut off serves reads of writes that it then loses.
   { system: 'redis', options: 'set --set appendonly=yes --set wait=2', faults: 'kill' },
   {
@@ -19,7 +18,7 @@ const systems = [
     options: 'register --set sync=write --set deletes=yes',
     faults: 'partition,kill',
   },
-  ...slowVariants({ system: 'nats', options: 'set --set deletes=yes', faults: 'partition,kill,purge' }),
+  { system: 'nats', options: 'set --set deletes=yes', faults: 'partition,kill,purge' },
 ];
 
 async function validRun({ system, options, faults }: (typeof systems)[number]): Promise<RunResults> {
@@ -35,7 +34,7 @@ async function validRun({ system, options, faults }: (typeof systems)[number]): 
 }
 
 for (const each of systems)
-  test(`simulated ${each.system} is valid under faults, and repeats with the same hash`, {
+  test(`simulated ${each.system} is valid with ${each.options.split(' ')[0]} under faults, and repeats with the same hash`, {
     tags: ['simulator', each.system],
   }, async () => {
     const { facts } = await validRun(each);

@@ -6,7 +6,6 @@ import { readHistory } from '#checker';
 import { shellQuoted } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
 import type { HuntedSystem } from '../../harness/hunt/report/hunt-report.ts';
-import { slowVariants } from '../testing/slow-variants.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 
@@ -65,23 +64,19 @@ test('a hunt without options finds a stale read in a dense run, which repeats', 
   expect(readPlan(runFiles(join(store, 'latest'))).when).toBe('any');
 });
 
-test.for(slowVariants('five'))(
-  'a hunt keeps three nodes if %s do not start',
-  { tags: ['simulator', 'python3'] },
-  async () => {
-    const { store, call } = inNewStore();
-    const file = join(store, 'three.yaml');
-    const command = `test {number} -le 3 && exec python3 ${shellQuoted(join(examples, 'my-kv/server.py'))} {node} {port} {nodes} {data}`;
-    const lines = [
-      `process: ${JSON.stringify(command)}`,
-      'register: { read: "GET /kv/{key}", write: "PUT /kv/{key} {value}" }',
-    ];
-    writeFileSync(file, lines.join('\n'));
-    const options =
-      '--environment sim --when any --nemesis partition --nemesis-interval 0.1 --rate 10 --seed 1 --seeds 3 --workers 1 --json';
-    const { stdout, stderr } = await call('hunt', '--system', file, ...options.split(' '));
-    expect(stderr).toContain('5 nodes do not start, so the hunt keeps 3: three: n4 exited with status 1');
-    const { unknown } = JSON.parse(stdout) as HuntedSystem;
-    expect(JSON.stringify(unknown)).not.toContain('n4');
-  },
-);
+test('a hunt keeps three nodes if five do not start', { tags: ['simulator', 'python3'] }, async () => {
+  const { store, call } = inNewStore();
+  const file = join(store, 'three.yaml');
+  const command = `test {number} -le 3 && exec python3 ${shellQuoted(join(examples, 'my-kv/server.py'))} {node} {port} {nodes} {data}`;
+  const lines = [
+    `process: ${JSON.stringify(command)}`,
+    'register: { read: "GET /kv/{key}", write: "PUT /kv/{key} {value}" }',
+  ];
+  writeFileSync(file, lines.join('\n'));
+  const options =
+    '--environment sim --when any --nemesis partition --nemesis-interval 0.1 --rate 10 --seed 1 --seeds 3 --workers 1 --json';
+  const { stdout, stderr } = await call('hunt', '--system', file, ...options.split(' '));
+  expect(stderr).toContain('5 nodes do not start, so the hunt keeps 3: three: n4 exited with status 1');
+  const { unknown } = JSON.parse(stdout) as HuntedSystem;
+  expect(JSON.stringify(unknown)).not.toContain('n4');
+});

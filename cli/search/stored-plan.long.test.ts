@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
-import { slowVariants } from '../testing/slow-variants.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 function inNewStore() {
@@ -37,25 +36,17 @@ test('a simulated run of bank shrinks to a plan without faults, and the printed 
   expect(again.status).toBe(1);
 });
 
-test.each(slowVariants('processes'))(
-  'a run of bank on %s is shrunk as a plan, and the printed command runs it again',
-  async () => {
-    const { latest, call } = inNewStore();
-    // A plan with a fault has a warm-up, and its shrunk plans keep it. Without one, the first election may take the whole of a short run.
-    const faults = '--nemesis pause --nemesis-interval 2 --time-limit 2';
-    const options = `--environment process --mutant no-rollback --nodes 1 --concurrency 1 ${faults} --seed 1`;
-    expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
-    const { status, stdout } = await call('shrink', latest, '--tries', '1');
-    expect([status, stdout]).toEqual([1, expect.stringContaining('no fault is needed')]);
-    const again = await call(
-      'replay',
-      /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '',
-      '--tries',
-      '1',
-    );
-    expect([again.status, again.stdout]).toEqual([1, expect.stringContaining('failed 1 of 1 time, in the same way')]);
-  },
-);
+test('a run of bank on processes is shrunk as a plan, and the printed command runs it again', async () => {
+  const { latest, call } = inNewStore();
+  // A plan with a fault has a warm-up, and its shrunk plans keep it. Without one, the first election may take the whole of a short run.
+  const faults = '--nemesis pause --nemesis-interval 2 --time-limit 2';
+  const options = `--environment process --mutant no-rollback --nodes 1 --concurrency 1 ${faults} --seed 1`;
+  expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
+  const { status, stdout } = await call('shrink', latest, '--tries', '1');
+  expect([status, stdout]).toEqual([1, expect.stringContaining('no fault is needed')]);
+  const again = await call('replay', /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '', '--tries', '1');
+  expect([again.status, again.stdout]).toEqual([1, expect.stringContaining('failed 1 of 1 time, in the same way')]);
+});
 
 test('the replay of a defined system fails again, and no longer after a fix', async () => {
   const { store, latest, call } = inNewStore();

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fileTextOrNull } from '#foundation';
-import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
 
@@ -27,7 +26,7 @@ async function run(agent: string, options: string, before = ''): Promise<Ended &
   return { ...ended, log: fileTextOrNull(join(folder.path, 'latest/nodes/n1/node.log')) ?? '' };
 }
 
-for (const environment of ['sim', ...slowVariants('process')]) {
+for (const environment of ['sim', 'process']) {
   describe(`a named process on ${environment}`, {
     tags: environment === 'sim' ? ['simulator', 'python3'] : ['python3'],
   }, () => {

@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
 
@@ -104,7 +103,7 @@ describe('a system of two programs', { tags: ['simulator', 'python3'] }, () => {
     });
     for (const faults of [
       'kill@db:leader+stop@lock:leader',
-      ...slowVariants('kill,stop@lock:leader --when any --nemesis-interval 0.3 --time-limit 10'),
+      'kill,stop@lock:leader --when any --nemesis-interval 0.3 --time-limit 10',
     ]) {
       expect(await run('led.yaml', text, `register --nemesis ${faults}`)).toMatch(/^UNKNOWN: the role db never worked/);
       const summary = readFileSync(stored('summary.txt'), 'utf8');

@@ -1,8 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folder, owned, startRun, store, useComposeRuns } from '../../cli/testing/compose-runs.ts';
+import { DockerEnvironment } from '../../harness/environments/docker/docker-environment.ts';
 import { engineOrThrow, unlessRefused } from '../../harness/environments/docker/engine.ts';
+import { ensureNodeImage } from '../../harness/environments/docker/node-image.ts';
+import { contractServer, nodeContract, secretName } from '../../harness/environments/testing/node-contract.ts';
 
 describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
   useComposeRuns();
@@ -19,5 +22,19 @@ describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
     expect(status, stdout + stderr).toBe(0);
     expect(Object.keys(images)).toEqual(['one', 'three', 'two']);
     expect(await owned()).toEqual([]);
+  });
+});
+
+describe('with Compose', { tags: ['docker', 'compose'] }, () => {
+  nodeContract('services', new DockerEnvironment(), async (project) => {
+    const service = {
+      image: await ensureNodeImage(await engineOrThrow()),
+      entrypoint: ['node', '/server.mjs', '8080', '/tmp/starts'],
+      environment: [secretName],
+      volumes: ['./server.mjs:/server.mjs:ro'],
+    };
+    copyFileSync(contractServer, join(project, 'server.mjs'));
+    writeFileSync(join(project, 'compose.yaml'), JSON.stringify({ services: { n1: service, n2: service } }));
+    return { yaml: { compose: 'compose.yaml', port: 8080 }, module: "compose: 'compose.yaml'" };
   });
 });
