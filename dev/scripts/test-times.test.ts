@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { committedTimes, recordTime, renewTimes } from './test-times.ts';
 
 const vitest = join(import.meta.dirname, '../../node_modules/vitest');
-const config = `import Reporter from '${import.meta.dirname}/closing-line-reporter.ts';
-import { SlowestFirst } from '${import.meta.dirname}/slowest-first.ts';
+const config = `const { default: Reporter } = await import(${JSON.stringify(join(import.meta.dirname, 'closing-line-reporter.ts'))});
+const { SlowestFirst } = await import(${JSON.stringify(join(import.meta.dirname, 'slowest-first.ts'))});
 export default { test: { maxWorkers: 1, isolate: false, reporters: [new Reporter()], sequence: { sequencer: SlowestFirst } } };`;
 
 test('a run starts with the unknown and the slowest files, and the renewal takes the times of those that passed', async () => {
