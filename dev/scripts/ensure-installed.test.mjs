@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { whyNotInstalled } from './ensure-installed.mjs';
+import { canBuildOn, linkRuntime, whyNotInstalled } from './ensure-installed.mjs';
 
 const runtimePath = `node_modules/node-${process.platform}-${process.arch}`;
 const wanted = {
@@ -18,6 +18,19 @@ beforeEach(() => {
 });
 
 afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+test('a checkout is installed only on a Node for which npm installs the bundler', () => {
+  const versions = ['18.20.0', '20.18.3', '20.19.0', '21.7.0', '22.11.0', '22.12.0', '24.0.0'];
+  expect(versions.filter(canBuildOn)).toEqual(['20.19.0', '22.12.0', '24.0.0']);
+});
+
+test('the link to the Node of the checkout is restored', () => {
+  for (const folder of ['node_modules/.bin', `${runtimePath}/bin`]) mkdirSync(join(root, folder), { recursive: true });
+  writeFileSync(join(root, runtimePath, 'bin/node'), 'Node 24');
+  linkRuntime(root);
+  linkRuntime(root);
+  expect(readFileSync(join(root, 'node_modules/.bin/node'), 'utf8')).toBe('Node 24');
+});
 
 test('a checkout without node_modules is not installed', () => {
   expect(whyNotInstalled(root)).toBe('node_modules is missing');
