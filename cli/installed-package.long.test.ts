@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { expectNpmInstall, installMs, usePackage } from './testing/installed-package.ts';
 
-// The acceptance case `package-managers` has pnpm, Yarn, a git URL and Vitest 4, and `oldest-vitest` has Vitest 3.0.
+// The acceptance cases `package-managers` and `node-versions` have pnpm, Yarn, a git URL, Vitest 3 and other versions of Node.
 
 usePackage();
 

@@ -12,7 +12,6 @@ afterEach(() => {
   rmSync(store, { recursive: true, force: true });
 });
 
-// The acceptance case `negative-controls-docker` does this in containers.
 test('processes that serve reads from local state are caught, and the key and nodes are named', async () => {
   const asked = ['--reads', 'local', '--nemesis', 'partition', '--nodes', '5', '--seed', '3'];
   const times = ['--time-limit', '15', '--nemesis-interval', '5'];

@@ -20,7 +20,7 @@ function staged(fault: string, windows: number): string {
   return `run register --nemesis quorum:${fault} ${timing} --rate 10 --concurrency 4n --op-timeout 2`;
 }
 
-// The acceptance case `rules` has more wrong rules, with `quorum certify`.
+// `npm run bench -- rules` has more wrong rules, with `quorum certify`.
 describe('the fast example in the simulator', { tags: ['simulator', 'python3'] }, () => {
   test.each([
     ['contested-classic', 'pick the commonest value', 'olderInMajority'],

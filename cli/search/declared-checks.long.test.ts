@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest';
 import { declaredChecks, expectStatus } from '../testing/declared-checks.ts';
 
-// The acceptance case `declared-checks` has all rows, and the controls. No sample is refused, so a refusal would show a wrong definition.
+// The acceptance case `declared-checks` has the other keys, and the correct stores. No sample is refused, so a refusal would show a wrong definition.
 const samples = Object.entries(declaredChecks).flatMap(([name, { sample }]) =>
   sample === undefined ? [] : [[name, sample] as const],
 );

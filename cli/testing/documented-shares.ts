@@ -1,56 +1,35 @@
 import { manual } from './documented-definitions.ts';
 import { documentedSteps, type Script, type Step } from './documented-steps.ts';
 
-/**
- * Each page is in one share, so that CI runs no command twice. The long tests run `tutorial`, `first` and `cheap`. Each other share is the
- * acceptance case `manual-SHARE`, and has to fit the time that `dev/acceptance/rota.ts` gives it. `roles` is too slow for that, and runs weekly.
- */
-export type Share =
-  | 'tutorial'
-  | 'first'
-  | 'cheap'
-  | 'programs'
-  | 'containers'
-  | 'processes'
-  | 'faults'
-  | 'paxos'
-  | 'races'
-  | 'roles'
-  | 'others';
+/** Each page is in one share, so that no command runs twice. The acceptance case `manual` runs `acceptance`, and the long tests run the others. */
+export type Share = 'tutorial' | 'first' | 'cheap' | 'acceptance';
 
 const listedPages: Readonly<Record<string, Share>> = {
   'docs/tutorial.md': 'tutorial',
   'README.md': 'first',
   'docs/your-own-system.md': 'first',
-  'docs/faults.md': 'faults',
-  'docs/watches.md': 'faults',
-  'docs/races.md': 'races',
-  'docs/roles.md': 'roles',
   'docs/paxos/hunting.md': 'cheap',
   'docs/paxos/replay.md': 'cheap',
-  'docs/paxos/tutorial.md': 'paxos',
 };
 
 /** These start no node, and end within about a second. */
 const cheapCommand =
   /^(?!np[mx] |docker )|^npx ballotproof (?:check|explore|findings|list|quorum (?:check|compare|list)|systems new)\b| --help/;
 
-/** The pages of a share (default: of all) that have a command to run. */
-export function pagesOf(share?: Share): readonly string[] {
+/** The pages of a share that have a command to run. */
+export function pagesOf(share: Share): readonly string[] {
   return [...manual.keys()].filter((page) => {
     if (page.startsWith('docs/contributing/')) return false;
     const scripts = stepsToRun(page).filter((step) => step.kind === 'script');
-    return scripts.length > 0 && (share === undefined || shareOf(page, scripts) === share);
+    return scripts.length > 0 && shareOf(page, scripts) === share;
   });
 }
 
 function shareOf(page: string, scripts: readonly Script[]): Share {
   const listed = listedPages[page];
   if (listed !== undefined) return listed;
-  if (scripts.every(({ commands }) => commands.every(({ command }) => cheapCommand.test(command)))) return 'cheap';
-  if (scripts.some(({ definition }) => /^client: /m.test(definition?.text ?? ''))) return 'programs';
-  if (scripts.some(needsDocker)) return 'containers';
-  return scripts.some(({ definition }) => definition !== null) ? 'processes' : 'others';
+  const isCheap = scripts.every(({ commands }) => commands.every(({ command }) => cheapCommand.test(command)));
+  return isCheap ? 'cheap' : 'acceptance';
 }
 
 export function needsDocker({ commands, definition }: Script): boolean {

@@ -64,12 +64,6 @@ async function expectSimulation(project: string): Promise<void> {
   expect(await run('npx', [...args, '--environment', 'process'], project)).toMatch(/^VALID/);
 }
 
-export async function expectGitInstall(): Promise<void> {
-  const project = newProject('npm-git');
-  await installWithoutWarning(`git+file://${projectRoot}`, project);
-  await expectMainJob('npx', [], project);
-}
-
 export async function expectPnpmInstall(): Promise<void> {
   const project = newProject('pnpm');
   const pnpm = await installedManager('pnpm@12.29.0', 'pnpm');

@@ -1,16 +1,17 @@
-import { cells } from '../../cli/testing/crossed-checks.ts';
+import { expect, test } from 'vitest';
+import { cells, samples } from '../../cli/testing/crossed-checks.ts';
 import { expectCell } from '../../cli/testing/expect-cell.ts';
-import { isShort, test } from './testing/acceptance-test.ts';
 
-/** The long test has only cells of `run`. */
-const ofShortForm = [
+// The long test has a cell of `run` for each workload and each key. Here each key gets a hunt, and `retest` gets both verdicts.
+
+const names = [
+  ...samples.filter(({ isBroken }) => isBroken).map(({ name }) => name.replace(/^run /, 'hunt ')),
   'hunt counter (module) with actions: correct',
-  'hunt counter (module) with digest: wrong-digest',
   'hunt log (yaml) with promisesRecovery: refuses-send',
   'retest register (yaml) with actions: correct',
+  'retest counter (module) with digest: wrong-digest',
 ];
 
-const wanted = new RegExp(process.env['CELLS'] ?? '');
-
-for (const cell of cells.filter(({ name }) => (isShort ? ofShortForm.includes(name) : wanted.test(name))))
-  test(cell.name, () => expectCell(cell));
+test.for(names)('%s', { tags: ['simulator', 'python3'] }, (name) =>
+  expectCell(cells.find((cell) => cell.name === name) ?? expect.unreachable('there is no such cell')),
+);

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import type { Printout } from '../../cli/testing/documented-renewal.ts';
 import { expectSample, renewSamples } from '../../cli/testing/documented-samples.ts';
 import { documentedSteps } from '../../cli/testing/documented-steps.ts';
-import { observe, longTest as test } from './testing/acceptance-test.ts';
+import { observe, test } from './testing/acceptance-test.ts';
 import { projectDirectory } from './testing/shell.ts';
 
 const page = 'docs/dqlite-story.md';

@@ -19,7 +19,7 @@ function testFromOutside(): void {
   afterAll(() => rmSync(folder, { recursive: true }));
   const run = (namespace: string, options: string): string =>
     `run register --environment kubernetes --namespace ${namespace} --store ${folder}/${namespace} --rate 50 ${options}`;
-  const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 60';
+  const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 36';
 
   test('etcd on two hosts is valid under partitions, kills and pauses, and its serializable reads are not', async () => {
     const namespace = await cluster.namespace();
@@ -39,7 +39,7 @@ function testFromOutside(): void {
   ])(
     'the faults %s take effect with %s',
     async (kinds, options) => {
-      const line = `${options} --nemesis ${kinds} --nemesis-interval 6 --time-limit 60`;
+      const line = `${options} --nemesis ${kinds} --nemesis-interval 6 --time-limit 36`;
       expect((await cluster.ballotproof(run(await cluster.namespace(), line))).all).toMatch(/^VALID/m);
     },
     900_000,

@@ -1,137 +1,120 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
-import { execa } from 'execa';
+import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { errorMessage } from '#foundation';
-import { caseFile, caseNamed, caseNames } from './case-files.ts';
-import { turnOf } from './rota.ts';
-import { isPart, scheduledTurns } from './schedule.ts';
-import { endProcessGroup } from './testing/end-process-group.ts';
+import { type Case, cases, casesNamed } from './cases.ts';
+import { type Counts, runCase } from './run-case.ts';
+import { plannedSeconds, runCases } from './schedule.ts';
 import { projectDirectory } from './testing/shell.ts';
 
-// `npm run acceptance`: runs acceptance cases by name with vitest. Exit status: 0 all passed, 1 some failed or none ran,
-// 254 wrong usage.
+// `npm run acceptance`: runs acceptance cases by name. Exit status: 0 all passed, 1 some failed or none ran, 254 wrong usage.
 
-const usage = `Usage: npm run acceptance -- [NAME…] [--short] [--part K/N] | --rota
-  NAME      case to run (default: all of them)
-  --short   short runs; tests without a short form are skipped
-  --part    only every Nth test of a case, beginning with the Kth
-  --turns   print the turns of the weekly rota as JSON
-  --rota    short runs of the few cases that CI runs for this commit
-  --list    list the tests of the cases, and run none
-Example: npm run acceptance -- counterexamples`;
+const usage = `Usage: npm run acceptance -- [NAME…] [--except NAME] [--list]
+  NAME           a case, or the first words of several, such as kubernetes (default: all cases)
+  --except NAME  leave these cases out; may be repeated
+  --list         list the cases with their kinds and seconds, and run none
+Example: npm run acceptance -- races roles`;
 
-const config = ['--config', 'vitest.acceptance.config.ts'];
+const options = {
+  except: { type: 'string', multiple: true },
+  list: { type: 'boolean' },
+  help: { type: 'boolean' },
+} as const;
+
+const nameWidth = Math.max(...cases.map(({ name }) => name.length));
+const lastLinesMax = 20;
 
 process.exitCode = await main(process.argv.slice(2));
 
-async function main(argv: string[]): Promise<number> {
-  const flag = { type: 'boolean' } as const;
-  const options = {
-    short: flag,
-    part: { type: 'string', default: '1/1' } as const,
-    turns: flag,
-    rota: flag,
-    list: flag,
-    help: flag,
-  };
+async function main(args: string[]): Promise<number> {
   let asked: ReturnType<typeof parseArgs<{ options: typeof options; allowPositionals: true }>>;
   try {
-    asked = parseArgs({ args: argv, options, allowPositionals: true });
+    asked = parseArgs({ args, options, allowPositionals: true });
   } catch (error) {
-    return refuse(errorMessage(error));
+    return refuse(`${errorMessage(error).split(/\.\s/)[0]}. See "npm run acceptance -- --help".`);
   }
   const { values, positionals } = asked;
   if (values.help) {
-    process.stdout.write(`${usage}\n\nCases: ${caseNames().join(', ')}\n`);
+    console.log(usage);
     return 0;
   }
-  if (values.turns) {
-    process.stdout.write(`${JSON.stringify(scheduledTurns())}\n`);
-    return 0;
+  const { except = [] } = values;
+  const unknown = [...positionals, ...except].find((words) => casesNamed(words).length === 0);
+  if (unknown !== undefined) {
+    const advice = `"npm run acceptance -- --list" lists the cases. If it was removed, "git log dev/acceptance" names the tests that replace it`;
+    return refuse(`there is no case "${unknown}". ${advice}.`);
   }
-  if (!isPart(values.part)) return refuse(`--part "${values.part}" names no part; write 2/8 for the second of eight.`);
-  if (values.rota && !values.list)
-    return positionals.length === 0 ? runTurn() : refuse('--rota selects the cases itself; give no names.');
-  const unknown = positionals.find((name) => caseNamed(name) === null);
-  if (unknown !== undefined) return refuse(`there is no case "${unknown}"; there are ${caseNames().join(', ')}.`);
-  const names = [...new Set(positionals.map((name) => caseNamed(name) ?? name))];
-  for (const number of positionals.filter((name) => !names.includes(name))) {
-    process.stderr.write(`${number} is the case ${caseNamed(number)}\n`);
-  }
-  return values.list ? list(names) : run(names, values.short === true, values.part);
+  const named = new Set(positionals.length === 0 ? cases : positionals.flatMap(casesNamed));
+  const chosen = [...named].filter((one) => !except.flatMap(casesNamed).includes(one));
+  if (chosen.length === 0) return refuse('--except leaves no case.');
+  return values.list ? list(chosen) : run(chosen);
 }
 
 function refuse(reason: string): number {
-  process.stderr.write(`${reason}\n`);
+  console.error(reason);
   return 254;
 }
 
-/** Prints one line per test, with the name of its case first. */
-async function list(names: readonly string[]): Promise<number> {
-  // Many cases declare their tests in a loop or through a function, so Vitest has to load the files.
-  const args = ['list', ...config, ...names.map(caseFile), '--no-staticParse', '--no-isolate', '--json'];
-  const listed = await execa('vitest', args, { cwd: projectDirectory, preferLocal: true });
-  const tests = JSON.parse(listed.stdout) as readonly Readonly<{ name: string; file: string }>[];
-  const width = Math.max(...caseNames().map((name) => name.length));
-  for (const name of caseNames()) {
-    for (const test of tests.filter(({ file }) => file.endsWith(caseFile(name)))) {
-      process.stdout.write(`${name.padEnd(width)}  ${test.name}\n`);
-    }
+function list(chosen: readonly Case[]): number {
+  for (const { name, kind, seconds, subject } of chosen) {
+    console.log(`${name.padEnd(nameWidth)}  ${kind.padEnd(9)}  ${String(seconds).padStart(4)} s  ${subject}`);
   }
+  console.log(`Planned time: ${minutes(plannedSeconds(chosen))}.`);
   return 0;
 }
 
-/** Outside a git checkout, the turn is that of the first case. */
-async function runTurn(): Promise<number> {
-  const head = await execa('git', ['rev-parse', 'HEAD'], { cwd: projectDirectory, reject: false });
-  const names = turnOf(head.failed ? '0' : head.stdout);
-  process.stdout.write(`The turn of this commit: npm run acceptance -- --short ${names.join(' ')}\n`);
-  return run(names, true);
-}
-
-async function run(names: readonly string[], isShort: boolean, part = '1/1'): Promise<number> {
+async function run(chosen: readonly Case[]): Promise<number> {
   mkdirSync(join(projectDirectory, 'store'), { recursive: true });
   const directory = mkdtempSync(join(projectDirectory, 'store', 'acceptance-'));
-  const countsFile = join(directory, 'counts.json');
-  const vitest = execa('vitest', ['run', ...config, ...names.map(caseFile)], {
-    cwd: projectDirectory,
-    preferLocal: true,
-    stdio: 'inherit',
-    reject: false,
-    env: {
-      ACCEPTANCE_DIRECTORY: directory,
-      ACCEPTANCE_SHORT: String(isShort),
-      ACCEPTANCE_PART: part,
-      BALLOTPROOF_TEST_COUNTS: countsFile,
-    },
-  });
-  // An interrupt kills the vitest workers before they can stop their programs, so this process stops them.
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => vitest.kill(signal));
-  const { exitCode = 1 } = await vitest;
-  await endPrograms(join(directory, 'running'));
+  const interrupt = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interrupt.abort());
+  console.log(`Planned time: ${minutes(plannedSeconds(chosen))}. Files: ${directory}`);
 
-  const { passed, failed, skipped } = readCounts(countsFile, exitCode);
-  if (failed === 0) rmSync(directory, { recursive: true, force: true });
-  else process.stdout.write(`The files of the runs are kept in ${directory}.\n`);
-  process.stdout.write(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}\n`);
-  return failed === 0 && passed > 0 ? 0 : 1;
+  const results = new Map<Case, Counts>();
+  const runAndReport = async (one: Case): Promise<void> => {
+    const log = chosen.length === 1 ? null : join(directory, `${one.name}.log`);
+    const startMs = performance.now();
+    report('started', one, `planned ${one.seconds} s`);
+    const counts = await runCase(one, { directory: join(directory, one.name), log }, interrupt.signal);
+    results.set(one, counts);
+    const outcome = counts.failed > 0 ? 'FAILED' : counts.skipped > 0 ? 'SKIPPED' : 'passed';
+    const seconds = Math.round((performance.now() - startMs) / 1000);
+    report(outcome, one, `${seconds} s (planned ${one.seconds} s): ${countsText([counts])}`);
+    if (outcome !== 'passed' && log !== null) console.log(`${troubleIn(log)}\nLog: ${log}\n`);
+  };
+  await runCases(chosen, runAndReport, interrupt.signal);
+
+  const failed = chosen.filter((one) => (results.get(one)?.failed ?? 0) > 0);
+  const unstarted = chosen.filter((one) => !results.has(one));
+  const isComplete = failed.length + unstarted.length === 0;
+  console.log(`\nDone in ${minutes(process.uptime())}. Files: ${directory}`);
+  if (failed.length > 0) console.log(`Failed: ${namesOf(failed)}`);
+  if (unstarted.length > 0) console.log(`Not started: ${namesOf(unstarted)}`);
+  if (!isComplete) console.log(`Reproduce: npm run acceptance -- ${namesOf([...failed, ...unstarted])}`);
+  console.log(countsText([...results.values()]));
+  return isComplete && [...results.values()].some(({ passed }) => passed > 0) ? 0 : 1;
 }
 
-/** Stops the programs that tests left running. The directory has one file for each. */
-async function endPrograms(runningDirectory: string): Promise<void> {
-  mkdirSync(runningDirectory, { recursive: true });
-  await Promise.all(readdirSync(runningDirectory).map((pid) => endProcessGroup(Number(pid))));
+function report(event: string, { name }: Case, details: string): void {
+  console.log(`${minutes(process.uptime()).padStart(7)}  ${event.padEnd(7)}  ${name.padEnd(nameWidth)}  ${details}`);
 }
 
-type Counts = Readonly<{ passed: number; failed: number; skipped: number }>;
+/** The report of Vitest about the failed tests, or else the end of the log, which says what skipped tests need. */
+function troubleIn(log: string): string {
+  const lines = stripVTControlCharacters(readFileSync(log, 'utf8')).trimEnd().split('\n');
+  const first = lines.findIndex((line) => /^⎯+ (?:Failed|Unhandled)/.test(line));
+  return lines.slice(first === -1 ? -lastLinesMax : first).join('\n');
+}
 
-/** An interrupted vitest writes no counts, which is treated as a failure. */
-function readCounts(countsFile: string, exitCode: number): Counts {
-  try {
-    const counts = JSON.parse(readFileSync(countsFile, 'utf8')) as Counts;
-    return exitCode !== 0 && counts.failed === 0 ? { ...counts, failed: 1 } : counts;
-  } catch {
-    return { passed: 0, failed: 1, skipped: 0 };
-  }
+function countsText(all: readonly Counts[]): string {
+  const total = (key: keyof Counts): number => all.reduce((sum, counts) => sum + counts[key], 0);
+  return `${total('passed')} passed, ${total('failed')} failed${total('skipped') > 0 ? `, ${total('skipped')} skipped` : ''}`;
+}
+
+function namesOf(some: readonly Case[]): string {
+  return some.map(({ name }) => name).join(' ');
+}
+
+function minutes(seconds: number): string {
+  return `${Math.round(seconds / 60)} min`;
 }

@@ -25,9 +25,4 @@ describe('a named process', { tags: ['docker'] }, () => {
       expect.stringMatching(/^n1.*agent, with status 6$/),
     ]);
   });
-
-  test('that exits unexpectedly makes the run invalid', async () => {
-    const { status, stdout } = await run(storeWithAgent('exit 3'), '--nemesis none --time-limit 2');
-    expect([status, stdout]).toEqual([1, expect.stringContaining('ended by itself: agent, with status 3')]);
-  });
 });

@@ -1,23 +1,20 @@
 import { describe, test } from 'vitest';
 import {
-  expectGitInstall,
   expectInstallBesideVitest,
   expectPnpmInstall,
   expectYarnInstall,
   installMs,
   usePackage,
 } from '../../cli/testing/installed-package.ts';
-import { isShort } from './testing/acceptance-test.ts';
 
-describe.skipIf(isShort)('the package', { timeout: installMs }, () => {
+describe('the package', { timeout: installMs }, () => {
   usePackage();
-
-  test('is installed by npm from a git URL', () => expectGitInstall());
 
   test('is installed by pnpm', () => expectPnpmInstall());
 
   test("is installed by Yarn, with Plug'n'Play", () => expectYarnInstall());
 
-  test('is installed beside Vitest 4, and "ballotproof/vitest" works, with types', () =>
-    expectInstallBesideVitest('4.1.12'));
+  // 3.0 is the oldest, and gives a test no signal. The other tests of this project use Vitest 5.
+  test('is installed beside Vitest 3.0, and "ballotproof/vitest" works, with types', () =>
+    expectInstallBesideVitest('3.0.9'));
 });

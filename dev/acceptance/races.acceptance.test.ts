@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { longTest as test } from './testing/acceptance-test.ts';
+import { test } from './testing/acceptance-test.ts';
 import { type ProgramResult, projectDirectory, type Shell } from './testing/shell.ts';
 
 /** Builds the example, and simulates it with this command. */

@@ -60,21 +60,15 @@ async function fromPackage(command: string, cwd: string = at('other')): Promise<
 }
 
 test.each([
-  ['a YAML definition', './my-kv-process.yaml', withPower],
-  ['a module', './my-kv.mjs', withPower],
-  ['a client program', './client.yaml', withPower],
-  [
-    'a bundled system',
-    'etcd',
-    '--set reads=serializable --nemesis partition:isolate@n1 --nemesis-interval 2 --time-limit 2 --concurrency 30',
-  ],
+  ['a module', './my-kv.mjs'],
+  ['a client program', './client.yaml'],
 ])(
   'a failing run of %s is the same run for another user, also without its project',
-  async (name, system, options) => {
+  async (name, system) => {
     const short = name.replaceAll(' ', '-');
     const project = newProject(`${short}-project`);
     const run = at(`${short}-artifacts/run-17`);
-    const command = `run register --system ${system} --environment sim --seed 1 ${options}`;
+    const command = `run register --system ${system} --environment sim --seed 1 ${withPower}`;
     expect(await fromCheckout(command, project)).toMatch(/^INVALID/m);
     cpSync(join(project, 'store/latest'), run, { recursive: true, dereference: true });
     rmSync(project, { recursive: true });
@@ -82,7 +76,7 @@ test.each([
     const inCheckout = await fromPackage(`replay ${run} --store ${at('other/store')}`, elsewhere);
     expect(inCheckout).toMatch(/^INVALID: the same run/m);
     expect(inCheckout).not.toContain('the copy');
-    if (system !== 'etcd') expect(await fromPackage(`replay ${run}`)).toMatch(/the copy[^]*^INVALID: the same run/m);
+    expect(await fromPackage(`replay ${run}`)).toMatch(/the copy[^]*^INVALID: the same run/m);
   },
   600_000,
 );

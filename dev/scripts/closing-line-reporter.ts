@@ -85,8 +85,6 @@ function outcomeOf(test: TestCase): keyof TestCounts {
   const { state } = test.result();
   if (state === 'passed' || state === 'failed') return state;
   const name = `${test.module.relativeModuleId} > ${test.fullName}`;
-  // `--short` and `--part` leave out acceptance tests that this machine could run.
-  if (test.project.name === 'acceptance' && missingNeeds(test).length === 0) return 'skipped';
   if (process.env['BALLOTPROOF_SKIPS'] !== 'fail' || allowedSkips.some((allowed) => allowed.test(name)))
     return 'skipped';
   console.log(` FAIL  ${name}: skipped. With BALLOTPROOF_SKIPS=fail, every test has to run.`);

@@ -1,5 +1,12 @@
-import { test } from 'vitest';
-import { expectContradiction } from './testing/expect-contradiction.ts';
+import { expect, test } from 'vitest';
+import { mixAnswers } from './testing/broken-clients.ts';
+import { sabotagedRun } from './testing/sabotaged-run.ts';
 
-// The acceptance case `sabotaged-processes` has more. sabotaged-harness.long.test.ts has all of them, in the simulator.
-test('real nodes contradict a harness that mixes up answers', () => expectContradiction('answers are mixed up'));
+// sabotaged-harness.long.test.ts has all kinds of sabotage, in the simulator.
+test('real nodes contradict a harness that mixes up answers', async () => {
+  const faults = { nemesis: 'partition:halves,kill', nemesisInterval: '5' };
+  const asked = { environment: 'process', seed: '1', nodes: '3', timeLimit: '16', ...faults };
+  const { judgement } = await sabotagedRun('register', asked, { connect: mixAnswers() });
+  expect(judgement.verdict).toBe('unknown');
+  expect(judgement.facts.contradictions.join('\n')).toContain('with an answer that no node gave');
+});

@@ -24,14 +24,6 @@ export const wrongRules: Readonly<Record<'fast-paxos' | 'cas-paxos', Readonly<Re
   },
 };
 
-/** At SIGTERM, a node of an example with a leader writes a record that it cannot read. Of the tests of `quorum certify`, only the hunt stops nodes cleanly. */
-export const unreadableAfterStop: Patch = [
-  'replica = Replica()\n',
-  `replica = Replica()
-import signal
-signal.signal(signal.SIGTERM, lambda *_: (os.write(replica.journal.fileno(), b'{"stopped": true}\\n'), os._exit(0)))\n`,
-];
-
 /** Copies an example to `folder`, and returns the path of its definition. */
 export function patchedExample(name: PaxosExample, folder: string, patch?: Patch): string {
   for (const file of [name, `${name}.yaml`]) cpSync(join(examples, file), join(folder, file), { recursive: true });

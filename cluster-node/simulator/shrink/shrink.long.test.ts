@@ -4,8 +4,7 @@ import { simulate } from '../hunt/simulate.ts';
 import { convicting, shrunk } from './testing/shrunk.ts';
 
 describe('shrinking', () => {
-  // The acceptance case `shrunk-failures` also has mutant 8, which takes the longest.
-  const typical = [...mutants.values()].filter(({ number }) => [2, 16, 18, 20].includes(number));
+  const typical = [...mutants.values()].filter(({ number }) => [2, 8, 16, 18, 20].includes(number));
 
   test.each(typical)('reduces mutant $number, $name, to a few operations, faults and messages', async (mutant) => {
     const scenario = convicting(mutant, 200);

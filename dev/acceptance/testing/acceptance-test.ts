@@ -3,9 +3,6 @@ import { basename, join } from 'node:path';
 import { test as base, type TestAPI } from 'vitest';
 import { Shell } from './shell.ts';
 
-/** Short runs: `npm run acceptance -- --short`, or `--rota`. */
-export const isShort: boolean = process.env['ACCEPTANCE_SHORT'] === 'true';
-
 /** Declares an acceptance test. `shell` starts programs as a user would, in a separate directory for each test. */
 export const test: TestAPI<{ shell: Shell }> = base.extend<{ shell: Shell }>({
   shell: async ({ signal, task }, use) => {
@@ -18,9 +15,6 @@ export const test: TestAPI<{ shell: Shell }> = base.extend<{ shell: Shell }>({
     await use(shell);
   },
 });
-
-/** For a test that has no short form: short runs skip it. */
-export const longTest: ReturnType<typeof test.skipIf> = test.skipIf(isShort);
 
 /** Prints an observation that does not affect the test result. */
 export function observe(observation: string): void {

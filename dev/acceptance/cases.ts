@@ -1,0 +1,60 @@
+/**
+ * How a case uses the machine.
+ *
+ * - `computing`: it only simulates or computes, so it keeps a core busy and bears any neighbour.
+ * - `waiting`: its real nodes mostly wait. They bear one neighbour, but no busy machine.
+ * - `alone`: it needs both cores, or changes something that other cases use.
+ */
+export type CaseKind = 'computing' | 'waiting' | 'alone';
+
+/** The tests of a case are in `NAME.acceptance.test.ts`. `seconds`: its duration on a machine with two cores. */
+export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; subject: string }>;
+
+/** The whole suite has to fit into this time. */
+export const suiteSecondsMax: number = 2 * 3600;
+
+const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, subject: string])[] = [
+  ['arm64', 'computing', 450, 'simulations on an emulated arm64 machine'],
+  ['built-in-node-docker', 'waiting', 120, 'the built-in node in containers'],
+  ['compose-endings', 'waiting', 100, 'Compose runs that do not start, are interrupted or are killed'],
+  ['compose-features', 'waiting', 130, 'a larger Compose project, and the contract of its nodes'],
+  ['crossed-checks', 'computing', 160, 'each key that judges something, in a hunt and in a retest'],
+  ['declared-checks', 'computing', 100, 'each declared check, with a correct store and with one that hides its bug'],
+  ['dqlite-story', 'computing', 300, 'the page about dqlite, from the hunt to the patch'],
+  ['endless-loops', 'waiting', 110, 'nodes, clients and supervisors that never end'],
+  ['findings-docker', 'waiting', 900, 'the track record: the bugs that need Docker'],
+  ['findings-simulated', 'computing', 1000, 'the track record: the simulated bugs; and Patroni'],
+  ['findings-weak-settings', 'waiting', 650, 'a weak setting of each bundled database that no other test starts'],
+  ['fresh-machine', 'alone', 720, '"npm start" and "npm test" in a bare Debian 12'],
+  ['fuzzers', 'computing', 20, 'the two programs of "npm run fuzz"'],
+  ['kubernetes-guest', 'alone', 450, 'rights, security levels and leftovers in a real cluster'],
+  ['kubernetes-nodes', 'alone', 600, 'nodes in the pods of a real cluster'],
+  ['kubernetes-workers', 'alone', 650, 'hunts and nightly runs on the workers of a real cluster'],
+  ['manual', 'waiting', 800, 'the pages of the manual that the long tests leave out'],
+  ['moved-from-a-mac', 'alone', 120, 'simulations of a command that believes that it runs on macOS'],
+  ['moved-simulations', 'computing', 180, 'simulations that move into a privileged container'],
+  ['named-processes', 'waiting', 50, 'exits of named processes in containers'],
+  ['node-versions', 'waiting', 150, 'the package on the oldest and the newest Node'],
+  ['package-managers', 'waiting', 110, 'the package with pnpm, Yarn and the oldest Vitest'],
+  ['paxos-searches', 'computing', 220, 'random and exhaustive searches of the built-in node'],
+  ['races', 'computing', 150, 'hunts for races between threads'],
+  ['roles', 'waiting', 170, 'roles as processes, in Docker and from a Compose file'],
+  ['rollout', 'computing', 450, 'whole certificates of safe quorums'],
+  ['struck-places', 'computing', 40, 'shrinking and retesting a finding at an injection point'],
+  ['travelling-runs', 'computing', 70, 'failing runs that another user repeats with the package'],
+  ['unrepeatable-runs', 'computing', 10, 'a hunt of a system whose runs do not repeat'],
+  ['upgraded-images', 'waiting', 70, 'the fault "upgrade" in Docker'],
+];
+
+/** All acceptance cases. */
+export const cases: readonly Case[] = rows.map(([name, kind, seconds, subject]) => ({ name, kind, seconds, subject }));
+
+/** The case with this name, or those whose names begin with these words: `kubernetes` names three. */
+export function casesNamed(words: string): readonly Case[] {
+  return cases.filter(({ name }) => `${name}-`.startsWith(`${words}-`));
+}
+
+/** Relative to the project's directory. */
+export function caseFile({ name }: Case): string {
+  return `dev/acceptance/${name}.acceptance.test.ts`;
+}

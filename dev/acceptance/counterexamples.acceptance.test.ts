@@ -1,5 +1,0 @@
-import { test } from './testing/acceptance-test.ts';
-import { expectCounterexamples } from './testing/expect-counterexamples.ts';
-
-test('on processes, five unsafe settings produce a violation every time, and safe ones are valid', ({ shell }) =>
-  expectCounterexamples(shell, 'process'));

@@ -1,5 +1,0 @@
-import { documentedRuns } from '../../cli/testing/documented-runs.ts';
-import { pagesOf } from '../../cli/testing/documented-shares.ts';
-
-// Clusters mostly wait, so that three share two cores.
-documentedRuns(pagesOf('containers'), { atOnce: 3 });

@@ -1,4 +1,0 @@
-import { documentedRuns } from '../../cli/testing/documented-runs.ts';
-import { pagesOf } from '../../cli/testing/documented-shares.ts';
-
-documentedRuns(pagesOf('faults'), { atOnce: 2 });
