@@ -28,6 +28,9 @@ const errorLinesMax = 20;
 const isGitHub = Boolean(env.GITHUB_OUTPUT || env.GITHUB_ACTIONS);
 /** GitHub reads the two streams in any order, so only standard output is sure to come while its commands are stopped. */
 const errorStream = isGitHub ? process.stdout : process.stderr;
+/** An answer wraps a long sentence, and continues it with this indent. */
+const continuedLine = /^ {14}(?=\S)/;
+
 /** The first word of the lines that are the reason for a status. A command with several results prints a line for each. */
 const reasonWords = new Map([
   [1, 'INVALID'],
@@ -120,9 +123,14 @@ function run(file, args) {
     if (output.stdout.length <= charactersMax) output.stdout += text;
   });
   // The reason may come after the part of the output that is kept.
+  let openStatus;
   createInterface({ input: child.stdout }).on('line', (line) => {
-    for (const [status, word] of reasonWords)
-      if (line.startsWith(word) && !output.firstLines.has(status)) output.firstLines.set(status, line);
+    if (openStatus !== undefined && continuedLine.test(line)) {
+      output.firstLines.set(openStatus, `${output.firstLines.get(openStatus)} ${line.trim()}`);
+      return;
+    }
+    [openStatus] = [...reasonWords].find(([status, word]) => line.startsWith(word) && !output.firstLines.has(status)) ?? [];
+    if (openStatus !== undefined) output.firstLines.set(openStatus, line);
   });
   child.stderr.setEncoding('utf8').on('data', (text) => {
     errorStream.write(text);
@@ -213,7 +221,7 @@ function annotation(ended) {
 }
 
 function reasonOf({ status, stdout, stderr, firstLines }) {
-  const [first = '', second = ''] = stdout.trim().split('\n');
+  const [first = '', second = ''] = stdout.trim().replaceAll(new RegExp(`\n${continuedLine.source}`, 'gm'), ' ').split('\n');
   if (first.startsWith('RED:')) return first; // a night, whatever its status
   if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
     return `${first}: ${second.replace(/^[\s-]+/, '')}`;

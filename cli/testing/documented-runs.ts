@@ -115,7 +115,7 @@ function missingFor(script: Script): string | null {
 
 async function expectScript(script: Script, terminal: Terminal, isRepeated: boolean): Promise<Printout> {
   let printed = '';
-  for (const { command: shown, status, ...allowances } of script.commands) {
+  for (const { command: shown, status } of script.commands) {
     const command = withOwnProjectName(shown).replaceAll(' ~', ` ${terminal.home}`);
     if (script.definition !== null && command.startsWith('npx ballotproof run ')) {
       const repeatsExactly = command.includes('--environment sim') && command.includes('--seed ');
@@ -124,7 +124,7 @@ async function expectScript(script: Script, terminal: Terminal, isRepeated: bool
     } else if (command.startsWith('cd ')) changeDirectory(command.slice('cd '.length), terminal);
     else if (command.startsWith('export ')) terminal.exports += `${command}\n`;
     else if (!runByCi.includes(command)) {
-      printed += await expectStatus({ command: await adapted(command, terminal), status, ...allowances }, terminal);
+      printed += await expectStatus({ command: await adapted(command, terminal), status }, terminal);
     }
   }
   // The names that only this test uses belong in no sample.
@@ -196,11 +196,10 @@ async function expectRun(run: ShownCommand, terminal: Terminal, isRepeated: bool
 }
 
 async function expectStatus(
-  { command, status, mayBeInvalid, timeoutMs }: ShownCommand,
+  { command, status }: ShownCommand,
   terminal: Terminal,
 ): Promise<string> {
-  const { exitCode, printed } = await shell(command, terminal, timeoutMs);
-  if (mayBeInvalid && status === 0 && exitCode === 1) return printed;
+  const { exitCode, printed } = await shell(command, terminal);
   terminal.context.expect(exitCode, `the exit status of ${command}\n${printed}`).toBe(status);
   return printed;
 }
@@ -215,13 +214,12 @@ async function localBase(): Promise<Readonly<Record<string, string>>> {
 async function shell(
   command: string,
   { cwd, exports }: Terminal,
-  timeoutMs: number = commandMs,
 ): Promise<Readonly<{ exitCode: number | undefined; printed: string }>> {
   const { exitCode, stdout } = await execa('sh', ['-c', `exec 2>&1\n${exports}exec env ${command}`], {
     cwd,
     env: { ...(await localBase()), ...gitUser, npm_config_yes: 'false', npm_config_offline: 'true' }, // npm and npx download nothing
     stdin: 'ignore',
-    timeout: timeoutMs,
+    timeout: commandMs,
     reject: false,
   });
   return { exitCode, printed: `${stdout}\n` };

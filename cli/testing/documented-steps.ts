@@ -23,8 +23,8 @@ export type Script = Readonly<{
   definition: DocumentedDefinition | null;
 }>;
 
-/** `status`: the exit status that its comment announces. `mayBeInvalid`: status 1 passes too. `timeoutMs`: its own deadline. */
-export type ShownCommand = Readonly<{ command: string; status: number; mayBeInvalid?: boolean; timeoutMs?: number }>;
+/** `status`: the exit status that its comment announces. */
+export type ShownCommand = Readonly<{ command: string; status: number }>;
 
 /** `before`: the text between the previous code block and this one. */
 export type CodeBlock = Readonly<{ line: number; language: string; code: string; before: string }>;
