@@ -1,4 +1,4 @@
-import { maskedText } from '#foundation';
+import { maskedText, withShortNames } from '#foundation';
 import { gistOfLine, isLowLevel } from '../../judge/first-error-line.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import type { Moment } from './moment.ts';
@@ -48,9 +48,10 @@ function loggedErrors({ fromMs, toMs, node }: Moment, { nodes, rows }: PageLogs)
     });
 }
 
-/** A message of a server, in one line. Its reason is often at its end, so only the middle of a very long one is left out. */
+/** A message of a server, in one line. A very long one gets short names first, and then loses its middle, because its reason is often at its end. */
 export function serverWords(text: string): string {
-  const line = text.replaceAll(/\s+/g, ' ').trim();
+  const whole = text.replaceAll(/\s+/g, ' ').trim();
+  const line = whole.length <= messageMax ? whole : withShortNames(whole);
   return line.length <= messageMax ? line : `${line.slice(0, messageMax / 2)} … ${line.slice(-messageMax / 2)}`;
 }
 
