@@ -48,9 +48,16 @@ test('optional items go first, from the end, and the screen counts them', () => 
   expect(wholeAnswer(answer)).toMatch(/step 30\n[^]*seven\n$/);
 });
 
+test('a part may show fewer items than there is room for', () => {
+  const answer = [[{ label: 'Keys', items: numbered(5, 'key'), itemsMax: 2 }]];
+  expect(oneScreen(answer)).toBe('Keys:       key 1\n            key 2 (and 3 more)\n');
+  expect(wholeAnswer(answer)).toContain('key 5');
+});
+
 test('a line shows control characters, and ends with a mark if it is cut', () => {
   expect(oneLine('a\u001b[2J\n  b')).toBe(String.raw`a\u001b[2J b`);
   expect(oneLine('one two three four', 14)).toBe('one two three…');
+  expect(oneLine('it took a good 12 ms in all', 19)).toBe('it took a good…');
   expect(oneLine('😀'.repeat(9), 8)).toBe('😀😀😀…');
 });
 

@@ -11,6 +11,8 @@ export type AnswerPart = Readonly<{
   items: readonly string[];
   /** The screen may leave out items beyond this number, and says how many. With 0 the whole part may go. Default: all items stay. */
   itemsMin?: number;
+  /** The screen shows at most this many items, even if it has room, and says how many it leaves out. */
+  itemsMax?: number;
   /** The items are commands or paths. Each gets the label, as in `Page: PATH`, and is never wrapped or cut. */
   isToCopy?: boolean;
 }>;
@@ -21,6 +23,8 @@ export type Answer = readonly (readonly AnswerPart[])[];
 /** What is left of an answer while it is made to fit. `counts`: the items that each part shows. */
 type Layout = Readonly<{ counts: ReadonlyMap<AnswerPart, number>; itemLinesMax: number; isSpaced: boolean }>;
 
+/** Words stay readable beside a row that is wide in itself, such as the diagram of a large cluster. */
+const hangingColumnsMin = 30;
 const labelWidth = 'Not tested: '.length;
 /** Only a line that continues an item has this indent, so a program can join the lines again. */
 const continued = ' '.repeat(labelWidth + 2);
@@ -28,12 +32,13 @@ const continued = ' '.repeat(labelWidth + 2);
 /**
  * The text of an answer, in 24 lines of 120 columns. If the answer is longer, it loses its optional items, beginning at the end. After
  * that it loses its empty lines, the ends of long items, and at last the items of its longest parts. Only items to copy may be wider.
+ * `freeLines`: the room to leave for lines that the command prints afterwards.
  */
-export function oneScreen(answer: Answer): string {
+export function oneScreen(answer: Answer, freeLines = 0): string {
   let lines: readonly string[] = [];
   for (const layout of tighterLayouts(answer.flat())) {
     lines = linesOf(answer, layout);
-    if (lines.length <= screenSize.lines) break;
+    if (lines.length <= screenSize.lines - freeLines) break;
   }
   return `${lines.join('\n')}\n`;
 }
@@ -54,8 +59,14 @@ export function oneLine(text: string, columns: number = screenSize.columns): str
   return wrapped('', text, { linesMax: 1, columns })[0] ?? '';
 }
 
+/** A line of a table or a list in as many lines as it needs, up to `linesMax`. They continue below the start of `text`. */
+export function hangingLines(start: string, text: string, linesMax = Number.POSITIVE_INFINITY): readonly string[] {
+  const columns = Math.max(screenSize.columns, start.length + hangingColumnsMin);
+  return wrapped(start, text, { linesMax, columns, hanging: ' '.repeat(start.length) });
+}
+
 function* tighterLayouts(parts: readonly AnswerPart[]): Generator<Layout> {
-  const counts = new Map(parts.map((part) => [part, Math.min(part.items.length, screenSize.lines)]));
+  const counts = new Map(parts.map((part) => [part, Math.min(part.items.length, part.itemsMax ?? screenSize.lines)]));
   const countOf = (part: AnswerPart): number => counts.get(part) ?? 0;
   const roomy = { counts, itemLinesMax: 3, isSpaced: true };
   yield roomy;
@@ -94,27 +105,30 @@ function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly
   });
 }
 
-type Room = Readonly<{ linesMax: number; columns: number; end?: string }>;
+type Room = Readonly<{ linesMax: number; columns: number; end?: string; hanging?: string }>;
 
 /** Spaces within the text stay, because an item may be a row of a table. `end` follows the text, also if that is cut. */
-function wrapped(start: string, text: string, { linesMax, columns, end = '' }: Room): readonly string[] {
+function wrapped(start: string, text: string, room: Room): readonly string[] {
+  const { linesMax, columns, end = '', hanging = continued } = room;
   const lines: string[] = [];
   let indent = start;
   let rest = visibleText(text.trimEnd().replaceAll(/\s*\n\s*|\t/g, ' '));
   while (indent.length + rest.length + end.length > columns) {
-    const room = Math.max(1, columns - indent.length - end.length);
-    if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, room - 1)}…${end}`];
-    const words = firstWords(rest, room);
+    const width = Math.max(1, columns - indent.length - end.length);
+    if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, width - 1)}…${end}`];
+    const words = firstWords(rest, width);
     lines.push(`${indent}${words}`);
     rest = rest.slice(words.length).trimStart();
-    indent = continued;
+    indent = hanging;
   }
   return [...lines, `${indent}${rest}${end}`];
 }
 
-/** A word is only split if it would leave half of the line empty, and never inside a character. */
+/** A word is only split if it would leave half of the line empty, and never inside a character. A number keeps its unit. */
 function firstWords(text: string, room: number): string {
-  const space = text.lastIndexOf(' ', room);
+  const last = text.lastIndexOf(' ', room);
+  const isBeforeUnit = last > 0 && /^\d (?:m?s\b|%)/.test(text.slice(last - 1, last + 4));
+  const space = isBeforeUnit ? text.lastIndexOf(' ', last - 1) : last;
   if (space > room / 2) return text.slice(0, space).trimEnd();
   const start = text.slice(0, Math.max(room, 2));
   return /[\uD800-\uDBFF]$/.test(start) ? start.slice(0, -1) : start;

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { screenSize } from '#foundation';
 
 /** A command, or a path after its label. Users copy these, so they are never wrapped. */
-const isToCopy = /^(?:[^:]{1,20}: +| *)(?:npx |npm |ballotproof |cp |[^\s:]*\/\S*$)/;
+const isToCopy = /^(?:[^:]{1,20}: +| *)(?:npx |npm |ballotproof |cp |gdb |dlv |[^\s:]*\/\S*$)/;
 
 /** Fails unless the answer of a command fits one screen. */
 export function expectOneScreen(stdout: string): void {
