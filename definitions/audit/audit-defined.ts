@@ -3,7 +3,7 @@ import type { Op } from '#checker';
 import { isCutLog } from '#foundation';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { CollectedNode, Role, SystemAudit } from '#interfaces';
-import { hasSeveralRoles, parseFaultSpecs, plannedWords, tightKinds, votingNodes } from '#nemesis';
+import { equalRole, hasSeveralRoles, parseFaultSpecs, plannedWords, tightKinds, votingNodes } from '#nemesis';
 import { type QuorumSystem, systemText } from '#quorums';
 import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
 import type { ClientUse } from '../claims/claim-instances.ts';
@@ -136,7 +136,7 @@ export function definedTitle(plan: AuditedPlan): string {
 
 function sizeText({ name, nodes }: Role): string {
   if (nodes.length > 1) return `${nodes.length} ${name}`;
-  return nodes[0] === name ? name : `one ${name.replace(/s$/, '')}`;
+  return nodes[0] === name ? name : `one ${name === equalRole ? 'node' : name}`;
 }
 
 /** What the system needs to serve clients, in words. */

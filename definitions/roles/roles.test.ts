@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
 import type { StartInContainer, System } from '#interfaces';
-import { hitNodes, leaderNodes, predictWindow } from '#nemesis';
+import { equalRole, hitNodes, leaderNodes, predictWindow } from '#nemesis';
+import { definedTitle } from '../audit/audit-defined.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { checkedDefinition } from '../schema/checked-definition.ts';
-import { testedDefinition } from '../tested-definition.ts';
+import { type DefinedRunPlan, testedDefinition } from '../tested-definition.ts';
 import { loadText, register } from '../yaml/testing/load-text.ts';
 
 const shop = [
@@ -50,6 +51,13 @@ test('the plan lists the roles, those with clients first', () => {
     },
   ]);
   expect(profile.title).toBe('shop, 2 api, main-db, worker');
+});
+
+test('a title never takes the name of a role for a plural', () => {
+  const { plan } = opened(shop);
+  const titleWith = (name: string): string =>
+    definedTitle({ ...(plan as DefinedRunPlan), roles: [{ name, nodes: ['n1'], servesClients: true }] });
+  expect([titleWith('postgres'), titleWith(equalRole)]).toEqual(['shop, one postgres', 'shop, one node']);
 });
 
 test.each([
