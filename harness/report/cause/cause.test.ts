@@ -17,10 +17,12 @@ type Story = Readonly<{
   faults?: readonly (readonly [second: number, Fault])[];
   answers?: readonly (readonly [second: number, node: string, error?: string | undefined, f?: string])[];
   log?: readonly (readonly [second: number, text: string])[];
+  /** When the schedule noticed a stop, and healed its faults. */
+  stopSecond?: number;
 }> &
   Partial<RunFacts>;
 
-function causeIn({ faults = [], answers = [], log = [], ...changes }: Story): Cause {
+function causeIn({ faults = [], answers = [], log = [], stopSecond, ...changes }: Story): Cause {
   const nemesis = faults.flatMap(([second, fault], window) =>
     (['inject', 'probe', 'healing'] as const).map((phase) => ({
       process: 'nemesis' as const,
@@ -38,7 +40,14 @@ function causeIn({ faults = [], answers = [], log = [], ...changes }: Story): Ca
     timeNs: second * 1e9,
     ...(error === undefined ? { type: 'ok' as const } : { type: 'fail' as const, error }),
   }));
-  const ops = [...nemesis, ...writes]
+  const stops = (stopSecond === undefined ? [] : [stopSecond]).map((second) => ({
+    process: 'nemesis' as const,
+    type: 'info' as const,
+    f: 'progress',
+    value: { phase: 'stop', quorum: ['n1'], faults: [], forMs: 20_000 },
+    timeNs: second * 1e9,
+  }));
+  const ops = [...nemesis, ...writes, ...stops]
     .toSorted((one, other) => one.timeNs - other.timeNs)
     .map((op, index): Op => ({ ...op, index }));
   const windows = faults.map(([second, fault], place) => {
@@ -155,9 +164,24 @@ test('a stuck cluster shows the lines that repeat, and a wait for a lock is no p
   });
   expect(stuck).toEqual([
     'n1: 2 threads of kv are waiting for a lock, in put',
-    'n1 has logged this 5 times or more: snapshot 7 is too old',
+    'n1 has logged 5 or more lines like this: snapshot 7 is too old',
   ]);
   expect(violations).toMatchObject([{ kind: 'stuck', place: null }]);
+});
+
+test('the lines of a log count only until the end of a stop', () => {
+  const stop = { forMs: 20_000, attempts: 2, nodes: ['n1'], lastError: '', faults: [], doubt: null };
+  const lines = (text: string, seconds: readonly number[]) => seconds.map((second) => [second, text] as const);
+  const { stuck } = causeIn({
+    answers: [
+      [1, 'n1'],
+      [5, 'n1', 'refused'],
+    ],
+    stopSecond: 25,
+    log: [...lines('no witness', [6, 7, 8, 9, 10, 26, 27]), ...lines('loaded a page', [25, 25, 25, 26, 26, 26])],
+    outages: { stop, withoutWrites: null, silentNodes: [], isSimulated: true },
+  });
+  expect(stuck).toEqual(['n1 has logged this 5 times or more: no witness']);
 });
 
 test('a quorum that takes no write is quoted with its own error, not with that of a node that is cut off', () => {

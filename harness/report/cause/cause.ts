@@ -5,7 +5,7 @@ import { bundledWorkloads, readNames } from '#workloads';
 import { failedCheck } from '../../failure/failed-check.ts';
 import { type JudgedViolations, splitJudgement } from '../../failure/split-judgement.ts';
 import { type Violation } from '../../failure/violation.ts';
-import { faultWindows } from '../../judge/fault-windows.ts';
+import { faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import { type RuleId, rowOf, ruleOf } from '../../judge/rules.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
@@ -74,7 +74,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const isStuck = findings.map(ruleOf).some(({ family, suspects }) => family === 'stuck' || suspects !== undefined);
   const stuck =
     isStuck || (verdict !== 'valid' && facts.threads !== undefined)
-      ? stuckNodes(facts.threads ?? [], logs, stop?.moment ?? {})
+      ? stuckNodes(facts.threads ?? [], logs, { ...stop?.moment, untilMs: stop?.isLasting ? undefined : stopMs(ops) })
       : [];
   const crashes = crashList(judgement);
   if (trouble === null)
@@ -168,6 +168,12 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
   return [...new Set(ordered.map(({ violation }) => violation.kind))].flatMap(
     (kind) => (isOfData(kind, signs) ? signs : ordered).find(({ violation }) => violation.kind === kind) ?? [],
   );
+}
+
+/** When a stop during faults was noticed. The faults were then healed, so later lines of a log are about the recovery. */
+function stopMs(ops: readonly Op[]): number | undefined {
+  const noticed = ops.find((op) => nemesisEvent(op)?.phase === 'stop');
+  return noticed && noticed.timeNs / 1e6;
 }
 
 function hasHolds({ facts }: JudgedViolations): boolean {

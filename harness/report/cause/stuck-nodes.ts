@@ -3,23 +3,23 @@ import { counted, logMessage } from '#foundation';
 import type { ThreadStack } from '#simulator';
 import { stackText } from '../../judge/crash.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
-import type { PageLogs } from '../page/page-logs.ts';
+import type { LogRow, PageLogs } from '../page/page-logs.ts';
 import { quoted } from './server-errors.ts';
 
 const repeats = { timesMin: 5, linesPerNode: 2, lengthMax: 240 } as const;
 const lockOrder = ['deadlock', 'holds', 'waits'] as const;
 
-/** Threads at locks, then the lines that repeat from `fromMs` on, then the other threads. `node`: the only one that is stuck. Pure. */
-export function stuckNodes(
-  threads: readonly ThreadStack[],
-  logs: PageLogs | null,
-  { fromMs = 0, node }: Readonly<{ fromMs?: number; node?: string }>,
-): readonly string[] {
+/** The time in which the nodes were stuck. `untilMs` absent: they never recovered. `node`: the only one that is stuck. */
+type StuckTime = Readonly<{ fromMs?: number | undefined; untilMs?: number | undefined; node?: string | undefined }>;
+
+/** Threads at locks, then the lines that repeat in that time, then the other threads. Pure. */
+export function stuckNodes(threads: readonly ThreadStack[], logs: PageLogs | null, time: StuckTime): readonly string[] {
+  const { node } = time;
   const isMeant = (one: string): boolean => one === (node ?? one);
   const others = threads.filter((one) => one.lock === null && isMeant(one.node));
   return [
     ...threadSentences(lockOrder.flatMap((lock) => threads.filter((one) => one.lock === lock))),
-    ...(logs?.nodes.filter(isMeant).flatMap((one) => repeatedLines(one, logs, fromMs)) ?? []),
+    ...(logs?.nodes.filter(isMeant).flatMap((one) => repeatedLines(one, logs, time)) ?? []),
     ...threadSentences(others.toSorted((one, other) => other.frames.length - one.frames.length)),
   ];
 }
@@ -47,15 +47,19 @@ function deedOf({ lock, call, waitsFor }: ThreadStack): string {
 }
 
 /** A line that the node has also logged while it worked says less, so it comes later. */
-function repeatedLines(node: string, { nodes, rows }: PageLogs, fromMs: number): readonly string[] {
+function repeatedLines(node: string, { nodes, rows }: PageLogs, time: StuckTime): readonly string[] {
+  const { fromMs = 0, untilMs = Number.POSITIVE_INFINITY } = time;
   const own = rows.filter(([, place, line]) => line > 0 && nodes[place] === node);
+  const isDuring = ([atMs]: LogRow): boolean => atMs !== null && atMs >= fromMs && atMs < untilMs;
   return [...Map.groupBy(own, ([, , , text]) => logMessage(text, nodes))]
-    .map(([words, all]) => ({ words, all, since: all.filter(([atMs]) => atMs !== null && atMs >= fromMs) }))
-    .filter(({ words, since }) => words !== '' && since.length >= repeats.timesMin)
-    .toSorted((one, other) => other.since.length / (other.all.length + 1) - one.since.length / (one.all.length + 1))
+    .map(([words, all]) => ({ words, all, during: all.filter(isDuring).map(([, , , text]) => gistOfLine(text)) }))
+    .filter(({ words, during }) => words !== '' && during.length >= repeats.timesMin)
+    .toSorted((one, other) => other.during.length / (other.all.length + 1) - one.during.length / (one.all.length + 1))
     .slice(0, repeats.linesPerNode)
-    .map(
-      ({ since }) =>
-        `${node} has logged this ${since.length} times or more: ${quoted(gistOfLine(since.at(-1)?.[3] ?? ''), repeats.lengthMax)}`,
-    );
+    .map(({ during }) => {
+      // Lines that differ in their numbers are counted together, and a long log has gaps.
+      const count =
+        new Set(during).size === 1 ? `this ${during.length} times or more` : `${during.length} or more lines like this`;
+      return `${node} has logged ${count}: ${quoted(during.at(-1) ?? '', repeats.lengthMax)}`;
+    });
 }
