@@ -31,6 +31,20 @@ test('a fault is named if it overlaps only the write whose value was read', () =
   expect(sentences.slice(1)).toEqual([expect.stringMatching(/^window 1 /), expect.stringMatching(/^window 2 /)]);
 });
 
+test('the work of an operation may be destroyed by any fault until the check that misses it', () => {
+  const power = goodWindow({ number: 3, text: 'power n2', startMs: 8000, endMs: 9000 });
+  const named = (atMs: number): readonly string[] =>
+    faultContext([kill, pause, power], { fromMs: atMs, toMs: atMs, operations: [], isOfOperation: true }, null);
+  expect(named(3600)).toEqual([
+    'Its operation ran at 3.60 s, and a later fault may have undone it. One run does not show which of these faults matter:',
+    expect.stringMatching(/^window 2 \(pause/),
+    expect.stringMatching(/^window 3 \(power/),
+  ]);
+  expect(named(100)).toHaveLength(4);
+  expect(named(9500)).toEqual([expect.stringMatching(/^Its operation ran at 9.50 s, after window 3 /)]);
+  expect(textOf([kill, pause, power], [3600])).not.toContain('window 3');
+});
+
 test('a crash whose system call never came is not named', () => {
   expect(textOf([{ ...kill, hitsCalls: true, outcome: 'idle' }], [1500])).toMatch('before the first fault');
 });

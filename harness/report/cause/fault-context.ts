@@ -33,7 +33,7 @@ export function mayHaveHit({ outcome, hitsCalls }: WindowFacts): boolean {
 
 /**
  * The faults of a run that went wrong: those that are needed, and all others around its moment. `needed`: the windows that `shrink` has shown to be
- * needed; null: the run is not a result of `shrink`. `holds`: those of `--races` in words, which count as window 0.
+ * needed; null: the run is not a result of `shrink`. `holds`: the thread delays of `--races` in words, which count as window 0.
  */
 export function faultContext(
   windows: readonly WindowFacts[],
@@ -72,17 +72,17 @@ function timeSentences(
     moment.isOfOperation === true ? 'Its operation ran' : moment.isLasting === true ? 'It began' : 'It happened';
   const when = `${subject} ${seconds(fromMs) === seconds(toMs) ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`}`;
   const { around, isBefore } = faultsAround(moment, windows);
-  const next = windows.find((window) => mayHaveHit(window) && window.startMs >= toMs);
-  if (isBefore && moment.isOfOperation === true && next !== undefined)
-    return [
-      `${when}, ${around[0] === undefined ? '' : `after ${windowText(around[0])} and `}before ${windowText(next)}.`,
-    ];
-  if (isBefore)
+  // Only a later check has missed the work of the operation, so any fault until then may have destroyed it.
+  const later = windows.filter(
+    (window) => moment.isOfOperation === true && mayHaveHit(window) && window.endMs >= toMs && !around.includes(window),
+  );
+  if (isBefore && later.length === 0)
     return [`${when}, ${around[0] === undefined ? 'before the first fault' : `after ${windowText(around[0])}`}.`];
-  const others = around.filter((window) => !needed.includes(window));
+  const others = [...around, ...later].filter((window) => !needed.includes(window));
   if (others.length === 0) return [`${when}.`];
   const doubt = others.length === 1 ? 'whether this fault matters' : 'which of these faults matter';
-  return [`${when}. One run does not show ${doubt}:`, ...others.map(windowText)];
+  const harm = later.length === 0 ? '' : ', and a later fault may have undone it';
+  return [`${when}${harm}. One run does not show ${doubt}:`, ...others.map(windowText)];
 }
 
 /** A crash is armed some time before it hits. */
