@@ -8,7 +8,8 @@
 
 export { type AnswerTime, answerTime } from './certify/answer-time.ts';
 export { type Certificate, type Control, type Trial } from './certify/certificate.ts';
-export { type CertifyOptions, certifiedText, certify } from './certify/certify.ts';
+export { certifiedText } from './certify/certified-text.ts';
+export { type CertifyOptions, certify } from './certify/certify.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
 export { plainProofs } from './certify/proofs.ts';

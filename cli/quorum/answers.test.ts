@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { examineQuorums } from '#quorums';
 import type { CheckReport, Comparison, SettingsList } from '#quorums/report';
 import { main } from '../main.ts';
+import { expectOneScreen, expectShortLines } from '../testing/screen-limits.ts';
 
 const examples = join(import.meta.dirname, '..', '..', 'examples');
 
@@ -75,7 +76,7 @@ describe('quorum check', () => {
     { system: 'weighted', weights: { a: 2, b: 1, c: 1 }, phase1: 1, classic: 2 },
   ])('of unsafe quorums suggests safe ones that pass the check: %j', async (system) => {
     const { status, stdout } = await quorum('check', JSON.stringify(system));
-    const [, argument = ''] = /Nearest safe settings\n {2}'(.*)'\n/.exec(stdout) ?? [];
+    const [, argument = ''] = /^Safe ones: '(.*)'$/m.exec(stdout) ?? [];
     expect([status, (await quorum('check', argument)).status]).toEqual([1, 0]);
   });
 
@@ -144,6 +145,23 @@ describe('quorum check', () => {
     const { status, stdout } = await quorum('check', join(examples, 'explicit.json'), '--steps', '1');
     expect([status, stdout.split(':')[0]]).toEqual([2, 'UNDECIDED']);
   });
+});
+
+test.each([
+  'check 10/8/3/7',
+  'check 5/4/4/3',
+  'check 7/5/3/5 --zones 3,2,2 --today 7/4/4',
+  `check ${join(examples, 'three-zones.json')} --zone-failure 0.001`,
+  `check ${join(examples, 'explicit.json')}`,
+  'compare 10/8/3/7 10/7/4/7',
+  `compare 6/4/3/5 ${join(examples, 'grid-2x3.json')}`,
+])('"quorum %s" fits one screen without a cut, and --details has more', async (line) => {
+  const short = await quorum(...line.split(' '));
+  const whole = await quorum(...line.split(' '), '--details');
+  expectOneScreen(short.stdout);
+  expect(short.stdout).not.toContain('…');
+  expectShortLines(whole.stdout);
+  expect([whole.status, whole.stdout.length > short.stdout.length]).toEqual([short.status, true]);
 });
 
 describe('quorum list', () => {

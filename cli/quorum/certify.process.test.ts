@@ -2,20 +2,23 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
+import { expectOneScreen } from '../testing/screen-limits.ts';
 
 const store = mkdtempSync(join(tmpdir(), 'certify-'));
 afterAll(() => rmSync(store, { recursive: true, force: true }));
 
 test('an unsafe change is rejected immediately, and a report page is written', async () => {
   const { status, stdout } = await callBallotproof('quorum', 'certify', '7/4/3/5', '--store', store);
-  expect([status, stdout]).toEqual([
+  expectOneScreen(stdout);
+  expect([status, unwrapped(stdout)]).toEqual([
     1,
     expect.stringMatching(/^DO NOT: the quorums are unsafe: .+ N=7 L=5 R=3 F=5\.\n/),
   ]);
   const [directory = ''] = readdirSync(join(store, 'certificates'));
   const page = readFileSync(join(store, 'certificates', directory, 'certificate.html'), 'utf8');
-  for (const text of [stdout, page]) expect(text).toMatch(/No node is in both\.\s+See it happen: .* break 7\/4\/3\/5/);
+  for (const text of [stdout, page]) expect(text).toMatch(/No node is in both\.\s+Reproduce: .* break 7\/4\/3\/5/);
   expect(page).toContain('4 + 4 = 8 &gt; 7');
   expect(page).toContain('<strong>DO NOT:</strong> the quorums are unsafe');
 });
@@ -28,7 +31,7 @@ test.each([
 ])('%s with --system ends with status %i, and records no test', async (setting, expected, answer) => {
   const options = ['--system', definition, '--store', join(store, 'own'), '--json'];
   const { status, stdout, stderr } = await callBallotproof('quorum', 'certify', setting, ...options);
-  expect([status, stderr]).toEqual([expected, expect.stringMatching(answer)]);
+  expect([status, unwrapped(stderr)]).toEqual([expected, expect.stringMatching(answer)]);
   expect(JSON.parse(stdout)).toMatchObject({ trials: [], controls: [], nodes: expect.stringMatching(/^No tests ran/) });
 });
 
@@ -43,7 +46,10 @@ const example = join(import.meta.dirname, '../../examples/systems/flexible-paxos
 test('an unsafe rolling restart is ruled out before anything runs', async () => {
   const options = ['--today', '5/3/3', '--system', example, '--store', join(store, 'rolling')];
   const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: .*rolling restart.*pass through 5\/4\/3 /)]);
+  expect([status, unwrapped(stdout)]).toEqual([
+    1,
+    expect.stringMatching(/^DO NOT: .*rolling restart.*pass through 5\/4\/3 /s),
+  ]);
   expect(readdirSync(join(store, 'rolling'))).toEqual(['.gitignore', 'certificates']);
 });
 
@@ -57,7 +63,7 @@ test('a gate that requires a contested pick does not pass once the claims are de
   );
   const options = ['--system', withoutClaims, '--require-contested-pick', '--store', join(store, 'gate')];
   const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
-  expect([status, stdout]).toEqual([2, expect.stringMatching(/^NOT ENOUGH EVIDENCE: .*Add "claims"/)]);
+  expect([status, unwrapped(stdout)]).toEqual([2, expect.stringMatching(/^NOT ENOUGH EVIDENCE: .*Add "claims"/s)]);
 });
 
 test.each([

@@ -24,7 +24,7 @@ export async function certifyCommand(file: string, options: CertifyCommandOption
   const request = { candidate, file, circumstances, options, source, signal: interrupts.stop, say: tell };
   const certified = await certify({ ...request, onTimeLimit: (timeLimitMs) => progress.show({ timeLimitMs }) });
   const text = certifiedText(certified);
-  printResult(options, { ...certified.certificate, page: certified.page }, () => `${text}\n`);
-  if (options.json === true) say(text);
+  printResult(options, { ...certified.certificate, page: certified.page }, () => text);
+  if (options.json === true) say(text.trimEnd());
   return exitStatus[certified.answer.verdict];
 }

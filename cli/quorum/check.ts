@@ -1,8 +1,16 @@
 import { writeFileSync } from 'node:fs';
-import { UsageError, wholeNumber } from '#foundation';
+import { oneScreen, UsageError, wholeAnswer, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import type { ExaminationLimits, QuorumExamination, QuorumSystem } from '#quorums';
-import { checkReport, checkText, intersectionSvg, type NextCommands, roundsReport, roundsText } from '#quorums/report';
+import {
+  checkDetailsText,
+  checkReport,
+  checkText,
+  intersectionSvg,
+  type NextCommands,
+  roundsAnswer,
+  roundsReport,
+} from '#quorums/report';
 import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { type AskedSystem, askedAgain, askedQuorums } from './asked-system.ts';
@@ -10,7 +18,7 @@ import { type AskedSystem, askedAgain, askedQuorums } from './asked-system.ts';
 /** The options of `quorum check` as parsed by commander. */
 export type CheckOptions = AskedSystem &
   AskedCircumstances &
-  Readonly<{ steps?: string; svg?: string; json?: boolean }>;
+  Readonly<{ steps?: string; svg?: string; details?: boolean; json?: boolean }>;
 
 /** The exit status for each answer. */
 const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
@@ -28,7 +36,8 @@ export function checkCommand(file: string | undefined, options: CheckOptions): n
 function checkSystem(system: QuorumSystem, file: string | undefined, options: CheckOptions): number {
   const report = checkReport(system, askedCircumstances(options, [system]), limitsOf(options));
   if (options.svg !== undefined) writeSvg(options.svg, intersectionSvg(system, report));
-  printResult(options, report, () => checkText(system, report, next(system, file, options)));
+  const text = options.details === true ? checkDetailsText : checkText;
+  printResult(options, report, () => text(system, report, next(system, file, options)));
   return safetyStatus[report.safety];
 }
 
@@ -40,7 +49,7 @@ function checkRounds(rounds: readonly QuorumSystem[], options: CheckOptions): nu
     }
   }
   const report = roundsReport(rounds, limitsOf(options));
-  printResult(options, report, () => roundsText(report));
+  printResult(options, report, () => (options.details === true ? wholeAnswer : oneScreen)(roundsAnswer(report)));
   return safetyStatus[report.safety];
 }
 

@@ -38,6 +38,8 @@ const priceOptions = [
   ],
 ] as const;
 
+const detailsHelp = 'print all tables, even if they do not fit one screen';
+
 const fileHelp =
   'sizes as N/L/R/F, such as 10/8/3/7 or N=10 L=8 R=3 F=7, or a JSON file such as examples/grid-2x3.json';
 
@@ -62,6 +64,7 @@ function addCheck(quorum: Command, end: (status: number) => void): void {
       'maximum number of search steps per requirement; beyond it the answer is "undecided" (default: 1M, up to about 5 seconds)',
     )
     .option('--svg <file>', 'draw the quorums with the smallest intersection to this file')
+    .option('--details', detailsHelp)
     .option('--json', jsonHelp)
     .action(async (file: string | undefined, options: CheckOptions) =>
       end((await import('./check.ts')).checkCommand(askedFile(file, options), options)),
@@ -71,13 +74,13 @@ function addCheck(quorum: Command, end: (status: number) => void): void {
 function addList(quorum: Command, end: (status: number) => void): void {
   withPrices(withHelp(quorum.command('list'), listHelp).argument('<n>', 'number of nodes'))
     .description('list the best safe quorum sizes for a number of nodes')
-    .option('--classic-only', 'list only settings without fast rounds')
+    .option('--classic-only', 'list only sizes without fast rounds')
     .option(
       '--prefer <what>',
       'sort by crashes (survived by the weakest path), fast-latency (of the fast path) or leader-change (crashes that a leader change ' +
-        'survives); settings in which a single crash stops a path always come last (default: crashes)',
+        'survives); sizes in which a single crash stops a path always come last (default: crashes)',
     )
-    .option('--all', 'list every safe setting')
+    .option('--all', 'list all safe sizes')
     .option('--json', jsonHelp)
     .action(async (nodes: string, options: ListOptions) =>
       end((await import('./list.ts')).listCommand(nodes, options)),
@@ -91,6 +94,7 @@ function addCompare(quorum: Command, end: (status: number) => void): void {
       .argument('<b>', 'the second system, in the same form'),
   )
     .description('compare two quorum systems')
+    .option('--details', detailsHelp)
     .option('--json', jsonHelp)
     .action(async (a: string, b: string, options: CompareOptions) =>
       end((await import('./compare.ts')).compareCommand(a, b, options)),
@@ -104,13 +108,13 @@ function addBreak(quorum: Command, end: (status: number) => void): void {
       '--on-broken-pick <how>',
       'what a coordinator does if two values may already be chosen: stop the node, or choose one of them (default: show both cases)',
     )
-    .option('--run', 'run the schedule on nodes, then repeat it with safe quorums as a control')
+    .option('--run', 'run the schedule on nodes, then repeat it with safe quorums, which must pass')
     .option('--environment <name>', environmentHelp)
     .option('--seed <n>', 'seed of the run (default: random)')
     .option('--schedule <file>', 'read the message schedule from this file')
     .option('--scenario <file>', 'write the message schedule to this file')
     .option('--svg <file>', 'draw the message schedule to this file')
-    .option('--up-to <n>', 'break every unsafe setting with up to n nodes; needs --run --environment sim')
+    .option('--up-to <n>', 'break all unsafe quorum sizes with up to n nodes; needs --run --environment sim')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .action(async (file: string | undefined, options: BreakOptions) =>

@@ -1,18 +1,19 @@
 import { exitStatus } from '#harness/judge';
-import { comparison, comparisonText } from '#quorums/report';
+import { comparison, comparisonDetailsText, comparisonText } from '#quorums/report';
 import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { askedSystem } from './asked-system.ts';
 
 /** The options of `quorum compare` as parsed by commander. */
-export type CompareOptions = AskedCircumstances & Readonly<{ json?: boolean }>;
+export type CompareOptions = AskedCircumstances & Readonly<{ details?: boolean; json?: boolean }>;
 
 /** Compares two systems. Returns 0 if both are safe, 1 if one is unsafe and 2 if one is undecided. */
 export function compareCommand(a: string, b: string, options: CompareOptions): number {
   const one = askedSystem(a, {});
   const other = askedSystem(b, {});
   const compared = comparison(one, other, askedCircumstances(options, [one, other]));
-  printResult(options, compared, () => comparisonText(one, other, compared));
+  const text = options.details === true ? comparisonDetailsText : comparisonText;
+  printResult(options, compared, () => text(one, other, compared));
   const safeties = [compared.a.safety, compared.b.safety];
   if (safeties.includes('unsafe')) return exitStatus.invalid;
   return safeties.includes('undecided') ? exitStatus.unknown : exitStatus.valid;

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { examineQuorums, type QuorumSystem } from '#quorums';
 import { checkReport } from './check-report.ts';
-import { checkText } from './check-text.ts';
+import { checkDetailsText, checkText } from './check-text.ts';
 import { usualCircumstances } from './circumstances.ts';
 
 function cardinality(nodes: number, phase1: number, classic: number, fast: number | null): QuorumSystem {
@@ -10,7 +11,10 @@ function cardinality(nodes: number, phase1: number, classic: number, fast: numbe
 }
 
 function text(system: QuorumSystem): string {
-  return checkText(system, checkReport(system, usualCircumstances), { toBreak: 'FILE', toRun: '--quorums FILE' });
+  return checkDetailsText(system, checkReport(system, usualCircumstances), {
+    toBreak: 'FILE',
+    toRun: '--quorums FILE',
+  });
 }
 
 const grid: QuorumSystem = { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 };
@@ -57,15 +61,15 @@ test('a safe setting comes with its proof and its costs', () => {
       classic path              28       4       3  0.24
       leader change             18       2       0  1.33
       collision recovery        63       4      13  1.23
-      Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that
-      node knows the result. Copies: votes on disk by then.
+      Messages: between different nodes, if the node of the client is not the leader.
+      Delays: consecutive messages until that node knows the result. Copies: votes on disk by then.
       Waiting: average time until the quorum has answered, in mean reply times of a node.
       Two simultaneous proposals collide with probability 66 %.
 
-    Is there a better setting?
-      No. Every other safe setting has at least one larger quorum (this one is on the Pareto front).
+    Are there better quorum sizes?
+      No. All other safe sizes have at least one larger quorum (these are on the Pareto front).
 
-    Test it: ballotproof run register --quorums FILE
+    Test it: npx ballotproof run register --quorums FILE
     "
   `);
 });
@@ -84,7 +88,8 @@ test('an unsafe setting comes with quorums that share no node, the consequence, 
 
     Requirements
       yes  every phase-1 quorum and every classic quorum share a node  at least 3 nodes  L + R > N: 4 + 4 = 8 > 5
-      NO   every phase-1 quorum and any two fast quorums share a node  no node           L + 2F > 2N: 4 + 2*3 = 10 is not > 10
+      NO   every phase-1 quorum and any two fast quorums share a node  no node           L + 2F > 2N: 4 + 2*3 = 10 is not >
+                  10
 
     Why it is unsafe
       the phase-1 quorum   n1..n4
@@ -97,11 +102,11 @@ test('an unsafe setting comes with quorums that share no node, the consequence, 
       If it stops (--on-broken-pick stop, the default), it raises an alarm, and the instance stays undecided.
       If it continues (--on-broken-pick choose), two values are chosen, and clients read different values.
 
-    Nearest safe settings
+    Nearest safe quorums
       N=5 L=4 R=4 F=4
       N=5 L=5 R=4 F=3
 
-    Reproduce the violation: ballotproof quorum break FILE --run
+    Reproduce: npx ballotproof quorum break FILE --run
     "
   `);
 });
@@ -140,12 +145,12 @@ test('a grid names the nodes whose crash stops it', () => {
       classic path              16       4       2  0.53
       leader change             10       2       0  1.05
       collision recovery        35       4       8  1.28
-      Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that
-      node knows the result. Copies: votes on disk by then. The leader is n1.
+      Messages: between different nodes, if the node of the client is not the leader.
+      Delays: consecutive messages until that node knows the result. Copies: votes on disk by then. The leader is n1.
       Waiting: average time until the quorum has answered, in mean reply times of a node.
       Two simultaneous proposals collide with probability 69 %.
 
-    Test it: ballotproof run register --quorums FILE
+    Test it: npx ballotproof run register --quorums FILE
     "
   `);
 });
@@ -165,7 +170,8 @@ test('weights that fail the sum test are safe if their quorums intersect', () =>
 
     Requirements
       yes  every phase-1 quorum and every classic quorum share a node  at least 1 node  L + R > W: 4 + 3 = 7 > 6
-      yes  every phase-1 quorum and any two fast quorums share a node  at least 1 node  L + 2F > 2W: 4 + 2*4 = 12 is not > 12; every phase-1 quorum and any two fast quorums have at least 1 node in common
+      yes  every phase-1 quorum and any two fast quorums share a node  at least 1 node  L + 2F > 2W: 4 + 2*4 = 12 is not >
+                  12; every phase-1 quorum and any two fast quorums have at least 1 node in common
 
     Fault tolerance
                                     survives crash of  stopped by  enough nodes up
@@ -185,12 +191,12 @@ test('weights that fail the sum test are safe if their quorums intersect', () =>
       classic path              10       2       1  0.00
       leader change              6       2       0  0.33
       collision recovery        21       3       5  0.00
-      Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that
-      node knows the result. Copies: votes on disk by then. The leader is n1.
+      Messages: between different nodes, if the node of the client is not the leader.
+      Delays: consecutive messages until that node knows the result. Copies: votes on disk by then. The leader is n1.
       Waiting: average time until the quorum has answered, in mean reply times of a node.
       Two simultaneous proposals collide with probability 13 %.
 
-    Test it: ballotproof run register --quorums FILE
+    Test it: npx ballotproof run register --quorums FILE
     "
   `);
 });
@@ -237,7 +243,7 @@ describe('the answer', () => {
   });
 
   test('states the trade-off of smaller fast quorums', () => {
-    expect(text(cardinality(10, 8, 3, 8))).toContain(
+    expect(unwrapped(text(cardinality(10, 8, 3, 8)))).toContain(
       'A trade-off: N=10 L=8 R=3 F=7 is also safe, with fast quorums of 7 instead of 8, ' +
         'but with revised recovery, its writes survive 3 crashes instead of 5.',
     );

@@ -1,39 +1,84 @@
-import { textTable } from '#foundation';
+import { type AnswerPart, oneScreen, textTable, wholeAnswer } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, DominatingSetting } from './check-report.ts';
 import { hasLikeNodes } from './circumstances.ts';
-import { priceText } from './price-text.ts';
+import { priceParts, priceText } from './price-text.ts';
 import { nodesInWords, quorumsInWords } from './quorums-in-words.ts';
 import { answer, inCommon, requirementName, sumsText } from './requirement-words.ts';
 import { section } from './section.ts';
 import { consequenceText, witnessText } from './witness-text.ts';
 import { crashesText, writesSentence } from './writes-in-words.ts';
-import { lostHeadline, zonesText } from './zones-text.ts';
+import { lostHeadline, zonesPart, zonesText } from './zones-text.ts';
 
 /** The arguments that select the same system for `quorum break` and for `run`. */
 export type NextCommands = Readonly<{ toBreak: string; toRun: string }>;
 
-/** The text that `quorum check` prints. It starts with the answer and fits on one screen. */
+/** The answer of `quorum check`, on one screen. */
 export function checkText(system: QuorumSystem, report: CheckReport, next: NextCommands): string {
-  const names = report.knownAs.length === 0 ? '' : ` (${report.knownAs.join('; ')})`;
-  const lost = lostHeadline(report.zones);
-  return [
-    `${report.safety.toUpperCase()}: ${report.text}${names}`,
-    ...writesLines(report),
-    ...(lost === null ? [] : [lost]),
+  const requirements = report.requirements.map((one) => [
+    answer(one),
+    requirementName[one.name],
+    sumsText(system, one) ?? '',
+  ]);
+  return oneScreen([
+    [{ items: headLines(report) }],
+    [
+      { label: 'Nodes', items: system.kind === 'cardinality' ? [] : [nodesInWords(system)] },
+      { label: 'Quorums', items: quorumLines(system), itemsMin: 0 },
+      { label: 'Needed', items: textTable(requirements) },
+      ...partsOfAnswer(system, report),
+    ],
+    [
+      {
+        label: 'More',
+        items: report.safety === 'safe' ? ['--details adds the other paths, and what a decision costs.'] : [],
+      },
+      commandPart(report, next),
+    ],
+  ]);
+}
+
+/** The text of `quorum check --details`, with all tables. */
+export function checkDetailsText(system: QuorumSystem, report: CheckReport, next: NextCommands): string {
+  const lines = [
+    ...headLines(report),
     ...section('Nodes', [nodesInWords(system)]),
     ...section('Quorums', quorumLines(system)),
     ...section('Requirements', requirementLines(system, report)),
-    ...sectionsOfAnswer(system, report, next),
-    '',
-  ].join('\n');
+    ...sectionsOfAnswer(system, report),
+  ];
+  return wholeAnswer([[{ items: lines }], [commandPart(report, next)]]);
 }
 
-function writesLines({ price, writesChange }: CheckReport): readonly string[] {
-  return price === null ? [] : [writesChange?.sentence ?? writesSentence(price)];
+function headLines({ safety, text, knownAs, price, writesChange, zones }: CheckReport): readonly string[] {
+  return [
+    `${safety.toUpperCase()}: ${text}${knownAs.length === 0 ? '' : ` (${knownAs.join('; ')})`}`,
+    ...(price === null ? [] : [writesChange?.sentence ?? writesSentence(price)]),
+    ...[lostHeadline(zones) ?? []].flat(),
+  ];
 }
 
-function sectionsOfAnswer(system: QuorumSystem, report: CheckReport, next: NextCommands): readonly string[] {
+function partsOfAnswer(system: QuorumSystem, report: CheckReport): readonly AnswerPart[] {
+  const { safety, price, reason, witness, nearestSafe } = report;
+  switch (safety) {
+    case 'undecided':
+      return [{ label: 'Undecided', items: [`${reason ?? ''}. Raise --steps.`] }];
+    case 'unsafe':
+      return [
+        { label: 'Why', items: witness === null ? [] : witnessText(witness) },
+        { label: 'Harm', items: consequenceText(report.consequence) },
+        { label: 'Safe ones', items: nearestSafe.map(({ text }) => text), isToCopy: system.kind !== 'cardinality' },
+      ];
+    case 'safe':
+      return [
+        ...(price === null ? [] : priceParts(price, hasLikeNodes(system))),
+        zonesPart(report.zones),
+        { label: 'Any better', items: paretoLines(report), itemsMin: 0 },
+      ];
+  }
+}
+
+function sectionsOfAnswer(system: QuorumSystem, report: CheckReport): readonly string[] {
   const { safety, price, reason } = report;
   switch (safety) {
     case 'undecided':
@@ -43,21 +88,23 @@ function sectionsOfAnswer(system: QuorumSystem, report: CheckReport, next: NextC
         ...section('Why it is unsafe', report.witness === null ? [] : witnessText(report.witness)),
         ...section('Consequence', consequenceText(report.consequence)),
         ...section(
-          'Nearest safe settings',
+          'Nearest safe quorums',
           report.nearestSafe.map(({ text }) => text),
         ),
-        '',
-        `Reproduce the violation: ballotproof quorum break ${next.toBreak} --run`,
       ];
     case 'safe':
       return [
         ...(price === null ? [] : priceText(price, hasLikeNodes(system))),
         ...zonesText(report.zones),
-        ...section('Is there a better setting?', paretoLines(report)),
-        '',
-        `Test it: ballotproof run register ${next.toRun}`,
+        ...section('Are there better quorum sizes?', paretoLines(report)),
       ];
   }
+}
+
+function commandPart({ safety }: CheckReport, { toBreak, toRun }: NextCommands): AnswerPart {
+  if (safety === 'safe') return { label: 'Test it', items: [`npx ballotproof run register ${toRun}`], isToCopy: true };
+  const items = safety === 'unsafe' ? [`npx ballotproof quorum break ${toBreak} --run`] : [];
+  return { label: 'Reproduce', items, isToCopy: true };
 }
 
 function quorumLines(system: QuorumSystem): readonly string[] {
@@ -84,7 +131,7 @@ export function requirementLines(system: QuorumSystem, { requirements }: CheckRe
 function paretoLines({ dominatedBy }: CheckReport): readonly string[] {
   if (dominatedBy === null) return [];
   if (dominatedBy.length > 0) return dominatedBy.map(dominatingText);
-  return ['No. Every other safe setting has at least one larger quorum (this one is on the Pareto front).'];
+  return ['No. All other safe sizes have at least one larger quorum (these are on the Pareto front).'];
 }
 
 function dominatingText({ text, smaller, recovery }: DominatingSetting): string {

@@ -1,45 +1,57 @@
-import { textTable } from '#foundation';
-import type { QuorumSystem } from '#quorums';
+import { oneScreen, textTable, wholeAnswer } from '#foundation';
+import { type QuorumSystem, usesFastRounds } from '#quorums';
 import type { Comparison } from './comparison.ts';
 import { percent } from './numbers-in-words.ts';
 import { quorumsInWords } from './quorums-in-words.ts';
 import { fastRoundNotes } from './writes-in-words.ts';
 
-/** The text that `quorum compare` prints: the effect on writes, both systems side by side, the better one in each row, and a conclusion. */
+/** The answer of `quorum compare`: the effect on writes, the rows in which one system is better, and a conclusion. */
 export function comparisonText(a: QuorumSystem, b: QuorumSystem, comparison: Comparison): string {
-  const quorumsOfA = quorumsInWords(a);
-  const quorumsOfB = quorumsInWords(b);
-  const { a: one, b: other, writesChange, rows, sentence } = comparison;
+  const { writesChange, rows, sentence } = comparison;
+  const deciding = rows.filter(({ better }) => better === 'A' || better === 'B');
+  return oneScreen([
+    [{ items: writesChange === null ? [] : [writesChange.sentence] }],
+    [{ items: tableLines(a, b, { ...comparison, rows: deciding }), itemsMin: 7 }],
+    [{ items: [...sentence.split(/(?<=\)\.) /), '--details shows all rows, and says what they mean.'] }],
+  ]);
+}
+
+/** The text of `quorum compare --details`, with all rows and their meanings. */
+export function comparisonDetailsText(a: QuorumSystem, b: QuorumSystem, comparison: Comparison): string {
+  const { a: one, writesChange, sentence } = comparison;
   const { failure, zoneFailure } = one.price.circumstances;
   const zones = zoneFailure === null ? '' : `, and each zone ${percent(zoneFailure)}`;
   const hasLatency = one.price.paths.classic?.latency !== null;
-  return [
-    ...(writesChange === null ? [] : [writesChange.sentence, '']),
-    ...textTable([
-      ['', 'A', 'B', 'better'],
-      ['', one.text, other.text],
-      [
-        'safe',
-        one.safety === 'safe' ? 'yes' : one.safety.toUpperCase(),
-        other.safety === 'safe' ? 'yes' : other.safety.toUpperCase(),
-      ],
-      ['nodes', String(one.nodes), String(other.nodes)],
-      ['phase 1', quorumsOfA.phase1, quorumsOfB.phase1],
-      ['classic round', quorumsOfA.classic, quorumsOfB.classic],
-      ['fast round', quorumsOfA.fast ?? '-', quorumsOfB.fast ?? '-'],
-      ...rows
-        .filter(({ isShown }) => isShown)
-        .map(({ name, texts, better }) => [name, ...texts, better === null || better === 'same' ? '' : better]),
-    ]),
-    '',
-    ...(quorumsOfA.fast === null && quorumsOfB.fast === null ? [] : fastRoundNotes),
+  const notes = [
+    ...([a, b].some(usesFastRounds) ? fastRoundNotes : []),
     `Enough nodes up: probability, if each node is down ${percent(failure)} of the time${zones}, independently.`,
     hasLatency
       ? "Median ms: until the client's node knows the result, counting only message delays."
       : 'Waiting: average time until the quorum has answered, in mean reply times of a node.',
     'Messages: between different nodes, for one decision, if the node of the client is not the leader.',
-    '',
-    sentence,
-    '',
-  ].join('\n');
+  ];
+  const groups = [
+    writesChange === null ? [] : [writesChange.sentence],
+    tableLines(a, b, comparison),
+    notes,
+    [sentence],
+  ];
+  return wholeAnswer(groups.map((items) => [{ items }]));
+}
+
+function tableLines(a: QuorumSystem, b: QuorumSystem, { a: one, b: other, rows }: Comparison): readonly string[] {
+  const quorumsOfA = quorumsInWords(a);
+  const quorumsOfB = quorumsInWords(b);
+  return textTable([
+    ['', 'A', 'B', 'better'],
+    ['', one.text, other.text],
+    ['safe', ...[one, other].map(({ safety }) => (safety === 'safe' ? 'yes' : safety.toUpperCase()))],
+    ['nodes', String(one.nodes), String(other.nodes)],
+    ['phase 1', quorumsOfA.phase1, quorumsOfB.phase1],
+    ['classic round', quorumsOfA.classic, quorumsOfB.classic],
+    ['fast round', quorumsOfA.fast ?? '-', quorumsOfB.fast ?? '-'],
+    ...rows
+      .filter(({ isShown }) => isShown)
+      .map(({ name, texts, better }) => [name, ...texts, better === null || better === 'same' ? '' : better]),
+  ]);
 }

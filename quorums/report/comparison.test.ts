@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseSetting, type QuorumSystem } from '#quorums';
 import { usualCircumstances } from './circumstances.ts';
 import { type Comparison, comparison } from './comparison.ts';
-import { comparisonText } from './comparison-text.ts';
+import { comparisonDetailsText } from './comparison-text.ts';
 
 function sizes(nodes: number, phase1: number, classic: number, fast: number | null): QuorumSystem {
   return { kind: 'cardinality', nodes, phase1, classic, fast };
@@ -92,7 +92,7 @@ test('the costs of an unsafe system are ignored', () => {
 test('systems are shown side by side', () => {
   const a = sizes(10, 8, 3, 7);
   const b = sizes(10, 7, 4, 7);
-  expect(comparisonText(a, b, compared(a, b))).toMatchInlineSnapshot(`
+  expect(comparisonDetailsText(a, b, compared(a, b))).toMatchInlineSnapshot(`
     "With B, writes survive more crashes: 3 instead of 2.
 
                                                     A                  B                  better
@@ -128,7 +128,9 @@ test('systems are shown side by side', () => {
     Waiting: average time until the quorum has answered, in mean reply times of a node.
     Messages: between different nodes, for one decision, if the node of the client is not the leader.
 
-    A trade-off. A is better in classic path (waiting); collision recovery (waiting). B is better in writes (crashes survived, enough nodes up); writes if the leader lives (crashes survived, enough nodes up); leader change (waiting).
+    A trade-off. A is better in classic path (waiting); collision recovery (waiting). B is better in writes (crashes
+                  survived, enough nodes up); writes if the leader lives (crashes survived, enough nodes up); leader change
+                  (waiting).
     "
   `);
 });

@@ -7,17 +7,17 @@
  */
 
 export { type CheckReport, checkReport } from './check-report.ts';
-export { checkText, type NextCommands, requirementLines } from './check-text.ts';
+export { checkDetailsText, checkText, type NextCommands, requirementLines } from './check-text.ts';
 export { type Circumstances, type NeededPhases, type Protocol, usualCircumstances } from './circumstances.ts';
 export { type Comparison, comparison } from './comparison.ts';
-export { comparisonText } from './comparison-text.ts';
+export { comparisonDetailsText, comparisonText } from './comparison-text.ts';
 export { type DelayTable, delaysBetween, delayTable, geographyOf } from './delay-table.ts';
 export { intersectionSvg } from './intersection-diagram.ts';
 export { listText } from './list-text.ts';
 export { priceOf } from './price.ts';
-export { roundsReport, roundsText } from './rounds-report.ts';
+export { roundsAnswer, roundsReport } from './rounds-report.ts';
 export { type Preference, type SettingsList, settingsList } from './settings-list.ts';
 export { witnessText } from './witness-text.ts';
 export { type WritesChange, writesChange } from './writes-in-words.ts';
 export { todayOf, type ZonesKept, zonesKept } from './zones-kept.ts';
-export { lostText, zonesText } from './zones-text.ts';
+export { lostText, zonesPart, zonesText } from './zones-text.ts';

@@ -1,4 +1,4 @@
-import { textTable } from '#foundation';
+import { textTable, wholeAnswer } from '#foundation';
 import { countOf, duration, percent } from './numbers-in-words.ts';
 import type { PathPrice } from './price.ts';
 import { type ListedSetting, lossesOf, type SettingsList } from './settings-list.ts';
@@ -35,7 +35,7 @@ export function listText({ nodes, settings, why }: SettingsList): string {
       notes(listed, listed === best),
     ];
   };
-  return [
+  const lines = [
     `${countOf(settings.length, 'safe setting')} for ${countOf(nodes, 'node')}${settings.every(({ isOnFront }) => isOnFront) ? ', on the Pareto front: no quorum can shrink unless another one grows' : ''}.`,
     `Recommended: ${best.text}: ${why}.`,
     '',
@@ -53,8 +53,8 @@ export function listText({ nodes, settings, why }: SettingsList): string {
       ? `${hasFast ? 'fast in, classic in' : 'classic in'}: median ms until the client's node knows the result, counting only message delays.`
       : `${hasFast ? 'fast in, classic in' : 'classic in'}: average time until the quorum has answered, in mean reply times of a node.`,
     ...(hasFast ? ['collide: probability that two simultaneous proposals collide.'] : []),
-    '',
-  ].join('\n');
+  ];
+  return wholeAnswer([[{ items: lines }]]);
 }
 
 const columnNames = {

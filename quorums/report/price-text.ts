@@ -1,4 +1,5 @@
-import { textTable } from '#foundation';
+import { type AnswerPart, textTable } from '#foundation';
+import type { WriteCase } from '#quorums';
 import { countOf, duration, namesText, percent, percentUp } from './numbers-in-words.ts';
 import { type PathPrice, type Price, pathNames, quorumPaths, type Survival } from './price.ts';
 import { section } from './section.ts';
@@ -9,13 +10,34 @@ import { fastRoundNotes, shownCases, writeNames } from './writes-in-words.ts';
  * which ones crash or lead.
  */
 export function priceText(price: Price, hasLikeNodes: boolean): readonly string[] {
+  const hasFastRounds = price.paths.fast !== null;
   return [
-    ...section('Fault tolerance', [...textTable(crashRows(price, hasLikeNodes)), ...crashNotes(price)]),
+    ...section('Fault tolerance', [
+      ...textTable(crashRows(price, hasLikeNodes, shownCases(hasFastRounds))),
+      ...(hasFastRounds ? fastRoundNotes : []),
+      ...crashNotes(price),
+    ]),
     ...section('Cost of one decision', [...textTable(costRows(price)), ...costNotes(price, hasLikeNodes)]),
   ];
 }
 
-function crashRows({ writes, paths: { fast } }: Price, hasLikeNodes: boolean): readonly (readonly string[])[] {
+/** The same for a screen: the crashes that ordinary writes survive, and the costs only if delays were given. */
+export function priceParts(price: Price, hasLikeNodes: boolean): readonly AnswerPart[] {
+  const hasLatency = pricedPaths(price).some(([, { latency }]) => latency !== null);
+  return [
+    {
+      label: 'Crashes',
+      items: [...textTable(crashRows(price, hasLikeNodes, shownCases(false))), ...crashNotes(price)],
+    },
+    { label: 'Cost', items: hasLatency ? textTable(costRows(price)) : [] },
+  ];
+}
+
+function crashRows(
+  { writes, paths: { fast } }: Price,
+  hasLikeNodes: boolean,
+  cases: readonly WriteCase[],
+): readonly (readonly string[])[] {
   const row = (name: string, { crashesSurvived, stoppedBy, available }: Survival): readonly string[] => [
     name,
     anyNodes(crashesSurvived),
@@ -24,7 +46,7 @@ function crashRows({ writes, paths: { fast } }: Price, hasLikeNodes: boolean): r
   ];
   return [
     ['', 'survives crash of', 'stopped by', 'enough nodes up'],
-    ...shownCases(fast !== null).map((writeCase) => row(writeNames[writeCase], writes[writeCase])),
+    ...cases.map((writeCase) => row(writeNames[writeCase], writes[writeCase])),
     ...(fast === null ? [] : [row(pathNames.fast, fast)]),
   ];
 }
@@ -46,7 +68,6 @@ function crashNotes({ circumstances: { failure, zoneFailure }, writes, paths: { 
   ];
   const zones = zoneFailure === null ? '' : `, and each zone with all of its nodes ${percent(zoneFailure)}`;
   return [
-    ...(fast === null ? [] : fastRoundNotes),
     `Enough nodes up: probability, if each node is down ${percent(failure)} of the time${zones}, independently.`,
     ...frail.slice(0, 1).map((name) => `WARNING: the crash of a single node may stop ${name}.`),
   ];
@@ -72,8 +93,8 @@ function costNotes({ paths, circumstances, collisionProbability }: Price, hasLik
   const { leader } = circumstances;
   const hasLatency = paths.classic?.latency !== null;
   return [
-    'Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that',
-    `node knows the result. Copies: votes on disk by then.${hasLikeNodes && !hasLatency ? '' : ` The leader is ${leader}.`}`,
+    'Messages: between different nodes, if the node of the client is not the leader.',
+    `Delays: consecutive messages until that node knows the result. Copies: votes on disk by then.${hasLikeNodes && !hasLatency ? '' : ` The leader is ${leader}.`}`,
     hasLatency
       ? 'Median and mean: over the nodes that have clients, counting only message delays.'
       : 'Waiting: average time until the quorum has answered, in mean reply times of a node.',

@@ -1,4 +1,4 @@
-import { textTable } from '#foundation';
+import { type Answer, textTable } from '#foundation';
 import {
   type ExaminationLimits,
   examineRounds,
@@ -12,7 +12,6 @@ import {
 import { type WitnessByName, witnessByName } from './check-report.ts';
 import { countOf } from './numbers-in-words.ts';
 import { answer, inCommon } from './requirement-words.ts';
-import { section } from './section.ts';
 import { witnessText } from './witness-text.ts';
 
 /** The result of `quorum check` for a file with quorums for each round. `--json` prints it. */
@@ -43,33 +42,29 @@ export function roundsReport(rounds: readonly QuorumSystem[], limits: Examinatio
   };
 }
 
-/** The report as text. It has no costs; to see them, check the system of each round separately. */
-export function roundsText(report: RoundsReport): string {
+/** The report as an answer, with the pairs that fail first. It has no costs; to see them, check the system of each round separately. */
+export function roundsAnswer(report: RoundsReport): Answer {
   const { rounds, safety, requirements, witness, reason } = report;
-  return [
-    `${safety.toUpperCase()}: ${countOf(rounds.length, 'round')} of ${countOf(report.nodes.length, 'node')}, each with its own quorums`,
-    ...section('Quorums', textTable(rounds.map(({ text }, index) => [`round ${index + 1}`, text]))),
-    ...section(
-      'Quorums that must share a node',
-      textTable(
-        requirements.map((requirement) => [
-          answer(requirement),
-          pairName(requirement.name, requirement.rounds),
-          inCommon(requirement),
-        ]),
-      ),
-    ),
-    ...(witness === null
+  const head = `${safety.toUpperCase()}: ${countOf(rounds.length, 'round')} of ${countOf(report.nodes.length, 'node')}, each with its own quorums`;
+  const pairs = requirements
+    .map((one) => [answer(one), pairName(one.name, one.rounds), inCommon(one)])
+    .toSorted(([one], [other]) => Number(one === 'yes') - Number(other === 'yes'));
+  const why =
+    witness === null
       ? []
-      : section('Why they are unsafe', [
-          `Violated: ${pairName(requirementOf(witness.kind), witness.rounds)}.`,
-          ...witnessText(witness),
-        ])),
-    ...(reason === null ? [] : section('Undecided', [`${reason}. Raise --steps.`])),
-    '',
-    'Phase 1 reads the votes of lower rounds, so it need not share nodes with phase 2 of its own or a later round.',
-    '',
-  ].join('\n');
+      : [`Violated: ${pairName(requirementOf(witness.kind), witness.rounds)}.`, ...witnessText(witness)];
+  const note =
+    'Phase 1 reads the votes of lower rounds, so it need not share nodes with phase 2 of its own or a later round.';
+  return [
+    [{ items: [head] }],
+    [
+      { label: 'Quorums', items: textTable(rounds.map(({ text }, at) => [`round ${at + 1}`, text])), itemsMin: 1 },
+      { label: 'Must meet', items: textTable(pairs), itemsMin: 1 },
+      { label: 'Why', items: why },
+      { label: 'Undecided', items: reason === null ? [] : [`${reason}. Raise --steps.`] },
+    ],
+    [{ items: [note] }],
+  ];
 }
 
 type Requirement = RoundsExamination['requirements'][number]['name'];

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { type CardinalitySystem, nodeNames, parseZoneList } from '#quorums';
 import { checkReport } from './check-report.ts';
 import { checkText } from './check-text.ts';
@@ -28,7 +29,7 @@ describe('the loss of a zone', () => {
 
   test('is reported first if it stops a path that currently survives it', () => {
     const report = checkReport(candidate, { ...usualCircumstances, zones, today });
-    const [answer, writes, warning] = checkText(candidate, report, { toBreak: '', toRun: '' }).split('\n');
+    const [answer, writes, warning] = unwrapped(checkText(candidate, report, { toBreak: '', toRun: '' })).split('\n');
     expect(answer).toBe('SAFE: N=7 L=5 R=3 F=5');
     expect(writes).toBe('With the new quorums, writes survive fewer crashes: 2 instead of 3.');
     expect(warning).toBe(

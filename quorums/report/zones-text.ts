@@ -1,4 +1,5 @@
-import { textTable } from '#foundation';
+import { type AnswerPart, textTable } from '#foundation';
+import type { WriteCase } from '#quorums';
 import { namesText } from './numbers-in-words.ts';
 import { pathNames } from './price.ts';
 import { section } from './section.ts';
@@ -27,21 +28,29 @@ function keepingText({ text, stops }: NonNullable<ZonesKept['keeping']>): string
 
 /** A table of the writes that stop with each zone, and the nearest quorums that lose nothing. */
 export function zonesText(kept: ZonesKept | null): readonly string[] {
-  if (kept === null) return [];
+  return kept === null ? [] : section('Loss of one zone', zoneLines(kept, shownCases(kept.hasFastRounds)));
+}
+
+/** The same for a screen, with ordinary writes only. */
+export function zonesPart(kept: ZonesKept | null): AnswerPart {
+  return { label: 'Zone lost', items: kept === null ? [] : zoneLines(kept, shownCases(false)) };
+}
+
+function zoneLines(kept: ZonesKept, cases: readonly WriteCase[]): readonly string[] {
   const { zones, hasFastRounds, keeping } = kept;
   const row = (name: string, isStopped: (zone: ZonesKept['zones'][number]) => boolean): readonly string[] => [
     name,
     ...zones.map((zone) => (isStopped(zone) ? 'stops' : 'works')),
   ];
-  return section('Loss of one zone', [
+  return [
     ...textTable([
       ['', ...zones.map(({ name, nodes }) => `${name} (${namesText(nodes)})`)],
-      ...shownCases(hasFastRounds).map((one) => row(writeNames[one], ({ stopsWrites }) => stopsWrites.includes(one))),
+      ...cases.map((one) => row(writeNames[one], ({ stopsWrites }) => stopsWrites.includes(one))),
       ...(hasFastRounds ? [row(pathNames.fast, ({ stops }) => stops.includes('fast'))] : []),
     ]),
     ...(lossCount(kept) === 0 ? [`Everything that works with ${todayText(kept)} still works.`] : []),
     ...(keeping === null ? [] : [`${keepingText(keeping)}.`]),
-  ]);
+  ];
 }
 
 function todayText({ today: { text, isAssumed } }: ZonesKept): string {

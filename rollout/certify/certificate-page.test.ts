@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
+import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
+import { untestedRules } from '../rules/staged-rules.ts';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
+import { certifiedText } from './certified-text.ts';
 import { comparedCrashes } from './crashes-text.ts';
 import { sizes } from './testing/sizes.ts';
 import { picksSentence } from './wanted-picks.ts';
@@ -64,6 +67,18 @@ function answerTimeRows(measured: Certificate['measured']): readonly (readonly s
   const rows = section.split('<h2>')[0]?.split('<tr>').slice(2) ?? [];
   return rows.map((row) => Array.from(row.matchAll(/<td>(.*?)<\/td>/g), ([, cell = '']) => cell));
 }
+
+test('the answer fits one screen and names the untested rules, which the page lists one by one', () => {
+  const rules = untestedRules('no scene was staged');
+  const trials = [{ what: 'kills', command: '', verdict: 'valid', sentence: '' }] as const;
+  const tested = { ...certificate, rules, trials, contestedPicks: { counts: null, sentence: picksSentence(null) } };
+  const answer = { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: 'all tests passed. It took long' } as const;
+  const text = certifiedText({ certificate: tested, answer, page: '/a/certificate.html' });
+  expectOneScreen(text);
+  expect(text).toMatch(/^NO OBJECTION FOUND: all tests passed\.\nIt took long\.\n\nRules: +Scenes have tested 0 of/);
+  expect(text).toMatch(/Rules not tested: [^]*^Votes: +No contested pick[^]*^Page: /m);
+  expect(certificatePage(tested, answer).match(/not tested:<\/strong>/g)).toHaveLength(rules.length);
+});
 
 test('the first lines of the page say that no contested pick could be seen', () => {
   const contestedPicks = { counts: null, sentence: picksSentence(null) };

@@ -49,7 +49,7 @@ ${huntSection(certificate)}
 ${controlsSection(certificate)}
 <h2>Not covered</h2>
 ${htmlList(notCovered)}
-<h2>Repeat it</h2>
+<h2>Reproduce the tests</h2>
 <p class="command"><code>${command}</code></p>
 ${list([...trials, ...controls].map((one) => one.command))}`,
   );

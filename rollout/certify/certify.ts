@@ -17,14 +17,13 @@ import {
   witnessText,
 } from '#quorums/report';
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
-import { rulesLines, weakRulesSentence } from '../rules/rules-text.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
-import { convictingScene, convictingSceneLines } from './convicting-scene.ts';
-import { comparedCrashes, crashesLines } from './crashes-text.ts';
-import { failedRules, failedRulesLines } from './failed-rules.ts';
+import { convictingScene } from './convicting-scene.ts';
+import { comparedCrashes } from './crashes-text.ts';
+import { failedRules } from './failed-rules.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
 import type { Tested, TestSource } from './test-source.ts';
@@ -159,27 +158,6 @@ export async function certify({
   return { certificate, answer, page };
 }
 
-/** The answer with its reason and the path of the page, as text. */
-export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, contestedPicks, denseHunt, trials, phases, crashes } = certificate;
-  const failed = trials.find(({ verdict }) => verdict === 'invalid');
-  const listsRules = trials.length > 0 && failed === undefined && certificate.rules.length > 0;
-  const evidence = [
-    ...(listsRules ? [weakRulesSentence(certificate.rules)] : []),
-    ...(crashes.loss === null || counterexample.length > 0 ? [] : [crashes.loss]),
-    ...failedRulesLines(certificate.failedRules),
-    ...convictingSceneLines(certificate.scene),
-    ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
-    ...(denseHunt?.lines.slice(0, 2) ?? []),
-    ...(phases === null || phases.needs === 'phase2' || counterexample.length > 0 ? [] : [phases.sentences.join(' ')]),
-    ...(failed === undefined ? crashesLines(crashes) : []),
-    ...(listsRules ? rulesLines(certificate.rules) : []),
-    ...counterexample.map((line) => `  ${line}`),
-    ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
-  ];
-  return [`${answer.words}: ${answer.reason}.`, ...evidence, ...warningOf(certificate), `Page: ${page}`].join('\n');
-}
-
 function objectionIn({ reason, consequence, nearestSafe }: CheckReport): string {
   if (reason !== null) return reason;
   const harm = consequence === 'alarm' ? 'a leader may find two values and stop' : 'two values may be chosen';
@@ -188,13 +166,7 @@ function objectionIn({ reason, consequence, nearestSafe }: CheckReport): string 
 
 function counterexampleIn({ witness }: CheckReport, file: string): readonly string[] {
   if (witness === null) return [];
-  return [...witnessText(witness), `See it happen: npx ballotproof quorum break ${shellQuoted(file)} --run`];
-}
-
-/** Without `--today` the answer says nothing about the change, but most clusters have majorities. */
-function warningOf({ change, today }: Certificate): readonly string[] {
-  if (change === null || change.method === 'log' || !change.isTodayAssumed || change.sideBySide === 'safe') return [];
-  return [`If your quorums are ${today} today, a rolling restart can lose writes. Examine the change with --today.`];
+  return [...witnessText(witness), `Reproduce: npx ballotproof quorum break ${shellQuoted(file)} --run`];
 }
 
 /** Why no nodes run; null: they do. */

@@ -1,10 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type Content, markup, OperatingError, shellQuoted, visibleText } from '#foundation';
+import { type AnswerPart, type Content, markup, OperatingError, shellQuoted, visibleText } from '#foundation';
 import { explainScene } from '#harness/explain';
 import { sideFailureLines, storedFailure } from '#harness/lab';
 import type { TestedSystem } from '#harness/plan';
-import { type Explained, explainedLines, explainedList, sceneSvg } from '#harness/report';
+import { type Explained, explainedList, explanationParts, sceneSvg } from '#harness/report';
 import { readPlan, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { writeSceneTest } from '#harness/test-files';
@@ -63,11 +63,13 @@ export async function convictingScene(
   }
 }
 
-export function convictingSceneLines(scene: ConvictingScene | null = null): readonly string[] {
-  if (scene === null) return [];
-  const { explanation, testFile } = scene;
-  const next = testFile === null ? [] : [`Test a fix: npx ballotproof retest ${shellQuoted(testFile)}`];
-  return [...explainedLines(explanation), ...next].map((line) => visibleText(line));
+export function convictingSceneParts(scene: ConvictingScene | null = null): readonly AnswerPart[] {
+  return scene === null ? [] : explanationParts(scene.explanation);
+}
+
+export function retestPart(scene: ConvictingScene | null = null): AnswerPart {
+  const items = scene?.testFile ? [`npx ballotproof retest ${shellQuoted(scene.testFile)}`] : [];
+  return { label: 'After a fix', items, isToCopy: true };
 }
 
 export function convictingSceneSection(scene: ConvictingScene | null = null): Content {

@@ -46,7 +46,7 @@ test.each([
 test('hunts are summed up, and a fault is untried only if none has tried it', () => {
   const other = { ...enough, untried: { faults: ['stall', 'link'], workloads: [] }, environment: 'process' };
   expect(denseHuntOf([{ ...enough, environment: 'sim' }, other])?.lines).toEqual([
-    'The dense hunt made 6 runs in the simulator and as processes: 6 valid.',
+    'The hunt with overlapping faults made 6 runs in the simulator and as processes: 6 valid.',
     'Tried: 20 faults (14 partition, 6 kill); nodes recovered 6 times.',
     expect.stringContaining('(4)'),
     'Faults never tried: stall.',

@@ -113,7 +113,7 @@ export class DenseHunts implements AsyncDisposable {
     ]);
     const runner: TestRunner = {
       stop,
-      say: (line) => say(`dense hunt: ${line.trim()}`),
+      say: (line) => say(`hunt: ${line.trim()}`),
       run: (test, { abandon = stop, ...more } = {}) =>
         runAndReport(test, {
           store,
@@ -199,7 +199,7 @@ export function denseHuntOf(all: readonly Hunted[]): DenseHunt | null {
   const where = environments.map((name) => traitsOf(name).where).join(' and ');
   const verdicts = Object.entries(runs).flatMap(([verdict, count]) => (count === 0 ? [] : `${count} ${verdict}`));
   const lines = [
-    `The dense hunt made ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} ${where}: ${verdicts.join(', ')}.`,
+    `The hunt with overlapping faults made ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} ${where}: ${verdicts.join(', ')}.`,
     ...triedLines(tried),
     ...(untriedFaults.length === 0 ? [] : [`Faults never tried: ${untriedFaults.join(', ')}.`]),
   ];

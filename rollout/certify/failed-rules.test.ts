@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { markup } from '#foundation';
+import { markup, oneScreen } from '#foundation';
 import type { NamedRule } from '../rules/named-rules.ts';
 import { answerOf, type Trial } from './certificate.ts';
-import { failedRules, failedRulesLines, failedRulesSection } from './failed-rules.ts';
+import { failedRules, failedRulesParts, failedRulesSection } from './failed-rules.ts';
 import { sizes } from './testing/sizes.ts';
 
 const failed: Trial = { what: 'drawn scenes', command: '', verdict: 'invalid', sentence: 'A write is lost.' };
@@ -19,22 +19,24 @@ test('the first line names three rules, and tells broken ones from suspects', ()
   expect(answer.reason).toBe('a test failed (drawn scenes): A write is lost. Broken rule: a. Suspected rules: b, c');
 });
 
-test('the terminal explains three rules, and the page all of them', () => {
-  expect(failedRulesLines(rules)).toEqual([
-    'Broken:     a: Rule a.',
-    '              The claims show <it>.',
-    'Suspected:  These rules are only suspects. The mistake may be elsewhere.',
-    '            b: Rule b.',
-    '              The scene has it.',
-    '            c: Rule c.',
-    '              The reason is the same.',
-    'More:       The page names 1 further rule.',
+test('the terminal explains the first rules, and the page all of them', () => {
+  expect(
+    oneScreen([failedRulesParts(rules)])
+      .trimEnd()
+      .split('\n'),
+  ).toEqual([
+    'Broken:     a: Rule a. The claims show <it>.',
+    'Suspected:  b: Rule b. The scene has it.',
+    '            c: Rule c. The scene has it. (and 1 more)',
+    'Note:       A suspected rule need not be broken. The mistake may be elsewhere.',
   ]);
   expect(markup`${failedRulesSection(rules)}`.text).toMatch(/Broken rules.*Rule a.*&lt;it.*Suspected rules.*Rule d/s);
 });
 
 test('a failed test without a run names no rule, and says so', async () => {
   const request = { candidate: sizes('3/2/2'), reduced: null, say: () => {} };
-  expect(failedRulesLines(await failedRules([failed], request))).toEqual([expect.stringMatching(/^No rule of Paxos/)]);
-  expect(failedRulesLines(await failedRules([{ ...failed, verdict: 'valid' }], request))).toEqual([]);
+  expect(failedRulesParts(await failedRules([failed], request))).toEqual([
+    { items: [expect.stringMatching(/^No rule of Paxos/)] },
+  ]);
+  expect(failedRulesParts(await failedRules([{ ...failed, verdict: 'valid' }], request))).toEqual([]);
 });

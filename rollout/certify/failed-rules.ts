@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { type Content, counted, htmlList, markup, OperatingError, visibleText } from '#foundation';
+import { type AnswerPart, type Content, htmlList, markup, OperatingError, withShortNames } from '#foundation';
 import { storedScene } from '#harness/explain';
 import { storedFailure } from '#harness/lab';
-import { labelled, type RunResults } from '#harness/report';
+import type { RunResults } from '#harness/report';
 import { readJson, readPlan, runFiles } from '#harness/run';
 import { NamedQuorums } from '#nemesis';
 import { type QuorumSystem, quorumFamily } from '#quorums';
@@ -53,25 +53,22 @@ export function failedRulesSuffix(rules: readonly NamedRule[] | null = null): st
     .join('');
 }
 
-export function failedRulesLines(rules: readonly NamedRule[] | null = null): readonly string[] {
+/** The first rules with one reason each. The page has all. */
+export function failedRulesParts(rules: readonly NamedRule[] | null = null): readonly AnswerPart[] {
   if (rules === null) return [];
-  if (rules.length === 0) return [noRule];
-  const shown = rules.slice(0, shownMax);
-  const { Broken, Suspected } = grouped(shown);
-  const linesOf = (rule: NamedRule): readonly string[] => {
-    const [reason] = rule.reasons;
-    const isRepeated = shown[shown.indexOf(rule) - 1]?.reasons[0] === reason;
-    return [`${rule.id}: ${rule.words}`, `  ${isRepeated ? 'The reason is the same.' : reason}`];
-  };
-  const more = rules.length - shown.length;
+  if (rules.length === 0) return [{ items: [noRule] }];
+  const { Broken, Suspected } = grouped(rules);
+  const itemOf = ({ id, words, reasons: [reason] }: NamedRule): string =>
+    withShortNames(`${id}: ${words}${reason === undefined ? '' : ` ${reason}`}`);
+  const room = { itemsMin: 1, itemsMax: 2 };
   return [
-    ...labelled({ label: 'Broken', lines: Broken.flatMap(linesOf) }),
-    ...labelled({
-      label: 'Suspected',
-      lines: Suspected.length === 0 ? [] : [onlySuspects, ...Suspected.flatMap(linesOf)],
-    }),
-    ...(more === 0 ? [] : labelled({ label: 'More', lines: [`The page names ${counted(more, 'further rule')}.`] })),
-  ].map((line) => visibleText(line));
+    { label: 'Broken', items: Broken.map(itemOf), ...room },
+    { label: 'Suspected', items: Suspected.map(itemOf), ...room },
+    {
+      label: 'Note',
+      items: Suspected.length === 0 ? [] : ['A suspected rule need not be broken. The mistake may be elsewhere.'],
+    },
+  ];
 }
 
 export function failedRulesSection(rules: readonly NamedRule[] | null = null): Content {

@@ -1,7 +1,7 @@
 import type { ClaimFacts } from '#definitions';
-import { textTable } from '#foundation';
+import { type AnswerPart, oneScreen, textTable } from '#foundation';
 import type { QuorumPath } from '#quorums';
-import { lostText, type ZonesKept, zonesText } from '#quorums/report';
+import { lostText, type ZonesKept, zonesPart } from '#quorums/report';
 import { type CrashFigures, figureRows } from './crash-figures.ts';
 import type { FoundPhases } from './needed-phases.ts';
 
@@ -64,7 +64,7 @@ export function outcomeOf(rows: readonly AvailabilityRow[]): MeasureOutcome {
   return rows.length > 0 && rows.every(({ agrees }) => agrees !== null) ? 'agrees' : 'unmeasured';
 }
 
-/** The results as tables. */
+/** The outcome, and then the results as tables. */
 export function measuredText({
   rows,
   outcome,
@@ -75,11 +75,13 @@ export function measuredText({
   notes = [],
 }: MeasureResults): string {
   const found = [...contradictions.map((seen) => `Seen: ${seen}.`), ...(phases === undefined ? [] : [phases.sentence])];
-  const figures =
-    crashes === undefined
-      ? []
-      : [...textTable([['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)]), ''];
-  return `${[...figures, ...comparisonTable(rows), sentences[outcome], ...found, ...notes, ...zoneLines(zones)].join('\n')}\n`;
+  const figures = crashes === undefined ? [] : [['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)];
+  return oneScreen([
+    [{ items: [sentences[outcome], ...found, ...notes] }],
+    [{ items: comparisonTable(rows) }],
+    [{ items: textTable(figures), itemsMin: 0 }],
+    zoneParts(zones),
+  ]);
 }
 
 /** The rows as a text table with a heading. */
@@ -127,13 +129,14 @@ export function isWritePath(path: string): path is WritePath {
   return path === 'leaderAlive' || path === 'leaderCrashed';
 }
 
-function zoneLines(zones: ZonesKept | null): readonly string[] {
+function zoneParts(zones: ZonesKept | null): readonly AnswerPart[] {
   if (zones === null) return [];
   const lost = lostText({ ...zones, keeping: null });
+  const { items, ...part } = zonesPart(zones);
+  const source = 'This table is computed from the quorums. Test it with "run --nemesis kill@zone".';
   return [
-    ...zonesText(zones),
-    ...(lost === null ? [] : [`  Before you change: ${lost}.`]),
-    '  This table is computed from the quorums. Test it with "run --nemesis kill@zone".',
+    { ...part, items: [...items, source], itemsMin: 0 },
+    { items: lost === null ? [] : [`Before you change: ${lost}.`] },
   ];
 }
 

@@ -1,14 +1,6 @@
 import { traitsOf } from '#harness/plan';
 import { type RuleCount, scenesOfRule } from './staged-rules.ts';
 
-/** The rules for the terminal, one in each line. */
-export function rulesLines(rules: readonly RuleCount[]): readonly string[] {
-  const width = Math.max(...rules.map(({ words }) => words.length));
-  const result = (rule: RuleCount): string =>
-    rule.notTested === null ? stagedText(rule) : `not tested: ${rule.notTested}`;
-  return ['Scenes for each rule of Paxos:', ...rules.map((rule) => `  ${rule.words.padEnd(width)}  ${result(rule)}`)];
-}
-
 /** For example `Scenes have tested 27 of the 28 rules of Paxos that apply.`. */
 export function testedRulesSentence(rules: readonly RuleCount[]): string {
   const applying = rules.filter(({ applies }) => applies);

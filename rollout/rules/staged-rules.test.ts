@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rulesLines, testedRulesSentence, weakRulesSentence } from './rules-text.ts';
+import { stagedText, testedRulesSentence, weakRulesSentence } from './rules-text.ts';
 import { ruleCounts, type Staging, stagingOf, whyTooLittle } from './staged-rules.ts';
 import { playedScene, ruleSetting } from './testing/played-scene.ts';
 
@@ -15,8 +15,9 @@ function staged(count: number, environment = 'sim', scene = tight): Staging {
 }
 
 test('a rule is listed with its scenes in each environment', () => {
-  const lines = rulesLines(ruleCounts([staged(2, 'process'), staged(3), staged(4)], setting, { playsScenes: true }));
-  expect(lines).toContainEqual(expect.stringMatching(/whole phase-1 quorum\. +2 as processes, 7 in the simulator$/));
+  const rules = ruleCounts([staged(2, 'process'), staged(3), staged(4)], setting, { playsScenes: true });
+  const rule = rules.find(({ words }) => words.endsWith('whole phase-1 quorum.'));
+  expect(rule && stagedText(rule)).toBe('2 as processes, 7 in the simulator');
 });
 
 test('the first lines count the rules that apply, and name those with little or no evidence', () => {
