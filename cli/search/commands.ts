@@ -44,7 +44,7 @@ export function addHunt(command: Command, end: (status: number) => void): void {
       if (isSystemHunt(command, file)) return end(await huntSystemCommand(options, command));
       if (workersCluster(command) !== null)
         throw new UsageError(
-          '--on kubernetes needs --system. To hunt in the built-in node there, put the hunt into a night.',
+          '--on kubernetes needs --system. To hunt in the built-in node there, put the hunt into the suite of a nightly run.',
         );
       end(await huntCommand(file, options));
     });
@@ -65,7 +65,7 @@ export function addReplay(command: Command, end: (status: number) => void): void
     )
     .option(
       '--core <node>',
-      'write core files of these nodes, at --until or at their first crash. "--core answer" stops the node while it sends the wrong answer',
+      'write core files of these nodes, with commas, at --until or at the first crash of one of them. "--core answer" stops the node while it sends the wrong answer, or with --until op=NUMBER the answer to that operation',
     )
     .option('--messages', 'add the messages of a simulated run to its page, as text, and as a capture for Wireshark')
     .option(
@@ -74,7 +74,10 @@ export function addReplay(command: Command, end: (status: number) => void): void
     )
     .option('--system <file>', systemHelp);
   withSharedOptions(command)
-    .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
+    .option(
+      '--rows <n>',
+      `maximum number of diagram rows; the last ones are shown (default: one screen; ${rowsDefault} with --around, --until, --all or --svg)`,
+    )
     .option('--all', 'show heartbeats as well')
     .option('--svg <file>', 'write the diagram as SVG')
     .action(async (run: string, options: ReplayOptions & PlanOptions) => end(await replayCommand(run, options)));

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { HuntReport } from '#cluster-node/simulator';
+import { unwrapped } from '#foundation';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store: string;
@@ -98,7 +99,7 @@ describe('replay', () => {
       0,
       expect.stringContaining('Ended after event 300, without a verdict'),
     ]);
-    expect(begin.stdout).toMatch(/As recorded: the same \d+ lines of the history/);
+    expect(unwrapped(begin.stdout)).toMatch(/As recorded: the same \d+ lines of the history/);
     const events = begin.stdout.split('\n').map((line) => Number(/^ *\d+\.\d{3} +(\d+) /.exec(line)?.[1] ?? 0));
     expect(Math.max(...events)).toBeGreaterThan(290);
     expect(Math.max(...events)).toBeLessThanOrEqual(300);

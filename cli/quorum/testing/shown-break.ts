@@ -19,7 +19,7 @@ export async function expectBreakShown(environment: string, kinds: readonly (key
   for (const kind of kinds) expect(stderr).toContain(`unsafe: N=5 L=4 R=4 F=3, ${kind}`);
   const { results } = JSON.parse(stdout) as { results: readonly BreakResult[] };
   expect(results.map(({ why }) => why)).toEqual(
-    kinds.map(() => 'the predicted violation occurred, and the control run is valid'),
+    kinds.map(() => 'the predicted violation occurred, and the run with safe quorums is valid'),
   );
   expect(results.map(({ runs }) => runs.map(({ role, verdict }) => `${role} ${verdict}`))).toEqual(
     kinds.map(() => ['unsafe invalid', 'control valid']),

@@ -1,3 +1,4 @@
+import { hangingLines } from '#foundation';
 import { clientsColumn, type DiagramMark, type DiagramRow } from './diagram-row.ts';
 
 const columnWidth = 10;
@@ -14,7 +15,7 @@ export const symbols: Readonly<Record<DiagramMark, string>> = {
 /** The meaning of the symbols. */
 export const legend = '■ on disk   ★ chosen   ✗ crash   ▲ start   ! fault   ──▶ arrives   ──╳ does not';
 
-/** A diagram as lines of text: time flows down, clients and nodes have a column each. */
+/** A diagram as lines of text: time flows down, clients and nodes have a column each. Long words continue in further lines. */
 export function diagramText(rows: readonly DiagramRow[], names: readonly string[]): readonly string[] {
   const times = rows.map(({ atMs }) => atMs.toFixed(3));
   const events = rows.map(({ event }) => String(event));
@@ -25,10 +26,15 @@ export function diagramText(rows: readonly DiagramRow[], names: readonly string[
   const down = new Set<number>();
   return [
     `${before('ms', 'event')} ${head}`.trimEnd(),
-    ...rows.map((row, place) => {
+    ...rows.flatMap((row, place) => {
       const lines = drawn(row, names.length + 1, down);
       noteDown(row, down);
-      return `${before(times[place] ?? '', events[place] ?? '')} ${lines}  ${row.words}`;
+      const [first = '', ...more] = hangingLines(
+        `${before(times[place] ?? '', events[place] ?? '')} ${lines}  `,
+        row.words,
+      );
+      const idle = `${before('', '')} ${drawn({ ...row, kind: 'marks', mark: 'does', at: [] }, names.length + 1, down)}`;
+      return [first, ...more.map((line) => `${idle}${line.slice(idle.length)}`)];
     }),
     `${before('', '')} ${legend}`,
   ];

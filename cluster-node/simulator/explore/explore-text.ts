@@ -1,3 +1,4 @@
+import { wholeAnswer } from '#foundation';
 import { nodeNames } from '#quorums';
 import type { Exploration, PathStep } from './explore.ts';
 import { type ExploreScope, isNarrow, messageKinds } from './explore-scope.ts';
@@ -8,14 +9,15 @@ export type Took = Readonly<{ ms: number; rssMB: number }>;
 
 /** The report of an exploration: its scope, its size and the path to a violation. */
 export function explorationText(scope: ExploreScope, found: Exploration, took: Took): string {
-  return `${[
+  const items = [
     ...scopeLines(scope),
     '',
     `${found.states} cluster states${ordersText(found)}, ${found.localStates} node states, ${found.transitions} transitions, depth ${found.depth}`,
     tookText(took),
     '',
     ...resultLines(scope, found),
-  ].join('\n')}\n`;
+  ];
+  return wholeAnswer([[{ items }]]);
 }
 
 export function tookText({ ms, rssMB }: Took): string {

@@ -97,7 +97,7 @@ test('the table shows the size of the reduced scenario, and whether it is minima
   const small = tried('amnesia', 2, conviction);
   const cut: TriedMutant = { ...small, shrunk: { operations: 9, faults: 0, messages: 11, isMinimal: false } };
   const text = mutantText(reportOf([small, cut, { ...small, shrunk: null }]));
-  expect(text.match(/ [\d+…]+$/gm)).toEqual([' 2+1+3', ' 9+0+11…', ' 40']);
+  expect(text.match(/ [\d+…]+$/gm)).toEqual([' 2+1+3', ' 9+0+11…', ' 40', ' 40', ' 40']); // the second table ends with seeds
 });
 
 test('bugs that the node cannot have are listed with the reason', () => {

@@ -1,5 +1,5 @@
 import { bugs } from '#cluster-node';
-import { textTable } from '#foundation';
+import { textTable, wholeAnswer } from '#foundation';
 import { systemText } from '#quorums';
 import type { Conviction } from './conviction.ts';
 import type { ShrunkSize, SwarmResult } from './mutant-task.ts';
@@ -70,8 +70,8 @@ export function mutantText({ mutants, survived, accused, medianSeeds: median, ..
   const runs = mutants.reduce((sum, { control }) => sum + control.runs, 0);
   const byClients = mutants.filter(({ directed, swarm }) => isByClients(directed) || isByClients(swarm));
   const others = mutants.filter((line) => !byClients.includes(line)).map(({ name }) => name);
-  return [
-    ...textTable([heads, ...mutants.map(cellsOf)]),
+  const items = [
+    ...tableLines(mutants),
     '',
     ...(mutants.length === rest.wanted
       ? []
@@ -87,43 +87,42 @@ export function mutantText({ mutants, survived, accused, medianSeeds: median, ..
       : `The correct protocol failed with the settings of ${accused.join(', ')}: ${firstAccusation(mutants)}`,
     ...rest.notInTheNode.map(({ number, name, because }) => `Not tried: bug ${number}, ${name}: ${because}.`),
     `${(rest.durationMs / 1000).toFixed(1)} s`,
-    '',
-  ].join('\n');
+  ];
+  return wholeAnswer([[{ items }]]);
 }
-
-const heads = [
-  'bug',
-  'mutant',
-  'setting',
-  'directed scenario',
-  'clients alone',
-  'random scenarios',
-  'seeds',
-  'events',
-  'clients alone',
-  'seeds',
-  'shrunk',
-];
 
 const shrunkLegend =
   'Shrunk: client operations + faults + message rules in the reduced scenario; "…" means that "ballotproof shrink" can reduce it further.';
 
-function cellsOf({ number, name, setting, directed, swarm, shrunk }: MutantLine): readonly (string | number)[] {
-  const both = [directed?.byEverybody, directed?.byClients].map((found) => judgeText(found));
-  const everybody = swarm?.byEverybody;
-  const clients = swarm?.byClients;
-  return [
-    number,
-    name,
-    setting,
-    ...both,
-    judgeText(everybody),
-    everybody?.seeds ?? '',
-    everybody?.conviction?.events ?? '',
-    judgeText(clients),
-    clients?.seeds ?? '',
-    sizeText(shrunk),
+/** A table for the directed scenarios and one for the random ones, because a single one would be wider than a screen. */
+function tableLines(mutants: readonly MutantLine[]): readonly string[] {
+  const hasDirected = mutants.some(({ directed }) => directed);
+  const directed = [
+    ['bug', 'mutant', 'quorum sizes', 'directed scenario', 'clients alone', 'shrunk'],
+    ...mutants.map(({ number, name, setting, directed: found, shrunk }) => [
+      number,
+      name,
+      setting,
+      judgeText(found?.byEverybody),
+      judgeText(found?.byClients),
+      sizeText(shrunk),
+    ]),
   ];
+  if (!mutants.some(({ swarm }) => swarm)) return textTable(directed);
+  const random = [
+    ['bug', 'mutant', 'random scenarios', 'seeds', 'events', 'clients alone', 'seeds', hasDirected ? '' : 'shrunk'],
+    ...mutants.map(({ number, name, swarm, shrunk }) => [
+      number,
+      name,
+      judgeText(swarm?.byEverybody),
+      swarm?.byEverybody?.seeds ?? '',
+      swarm?.byEverybody?.conviction?.events ?? '',
+      judgeText(swarm?.byClients),
+      swarm?.byClients?.seeds ?? '',
+      hasDirected ? '' : sizeText(shrunk),
+    ]),
+  ];
+  return [...(hasDirected ? [...textTable(directed), ''] : []), ...textTable(random)];
 }
 
 function sizeText(shrunk: ShrunkSize | null): string {

@@ -5,13 +5,14 @@ import { countIn, durationIn, refuseWithoutFolder, UsageError, wholeNumber } fro
 export type DiagramOptions = Readonly<{
   until?: string;
   around?: string;
-  rows: string;
+  rows?: string;
   all?: boolean;
   svg?: string;
 }>;
 
-/** The requested part of a run, and the file for its diagram. */
-export type DiagramRequest = DiagramScope & Readonly<{ until: number | undefined; svg: string | undefined }>;
+/** The requested part of a run, and the file for its diagram. `isAsked`: an option has chosen the part. */
+export type DiagramRequest = DiagramScope &
+  Readonly<{ until: number | undefined; svg: string | undefined; isAsked: boolean }>;
 
 /** Longer diagrams show only their last rows. */
 export const rowsDefault = '150';
@@ -22,9 +23,10 @@ export function parseDiagramOptions(options: DiagramOptions, names: readonly str
   return {
     until: options.until === undefined ? undefined : wholeNumber('--until', options.until, 1, 1e12),
     around: parseAround(options.around, names),
-    rows: wholeNumber('--rows', options.rows, 1, 1_000_000),
+    rows: wholeNumber('--rows', options.rows ?? rowsDefault, 1, 1_000_000),
     isWhole: options.all === true,
     svg: options.svg,
+    isAsked: (options.rows ?? options.around ?? options.until ?? options.all) !== undefined,
   };
 }
 

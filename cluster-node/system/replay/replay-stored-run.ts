@@ -3,8 +3,8 @@ import { UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { nodeFiles, type RunFiles, readObservations, readPlan, runFiles } from '#harness/run';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
-import { drawDiagram } from '../diagram/draw-diagram.ts';
 import { realRunEvents } from '../diagram/real-run-events.ts';
+import { withDiagram } from '../diagram/with-diagram.ts';
 import { type PaxosRunPlan } from '../plan/paxos-run-plan.ts';
 import { withCurrentFields } from '../plan/with-current-fields.ts';
 import { replayRun } from './nodes/replay-run.ts';
@@ -28,14 +28,14 @@ export async function replayStoredRun(
   }
   const drawn = await drawInstance(before, plan, options);
   const result = replayRun(before, plan);
-  return { verdict: result.isSame ? 'valid' : 'unknown', result, text: `${drawn.join('')}${replayText(result)}` };
+  return { verdict: result.isSame ? 'valid' : 'unknown', result, text: `${drawn}${replayText(result)}` };
 }
 
 /** The messages of an instance, if the options ask for one. Other parts of a run of real nodes have no diagram. @throws UsageError */
-async function drawInstance(files: RunFiles, plan: PaxosRunPlan, options: DiagramOptions): Promise<readonly string[]> {
+async function drawInstance(files: RunFiles, plan: PaxosRunPlan, options: DiagramOptions): Promise<string> {
   const { until, around, svg, all } = options;
   const asked = Object.entries({ until, all, around, svg }).find(([, value]) => value !== undefined)?.[0];
-  if (asked === undefined) return [];
+  if (asked === undefined) return '';
   const request = parseDiagramOptions(options, plan.nodes);
   if (request.around?.kind !== 'instance' || until !== undefined || all !== undefined) {
     throw new UsageError(
@@ -46,5 +46,5 @@ async function drawInstance(files: RunFiles, plan: PaxosRunPlan, options: Diagra
   const { ops } = await readHistory(files.history);
   const { events } = realRunEvents(plan, nodeFiles(files, plan.nodes, readObservations(files)), { instance, ops });
   const title = `${plan.scenario}, instance ${instance}`;
-  return drawDiagram(events, request, { names: plan.nodes, title }).map((line) => `${line}\n`);
+  return withDiagram(events, request, { names: plan.nodes, title });
 }

@@ -1,7 +1,7 @@
 import { recordRun } from '#cluster-node/simulator';
 import { nodeNames } from '#quorums';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
-import { drawDiagram } from '../diagram/draw-diagram.ts';
+import { withDiagram } from '../diagram/with-diagram.ts';
 import { findRun } from '../hunt/find-run.ts';
 import { differenceFrom } from '../hunt/kept-run.ts';
 import { type ScenarioOptions } from '../hunt/scenario-options.ts';
@@ -21,20 +21,14 @@ export async function replay(what: string, options: ReplayOptions, openRunner: O
   const diagram = parseDiagramOptions(options, nodeNames(scenario.system));
   const { until } = diagram;
   const { names, outcome, events } = recordRun(scenario, until === undefined ? {} : { until });
-  const drawn = drawDiagram(events, diagram, { names, title: scenario.because });
   const isComparable = recorded !== null && (until === undefined || until >= recorded.events);
   const difference = isComparable ? differenceFrom(recorded, outcome) : null;
-  const lines = [
-    ...headLines(scenario),
-    ...drawn,
-    ...outcomeLines(outcome),
-    ...(isComparable ? [comparison(difference)] : []),
-  ];
+  const after = [...outcomeLines(outcome), ...(isComparable ? [comparison(difference)] : [])];
   const judged = outcome.violation === null ? 'valid' : 'invalid';
   return {
     verdict: difference === null ? judged : 'unknown',
     result: { version: 1, scenario, outcome, isCompared: isComparable, difference },
-    text: `${lines.join('\n')}\n`,
+    text: withDiagram(events, diagram, { names, title: scenario.because, before: headLines(scenario), after }),
   };
 }
 

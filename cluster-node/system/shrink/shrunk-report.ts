@@ -6,7 +6,7 @@ import {
   recordRun,
   type SimScenario,
 } from '#cluster-node/simulator';
-import { counted, shellQuoted } from '#foundation';
+import { counted, shellQuoted, wholeAnswer } from '#foundation';
 import { systemJson } from '#quorums';
 import { headLines, outcomeLines } from '../replay/scenario-lines.ts';
 import { type ShrunkRun } from './shrink-run.ts';
@@ -33,19 +33,26 @@ export function shrunkText({ before, shrunk, file, tookMs }: ShrunkRun): string 
   const { names, events } = recordRun(scenario);
   const rows = diagramRows(eventsAround(events, null, false), names);
   const left = Math.max(0, rows.length - rowsMax);
-  const lines = [
+  const head = [
     ...headLines(scenario),
     ...(left === 0 ? [] : [`${left} earlier rows are hidden; "replay" shows them.`]),
-    ...diagramText(rows.slice(left), names),
+  ];
+  const outcomes = [
     ...outcomeLines(outcome),
     ...(violation.fingerprint === outcome.violation?.fingerprint
       ? []
       : [`Preserved violation, which real nodes can show: ${violation.judge}: ${violation.message}`]),
     `From ${sizeText(before)} to ${sizeText(scenario)} in ${runs} runs and ${(tookMs / 1000).toFixed(1)} s; ` +
       (isMinimal ? 'nothing more can be removed.' : 'stopped early: more may be removable.'),
-    `Repeat: npx ballotproof replay ${shellQuoted(file)}`,
   ];
-  return `${lines.join('\n')}\n`;
+  return wholeAnswer([
+    [
+      { items: head },
+      { items: diagramText(rows.slice(left), names), isToCopy: true },
+      { items: outcomes },
+      { label: 'Reproduce', items: [`npx ballotproof replay ${shellQuoted(file)}`], isToCopy: true },
+    ],
+  ]);
 }
 
 /** The size of a scenario in words. */

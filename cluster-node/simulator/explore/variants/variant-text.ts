@@ -1,3 +1,4 @@
+import { wholeAnswer } from '#foundation';
 import { systemText } from '#quorums';
 import { endLines, type Took, tookText } from '../explore-text.ts';
 import type { VariantExploration } from './explore-variant.ts';
@@ -7,7 +8,7 @@ import type { VariantScope } from './variants.ts';
 /** The report of the exploration of a variant: its scope, its size, the situations that occurred, and the path to a violation. */
 export function variantText({ variant, mutant, system, plan }: VariantScope, found: VariantExploration & Took): string {
   const { states, plans, transitions, depth, violation } = found;
-  return `${[
+  const items = [
     `variant     ${variant.name}: ${variant.idea}`,
     ...(mutant === null ? [] : [`mutant      ${mutant.name}: ${mutant.wrongStep}`]),
     `quorums     ${systemText(system)}`,
@@ -26,7 +27,8 @@ export function variantText({ variant, mutant, system, plan }: VariantScope, fou
           `shortest path to the violation${plan.includes('any') ? `, with rounds ${planText(violation.plan)}` : ''}:`,
           ...violation.path.map((line, index) => `${String(index + 1).padStart(3)}  ${line}`),
         ]),
-  ].join('\n')}\n`;
+  ];
+  return wholeAnswer([[{ items }]]);
 }
 
 function planText(plan: Setting['plan']): string {

@@ -30,8 +30,8 @@ test.each<readonly [string, readonly BreakRun[], RegExp]>([
   ['that did not happen', [{ ...unsafe, verdict: 'valid' }, control], /did not happen: the run is valid/],
   ['by agreement alone', [{ ...unsafe, convictedBy: ['agreement'] }, control], /linearizability did not detect/],
   ['by clients alone', [{ ...unsafe, convictedBy: ['linearizability'] }, control], /agreement did not detect/],
-  ['beside a control that is convicted', [unsafe, { ...control, verdict: 'invalid' }], /control .* is invalid/],
-  ['beside a control that proves nothing', [unsafe, { ...control, verdict: 'unknown' }], /control .* is unknown/],
+  ['beside a control that is convicted', [unsafe, { ...control, verdict: 'invalid' }], /safe quorums is invalid/],
+  ['beside a control that proves nothing', [unsafe, { ...control, verdict: 'unknown' }], /safe quorums is unknown/],
   ['without a control', [unsafe], /interrupted/],
   ['not at all', [], /interrupted/],
 ])('a break is not shown by a violation %s', (_, runs, why) => {

@@ -29,7 +29,7 @@ export function convictors({ findings, facts }: Judgement): readonly string[] {
 }
 
 /**
- * The quorums are proved unsafe if all expected checkers find the violation with the expected fingerprint, and the control run is valid.
+ * The quorums are proved unsafe if all expected checkers find the violation with the expected fingerprint, and the run with safe quorums is valid.
  */
 export function breakResult(schedule: BreakTarget, runs: readonly BreakRun[]): BreakResult {
   const isWhole = (['unsafe', 'control'] as const).every((role) => runs.some((run) => run.role === role));
@@ -39,14 +39,14 @@ export function breakResult(schedule: BreakTarget, runs: readonly BreakRun[]): B
     schedule,
     runs,
     isShown: why === null,
-    why: why ?? 'the predicted violation occurred, and the control run is valid',
+    why: why ?? 'the predicted violation occurred, and the run with safe quorums is valid',
   };
 }
 
 /** Why `run` does not give the expected result; null if it does. */
 function objection({ fingerprint }: BreakTarget, run: BreakRun): string | null {
   if (run.role === 'control') {
-    return run.verdict === 'valid' ? null : `the control on safe quorums is ${run.verdict}`;
+    return run.verdict === 'valid' ? null : `the run with safe quorums is ${run.verdict}`;
   }
   if (run.verdict !== 'invalid') return `the violation did not happen: the run is ${run.verdict}`;
   if (!run.fingerprint.matches) return 'a different violation occurred: the fingerprint does not match';

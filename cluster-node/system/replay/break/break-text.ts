@@ -1,5 +1,5 @@
 import { breakInSimulator, describeSteps, diagramRows, diagramSvg } from '#cluster-node/simulator';
-import { textTable } from '#foundation';
+import { textTable, wholeAnswer } from '#foundation';
 import { examineQuorums, nodeNames, type QuorumExamination, type QuorumSystem, systemText } from '#quorums';
 import { type BreakResult } from './break-result.ts';
 import { type BreakTarget } from './break-target.ts';
@@ -39,30 +39,30 @@ function targetText(
 ): string {
   const end = fingerprint.alarm === null ? 'two values are chosen' : 'a coordinator raises the alarm';
   const steps = describeSteps(scenario, breakInSimulator(scenario));
-  return [
+  const items = [
     `${systemText(scenario.system)}, where a coordinator that sees two possible values ${reaction}: ${end}.`,
     `Because ${scenario.because}:`,
     ...steps.map((step, place) => `  ${String(place + 1).padStart(2)}. ${step}`),
     'All other messages are lost.',
-    '',
-  ].join('\n');
+  ];
+  return wholeAnswer([[{ items }]]);
 }
 
 const coordinatorReactions = { choose: 'continues with one of them', stop: 'stops' } as const;
 
 /** A schedule, and how its runs ended. */
 export function breakResultText({ schedule, runs, isShown, why }: BreakResult): string {
-  return [
-    targetText(schedule),
-    ...runs.flatMap(({ role, verdict, convictedBy, happened, fingerprint, directory }) => [
-      `  ${role}: ${verdict.toUpperCase()}${convictedBy.length === 0 ? '' : ` by ${convictedBy.join(', ')}`}; ` +
-        `${happened.steps} of ${happened.of} steps happened as written.`,
-      ...(role === 'unsafe' ? fingerprint.sentences.map((sentence) => `    ${sentence}`) : []),
-      `    Files: ${directory}`,
-    ]),
-    `${isShown ? 'Shown' : 'Not shown'}: ${why}.`,
-    '',
-  ].join('\n');
+  const ofRuns = runs.flatMap(({ role, verdict, convictedBy, happened, fingerprint, directory }) => [
+    {
+      items: [
+        `${role === 'unsafe' ? 'These' : 'Safe'} quorums: ${verdict.toUpperCase()}${convictedBy.length === 0 ? '' : ` by ${convictedBy.join(', ')}`}; ` +
+          `${happened.steps} of ${happened.of} steps happened as written.`,
+        ...(role === 'unsafe' ? fingerprint.sentences.map((sentence) => `  ${sentence}`) : []),
+      ],
+    },
+    { label: 'Files', items: [directory], isToCopy: true },
+  ]);
+  return `${targetText(schedule)}\n${wholeAnswer([[...ofRuns, { items: [`${isShown ? 'Shown' : 'Not shown'}: ${why}.`] }]])}`;
 }
 
 const failuresShown = 10;
@@ -81,5 +81,5 @@ export function sweepsText(sweeps: readonly Sweep[]): string {
   );
   const table = textTable([['coordinator', 'N', 'unsafe', 'two values', 'alarm only', 'as expected'], ...rows]);
   const failures = sweeps.flatMap((sweep) => sweep.failures);
-  return `${[...table, ...failures.slice(0, failuresShown)].join('\n')}\n`;
+  return wholeAnswer([[{ items: [...table, ...failures.slice(0, failuresShown)] }]]);
 }

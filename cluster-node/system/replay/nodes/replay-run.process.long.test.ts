@@ -104,7 +104,7 @@ describe('a run with kills and pauses on processes', () => {
     writeFileSync(file, before);
     expect(replay.isSame).toBe(false);
     const text = replayText(replay);
-    expect(text).toMatch(/n1, life \d+: [\s\S]*DIFFERS at step \d+[\s\S]*recorded: [\s\S]*replayed: /);
+    expect(text).toMatch(/n1, process \d+: [\s\S]*DIFFERS at step \d+[\s\S]*recorded: [\s\S]*replayed: /);
   });
 
   test('cannot be replayed without its inputs', () => {

@@ -1,13 +1,21 @@
+import { oneScreen } from '#foundation';
 import type { LifeReplay } from './compare-life.ts';
 import type { NodeReplay } from './replay-node.ts';
 import type { RunReplay } from './replay-run.ts';
 
+/** The outcome, the processes that differ, and as many of the others as fit the screen. */
 export function replayText({ nodes, isSame }: RunReplay): string {
-  const lines = nodes.flatMap(nodeLines);
   const sentence = isSame
     ? `As recorded: every node behaved identically, bit for bit${isAllThere(nodes) ? '' : ', as far as its inputs were recorded'}.`
     : 'At least one node diverged from the record.';
-  return [...lines, sentence, ''].join('\n');
+  const linesOf = (isSameLife: boolean): readonly string[] =>
+    nodes.flatMap(({ node, lives }) =>
+      lives.flatMap((life) => (isSameLife === (life.difference === null) ? lifeLines(node, life) : [])),
+    );
+  const problems = nodes.flatMap(({ node, problem }) => (problem === null ? [] : `${node}: ${problem}`));
+  return oneScreen([
+    [{ items: [sentence, ...problems] }, { items: linesOf(false), itemsMin: 5 }, { items: linesOf(true), itemsMin: 0 }],
+  ]);
 }
 
 function isAllThere(nodes: readonly NodeReplay[]): boolean {
@@ -16,14 +24,10 @@ function isAllThere(nodes: readonly NodeReplay[]): boolean {
   );
 }
 
-function nodeLines({ node, lives, problem }: NodeReplay): string[] {
-  return [...lives.flatMap((life) => lifeLines(node, life)), ...(problem === null ? [] : [`${node}: ${problem}`])];
-}
-
 function lifeLines(node: string, life: LifeReplay): string[] {
   const { incarnation, steps, events, effects, journalBytes, traceEvents, difference } = life;
   const size = `${steps} steps, ${events} events, ${effects} effects, ${journalBytes} bytes of journal, ${traceEvents} trace events`;
-  const head = `${node}, life ${incarnation}: ${size}; ${endText(life)}`;
+  const head = `${node}, process ${incarnation}: ${size}; ${endText(life)}`;
   if (difference === null) return [head];
   return [
     head,

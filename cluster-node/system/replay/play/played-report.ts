@@ -1,5 +1,5 @@
 import type { Mutant } from '#cluster-node';
-import { textTable } from '#foundation';
+import { textTable, wholeAnswer } from '#foundation';
 import { systemText } from '#quorums';
 
 /** One run of a directed schedule on real nodes. `happened` of its `of` steps took place. */
@@ -65,7 +65,7 @@ export function playedText({ environment, mutants, survived, accused, durationMs
   const atOnce = convicted.filter(({ tries }) => tries.length === 1).length;
   const controls = tried.flatMap(({ control }) => (control === null ? [] : [control]));
   const valid = controls.filter(({ verdict }) => verdict === 'valid').length;
-  return [
+  const items = [
     ...textTable([heads, ...tried.map(cellsOf)]),
     '',
     `On ${environment} ${convicted.length} of ${tried.length} mutants were caught, ${atOnce} of them on the first try` +
@@ -77,8 +77,8 @@ export function playedText({ environment, mutants, survived, accused, durationMs
       objection === null ? [] : [`Not expressible: bug ${number}, ${name}: ${objection}.`],
     ),
     `${(durationMs / 1000).toFixed(1)} s`,
-    '',
-  ].join('\n');
+  ];
+  return wholeAnswer([[{ items }]]);
 }
 
 const heads = ['bug', 'mutant', 'setting', 'caught by', 'tries', 'steps', 'correct node'];

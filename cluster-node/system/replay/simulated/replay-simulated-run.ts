@@ -6,7 +6,7 @@ import { nemesisEvent, nemesisLines } from '#harness/judge';
 import { type RunEvent, type RunFiles, readObservations, runFiles } from '#harness/run';
 import { type ReportedRun, type TestRunner } from '#harness/runner';
 import { type DiagramRequest } from '../../diagram/diagram-options.ts';
-import { drawDiagram } from '../../diagram/draw-diagram.ts';
+import { withDiagram } from '../../diagram/with-diagram.ts';
 import { paxosTest } from '../../paxos.ts';
 import { type PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 import { SimEnvironment } from '../../simulated/sim-environment.ts';
@@ -21,7 +21,7 @@ type SimulatedRun = Readonly<{ before: RunFiles; plan: PaxosRunPlan }>;
 /**
  * Repeats a stored run of the simulator in a temporary directory, draws its events, and compares the history and the
  * traces and journals of all nodes byte by byte.
- * A run that ends early at an event is not judged: it counts as `invalid` only if an oracle found a violation.
+ * A run that ends early at an event is not judged: it counts as `invalid` only if an invariant check found a violation.
  */
 export async function replaySimulatedRun(
   run: SimulatedRun,
@@ -34,8 +34,8 @@ export async function replaySimulatedRun(
     const again = new Repetition(run, diagram);
     const { verdict, result, sentence } = outcomeOf(run, await again.repeat(runner), runner.stop.aborted);
     const title = `${run.plan.scenario}, seed ${run.plan.seed}`;
-    const drawn = drawDiagram(again.recorder.events, diagram, { names: run.plan.nodes, title });
-    return { verdict, result: { version: 1, ...result }, text: `${[...drawn, sentence].join('\n')}\n` };
+    const text = withDiagram(again.recorder.events, diagram, { names: run.plan.nodes, title, after: [sentence] });
+    return { verdict, result: { version: 1, ...result }, text };
   } finally {
     rmSync(store, { recursive: true, force: true });
   }
@@ -119,7 +119,10 @@ function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: 
       difference === null
         ? `As recorded: the same ${lines} lines of the history`
         : `This commit differs: ${difference}`;
-    const objected = objection === null ? 'no oracle found a violation' : `an oracle found a violation: ${objection}`;
+    const objected =
+      objection === null
+        ? 'no invariant check found a violation'
+        : `an invariant check found a violation: ${objection}`;
     const seen = objection === null ? 'valid' : 'invalid';
     return {
       sentence: `Ended after event ${until}, without a verdict; ${objected}. ${same}.`,
