@@ -4,8 +4,9 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { missingSupervision } from '#harness/environments';
 import { StandInEngine } from '../harness/environments/docker/testing/stand-in-engine.ts';
-import { doctorCommand } from './doctor.ts';
+import { doctorCommand, doctorText } from './doctor.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
+import { expectOneScreen } from './testing/screen-limits.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -32,8 +33,10 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   const printed: string[] = [];
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => printed.push(String(text)) > 0);
   expect(await doctorCommand()).toBe(0);
+  expectOneScreen(printed.join(''));
   const lines = printed
     .join('')
+    .replaceAll(/\n +/g, ' ')
     .split('\n')
     .map((line) => line.trim().replaceAll(/ {2,}/g, ' '));
   expect(lines).toContain('packet filter ok legacy iptables, because nftables does not work here');
@@ -41,10 +44,10 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   expect(lines).toContainEqual(expect.stringContaining(supervisor));
   const simulated =
     missingSupervision() === null
-      ? /^environment sim ok faults: .*power.*disk/
+      ? /^environment sim ok All faults work/
       : /^environment sim .* move into a privileged container/;
   expect(lines).toContainEqual(expect.stringMatching(simulated));
-  expect(lines).toContainEqual(expect.stringMatching(/^environment sim, built-in node ok .* No power: /));
+  expect(lines).toContainEqual(expect.stringMatching(/^environment sim, built-in node ok faults: (?!.*power).*clock/));
   expect(lines.join('\n')).not.toMatch(/(,|No) own\b/);
   expect(lines).toContain('etcd ok etcd Version: 3.4.23');
 });
@@ -55,4 +58,17 @@ test('builds, pulls and removes no image, and does not call Docker ok without on
   expect(engine.requests.filter(({ method }) => !['GET', 'HEAD'].includes(method))).toEqual([]);
   for (const what of ['node image', 'packet filter', 'environment docker'])
     expect(stdout).toMatch(new RegExp(`${what} +untried `));
+});
+
+test('a machine that lacks everything still gets one screen, which says where the rest is', () => {
+  const detail = `${'a long remedy, '.repeat(20)}and its end`;
+  const text = doctorText(Array.from({ length: 17 }, (_, at) => ({ what: `part ${at}`, state: 'absent', detail })));
+  expectOneScreen(text);
+  expect(text).toMatch(/^part 16 +absent +a long remedy.*…\n.*doctor --json/m);
+});
+
+test('--json has each row', async () => {
+  await using _engine = await StandInEngine.start({ 'GET /images/json': () => ({ body: [] }) });
+  const { requirements } = JSON.parse((await callBallotproof('doctor', '--json')).stdout);
+  expect(requirements).toContainEqual({ what: 'node', state: 'ok', detail: process.version });
 });

@@ -3,8 +3,8 @@ import {
   durationMs,
   errorLine,
   oneOf,
+  screenTable,
   suggestion,
-  textTable,
   UsageError,
   VersionUnavailable,
   wholeNumber,
@@ -41,7 +41,7 @@ export type FindingsOptions = Readonly<{
 export function addFindings(command: Command, end: (status: number) => void): void {
   withHelp(command, help)
     .argument('[name]', 'a finding, or a system for all of its findings (default: list them)')
-    .option('--tries <n>', 'number of tries of each finding and its control', '1')
+    .option('--tries <n>', 'number of tries of each finding', '1')
     .option(
       '--time-limit <time>',
       'time in which a try repeats its run with new seeds, in seconds or such as 10m',
@@ -58,10 +58,10 @@ export function addFindings(command: Command, end: (status: number) => void): vo
 
 const help: HelpPage = {
   notes: [
-    'A try repeats its run with new seeds until it finds the violation or the time ends. The control must then stay valid for as many runs. The control is the release that fixed the bug, the correct configuration, or a run that avoids the bug. A run that ends as unknown is repeated once.',
+    'A try repeats its run with new seeds until it finds the violation or the time ends. The fixed version must then stay valid for as many runs. Where no fix exists, a comparison run has the correct configuration or avoids the bug. A run that ends as unknown is repeated once.',
   ],
   statuses:
-    '0 every finding appeared and every control was valid, 1 a control was invalid, 2 a finding did not appear or a run was unknown, 254 wrong usage or a finding cannot run here, 255 internal error',
+    '0 every finding appeared and the other runs were valid, 1 a fixed version or comparison run was invalid, 2 a finding did not appear or a run was unknown, 254 wrong usage or a finding cannot run here, 255 internal error',
   condition: 'with etcd installed',
   moreExamples: ['findings postgres-serializable'],
   example: ['findings etcd-stale-reads --environment sim'],
@@ -116,9 +116,9 @@ function findingsNamed(name: string): readonly PublishedBug[] {
 }
 
 function listText(): string {
-  const lines = textTable(findings.map((finding) => [`  ${finding.name}`, listedSentence(finding)]));
+  const rows = screenTable(findings.map((finding) => [`  ${finding.name}`, listedSentence(finding)]));
   const linesOf = (...kinds: readonly PublishedBug['kind'][]): readonly string[] =>
-    lines.filter((_, index) => kinds.some((kind) => kind === findings[index]?.kind));
+    rows.filter((_, index) => kinds.some((kind) => kind === findings[index]?.kind)).flat();
   return [
     'New bugs, which hunts have found and their makers have not confirmed',
     ...linesOf('new bug'),
@@ -129,7 +129,7 @@ function listText(): string {
     'Weak settings and known behaviour',
     ...linesOf('same version', 'same mechanism', 'documented'),
     '',
-    'Run one with its control: ballotproof findings NAME',
+    'Run one, and then its fixed version or a comparison run: npx ballotproof findings NAME',
   ].join('\n');
 }
 

@@ -141,7 +141,7 @@ function refuseUnusedCluster(program: Command, named: Command): void {
   if (given === undefined || on !== undefined || traitsOf(environment).isRemote === true) return;
   // These may find the environment in a stored run.
   if (['doctor', 'replay', 'shrink'].includes(named.name())) return;
-  throw new UsageError(`${given.long} needs --environment kubernetes, or --on kubernetes for a hunt or a night.`);
+  throw new UsageError(`${given.long} needs --environment kubernetes, or --on kubernetes for a hunt or a nightly run.`);
 }
 
 /** Turns `help run` into `run --help`, because a command gets its options only when the command line names it. */
@@ -162,7 +162,10 @@ export function commandLine(end: (status: number) => void): Command {
     .description('Fault-injection tests for distributed systems: real nodes, real faults, a verdict with evidence.')
     .version(packageVersion(), '--version', 'print the version')
     .option('--help-all', 'like --help, but with all commands and options')
-    .option('--privileged', 'if this machine cannot simulate, use a privileged Docker container without asking')
+    .option(
+      '--privileged',
+      'if this machine cannot simulate, use a privileged Docker container without asking (default: BALLOTPROOF_PRIVILEGED, yes or no; else your saved answer)',
+    )
     .configureOutput({
       writeOut: (text) => process.stdout.write(withShippedFiles(text)),
       writeErr: () => undefined, // errors are printed once, by `main`
@@ -184,19 +187,22 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('replay').description('repeat a run, and say whether it fails again');
   program.command('shrink').description('reduce a failing run to a small one that still fails');
   program.command('retest').description('check that a change of your program fixes a simulated failure');
-  program.command('export').description('pack a run for a bug report, without your secrets and paths');
+  program.command('export').description('write a test file to commit, or pack a run for a bug report');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
   program.command('maelstrom').description('test a node that was written for Maelstrom, with the same flags');
   program.commandsGroup('Results and examples:');
   program.command('check').description('check a stored run or a history file');
   withHelp(program.command('compare'), {
+    notes: [
+      'For two runs it prints the throughput and latency without faults, and the throughput during each kind of fault, with 95 % confidence intervals.',
+    ],
     example: [
       ...['before', 'after'].map((store) => `run --system ${exampleSystem} --store ${store}`),
       'compare before/latest after/latest',
     ],
   })
-    .description('show two stored runs or nights side by side')
-    .argument('<run>', 'directory of a run or a night')
+    .description('show two stored runs or nightly runs side by side')
+    .argument('<run>', 'directory of a run or a nightly run')
     .argument('<other>', 'directory of another one')
     .option('--json', jsonHelp)
     .action(async (one: string, other: string, options: Readonly<{ json?: boolean }>) =>
@@ -214,8 +220,16 @@ export function commandLine(end: (status: number) => void): Command {
     example: ['doctor'],
   })
     .description('show which environments work here, and how to enable the others')
-    .action(async () => end(await (await import('./doctor.ts')).doctorCommand(clusterAccess(program))));
-  withHelp(program.command('clean'), { example: ['clean'] })
+    .option('--json', jsonHelp)
+    .action(async (options: Readonly<{ json?: boolean }>) =>
+      end(await (await import('./doctor.ts')).doctorCommand(clusterAccess(program), options)),
+    );
+  withHelp(program.command('clean'), {
+    notes: [
+      'It also removes their disks, and leaves alone the runs that are still going. Each run does the same when it starts, and goes on if that fails.',
+    ],
+    example: ['clean'],
+  })
     .description('remove the processes, containers and networks of killed runs')
     .option('--store <dir>', storeHelp, storeDefault)
     .action(async (options: Readonly<{ store: string }>) =>

@@ -80,6 +80,6 @@ test('two nightly runs are shown side by side', async () => {
     ...nights.map((store) => NightFiles.last(store)?.directory ?? ''),
   );
   expect(stdout).toMatch(
-    /verdict +unknown +red\nsystem shop +not recorded +commit 3f2c1aa\+\nfinding f +- +new\n.*run set +not run +1 invalid/s,
+    /unknown +red +verdict\nnot recorded +commit 3f2c1aa\+ +system shop\n- +new +finding f\nnot run +1 invalid +.*run set\n/,
   );
 });

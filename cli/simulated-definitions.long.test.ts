@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callNumber } from '#simulator/tracer/call-numbers';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -46,7 +47,12 @@ async function check(start?: string, keys?: string): Promise<readonly [number | 
     '--store',
     folder,
   ).ended;
-  return [status, stdout.split('\n').map((line) => line.trim().replace(/ {2,}/, ' '))];
+  return [
+    status,
+    unwrapped(stdout)
+      .split('\n')
+      .map((line) => line.trim().replace(/ {2,}/, ' ')),
+  ];
 }
 
 describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
@@ -97,7 +103,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
     const record = join(folder, 'latest/simulation.json');
     const { model: _, ...older } = JSON.parse(readFileSync(record, 'utf8'));
     writeFileSync(record, JSON.stringify({ ...older, hash: 'another' }));
-    expect((await startBallotproof(...replay).ended).stdout).toMatch(
+    expect(unwrapped((await startBallotproof(...replay).ended).stdout)).toMatch(
       /another version of Ballotproof made the stored run/,
     );
   });

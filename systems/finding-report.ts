@@ -1,3 +1,4 @@
+import { oneScreen, withShortNames } from '#foundation';
 import type { RunOutcome } from '#harness/judge';
 import type { PublishedBug } from './published-bug.ts';
 import { type FindingReport, isDetection, type Try } from './reproduce-finding.ts';
@@ -7,23 +8,31 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
   const convicted = shown.filter(isDetection);
   const valid = controls.filter(({ verdict }) => verdict === 'valid');
   const [first] = convicted;
-  const lines = [
-    `${name}: detected in ${convicted.length} of ${shown.length}, control valid in ${valid.length} of ${controls.length}`,
-    `  ${finding.sentence}`,
-    ...(finding.kind === 'new bug' ? [`  The makers of ${finding.version} have not confirmed this bug.`] : []),
-    ...(first === undefined
-      ? []
-      : [`  ${first.sentence}`, `  Detected after ${convicted.map(effortText).join(', ')}.`]),
-    ...(first?.reproduce === undefined ? [] : [`  Reproduce: ${first.reproduce}`]),
-    `  Control: ${finding.controlSentence}`,
-    ...[...shown.filter((tried) => !isDetection(tried)), ...controls.filter(({ verdict }) => verdict !== 'valid')].map(
-      (tried) => `  ${outcomeText(finding, tried)}${tried.directory === null ? '' : ` (${tried.directory})`}`,
-    ),
-    ...[...shown, ...controls].flatMap(({ repeated }) =>
-      repeated === undefined ? [] : [`  repeated once: ${repeated}`],
-    ),
-  ];
-  return `${lines.join('\n')}\n`;
+  const other = controlName(finding);
+  const head = `${name}: detected in ${convicted.length} of ${shown.length}, ${other} valid in ${valid.length} of ${controls.length}`;
+  const doubt = finding.kind === 'new bug' ? [`The makers of ${finding.version} have not confirmed this bug.`] : [];
+  const seen = first === undefined ? [] : [first.sentence, `Detected after ${convicted.map(effortText).join(', ')}.`];
+  const odd = [...shown.filter((tried) => !isDetection(tried)), ...controls.filter((tried) => !valid.includes(tried))];
+  const repeats = [...shown, ...controls].flatMap(({ repeated }) => repeated ?? []);
+  return oneScreen([
+    [
+      { items: [head] },
+      { label: 'Bug', items: [finding.sentence, ...doubt] },
+      { label: 'Seen', items: seen.map(withShortNames) },
+      { label: 'Compared', items: [finding.controlSentence] },
+      { label: 'Unexpected', items: odd.map((tried) => withShortNames(outcomeText(finding, tried))), itemsMin: 1 },
+      { label: 'Ran twice', items: repeats.map(withShortNames), itemsMin: 1 },
+    ],
+    [
+      { label: 'Files', items: odd.flatMap(({ directory }) => directory ?? []).slice(0, 3), isToCopy: true },
+      { label: 'Reproduce', items: first?.reproduce === undefined ? [] : [first.reproduce], isToCopy: true },
+    ],
+  ]);
+}
+
+/** What users call the run that has to stay valid. */
+function controlName({ fixed }: Pick<PublishedBug, 'fixed'>): string {
+  return fixed === undefined ? 'comparison run' : 'fixed version';
 }
 
 /** The verdict of a run, with its reason. */

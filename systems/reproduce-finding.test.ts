@@ -19,11 +19,11 @@ test('a finding and its control run alternately, and an unknown result is retrie
   expect(report.controls).toMatchObject([{ verdict: 'valid', repeated: 'no fault' }, ended('valid')]);
   expect(said).toEqual([
     'try 1 of 2',
-    'control 1 of 2',
-    'control 1 of 2 again, because it ended as unknown',
+    'comparison 1 of 2',
+    'comparison 1 of 2 again, because it ended as unknown',
     'try 2 of 2',
     'try 2 of 2 again, because it ended as unknown',
-    'control 2 of 2',
+    'comparison 2 of 2',
   ]);
 });
 

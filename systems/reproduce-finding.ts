@@ -48,7 +48,7 @@ export async function reproduceFinding(name: string, reproduction: Reproduction)
     shown.push(tried);
     if (signal.aborted) break;
     const control = await series(
-      { ...reproduction, title: `control ${number} of ${count}`, isControl: true },
+      { ...reproduction, title: `comparison ${number} of ${count}`, isControl: true },
       ({ verdict, runs }) => verdict === 'valid' && runs < tried.runs,
     );
     controls.push(control);

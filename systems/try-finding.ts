@@ -1,6 +1,15 @@
 import { randomInt } from 'node:crypto';
 import { relative } from 'node:path';
-import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
+import {
+  errorLine,
+  invariant,
+  OperatingError,
+  oneLine,
+  shellQuoted,
+  UsageError,
+  VersionUnavailable,
+  withShortNames,
+} from '#foundation';
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import { NotSimulated, planTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
 import type { ImageSource } from '#interfaces';
@@ -46,21 +55,22 @@ export async function tryFinding(
     if (file === null || (isControl && Object.keys(finding.control).join() !== 'set')) return null;
     return { path: relative('.', file), set: isControl ? [finding.control['set'] ?? []].flat() : [] };
   };
+  const said = new Set<string>();
   return reproduceFinding(finding.name, {
     ...limits,
     signal: runner.stop,
     say: (attempt, isControl) => {
       const test = fileOf(isControl);
-      runner.say(
-        `${finding.name}, ${attempt}: ${commandText(test === null ? findingArguments(finding, isControl) : retestArguments(test))}`,
-      );
+      const command = commandText(test === null ? findingArguments(finding, isControl) : retestArguments(test));
+      runner.say(`${finding.name}, ${attempt}${said.has(command) ? '' : `:\n  ${command}`}`);
+      said.add(command);
     },
     tryOnce: async (isControl) => {
       const test = fileOf(isControl);
       const run = (): Promise<Ended> =>
         test === null ? runOptions(finding, isControl, runner) : runFile(test, { runner, store });
       const tried = await tryOnce(finding, isControl, run);
-      runner.say(outcomeText(finding, tried));
+      runner.say(oneLine(withShortNames(outcomeText(finding, tried))));
       return tried;
     },
   });

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
@@ -17,7 +18,7 @@ describe('checking a definition', { tags: ['docker'] }, () => {
     'finds no problems in the example',
     async () => {
       const { status, stdout } = await startBallotproof('systems', 'check', join(examples, 'my-kv.yaml')).ended;
-      expect([status, stdout]).toEqual([0, expect.stringContaining('the write arrived once')]);
+      expect([status, unwrapped(stdout)]).toEqual([0, expect.stringContaining('the write arrived once')]);
     },
     timeLimitMs,
   );
@@ -44,7 +45,7 @@ describe('checking a definition', { tags: ['docker'] }, () => {
         '--store',
         folder,
       ).ended;
-      expect(stdout).toContain(`are in ${folder}/checks/`);
+      expect(stdout).toContain(`\nFiles: ${folder}/checks/`);
       expect([status, stdout]).toEqual([1, expect.stringContaining('PROBLEM  answers: they contradict each other')]);
       expect(stdout).toContain('PROBLEM  cut connection: the write arrived 2 times');
     },

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, NodeLost, shellQuoted, UsageError, visibleText } from '#foundation';
+import { counted, NodeLost, shellQuoted, UsageError } from '#foundation';
 import {
   type CheckFinding,
   calmCheckOptions,
@@ -23,6 +23,7 @@ import { CommandGuard } from '../guard/command-guard.ts';
 import { storeDefault } from '../help-texts.ts';
 import { planRuns } from '../run.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { CheckReport } from './check-report.ts';
 
 /** The options of `systems check` as parsed by commander. */
 export type CheckSystemOptions = Readonly<{
@@ -33,14 +34,6 @@ export type CheckSystemOptions = Readonly<{
   unsafeQuorums?: boolean;
   store: string;
 }>;
-
-const labels: Readonly<Record<CheckFinding['kind'], string>> = {
-  ok: 'ok',
-  problem: 'PROBLEM',
-  violation: 'INVALID',
-  unseen: 'UNKNOWN',
-  skipped: 'skipped',
-};
 
 /** Tries each feature that a run needs and all that the definition declares, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
@@ -69,25 +62,21 @@ export async function checkSystemCommand(
   const checks = resolve(store, 'checks');
   const created = [checks, resolve(store)].filter((folder) => !existsSync(folder));
   const directory = checkDirectory(checks);
-  process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
-  const reported: CheckFinding['kind'][] = [];
-  const tell = ({ kind, text }: CheckFinding): void => {
-    reported.push(kind);
-    process.stdout.write(`  ${labels[kind].padEnd(7)}  ${visibleText(text)}\n`);
-  };
+  using report = new CheckReport(`${profile.title}, workload ${plan.workload}`);
+  const tell = (finding: CheckFinding): void => report.add(finding);
   const runs = new TrialRuns(directory, tell, runner);
-  // Only an ordinary run has oracles, and shows a violation at the start.
+  // Only an ordinary run has invariant checks, and shows a violation at the start.
   const hasRun = isVirtual
     ? await checkSimulation(test, planned, runs)
     : (await runs.run(test)).judgement.facts.final !== null;
-  if (!isVirtual && (hasRun || !reported.includes('violation'))) {
+  if (!isVirtual && (hasRun || report.count('violation') === 0)) {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
     runner.show?.({ doing: 'trying the clients, a kill and a restart' });
     try {
       await checkSystem({ test, directory, tell, ...parts }, runner.stop);
     } catch (error) {
       if (!(error instanceof NodeLost)) throw error;
-      process.stdout.write(`UNKNOWN: ${error.message}.\n`);
+      report.end([{ items: [`UNKNOWN: ${error.message}.`] }]);
       return exitStatus.unknown;
     } finally {
       maskData(directory, test.system.secrets);
@@ -104,19 +93,19 @@ export async function checkSystemCommand(
     runs.tellSum();
     declared.leftOut.forEach(tell);
   }
-  const count = (kind: CheckFinding['kind']): number => reported.filter((one) => one === kind).length;
-  const violations = count('violation');
-  const problems = count('problem');
-  const unseen = count('unseen');
+  const violations = report.count('violation');
+  const problems = report.count('problem');
+  const unseen = report.count('unseen');
   if (violations + problems + unseen > 0 || !hasRun) {
     const sums = [
       ...(violations === 0 ? [] : [counted(violations, 'violation')]),
       ...(problems === 0 ? [] : [counted(problems, 'problem')]),
       ...(unseen === 0 ? [] : [`${counted(unseen, 'declaration')} not seen at work`]),
     ];
-    process.stdout.write(
-      `${sums.join(', ') || 'The first run did not end'}. The logs of the nodes are in ${directory}\n`,
-    );
+    report.end([
+      { items: [`${sums.join(', ') || 'The first run did not end'}. The files have the logs of the nodes.`] },
+      { label: 'Files', items: [directory], isToCopy: true },
+    ]);
     return violations + problems > 0 ? exitStatus.invalid : exitStatus.unknown;
   }
   rmSync(directory, { recursive: true, force: true });
@@ -134,7 +123,7 @@ export async function checkSystemCommand(
     ...(store === storeDefault ? [] : ['--store', shellQuoted(store)]),
     ...clusterOptions().map(shellQuoted),
   ];
-  process.stdout.write(`No problems. Next: ${next.join(' ')}\n`);
+  report.end([{ items: ['No problems.'] }, { label: 'Next', items: [next.join(' ')], isToCopy: true }]);
   return 0;
 }
 

@@ -1,5 +1,5 @@
 import { type SystemDefinition } from '#definitions';
-import { textTable, UsageError } from '#foundation';
+import { screenTable, UsageError } from '#foundation';
 import { knownSystems } from '#systems';
 
 /** Prints the bundled systems. */
@@ -8,7 +8,7 @@ export async function listSystems(): Promise<number> {
     Object.entries(knownSystems).map(async ([name, load]) => [name, await describe(load)]),
   );
   const own = 'Your own: "ballotproof systems new" reads your Compose file, or writes an example.';
-  process.stdout.write(`${textTable(rows).join('\n')}\n\n${own}\n`);
+  process.stdout.write(`${screenTable(rows).flat().join('\n')}\n\n${own}\n`);
   return 0;
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { errorMessage, oneOf, packageRoot, UsageError } from '#foundation';
+import { errorMessage, oneOf, oneScreen, packageRoot, UsageError } from '#foundation';
 import { isTaken, schemaPath, systemName } from './new-files.ts';
 
 const examples = fileURLToPath(new URL('examples/systems', packageRoot));
@@ -39,8 +39,8 @@ export function newExample(given: string, folder: string, client = 'http', hasRo
   } catch (error) {
     throw new UsageError(`the example cannot be written (${errorMessage(error)}); run this in another folder.`);
   }
-  process.stdout.write(`${file} describes an example system, and ${code}/ contains its files: ${Object.keys(programs).join(', ')}. It needs python3.
-Try it, then replace the parts that are marked with CHANGE:
+  const written = `${file} describes an example system, and ${code}/ contains its files: ${Object.keys(programs).join(', ')}. It needs python3.`;
+  process.stdout.write(`${oneScreen([[{ items: [written] }]])}Try it, then replace the parts that are marked with CHANGE:
   npx ballotproof systems check ./${file} --environment sim
   npx ballotproof hunt --system ./${file} --environment sim --time-limit 2m
 The simulator needs Linux. Without --environment sim, both commands start real nodes.
@@ -63,7 +63,7 @@ function rolePrograms(): Readonly<Record<string, string>> {
 
 function rolesText({ code }: Example, schema: string): string {
   return `# yaml-language-server: $schema=${schema}
-# A system for Ballotproof to test. In its package, docs/roles.md explains this file, and docs/reference.md has all keys.
+# A system for Ballotproof to test. In its package, docs/roles.md explains this file, and docs/reference/keys.md has all keys.
 ${exampleText('my-jobs.yaml').replaceAll('my-jobs', code)}`;
 }
 
@@ -85,7 +85,7 @@ function yamlText({ code, ownImage, hasProgram }: Example, schema: string): stri
     ? `# A program in any language; docs/client-programs.md has its protocol.\nclient: python3 ${code}/client.py {address} {port}\n`
     : `# CHANGE: the requests of the clients. "cas" is optional.\n${register}`;
   return `# yaml-language-server: $schema=${schema}
-# A system for Ballotproof to test. In its package, docs/reference.md has all keys, and docs/definitions.md the placeholders.
+# A system for Ballotproof to test. In its package, docs/reference/keys.md has all keys, and docs/nodes.md the placeholders.
 ${ownImage === undefined ? '' : `# ${imageNote(ownImage)}\n${image}`}# ${notes.process}
 ${process}${clients}# ${notes.recovery}
 promisesRecovery: true
@@ -110,7 +110,7 @@ function moduleText({ code, ownImage }: Example): string {
       /^\}\);$/m,
       `  // ${notes.recovery}\n  promisesRecovery: true,\n  // ${notes.power}\n  // hunt: { faults: ['power'] },\n$&`,
     );
-  return `// A system for Ballotproof to test. In its package, docs/modules.md explains this file, and docs/reference.md has all keys.\n${example}`;
+  return `// A system for Ballotproof to test. In its package, docs/client-programs.md explains this file, and docs/reference/keys.md has all keys.\n${example}`;
 }
 
 function imageNote(ownImage: string): string {

@@ -6,7 +6,12 @@ import type { RunFacts } from '../judge/run-facts.ts';
 import type { CutOutcome } from './cut-request.ts';
 
 /** A line of the report. `skipped`: something could not be tried. `unseen`: it was tried, and not seen at work. */
-export type CheckFinding = Readonly<{ kind: 'ok' | 'problem' | 'violation' | 'unseen' | 'skipped'; text: string }>;
+export type CheckFinding = Readonly<{
+  kind: 'ok' | 'problem' | 'violation' | 'unseen' | 'skipped';
+  text: string;
+  /** The page of the run that has shown a violation. */
+  page?: string;
+}>;
 
 const good = (text: string): CheckFinding => ({ kind: 'ok', text });
 const problem = (text: string): CheckFinding => ({ kind: 'problem', text });

@@ -35,6 +35,7 @@ export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'ab
 
 type Faults = Pick<Capabilities, 'faults' | 'missing'>;
 
+const engineName = 'container engine';
 const addresses = 'container addresses';
 
 /**
@@ -71,11 +72,10 @@ function checkProc(hasEngine: boolean): Requirement {
 /** The container engine and its node image, which only `--environment docker` needs. */
 async function checkEngine(): Promise<readonly Requirement[]> {
   const found = await findEngine();
-  if (!isEngine(found))
-    return [{ what: 'container engine', state: 'absent', detail: `${found.reason}. ${found.remedy}` }];
+  if (!isEngine(found)) return [{ what: engineName, state: 'absent', detail: `${found.reason}. ${found.remedy}` }];
   const { version, apiVersion, kernel, architecture } = found;
   const detail = `${version}, API ${apiVersion}, kernel ${kernel}, ${architecture}`;
-  return [{ what: 'container engine', state: 'ok', detail }, ...(await checkImage(found))];
+  return [{ what: engineName, state: 'ok', detail }, ...(await checkImage(found))];
 }
 
 /** The other checks need a container. They test the machine, so an image of other sources serves them too. */
@@ -139,13 +139,13 @@ async function checkEnvironments(
         const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
         return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
       }
-      return available
-        ? {
-            what,
-            state: hasContainers && isUntried ? 'untried' : 'ok',
-            detail: [`faults: ${faults.map(faultWord).join(', ')}.`, ...remedies, ...missingText(missing)].join(' '),
-          }
-        : { what, state: 'absent', detail: remedies.join(' ') };
+      if (!available) {
+        const hasNoEngine = hasContainers && lacking?.what === engineName;
+        return { what, state: 'absent', detail: hasNoEngine ? `see "${engineName}" above` : remedies.join(' ') };
+      }
+      // No change of the machine gives the simulator of the built-in node more faults.
+      const offer = environment === builtInSimulation ? [listedFaults(faults)] : offerText({ missing });
+      return { what, state: hasContainers && isUntried ? 'untried' : 'ok', detail: [...offer, ...remedies].join(' ') };
     }),
   );
 }
@@ -180,13 +180,18 @@ function faultWord(kind: string): string {
   return namedFaults.find((named) => named.kind === kind)?.word ?? kind;
 }
 
+function listedFaults(faults: Faults['faults']): string {
+  return `faults: ${faults.map(faultWord).join(', ')}.`;
+}
+
 /** Lists the unavailable faults, grouped by reason. */
-function missingText(missing: Readonly<Record<string, string>>): readonly string[] {
+function offerText({ missing }: Pick<Faults, 'missing'>): readonly string[] {
   const byReason = Map.groupBy(Object.entries(missing), ([, reason]) => reason);
-  return Array.from(
+  const lacks = Array.from(
     byReason,
     ([reason, words]) => `No ${words.map(([kind]) => faultWord(kind)).join(', ')}: ${reason}.`,
   );
+  return [...lacks, lacks.length === 0 ? 'All faults work.' : 'The other faults work.'];
 }
 
 async function checkClockPatch(): Promise<Requirement> {

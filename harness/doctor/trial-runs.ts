@@ -37,7 +37,7 @@ export class TrialRuns {
     const head = `${run.results.sentence} (workload ${workload}, faults: ${nemesis}`;
     if (run.judgement.verdict === 'invalid' && !this.#violations.has(head)) {
       this.#violations.add(head);
-      this.tell({ kind: 'violation', text: `${head}; see ${run.files.report.html})` });
+      this.tell({ kind: 'violation', text: `${head})`, page: run.files.report.html });
     }
     return run;
   }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
-import { type MedianInterval, textTable, UsageError } from '#foundation';
+import { type MedianInterval, oneScreen, screenTable, textTable, UsageError } from '#foundation';
 import { compareRuns } from '../report/compare-runs.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
@@ -29,19 +29,33 @@ export async function compareStored(one: string, other: string): Promise<StoredC
   return { version: 1, runs: [one, other], verdicts, figures: compareRuns(first.ops, second.ops) };
 }
 
-/** The comparison as a table. */
+/** The comparison as a table. Of two nightly runs it has the verdicts, and the rows in which they differ. */
 export function storedComparisonText(compared: StoredComparison): string {
-  if ('nights' in compared) return `${textTable([['', ...compared.nights], ...compared.rows]).join('\n')}\n`;
-  const { runs, verdicts, figures } = compared;
+  const [one = '', other = ''] = 'nights' in compared ? compared.nights : compared.runs;
+  const names = [
+    { label: 'A', items: [one], isToCopy: true },
+    { label: 'B', items: [other], isToCopy: true },
+  ];
+  if ('nights' in compared) {
+    const shown = compared.rows.filter(([, left, right], at) => at === 0 || left !== right);
+    // The name of a row may be a long command, so it comes last.
+    const table = screenTable(
+      [['A', 'B', ''], ...shown.map(([name = '', left = '', right = '']) => [left, right, name])],
+      1,
+    );
+    const same = `Systems, findings and tests that are the same in both: ${compared.rows.length - shown.length}. --json has all rows.`;
+    return oneScreen([names, [{ items: table.flat(), itemsMin: 2 }], [{ items: [same] }]]);
+  }
+  const { verdicts, figures } = compared;
   const rows = figures.map(({ name, unit, one: left, other: right, isDifferent }) => [
     name,
     intervalText(left, unit),
     intervalText(right, unit),
     isDifferent ? `${((right.median / left.median - 1) * 100).toFixed(0)} %` : 'no difference',
   ]);
-  const table = textTable([['', ...runs, 'change'], ['verdict', ...verdicts, ''], ...rows]);
+  const table = textTable([['', 'A', 'B', 'change'], ['verdict', ...verdicts, ''], ...rows]);
   const note = 'Medians of the per-second values of each run, with their 95 % intervals.';
-  return `${[...table, '', note].join('\n')}\n`;
+  return oneScreen([names, [{ items: table, itemsMin: 2 }], [{ items: [note] }]]);
 }
 
 async function storedRun(directory: string): Promise<Readonly<{ ops: readonly Op[]; verdict: string }>> {

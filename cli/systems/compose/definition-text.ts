@@ -19,7 +19,7 @@ export function definitionText(
   const front = roles.find(({ servesClients }) => servesClients)?.name ?? roles[0]?.name;
   const lines = [
     `# yaml-language-server: $schema=${schema}`,
-    '# A system for Ballotproof to test. In its package, docs/compose.md explains this file, and docs/reference.md has all keys.',
+    '# A system for Ballotproof to test. In its package, docs/containers.md explains this file, and docs/reference/keys.md has all keys.',
     ...[...notes, ...guesses.map((guess) => `GUESSED: ${guess}`)].map((note) => `# ${visibleText(note)}`),
     `compose: ${scalar(compose.startsWith('../') ? compose : `./${compose}`)}`,
     ...(profiles.length === 0 ? [] : [`profiles: ${list(profiles)}`]),

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { foundSecrets, projectSources } from '#definitions';
-import { errorMessage, UsageError, visibleText } from '#foundation';
+import { type Answer, errorMessage, oneScreen, UsageError } from '#foundation';
 import { composeRemedy, findCompose, readProject } from '#harness/environments';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';
 import { definitionText, missingOperationText } from './definition-text.ts';
@@ -41,7 +41,7 @@ export async function newFromCompose(path: string, given: string | undefined, fo
     throw new UsageError(`${file} cannot be written (${errorMessage(error)}); run this in another folder.`);
   }
   const read = project.path.split(', ').map((one) => relative(folder, one));
-  for (const line of summary(draft, read, file)) process.stdout.write(`${visibleText(line)}\n`);
+  process.stdout.write(oneScreen(summary(draft, read, file)));
   return 0;
 }
 
@@ -49,25 +49,25 @@ function isReadByCompose(file: string): boolean {
   return composeNames.includes(file.toLowerCase());
 }
 
-function summary(
-  { roles, operation, notes, guesses }: Draft,
-  read: readonly string[],
-  file: string,
-): readonly string[] {
+function summary({ roles, operation, notes, guesses }: Draft, read: readonly string[], file: string): Answer {
   const names = roles.map(({ name, nodeCount, servesClients }) => {
     const details = [...(nodeCount > 1 ? [nodeCount] : []), ...(servesClients ? ['gets the clients'] : [])];
     return details.length === 0 ? name : `${name} (${details.join(', ')})`;
   });
-  return [
-    `Found ${read.join(' and ')}. Roles: ${names.join(', ')}. Wrote ${file}.`,
-    ...notes,
-    ...guesses.map((guess) => `Guessed: ${guess}`),
-    ...(operation === null
-      ? [`${file} does not run yet. ${missingOperationText}`]
+  const next =
+    operation === null
+      ? [{ items: [`${file} does not run yet. ${missingOperationText}`] }]
       : [
-          'Next, hunt for crashes and for services that do not come back:',
-          `  npx ballotproof hunt --system ${file} --environment sim`,
-          `To check your data too, fill in the parts of ${file} that are marked with CHANGE.`,
-        ]),
+          { items: ['Next, hunt for crashes and for services that do not come back:'] },
+          { items: [`  npx ballotproof hunt --system ${file} --environment sim`], isToCopy: true },
+          { items: [`To check your data too, fill in the parts of ${file} that are marked with CHANGE.`] },
+        ];
+  return [
+    [
+      { items: [`Found ${read.join(' and ')}. Roles: ${names.join(', ')}. Wrote ${file}.`] },
+      { items: notes },
+      { items: guesses.map((guess) => `Guessed: ${guess}`), itemsMin: 1 },
+      ...next,
+    ],
   ];
 }

@@ -30,7 +30,9 @@ describe('without a route to containers (needs root)', { tags: ['docker', 'root'
     useOwnSubnet();
     closeRoute();
     const { stdout } = await callBallotproof('doctor');
-    expect(stdout).toMatch(/container addresses +ok +this machine cannot reach a container.*move into a container/);
+    expect(stdout.replaceAll(/\n +/g, ' ')).toMatch(
+      /container addresses +ok +this machine cannot reach a container.*move into a container/,
+    );
   });
 
   test('running containers are tried in their own network', async () => {

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { callBallotproof } from './testing/call-ballotproof.ts';
+import { expectOneScreen, expectShortLines } from './testing/screen-limits.ts';
+
+const scenario = 'testdata/directed/10-no-k2a.json';
+
+test.each([
+  'list',
+  'findings',
+  'quorum list 9 --zones 4,3,2',
+  'quorum break 5/4/4/3',
+  'explore --nodes 3 --phase1 1 --classic 2',
+  `replay ${scenario} --rows 150`,
+])('"%s" may be longer than a screen, but not wider', async (line) => {
+  const { stdout } = await callBallotproof(...line.split(' '));
+  expect(stdout.split('\n').length).toBeGreaterThan(10);
+  expectShortLines(stdout);
+});
+
+test('a replay of the built-in node shows the rows before the violation, unless others are asked for', async () => {
+  const { stdout } = await callBallotproof('replay', scenario);
+  expectOneScreen(stdout);
+  expect(stdout).toMatch(/earlier rows are hidden[^]*═ +picking: [^]*^VIOLATION of picking/m);
+});
