@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
+import { unwrapped } from '#foundation';
 import { runFiles } from '#harness/run';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -46,6 +47,6 @@ test('a simulated store is hunted, replayed and stopped exactly, and a changed p
   const server = join(folder, 'cached-kv/server.py');
   writeFileSync(server, readFileSync(server, 'utf8').replace('return cache[key]', 'return 504, "no answer"'));
   const fixed = await call('replay', failed.directory);
-  expect(fixed.stdout).toMatch(/^(VALID|UNKNOWN): not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);
-  expect(fixed.stdout).toContain('server.py has changed');
+  expect(unwrapped(fixed.stdout)).toMatch(/^(VALID|UNKNOWN): not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);
+  expect(unwrapped(fixed.stdout)).toContain('server.py has changed');
 });

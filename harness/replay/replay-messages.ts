@@ -63,7 +63,7 @@ export async function withCapture<Result>(
 }
 
 export function messageLines({ page, text, packets }: MessageFiles): readonly string[] {
-  return [`Messages: ${page}#messages`, `  as text: ${text}`, `  for Wireshark: ${packets}`];
+  return [`Messages: ${page}#messages`, `As text: ${text}`, `For Wireshark: ${packets}`];
 }
 
 function capturing(test: PlannedTest): PlannedTest {

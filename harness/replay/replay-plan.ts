@@ -1,5 +1,6 @@
+import { existsSync } from 'node:fs';
 import { readHistory, type VerdictKind } from '#checker';
-import { visibleText } from '#foundation';
+import { type AnswerPart, oneScreen, withShortNames } from '#foundation';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import { faultText, withHitTargets } from '../lab/edit-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
@@ -8,6 +9,7 @@ import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { type Tally, tallyText } from '../lab/tally.ts';
 import { Trials } from '../lab/trials.ts';
+import { runFiles } from '../run/run-store.ts';
 
 /** The output of `replay --json` for a defined system. */
 export type ReplayedPlan = Readonly<{
@@ -50,10 +52,19 @@ export async function replayPlan(run: RepeatableRun, place: SearchContext): Prom
 
 export function replayedPlanText({ verdict, sentence, runs }: ReplayedPlan): string {
   const shown = runs.findLast((run) => run.verdict === verdict);
-  const lines = [
-    `${verdict.toUpperCase()}: ${sentence}.`,
-    ...(shown === undefined || verdict === 'valid' ? [] : [`  ${shown.sentence}`]),
-    ...(shown === undefined || shown.directory === null ? [] : [`Files: ${shown.directory}`]),
+  return oneScreen([[{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, outcomePart(shown)], fileParts(shown)]);
+}
+
+/** What went wrong in a try. It is empty if that has passed. */
+export function outcomePart(run: Attempt | undefined): AnswerPart {
+  const items = run === undefined || run.verdict === 'valid' ? [] : [withShortNames(run.sentence)];
+  return { label: run?.verdict === 'invalid' ? 'Failure' : 'Missing', items };
+}
+
+export function fileParts(run: Attempt | undefined): readonly AnswerPart[] {
+  if (run === undefined || run.directory === null) return [];
+  return [
+    { label: 'Page', items: [runFiles(run.directory).report.html].filter(existsSync), isToCopy: true },
+    { label: 'Files', items: [run.directory], isToCopy: true },
   ];
-  return visibleText(`${lines.join('\n')}\n`);
 }

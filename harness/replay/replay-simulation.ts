@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { strongestVerdict, type VerdictKind } from '#checker';
-import { architectureText, counted, visibleText } from '#foundation';
+import { architectureText, counted, oneScreen, withShortNames } from '#foundation';
 import { Laboratory } from '../lab/laboratory.ts';
 import { type SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
@@ -17,7 +17,7 @@ import {
 import type { RunFiles } from '../run/run-store.ts';
 import { modelOf, readSimulationRecord, secretDigests, simulationModel } from '../run/simulation-record.ts';
 import { readObservations, readPlan } from '../run/stored-run.ts';
-import type { ReplayedPlan } from './replay-plan.ts';
+import { fileParts, outcomePart, type ReplayedPlan } from './replay-plan.ts';
 
 /** How a new run relates to the stored one. `difference.one` is of the stored run. `changed`: the inputs that differ, in words. */
 export type Comparison = Readonly<{ difference: RunDifference | null; changed: readonly string[] }>;
@@ -30,7 +30,7 @@ export type ReplayedSimulation = ReplayedPlan &
     isSame: boolean;
   }>;
 
-const changesShownMax = 10;
+const changesShownMax = 5;
 
 /** Runs the unchanged plan of a stored run, and compares the runs. The tries end at the first that differs. @throws like `runAndReport` */
 export async function replaySimulation(
@@ -91,20 +91,17 @@ export function isOfOtherVersion(files: RunFiles): boolean {
   return modelOf(record) > simulationModel || !isUnchanged;
 }
 
-/** `more`: further lines. */
+/** `paths`: further lines, each with its label. */
 export function replayedSimulationText(
   { verdict, sentence, runs, ...comparison }: ReplayedSimulation,
-  more: readonly string[] = [],
+  paths: readonly string[] = [],
 ): string {
   const last = runs.at(-1);
-  const lines = [
-    `${verdict.toUpperCase()}: ${sentence}.`,
-    ...(last === undefined || last.verdict === 'valid' ? [] : [`  ${last.sentence}`]),
-    ...comparisonLines(comparison),
-    ...(last === undefined ? [] : [`Files: ${last.directory}`]),
-    ...more,
-  ];
-  return visibleText(`${lines.join('\n')}\n`);
+  return oneScreen([
+    [{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, outcomePart(last)],
+    [{ items: comparisonLines(comparison).map(withShortNames) }],
+    [...fileParts(last), { items: paths, isToCopy: true }],
+  ]);
 }
 
 /** The first difference, its likely causes, and what to do. */

@@ -1,6 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { orElse, shellQuoted, suggestion, UsageError, visibleText } from '#foundation';
+import { oneScreen, orElse, shellQuoted, suggestion, UsageError, withShortNames } from '#foundation';
 import type { Core } from '#simulator';
 import { NodeFiles } from '../environments/node-files.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
@@ -109,18 +109,28 @@ export function stoppedReplayText({ untilMs, directory, isSame, moment, cores, .
   const sameness = isSame
     ? 'Up to then it was the same run.'
     : 'It is not a repetition: it differs from the stored run.';
-  const lines = [
-    `Stopped at ${seconds(untilMs)}, ${moment ?? 'without a verdict'}. ${sameness}`,
-    ...comparisonLines(comparison),
-    `Files: ${directory}`,
-    '  history.jsonl, nodes/NAME/node.log and nodes/NAME/data are as they were at that moment.',
-    ...(cores?.length === 0 ? ['There is no core, because the node was down.'] : []),
-    ...(cores ?? []).flatMap(({ node, program, crash, atMs, command }) => [
-      `Core of ${basename(program)} on ${node}${crash === null ? '' : `, which ${crash} at ${seconds(atMs)}`}:`,
-      `  ${command}`,
-    ]),
-  ];
-  return visibleText(`${lines.join('\n')}\n`);
+  const coreSentences = (cores ?? []).map(
+    ({ node, program, crash, atMs }) =>
+      `${basename(program)} on ${node}${crash === null ? '' : `, which ${crash} at ${seconds(atMs)}`}`,
+  );
+  return oneScreen([
+    [
+      { items: [withShortNames(`Stopped at ${seconds(untilMs)}, ${moment ?? 'without a verdict'}. ${sameness}`)] },
+      { items: comparisonLines(comparison).map(withShortNames) },
+    ],
+    [
+      { label: 'Kept', items: ['history.jsonl, nodes/NAME/node.log and nodes/NAME/data, as they were at that moment'] },
+      {
+        label: 'Cores',
+        items: cores?.length === 0 ? ['None, because the node was down.'] : coreSentences,
+        itemsMin: 1,
+      },
+    ],
+    [
+      { label: 'Files', items: [directory], isToCopy: true },
+      { label: 'Debug', items: (cores ?? []).map(({ command }) => command), isToCopy: true },
+    ],
+  ]);
 }
 
 async function momentOf(run: RepeatableRun, place: Omit<SearchContext, 'tries'> & AskedMoment): Promise<Moment | null> {
