@@ -2,7 +2,9 @@ import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { unwrapped } from '#foundation';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
+import { wholeSummary } from './testing/whole-summary.ts';
 
 const fixture = join(import.meta.dirname, '../definitions/antithesis/testing/set-up');
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-antithesis-'));
@@ -52,8 +54,8 @@ describe('an Antithesis set-up', { tags: ['simulator', 'docker', 'compose'] }, (
     const { status, stdout, stderr } = await run('--nemesis partition:isolate');
     expect(status, stdout + stderr).toBe(0);
     expect(stderr).toContain('faults hit head, tail, and spare the test commands in client');
-    expect(stdout).toMatch(/passed +always +the tail has each acknowledged element/);
-    expect(stdout).toMatch(/passed +sometimes +an addition fails/);
+    expect(wholeSummary(stdout)).toMatch(/passed +always +the tail has each acknowledged element/);
+    expect(wholeSummary(stdout)).toMatch(/passed +sometimes +an addition fails/);
     expect(stdout).toMatch(/never reached +sometimes +the set is full/);
     expect(readFileSync(join(store, 'latest/commands/1-first_add.log'), 'utf8')).toBe('nobody in /tmp\n');
 
@@ -67,14 +69,18 @@ describe('an Antithesis set-up', { tags: ['simulator', 'docker', 'compose'] }, (
   test('with a bug fails an assertion that a later program tries to erase, and repeats', async () => {
     vi.stubEnv('ACKNOWLEDGE', 'early');
     const { stdout } = await run(`${quick} --nemesis partition:isolate`);
-    expect(stdout).toMatch(/^INVALID: Failed assertion: "the tail has each acknowledged element" was false on client/);
+    expect(unwrapped(stdout)).toMatch(
+      /^INVALID: Failed assertion: "the tail has each acknowledged element" was false on client/,
+    );
     expect((await ballotproof('replay', join(store, 'latest'))).stdout).toMatch(/^INVALID: the same run/);
   });
 
   test('fails with a command that fails, unless that is allowed', async () => {
     const scripts = { 'test/main/anytime_look': 'echo wrong; exit 3' };
     const options = `${quick} --nemesis none --time-limit 4`;
-    expect((await run(options, scripts)).stdout).toMatch(/^INVALID: .*main\/anytime_look failed .* status 3.* wrong/);
+    expect(unwrapped((await run(options, scripts)).stdout)).toMatch(
+      /^INVALID: .*main\/anytime_look failed .* status 3.* wrong/,
+    );
     const { stdout } = await run(`${options} --allow main/anytime_look`, scripts);
     expect(stdout).toMatch(/^VALID[^]*failed, but allowed +command +main\/anytime_look/);
   });
@@ -98,7 +104,7 @@ describe('an Antithesis set-up', { tags: ['simulator', 'docker', 'compose'] }, (
       'test/main/first_add': 'true',
     };
     const { stdout } = await run('--services head --nemesis none --time-limit 4', scripts);
-    expect(stdout).toMatch(/^INVALID[^]*tail ended by itself \(exited with status 7\)/);
+    expect(unwrapped(stdout)).toMatch(/^INVALID[^]*tail ended by itself \(exited with status 7\)/);
   });
 
   test('has the hooks, configs and optional services of a current Compose', async () => {
@@ -165,6 +171,6 @@ describe('a set-up without test commands', { tags: ['simulator', 'docker', 'comp
     ['sleep infinity', /^no service has a test command, and none reported an assertion/m],
   ])('has the workload "%s"', async (script, outcome) => {
     const { stdout, stderr } = await runWorkload(script);
-    expect(stdout + stderr).toMatch(outcome);
+    expect(unwrapped(stdout) + stderr).toMatch(outcome);
   });
 });

@@ -8,7 +8,8 @@ let withdraw: (() => void) | undefined;
 /** Announces that a parsed command tests the built-in node, if its command line shows that. */
 export async function announceBuiltIn(command: Command): Promise<void> {
   const name = command.name();
-  if (command.parent?.name() === 'maelstrom') return;
+  // The introduction says it in other words.
+  if (command.parent?.name() === 'maelstrom' || command.getOptionValue('intro') === true) return;
   if (['run', 'hunt', 'certify', 'measure'].includes(name)) {
     if (await choosesBuiltIn(command)) sayFirst(ownSystem);
   } else if (['explore', 'mutants'].includes(name) || command.getOptionValue('run') === true) sayFirst();

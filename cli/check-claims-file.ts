@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { strongestVerdict } from '#checker';
+import { strongestVerdict, type VerdictKind } from '#checker';
 import { type CheckedClaims, checkClaims, quorumsArgument } from '#definitions';
-import { shellQuoted, UsageError } from '#foundation';
+import { oneScreen, shellQuoted, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { runFiles } from '#harness/run';
 import { examineQuorums, type QuorumSystem } from '#quorums';
@@ -58,18 +58,20 @@ async function checked(
 }
 
 function textOf(
-  verdict: string,
+  verdict: VerdictKind,
   verdicts: Awaited<ReturnType<typeof checkClaims>>,
   warnings: readonly string[],
 ): string {
   const deciding = verdicts.filter((one) => one.verdict.kind === verdict);
   const sentences = deciding.flatMap(({ checker, verdict: one }) =>
-    (one.kind === 'unknown' ? one.reasons : one.evidence).map((sentence) => `  - ${checker}: ${sentence}`),
+    (one.kind === 'unknown' ? one.reasons : one.evidence).map((sentence) => `${checker}: ${sentence}`),
   );
-  return [
-    `${verdict.toUpperCase()}: claims of promises, votes and choices`,
-    ...sentences,
-    ...warnings.map((warning) => `Warning: ${warning}`),
-    '',
-  ].join('\n');
+  const label = { valid: 'Checked', invalid: 'Details', unknown: 'Missing' }[verdict];
+  return oneScreen([
+    [
+      { items: [`${verdict.toUpperCase()}: claims of promises, votes and choices`] },
+      { label, items: sentences, itemsMin: 1 },
+      { label: 'Warning', items: warnings },
+    ],
+  ]);
 }

@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
+import { expectOneScreen } from './testing/screen-limits.ts';
 import type { Ended } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '..', 'examples', 'histories');
@@ -33,15 +35,16 @@ const transactions = (...values: readonly unknown[]): string =>
 
 describe('a standalone history file', () => {
   test.each([
-    ['stale-read.jsonl', 1, 'INVALID as register\n  Stale read'],
-    ['write-skew.edn', 1, 'INVALID as list-append\n  Write skew: '],
-    ['write-skew.edn', 1, '\n  - G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
+    ['stale-read.jsonl', 1, 'INVALID as register\nViolation:  Stale read'],
+    ['write-skew.edn', 1, 'INVALID as list-append\nViolation:  Write skew: '],
+    ['write-skew.edn', 1, '\nDetails:    G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
     ['bank.edn', 1, 'INVALID as bank\n'],
     ['sessions.txt', 1, 'break causal-cerone and serializable. Satisfied: read-committed, read-atomic.\n'],
-    ['queues-by-key.json', 0, 'VALID as fifo-queue\n  - 3 operations in 2 parts'],
+    ['queues-by-key.json', 0, 'VALID as fifo-queue\nChecked:    3 operations in 2 parts'],
   ])('%s is checked with the model inferred from its operations', async (name, status, words) => {
     const { stdout, stderr, ...ended } = await check(example(name));
-    expect([ended.status, stderr, stdout]).toEqual([status, '', expect.stringContaining(words)]);
+    expectOneScreen(stdout);
+    expect([ended.status, stderr, unwrapped(stdout)]).toEqual([status, '', expect.stringContaining(words)]);
   });
 
   test.each([
@@ -134,7 +137,8 @@ describe('the way a file was read', () => {
   test('is one line below the verdict, and part of --json', async () => {
     const summary =
       'Read as whole operations, with process=client, f=op, key, value, outcome=fate, start, end. Ignored fields: node.';
-    const lines = (await check(example('own-fields.jsonl'), ...mapped)).stdout.split('\n');
+    const text = unwrapped((await check(example('own-fields.jsonl'), ...mapped)).stdout);
+    const lines = text.split('\n').map((line) => line.trim());
     expect([lines[0], lines.includes(summary)]).toEqual(['VALID as register', true]);
     const { stdout } = await check(example('own-fields.jsonl'), ...mapped, '--json');
     expect(JSON.parse(stdout)).toMatchObject({ file: { fields: { summary, ignored: ['node'] } } });
@@ -161,7 +165,7 @@ describe('--claims', () => {
     ['3/1/2', true],
   ])('with the quorums %s warns: %s', async (quorums, isWarned) => {
     const { stdout } = await check('--claims', fileOf('claims.jsonl', votes.join('\n')), '--quorums', quorums);
-    expect(stdout.includes('\nWarning: The quorums are unsafe')).toBe(isWarned);
+    expect(stdout.includes('\nWarning:    The quorums are unsafe')).toBe(isWarned);
   });
 
   test.each([

@@ -8,9 +8,9 @@ import {
   type Mapping,
   type Progress,
 } from '#checker';
-import { durationMs, jsonOrNull, oneOf, sizeBytes, UsageError } from '#foundation';
+import { durationMs, jsonOrNull, oneOf, oneScreen, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { assertWritable, fileCheckText, writeExplanation } from '#harness/report';
+import { assertWritable, fileCheckAnswer, writeExplanation } from '#harness/report';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { clearLine, printResult } from './print.ts';
 
@@ -74,7 +74,10 @@ export async function checkHistoryFile(
   const { kind, explanations = [], anomaly } = check.verdict;
   const forms = explanations.length === 0 ? null : explanationForms(explanations, anomaly);
   // The verdict is printed first, so that a full disk cannot hide it.
-  printResult({ json: isJson }, { version: 2, path, ...check }, () => fileCheckText(check, forms));
+  const fileCount = [options.html, options.minimal].filter((file) => file !== undefined).length;
+  printResult({ json: isJson }, { version: 2, path, ...check }, () =>
+    oneScreen(fileCheckAnswer(check, forms, { isDrawn: options.html !== undefined }), fileCount),
+  );
   const written = writeExplanation(forms, kind, options).map((line) => `${line}\n`);
   (isJson ? process.stderr : process.stdout).write(written.join(''));
   return exitStatus[kind];

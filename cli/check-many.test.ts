@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
+import { expectShortLines } from './testing/screen-limits.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'ballotproof-many-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -36,7 +38,8 @@ test.each([
   const names = words.split(' ');
   const { status, stdout, stderr } = await callBallotproof('check', ...names.map(pathOf));
   expect([status, stderr]).toEqual([worst, '']);
-  expect(stdout.trimEnd().split('\n')).toEqual([
+  expectShortLines(stdout);
+  expect(unwrapped(stdout).trimEnd().split('\n')).toEqual([
     ...names.map((name) => expect.stringMatching(`^${name.toUpperCase()} +${pathOf(name)}:`)),
     expect.stringMatching(`^${names.length} histories: `),
   ]);

@@ -1,4 +1,4 @@
-import { UsageError } from '#foundation';
+import { oneScreen, UsageError } from '#foundation';
 import { judgeRun } from '#harness/judge';
 import { writeReport } from '#harness/report';
 import { runFiles } from '#harness/run';
@@ -14,8 +14,8 @@ export async function checkRun(
   options: HistoryCommandOptions,
   { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
 ): Promise<number> {
-  const { results, summaryFor } = await recheckedRun(directory, options, signal);
-  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summaryFor('log'));
+  const { results, answer } = await recheckedRun(directory, options, signal);
+  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : oneScreen(answer()));
   return results.exitStatus;
 }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { waitUntil } from '#foundation';
+import { unwrapped, waitUntil } from '#foundation';
 import { objectsOfDirectory } from '../harness/environments/docker/testing/engine-objects.ts';
 import { type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -55,7 +55,7 @@ describe('a run in docker', { tags: ['docker'] }, () => {
     expect(await owned()).toHaveLength(7);
     child.kill('SIGINT');
     const { status, stdout } = await ended;
-    expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
+    expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
     expect(await owned()).toEqual([]);
   });
 

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { isAlive } from '../harness/environments/left-overs/index.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
@@ -67,7 +68,7 @@ describe('a run', () => {
     const { commit: _, reproduce: __, ...repeated } = JSON.parse(again.stdout) as Record<string, unknown>;
     expect(results).toMatchObject(repeated);
     const bare = await callBallotproof('check', join(results.directory, 'history.jsonl'));
-    expect([bare.status, bare.stdout]).toEqual([0, expect.stringContaining('Not checked')]);
+    expect([bare.status, bare.stdout]).toEqual([0, expect.stringContaining('Not tested: Faults')]);
   });
 
   test('without operations is unknown, and a run without faults reports that it had none', async () => {
@@ -98,7 +99,7 @@ describe('a run', () => {
     expect(nodes.filter(isAlive)).toHaveLength(3);
     child.kill('SIGINT');
     const { status, stdout } = await ended;
-    expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
+    expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
     expect(wholeSummary(stdout)).toContain('final reads (every key through every node) succeeded');
     expect(nodes.filter(isAlive)).toEqual([]);
   });
@@ -111,7 +112,7 @@ describe('a run', () => {
     await ended;
     expect(nodes.some(isAlive)).toBe(true);
     const judged = await callBallotproof('check', join(store, 'latest'));
-    expect([judged.status, judged.stdout]).toEqual([
+    expect([judged.status, unwrapped(judged.stdout)]).toEqual([
       2,
       expect.stringContaining('the run ended before the final reads'),
     ]);

@@ -3,6 +3,7 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { python } from '../harness/environments/simulated/testing/simulate.ts';
 
 const firstStart = 'crash --when any --episodes first-start --time-limit 1';
@@ -21,7 +22,7 @@ function outputOf(bug: string, faults: string, store = 'slot-store.py'): string 
   const words = `run register --system ./slots.yaml --environment sim --seed 1 --rate 10 --nemesis ${faults}`;
   const args = [join(import.meta.dirname, '../bin/ballotproof.mjs'), ...words.split(' ')];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder.path, encoding: 'utf8' });
-  return `${stdout}${stderr}`;
+  return `${unwrapped(stdout)}${stderr}`;
 }
 
 describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 let store: string;
@@ -18,9 +19,11 @@ test('processes that serve reads from local state are caught, and the key and no
   const times = ['--time-limit', '15', '--nemesis-interval', '5'];
   const place = ['--environment', 'process', '--store', store];
   const { status, stdout, stderr } = await startBallotproof('run', ...place, ...asked, ...times).ended;
-  expect(stdout, stderr).toMatch(/^INVALID: (?:Stale read on n\d(?: or on n\d)?|Not linearizable): .*r\d+/);
-  expect(stdout).toMatch(/- linearizability: Key "r\d+" is not linearizable: .+ by process \d+ on n\d/);
+  expect(unwrapped(stdout), stderr).toMatch(/^INVALID: (?:Stale read on n\d(?: or on n\d)?|Not linearizable): .*r\d+/);
+  expect(unwrapped(stdout)).toMatch(
+    /^Details: +linearizability: Key "r\d+" is not linearizable: .+ by process \d+ on n\d/m,
+  );
   // the sentence may begin with a cas that contradicts the stale read
-  expect(stdout).toMatch(/is not linearizable: .*\bread \S+ by process \d+ on n\d/);
+  expect(unwrapped(stdout)).toMatch(/is not linearizable: .*\bread \S+ by process \d+ on n\d/);
   expect(status).toBe(1);
 });

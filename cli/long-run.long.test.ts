@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 test('nodes of a long run restart from snapshots, and the verdict needs their archives', async () => {
@@ -10,7 +11,7 @@ test('nodes of a long run restart from snapshots, and the verdict needs their ar
   const options = '--environment process --nodes 3 --rate 200 --nemesis kill --nemesis-interval 8 --time-limit 24';
   const run = await callBallotproof('run', 'long', ...options.split(' '), '--seed', '1', '--store', store);
   expect(run.status, `${run.stdout}${run.stderr}`).toBe(0);
-  expect(run.stdout).toContain('Nodes do not record their inputs in a long run');
+  expect(unwrapped(run.stdout)).toContain('Nodes do not record their inputs in a long run');
   const replay = await callBallotproof('replay', join(store, 'latest'));
   expect([replay.status, replay.stderr]).toEqual([254, expect.stringContaining('record no inputs')]);
 
@@ -18,5 +19,5 @@ test('nodes of a long run restart from snapshots, and the verdict needs their ar
   expect(existsSync(archive)).toBe(true);
   rmSync(archive, { recursive: true });
   const check = await callBallotproof('check', join(store, 'latest'));
-  expect([check.status, check.stdout]).toEqual([2, expect.stringContaining('its archive has 0 of')]);
+  expect([check.status, unwrapped(check.stdout)]).toEqual([2, expect.stringContaining('its archive has 0 of')]);
 });

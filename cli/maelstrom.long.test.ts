@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { unwrapped } from '#foundation';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
 const node = join(import.meta.dirname, '../definitions/maelstrom/testing/node.py');
@@ -31,7 +32,7 @@ describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, (
     const options = '-w broadcast --nemesis partition --latency 50';
     const correct = await maelstrom(options);
     expect(correct.stdout).toMatch(/^VALID: all guarantees held, and the faults took effect/);
-    expect(correct.stdout).toMatch(/^ {2}servers +\d+ +\d+ +[1-9]\d* /m);
+    expect(correct.stdout).toMatch(/^ +servers +\d+ +\d+ +[1-9]\d* /m);
     expect((await maelstrom(`${options} once`)).stdout).toMatch(/^INVALID: Lost write/);
 
     const { stdout } = await startBallotproof('replay', join(store, 'latest'), '--messages', '--store', store).ended;
@@ -43,11 +44,13 @@ describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, (
 
   test('gets a variable that its program names', async () => {
     vi.stubEnv('NODE_FLAW', 'loud');
-    expect((await maelstrom('-w echo')).stdout).toMatch(/^INVALID: echo: .* returned "PLEASE ECHO/);
+    expect(unwrapped((await maelstrom('-w echo')).stdout)).toMatch(/^INVALID: echo: .* returned "PLEASE ECHO/);
   });
 
   test('is told why its replies do not arrive', async () => {
-    expect((await maelstrom('-w echo careless')).stdout).toMatch(/^INVALID[^]*lacks the "msg_id" of the request/);
+    expect(unwrapped((await maelstrom('-w echo careless')).stdout)).toMatch(
+      /^INVALID[^]*lacks the "msg_id" of the request/,
+    );
   });
 
   test.each([
@@ -65,5 +68,7 @@ test('a node for Maelstrom also runs as a process, and must not exit', async () 
   const options = '-w echo --time-limit 1 --environment process';
   const valid = await maelstrom(options);
   expect(valid.stdout, valid.stderr).toMatch(/^VALID/);
-  expect((await maelstrom(`${options} dying`)).stdout).toMatch(/^INVALID: n\d ended by itself .* out of luck\n/);
+  expect(unwrapped((await maelstrom(`${options} dying`)).stdout)).toMatch(
+    /^INVALID: n\d ended by itself .* out of luck\n/,
+  );
 });

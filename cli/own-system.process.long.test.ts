@@ -2,7 +2,7 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { shellQuoted } from '#foundation';
+import { shellQuoted, unwrapped } from '#foundation';
 import type { RunResults } from '../harness/report/write-report.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
@@ -40,9 +40,9 @@ describe('a process-based system', () => {
 
   test('is invalid after a stale read', async () => {
     const { status, stdout } = await run(`${command} lazy`, '--nemesis', 'none', '--time-limit', '3');
-    expect([status, stdout]).toEqual([
+    expect([status, unwrapped(stdout)]).toEqual([
       1,
-      expect.stringMatching(/^INVALID: .+\n.*- linearizability: .*is not linearizable/s),
+      expect.stringMatching(/^INVALID: .+\nDetails: +linearizability: .*is not linearizable/s),
     ]);
   });
 

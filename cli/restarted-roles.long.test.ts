@@ -10,7 +10,7 @@ describe('a role that always restarts', { tags: ['python3', 'simulator'] }, () =
   test('may die of an exception in a fault, and the leader may be in a role without clients', async () => {
     const { status, output } = await runStack('processes', withoutDb);
     expect(status, output).toBe(0);
-    expect(output).toMatch(/worker ended by itself and was restarted \d+ time[^]*leader: db reported to lead/);
+    expect(output).toMatch(/leader: db reported to lead[^]*worker ended by itself and was restarted \d+ time/);
   });
 
   test('is killed and paused between two lives', async () => {

@@ -5,6 +5,7 @@ import { knownSystems, systemOptions } from '#systems';
 import { addSetUpOptions } from './chosen-system.ts';
 import { type HelpPage, withHelp } from './help-page.ts';
 import {
+  builtInHeading,
   clusterHelp,
   collected,
   exampleSystem,
@@ -48,8 +49,12 @@ export function addRun(run: Command, end: (status: number) => void): void {
       '1',
     )
     .option('--store <dir>', storeHelp, storeDefault)
-    .option('--json', `${jsonHelp}, one line for each run`)
-    .action(async (preset: string | undefined, given: RunCommandOptions) => end(await runCommand(preset, given)));
+    .option('--json', `${jsonHelp}, one line for each run, with "verdict", "sentence" and "directory"`)
+    .optionsGroup(builtInHeading)
+    .option('--intro', 'describe the run in words that need no knowledge of Paxos, as "npm start" does')
+    .action(async (preset: string | undefined, given: RunCommandOptions) =>
+      end(await runCommand(preset, given, run.parent?.args ?? [])),
+    );
 }
 
 const runHelp: HelpPage = {

@@ -1,5 +1,5 @@
 import { readHistory } from '#checker';
-import { errorLine, NoRoute, UsageError } from '#foundation';
+import { errorLine, NoRoute, oneLine, oneScreen, UsageError, withShortNames } from '#foundation';
 import { knownBugs, knownFindings, withEntry } from '#harness/failure';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
@@ -10,26 +10,32 @@ import { sendResult, sendsResults } from '#harness/subcommand';
 import { findingsOfRun } from '#harness/triage';
 import { askedFaults, evidenceOfCommand, hinderedIn } from '#harness/verdict';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
+import { introAnswer, introLines } from './intro.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
 export type RunCommandOptions = Omit<TestRequest, 'preset'> &
   SystemChoice &
-  Readonly<{ set?: readonly string[]; store: string; json?: boolean }>;
+  Readonly<{ set?: readonly string[]; store: string; json?: boolean; intro?: boolean }>;
 
-/** Runs a preset once or more, increasing the seed each time. Returns the exit status of the worst verdict. */
-export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
-  const { store, json, ...request } = withoutChoice(options);
+/** Runs a preset once or more, increasing the seed each time. Returns the exit status of the worst verdict. `typed`: the words of the command. */
+export async function runCommand(
+  preset: string | undefined,
+  options: RunCommandOptions,
+  typed: readonly string[],
+): Promise<number> {
+  const { store, json, intro, ...request } = withoutChoice(options);
   const system = await chosenSystem(options);
-  // By itself, `run` reports any violation. Only a night excuses the known ones.
+  // By itself, `run` reports any violation. Only a nightly run excuses the known ones.
   const hasSuite = knownFindings() !== null;
   const known = hasSuite || sendsResults() ? knownBugs(system).map(({ fingerprint }) => fingerprint) : [];
   const sortsFindings = hasSuite || known.length > 0;
   // A suite may have the `Reproduce:` command of a hunt. If that ended at a known violation, it would hide a new one.
   const toTheEnd = known.length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };
   const tests = await prepareTests(system, { ...request, ...toTheEnd, preset }, { store, say });
-  return runTests(tests, { store, json }, async (test, run, runner) => {
+  const isIntro = intro === true && (options.system ?? options.antithesis) === undefined;
+  return runTests(tests, { store, json, ...(isIntro && { intro: typed }) }, async (test, run, runner) => {
     if (!sendsResults()) return;
     const { judgement, cause, files } = run;
     const { environment, scenario, nemesis } = test.plan;
@@ -45,19 +51,22 @@ export async function runCommand(preset: string | undefined, options: RunCommand
   });
 }
 
+/** `intro`: the words of a command with `--intro`; absent: the run gets its usual answer. */
+type Output = Readonly<{ json: boolean | undefined; intro?: readonly string[] }>;
+
 type AfterRun = (test: PlannedTest, run: ReportedRun, runner: TestRunner) => unknown;
 
 /** Executes runs one after the other. `afterRun` comes before each report. Returns the exit status of the worst verdict. */
 export async function runTests(
   tests: readonly PlannedTest[],
-  { store, json }: Readonly<{ store: string; json: boolean | undefined }>,
+  { store, ...output }: Output & Readonly<{ store: string }>,
   afterRun?: AfterRun,
 ): Promise<number> {
   using runner = terminalRunner(store);
   const outcomes: RunOutcome[] = [];
   for (const test of tests) {
     if (runner.stop.aborted) break;
-    outcomes.push(await runOnce(test, runner, json === true, afterRun));
+    outcomes.push(await runOnce(test, runner, output, afterRun));
   }
   return exitStatus[strongestOutcome(outcomes)];
 }
@@ -67,7 +76,7 @@ export async function planRuns(
   preset: string | undefined,
   options: RunCommandOptions,
 ): Promise<readonly PlannedTest[]> {
-  const { store: _store, json: _json, ...request } = withoutChoice(options);
+  const { store: _store, json: _json, intro: _intro, ...request } = withoutChoice(options);
   return planTests(await chosenSystem(options), { ...request, preset });
 }
 
@@ -75,18 +84,19 @@ export async function planRuns(
 async function runOnce(
   test: PlannedTest,
   runner: TestRunner,
-  isJson: boolean,
+  { json = false, intro }: Output,
   afterRun?: AfterRun,
 ): Promise<RunOutcome> {
   const { plan, profile } = test;
-  say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
+  const title = `${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`;
+  for (const line of intro === undefined ? [title] : introLines(plan)) say(line);
   try {
     const run = await runner.run(test);
-    const { judgement, files, results, summaryFor } = run;
+    const { judgement, files, results, answer } = run;
     await afterRun?.(test, run, runner);
-    printResult({ json: isJson }, results, () => summaryFor('log'));
+    printResult({ json }, results, () => oneScreen(intro === undefined ? answer() : introAnswer(run, intro)));
     await sendResult({ kind: 'run', results });
-    if (isJson) for (const line of briefLines(results, files)) say(line);
+    if (json) for (const line of briefLines(results, files)) say(line);
     return judgement.verdict;
   } catch (error) {
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
@@ -98,5 +108,9 @@ async function runOnce(
 
 /** A short summary for the log, used when the results go elsewhere. */
 function briefLines({ verdict, sentence, reproduce }: RunResults, { report }: RunFiles): readonly string[] {
-  return [`${verdict.toUpperCase()}: ${sentence}`, `page: ${report.html}`, `reproduce: ${reproduce}`];
+  return [
+    oneLine(withShortNames(`${verdict.toUpperCase()}: ${sentence}`)),
+    `Page: ${report.html}`,
+    `Reproduce: ${reproduce}`,
+  ];
 }

@@ -2,8 +2,10 @@ import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { slowVariants } from './testing/slow-variants.ts';
+import { wholeSummary } from './testing/whole-summary.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
 const token = 'x7/Qp+z 9&"k$Lm=v?4Tt~w';
@@ -40,10 +42,11 @@ for (const environment of ['process', ...slowVariants('docker')] as const) {
     writeFileSync(path, JSON.stringify({ ...keys, nodes: 1, startSeconds: 20, secrets: ['SHOP_TOKEN'], register }));
     const options = ['--environment', environment, '--nemesis', 'none', '--time-limit', '6', '--store', folder];
     const { status, stdout, stderr } = await callBallotproof('run', 'register', '--system', path, ...options);
-    expect([status, stdout], stderr).toEqual([
+    expect([status, unwrapped(stdout)], stderr).toEqual([
       1,
-      expect.stringContaining('first error line: fatal: [SHOP_TOKEN] [SHOP_TOKEN]'),
+      expect.stringContaining('fatal: [SHOP_TOKEN] [SHOP_TOKEN]'),
     ]);
+    expect(wholeSummary(stdout)).toContain('first error line: fatal: [SHOP_TOKEN] [SHOP_TOKEN]');
     const files = globSync(`${folder}/**/*`).filter((file) => statSync(file).isFile());
     expect(files.filter((file) => file.endsWith('node.log')).length).toBeGreaterThan(0);
     const written = [stdout, stderr, ...files.map((file) => readFileSync(file, 'utf8'))].join('\n');

@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { fileTextOrNull } from '#foundation';
+import { fileTextOrNull, unwrapped } from '#foundation';
 import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
 import { slowVariants } from './testing/slow-variants.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
+import { wholeSummary } from './testing/whole-summary.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
 const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
@@ -102,7 +103,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
       register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' },
     };
     const { status, stdout, stderr } = await simulateDefined(folder, definition, `${calm} 1`).ended;
-    expect(stdout, stderr).toMatch(/- python\S* on n1 spun after the last SIGTERM, and was killed/);
+    expect(unwrapped(stdout), stderr).toMatch(/ python\S* on n1 spun after the last SIGTERM, and was killed/);
     expect(status).toBe(0);
   });
 
@@ -115,7 +116,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
       register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' },
     };
     const { stdout } = await simulateDefined(folder, definition, `${calm} 1`).ended;
-    expect(stdout).toMatch(new RegExp(`- python\\S* on n1 ${outside.replace('PORT', String(port))}`));
+    expect(unwrapped(stdout)).toMatch(new RegExp(` python\\S* on n1 ${outside.replace('PORT', String(port))}`));
     expect(existsSync(join(folder, 'latest/results.json'))).toBe(true);
     expect(connections()).toBe(0);
   });
@@ -199,7 +200,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     onTestFinished(() => void vi.unstubAllEnvs());
     const options = `--nemesis ${fault} --nemesis-interval 1 --time-limit 3 --rate 10`;
     const { status, stdout, stderr } = await simulate(join(examples, `${name}.yaml`), options).ended;
-    expect(stdout + stderr).toMatch(new RegExp(evidence));
+    expect(wholeSummary(stdout) + stderr).toMatch(new RegExp(evidence));
     expect(status).toBe(2);
   });
 });

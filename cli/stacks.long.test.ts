@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
 import type { RunResults } from '../harness/report/write-report.ts';
+import { expectOneScreen } from './testing/screen-limits.ts';
 
 const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');
 const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
@@ -47,7 +48,11 @@ describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 3
       'bare null',
     ];
     const cases = ways.map((way, place) => `n${place + 1}) exec ./${way};;`).join(' ');
-    const { symptoms = [], stdout } = simulated(
+    const {
+      symptoms = [],
+      stdout,
+      summary,
+    } = simulated(
       { nodes: ways.length, process: `${server} & echo ERROR harmless; sleep 2; case {node} in ${cases} esac` },
       { plain: '-g', fast: '-g -O2', bare: '-s' },
     );
@@ -60,7 +65,8 @@ describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 3
       'crash status 3 in give_up < serve',
       'crash terminate called after throwing an instance of std runtime_error what no header in parse < serve',
     ]);
-    expect(stdout).toMatch(/\(and 1 more on n[12]\): SIGSEGV, in store \(crashing.cpp:19\) < serve /);
+    expectOneScreen(stdout);
+    expect(summary).toMatch(/\(and 1 more on n[12]\): SIGSEGV, in store \(crashing.cpp:19\) < serve /);
   });
 
   test('that is stuck shows who waits for whom, and only the cycles name the finding', { tags: ['go', 'jdk'] }, () => {

@@ -3,6 +3,7 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { python } from '../harness/environments/simulated/testing/simulate.ts';
 
 const server = (bug: string): string =>
@@ -16,7 +17,7 @@ function outputOf(command: string, words: string): string {
   const all = `${words} --system ./kv.yaml --seed 1 --nemesis stop`.split(' ');
   const args = [join(import.meta.dirname, '../bin/ballotproof.mjs'), ...all];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder.path, encoding: 'utf8' });
-  return `${stdout}${stderr}`;
+  return `${unwrapped(stdout)}${stderr}`;
 }
 
 describe.each(['sim', 'process'])('the stop of a process in %s', { tags: ['simulator', 'python3'] }, (environment) => {

@@ -33,7 +33,7 @@ export function terminalRunner(
         observe: (event) => {
           if (event.kind === 'opened') CommandGuard.current?.lostFolder(); // a new store is watched from its first run on
           progress.take(event);
-          if (options?.isQuiet !== true) sayPhase(event, progress);
+          if (options?.isQuiet !== true) sayPhase(event, progress.phaseLine(test.plan));
           observe?.(event);
         },
       }).catch((error: unknown) => {
@@ -53,7 +53,7 @@ export function terminalRunner(
   };
 }
 
-function sayPhase(event: RunEvent, progress: RunProgress): void {
+function sayPhase(event: RunEvent, phaseLine: string): void {
   if (event.kind === 'opened') say(`files: ${event.directory}`);
-  if (event.kind === 'phase') logOnly(`${event.phase}${event.phase === 'heal' ? ` (${progress.line()})` : ''}`);
+  if (event.kind === 'phase') logOnly(phaseLine);
 }

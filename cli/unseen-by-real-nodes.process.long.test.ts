@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { storeCommand } from './testing/declared-checks.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -22,7 +23,10 @@ test('a power failure does not count if the state is outside {data}', { tags: ['
     (folder) => `echo $$ >{data}/pid; ${storeCommand} {node} {port} {nodes} ${folder} none none`,
     '--nemesis power --nemesis-interval 4 --time-limit 4',
   );
-  expect([status, stdout]).toEqual([2, expect.stringMatching(/n1 keeps state in \S+\/log, which is not on its disk/)]);
+  expect([status, unwrapped(stdout)]).toEqual([
+    2,
+    expect.stringMatching(/n1 keeps state in \S+\/log, which is not on its disk/),
+  ]);
 });
 
 test('a run is not valid if a program with assertions has lost the variables of its SDK', async () => {
@@ -30,5 +34,5 @@ test('a run is not valid if a program with assertions has lost the variables of 
     () => `${storeCommand.replace('exec', 'exec env -i PATH="$PATH"')} {node} {port} {nodes} {data} none none`,
     '--nemesis none --time-limit 1',
   );
-  expect([status, stdout]).toEqual([2, expect.stringContaining('the assertions of n1 go nowhere')]);
+  expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('the assertions of n1 go nowhere')]);
 });

@@ -32,7 +32,7 @@ describe('a command ends', { tags: ['python3'] }, () => {
 
   test('when the store of its run is moved', async () => {
     const command = watchedCommand(`run register --environment process ${calm}`);
-    await expect.poll(command.stderr).toContain('\nworkload\n');
+    await expect.poll(command.stderr).toContain('\nrunning the workload ');
     renameSync(join(command.folder, 'store'), join(command.folder, 'other'));
     expect(await command.ended).toBe(254);
     expect(command.stderr()).toMatch(/^the store \S+ was deleted or moved/m);

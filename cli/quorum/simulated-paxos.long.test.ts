@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { wholeSummary } from '../testing/whole-summary.ts';
 import { type Patch, type PaxosExample, patchedExample, wrongRules } from './testing/broken-examples.ts';
 
 const wrong = wrongRules['fast-paxos'];
@@ -27,14 +28,14 @@ describe('the fast example in the simulator', { tags: ['simulator', 'python3'] }
     ['contested-fast', 'want one vote too many', 'splitVotes'],
   ] as const)('%s convicts nodes that %s, and the picks are counted', async (fault, rule, kind) => {
     const { status, stdout, store } = await simulate(staged(fault, 1), wrong[rule]);
-    expect([status, stdout]).toEqual([1, expect.stringContaining('two values are chosen')]);
+    expect([status, wholeSummary(stdout)]).toEqual([1, expect.stringContaining('two values are chosen')]);
     const { facts } = JSON.parse(readFileSync(join(store, 'latest', 'results.json'), 'utf8'));
     expect(facts.contestedPicks[kind]).toBeGreaterThan(0);
   });
 
   test('restart-promised convicts nodes that forget a promise', async () => {
     const { status, stdout } = await simulate(staged('restart-promised', 1), wrong['forget a promise']);
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/acceptor rules: n\d, line \d+: /)]);
+    expect([status, wholeSummary(stdout)]).toEqual([1, expect.stringMatching(/acceptor rules: n\d, line \d+: /)]);
   });
 
   test('a measurement notices nodes that ignore their classic quorum', async () => {
@@ -53,5 +54,5 @@ test('without a leader, a client and the claims convict nodes that pick the lowe
   const command =
     'run register --quorums 3/2/2 --nemesis quorum:tight-classic --nemesis-interval 4 --time-limit 4 --rate 5';
   const { status, stdout } = await simulate(command, wrongRules['cas-paxos']['pick the lowest round'], 'cas-paxos');
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/linearizability: .*succession: /s)]);
+  expect([status, wholeSummary(stdout)]).toEqual([1, expect.stringMatching(/linearizability: .*succession: /s)]);
 });

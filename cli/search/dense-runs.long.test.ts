@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
-import { shellQuoted } from '#foundation';
+import { shellQuoted, unwrapped } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
 import type { HuntedSystem } from '../../harness/hunt/report/hunt-report.ts';
 import { slowVariants } from '../testing/slow-variants.ts';
@@ -29,7 +29,7 @@ test.for([
     const options =
       '--environment sim --nemesis power,crash:after-rename+power --when rename --nemesis-interval 0.1 --time-limit 2 --rate 40 --seed 1';
     const run = await inNewStore().call('run', ...system, ...options.split(' '));
-    expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
+    expect([run.status, unwrapped(run.stdout)]).toEqual([status, expect.stringMatching(text)]);
     expect(wholeSummary(run.stdout)).toMatch(/ power n1 .*after n1 renamed a file/);
   },
 );
@@ -48,7 +48,10 @@ test('a dense run ends soon after its replicas have diverged', { tags: ['simulat
   const options =
     '--environment sim --nemesis pause --when any --nemesis-interval 0.5 --time-limit 60 --rate 10 --seed 1';
   const run = await call('run', '--system', file, ...options.split(' '));
-  expect([run.status, run.stdout]).toEqual([1, expect.stringMatching(/replica hashes: at the applied index/)]);
+  expect([run.status, wholeSummary(run.stdout)]).toEqual([
+    1,
+    expect.stringMatching(/replica hashes: at the applied index/),
+  ]);
   const { ops } = await readHistory(runFiles(join(store, 'latest')).history);
   expect(ops.at(-1)?.timeNs).toBeLessThan(30e9);
 });

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** n1 has the values and the list of members, and the others pass requests on to it. Each start logs its settings and its data. */
@@ -73,7 +74,7 @@ describe('a simulated cluster', { tags: ['simulator', 'python3'] }, () => {
 
   test('that refuses a removal is unknown, and the member keeps its data', async () => {
     const { status, stdout } = await run('--set refused=remove --nemesis remove-member:dead@n2 --time-limit 3');
-    expect([status, stdout]).toEqual([2, expect.stringContaining('"remove" failed at')]);
+    expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('"remove" failed at')]);
     expect(logged('n2', 'starts')).toEqual(['first old empty', 'first old with data']);
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 
@@ -33,6 +34,9 @@ describe('a store with a bug at one place', { tags: ['simulator', 'python3', 'cc
     const unknown = await store.run('--nemesis crash --when function=save_value');
     expect([unknown.status, unknown.stderr]).toEqual([254, expect.stringContaining('Did you mean save_values?')]);
     const idle = await store.run('--nemesis kill --when function=never_called');
-    expect([idle.status, idle.stdout]).toEqual([2, expect.stringContaining('the function never_called never ran')]);
+    expect([idle.status, unwrapped(idle.stdout)]).toEqual([
+      2,
+      expect.stringContaining('the function never_called never ran'),
+    ]);
   });
 });

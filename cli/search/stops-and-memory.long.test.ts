@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { shellQuoted } from '#foundation';
+import { shellQuoted, unwrapped } from '#foundation';
 import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -33,7 +33,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   ])('a store that stops while n1 is paused, with %j, ends with %i', async (keys, status, text) => {
     const faults = '--nemesis pause@n1 --when any --nemesis-interval 0.2 --time-limit 8';
     const run = await withDefinition(keys).call(`run ${faults} --op-timeout 2 --rate 5 --seed 1`);
-    expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
+    expect([run.status, unwrapped(run.stdout)]).toEqual([status, expect.stringMatching(text)]);
   });
 
   test('a hunt goes on from the hunts before it, unless it has a seed', async () => {

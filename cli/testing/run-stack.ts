@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from './start-ballotproof.ts';
 
 /** Runs one of the definitions in `definitions/roles/testing`. `options` have spaces between them, and `more` may contain some. */
@@ -15,5 +16,5 @@ export async function runStack(
   const system = join(import.meta.dirname, '../../definitions/roles/testing', `${definition}.yaml`);
   const usual = ['--system', system, '--store', store, '--seed', '1', '--rate', '10'];
   const { status, stdout, stderr } = await startBallotproof('run', ...usual, ...options.split(' '), ...more).ended;
-  return { status, output: `${stdout}${stderr}` };
+  return { status, output: `${unwrapped(stdout)}${stderr}` };
 }

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
-/** The `summary.txt` that the output of a run names, with all tables. */
+/** The `summary.txt` of the run that an answer names, with all findings and tables. */
 export function wholeSummary(stdout: string): string {
-  const [, path] = /^Tables: (.*)/m.exec(stdout) ?? [];
-  if (path === undefined) throw new Error(`no run has ended:\n${stdout}`);
-  return readFileSync(path, 'utf8');
+  const [, directory] = /^Files: (.*)/m.exec(stdout) ?? [];
+  if (directory === undefined) throw new Error(`no run has ended:\n${stdout}`);
+  return readFileSync(join(directory, 'summary.txt'), 'utf8');
 }

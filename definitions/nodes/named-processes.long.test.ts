@@ -2,7 +2,7 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { fileTextOrNull } from '#foundation';
+import { fileTextOrNull, unwrapped } from '#foundation';
 import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
@@ -36,7 +36,7 @@ for (const environment of ['sim', ...slowVariants('process')]) {
         'exit 75',
         `--environment ${environment} --nemesis none --time-limit 0.5`,
       );
-      expect(stdout, stderr).toMatch(/^INVALID.*ended by itself: agent, with status 75/);
+      expect(unwrapped(stdout), stderr).toMatch(/^INVALID.*ended by itself: agent, with status 75/);
       expect(status).toBe(1);
     });
 

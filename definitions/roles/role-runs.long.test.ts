@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { slowVariants } from '../../cli/testing/slow-variants.ts';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
@@ -17,7 +18,7 @@ async function run(file: string, text: string, options: string): Promise<string>
   writeFileSync(join(folder, file), text);
   const words = `run --environment sim --seed 1 --rate 10 --nemesis-interval 2 --time-limit 4 ${options}`.split(' ');
   const { stdout, stderr } = await startBallotproof(...words, '--system', join(folder, file), '--store', folder).ended;
-  return `${stdout}${stderr}`;
+  return `${unwrapped(stdout)}${stderr}`;
 }
 
 /** Each order needs all desks, and is kept by the first. */

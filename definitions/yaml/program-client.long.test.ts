@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { wholeSummary } from '../../cli/testing/whole-summary.ts';
 
@@ -20,11 +21,11 @@ function run(workload: string, change: (client: string) => string = (client) => 
 test('a client program serves several workloads at once, and the report names the kind of set', async () => {
   const { stdout } = await run('register,set,bank');
   expect(wholeSummary(stdout)).toContain('The workload set was single-set');
-  for (const name of ['register', 'set', 'bank']) expect(stdout).toContain(`- workloads: ${name}: `);
+  for (const name of ['register', 'set', 'bank']) expect(stdout).toContain(` workloads: ${name}: `);
   expect(stdout).not.toMatch(/INVALID|the record of this run is wrong/);
 });
 
 test('a bank that loses money is convicted', async () => {
   const { status, stdout } = await run('bank', (client) => client.replace('before[payee] + amount', 'before[payee]'));
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/bank: .*total/)]);
+  expect([status, unwrapped(stdout)]).toEqual([1, expect.stringMatching(/bank: .*total/)]);
 });

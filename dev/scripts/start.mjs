@@ -5,6 +5,6 @@ import { runProgram } from './run-program.mjs';
 // in local processes. Arguments are options of `ballotproof run`: npm start -- --seed 7 --time-limit 20
 
 await ensureInstalled();
-const args = process.argv.slice(2);
-console.error(`> ballotproof run register ${args.join(' ')}`);
-process.exit(await runProgram('node', ['bin/ballotproof.mjs', 'run', 'register', ...args]));
+const args = ['run', 'register', '--intro', ...process.argv.slice(2)];
+console.error(`> ballotproof ${args.join(' ')}`);
+process.exit(await runProgram('node', ['bin/ballotproof.mjs', ...args]));

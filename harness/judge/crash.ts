@@ -29,6 +29,7 @@ const isHelper =
   /(?:(?:^|[_.:])(?:die|fatal|panic|abort|assert|bail)|Die|Fatal|Panic|Abort|Assert)(?:f|ln|ion)?(?![a-z])[^.:]*$|LogMessage/;
 /** One function would not tell the callers of a helper apart, and three would split a bug by the ways that lead to it. */
 const namingFrames = 2;
+const placeFrames = 3;
 const wordsMax = 16;
 const unknownCode = 'unknown code';
 
@@ -81,6 +82,12 @@ export function crashText(crash: Crash, status: string): string {
   const frames = blamedFrames(crash);
   if (frames.every(({ name }) => name === null)) return status;
   return `${crash.signal ?? status} in ${stackText(frames, 1)}`;
+}
+
+/** The innermost frames of the program with their lines, without the helpers that only end it. Null: none has a name. */
+export function crashPlace(crash: Crash): string | null {
+  const frames = blamedFrames(crash, placeFrames);
+  return frames.every(({ name }) => name === null) ? null : stackText(frames);
 }
 
 /** Such as `data race on hits: read in get (kv.c:6) < serve, and write in put (kv.c:8) < serve`. `isWhole`: with all frames. */
@@ -144,7 +151,7 @@ function stableName({ name }: StackFrame): string | null {
   return name && shortName(name).replaceAll(/(\$|\.func|closure#)[\d.]*\d/g, '$1');
 }
 
-function blamedFrames({ frames, signal }: Crash): readonly StackFrame[] {
+function blamedFrames({ frames, signal }: Crash, count = namingFrames): readonly StackFrame[] {
   const first =
     signal === 'SIGSEGV'
       ? 0
@@ -152,5 +159,5 @@ function blamedFrames({ frames, signal }: Crash): readonly StackFrame[] {
           0,
           frames.findIndex(({ name }) => !isHelper.test(name ?? '')),
         );
-  return frames.slice(first, first + namingFrames);
+  return frames.slice(first, first + count);
 }

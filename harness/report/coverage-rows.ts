@@ -23,8 +23,20 @@ export function coverageRows(coverage: readonly FaultCoverage[]): readonly (read
   ];
 }
 
-/** Lists the coverage gaps: faults and targets that the run could have drawn, and the kinds that were not requested. */
+/** Lists the gaps in sentences. */
 export function neverHappened(coverage: readonly FaultCoverage[]): readonly string[] {
+  const { faults, targets, kinds } = coverageGaps(coverage);
+  return [
+    ...sentence('Never happened', faults, ', '),
+    ...sentence('Targets never hit', targets, '; '),
+    ...sentence('Not requested', kinds, ', '),
+  ];
+}
+
+/** The `faults` and `targets` that the run could have drawn, and the `kinds` that were not requested. */
+export function coverageGaps(
+  coverage: readonly FaultCoverage[],
+): Readonly<Record<'faults' | 'targets' | 'kinds', readonly string[]>> {
   const asked = coverage.filter(({ isAsked }) => isAsked);
   const planned = new Set(asked.filter(isPlanned).map(({ fault }) => fault));
   const faults = new Set(asked.map(({ fault }) => fault).filter((fault) => !planned.has(fault)));
@@ -39,15 +51,7 @@ export function neverHappened(coverage: readonly FaultCoverage[]): readonly stri
   const others = namedFaults.filter(
     ({ kind }) => ![...kinds, 'quorum', 'quorums'].includes(kind) && coverage.some((each) => each.kind === kind),
   );
-  return [
-    ...sentence('Never happened', [...faults], ', '),
-    ...sentence('Targets never hit', targets, '; '),
-    ...sentence(
-      'Not requested',
-      others.map(({ word }) => word),
-      ', ',
-    ),
-  ];
+  return { faults: [...faults], targets, kinds: others.map(({ word }) => word) };
 }
 
 function sentence(what: string, names: readonly string[], separator: string): readonly string[] {

@@ -8,9 +8,10 @@
 
 export { type Explained, explainedLines, explanationParts, labelled } from './explained.ts';
 export { assertWritable, writeExplanation } from './explanation-files.ts';
-export { fileCheckText } from './file-check-text.ts';
+export { fileCheckAnswer } from './file-check-answer.ts';
 export { explainedList } from './page/explained-section.ts';
 export { RunProgress } from './run-progress.ts';
 export { sceneSvg } from './scene/scene-svg.ts';
+export { effectiveFaults } from './tested-parts.ts';
 export type { RunResults } from './write-report.ts';
 export { writeReport } from './write-report.ts';

@@ -34,7 +34,7 @@ function optionText([name, value]: GivenOption): readonly string[] {
   return [name === '' ? shellQuoted(String(value)) : `--${name} ${shellQuoted(String(value))}`];
 }
 
-/** The command of a hunt's run names all its episodes. It would push the verdict off the screen, so only files and JSON have it. */
+/** The command of a hunt's run names all its fault sequences. It would push the verdict off the screen, so only files and JSON have it. */
 export function isTooLongToPrint(command: string): boolean {
   return command.length > 600;
 }

@@ -36,5 +36,21 @@ test('if several nodes claim to lead, names the one in the highest round', () =>
     kind: 'status',
     reports: [report('n1', 257, true), report('n2', 389, true), report('n3', 521, false)],
   });
-  expect(progress.line()).toContain('leader: n2 in fast round 3');
+  expect(progress.line()).toMatch(/leader: n2$/);
+});
+
+test('a log is told each phase in words', () => {
+  const progress = new RunProgress();
+  const lines = (['start', 'workload', 'heal', 'final reads', 'collect', 'judge'] as const).map((phase) => {
+    progress.take({ kind: 'phase', phase });
+    return progress.phaseLine({ environment: 'sim', timeLimitMs: 30_000 });
+  });
+  expect(lines).toEqual([
+    'starting the nodes',
+    'running the workload for about 30 s of virtual time',
+    'waiting for the nodes to recover (operations: 0 ok, 0 failed, 0 unknown)',
+    'reading the final state',
+    'stopping the nodes',
+    'checking what the clients saw',
+  ]);
 });

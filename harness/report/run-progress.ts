@@ -3,16 +3,16 @@ import { describeFault } from '#nemesis';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { leaderText } from '../run/leader-spans.ts';
+import { leaderIn } from '../run/leader-spans.ts';
 import type { RunEvent, RunPhase } from '../run/run-event.ts';
 
 const phaseWords: Readonly<Record<RunPhase, string>> = {
   start: 'starting the nodes',
   workload: 'testing',
   heal: 'waiting for the nodes to recover',
-  'final reads': 'final reads',
+  'final reads': 'reading the final state',
   collect: 'stopping the nodes',
-  judge: 'checking the history',
+  judge: 'checking what the clients saw',
 };
 
 /** Summarizes the events of a run in a progress line. */
@@ -63,14 +63,24 @@ export class RunProgress {
         this.#takeOp(event.op);
         return;
       case 'status':
-        this.#leader = leaderText(event.reports) ?? (this.#leader === null ? null : 'nobody');
+        this.#leader = leaderIn(event.reports)?.node ?? (this.#leader === null ? null : 'nobody');
     }
+  }
+
+  /** The line that a log gets when the phase begins. */
+  phaseLine({ environment, timeLimitMs }: Pick<RunPlan, 'environment' | 'timeLimitMs'>): string {
+    const virtual = traitsOf(environment).isVirtual ? ' of virtual time' : '';
+    if (this.#phase === 'workload') return `running the workload for about ${spanText(timeLimitMs)}${virtual}`;
+    return this.#phase === 'heal' ? `${phaseWords.heal} (${this.#operations()})` : phaseWords[this.#phase];
   }
 
   /** Operations so far, the current fault and the leader. */
   line(): string {
-    const ops = `operations: ${this.#ok} ok, ${this.#fail} failed, ${this.#info} unknown`;
-    return `${ops}; fault: ${[...this.#faults.values()].join(' + ') || 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
+    return `${this.#operations()}; fault: ${[...this.#faults.values()].join(' + ') || 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
+  }
+
+  #operations(): string {
+    return `operations: ${this.#ok} ok, ${this.#fail} failed, ${this.#info} unknown`;
   }
 
   #takeOp(op: Extract<RunEvent, { kind: 'op' }>['op']): void {

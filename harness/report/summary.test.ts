@@ -1,44 +1,14 @@
 import { expect, test } from 'vitest';
-import type { OperationSummary } from '#checker';
-import { paxosTest } from '#cluster-node/system';
-import { type AskedPaxosRun, preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { evidenceOf } from '../judge/evidence.ts';
-import { combinedVerdict } from '../judge/proofs.ts';
+import type { AskedPaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
-import { factsOfAGoodRun, goodWindow } from '../judge/testing/facts-of-a-good-run.ts';
-import { findings } from '../judge/verdict-table.ts';
-import { causeOf } from './cause/cause.ts';
-import { reproduceLine } from './reproduce-line.ts';
-import { type Reader, summaryText } from './summary.ts';
+import { goodWindow } from '../judge/testing/facts-of-a-good-run.ts';
+import { summaryText } from './summary.ts';
+import { summarizedRun } from './testing/summarized-run.ts';
 
-const latency = { p50Ms: 8.04, p99Ms: 120, maxMs: 900 };
-const total = { ok: 950, fail: 40, info: 10 };
-const summary: OperationSummary = { total, latency, byFunction: { read: { counts: total, latency } } };
-
-function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {}, reader: Reader = 'file'): string {
-  const facts = factsOfAGoodRun(changes);
-  const found = findings(facts);
-  const verdict = combinedVerdict(found);
-  const judgement = {
-    verdict,
-    exitStatus: 0,
-    findings: found,
-    proved: [],
-    evidence: evidenceOf(facts, summary),
-    plan: preparePaxosRun('register', { seed: '7', nodes: '3', ...asked }),
-    facts,
-    summary,
-  };
-  const cause = causeOf(judgement, { ops: [], logs: null, needed: null });
-  const reproduce = reproduceLine(paxosTest(judgement.plan), '3f2c1aa');
-  return summaryText(judgement, { directory: '/runs/7', reproduce, cause }, reader);
+function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {}): string {
+  const { judgement, parts } = summarizedRun(changes, asked);
+  return summaryText(judgement, parts);
 }
-
-test('only the file has a very long command', () => {
-  const asked = { nemesis: Array.from({ length: 100 }, () => 'kill').join(), timeLimit: '1000' };
-  expect(text({}, asked, 'log')).toMatch(/^Reproduce: npx ballotproof replay \/runs\/7$/m);
-  expect(text({}, asked, 'file')).toContain(asked.nemesis);
-});
 
 test('a valid run opens with its verdict, shows its evidence and ends with the reproduce command', () => {
   const lines = text().trimEnd().split('\n');
@@ -89,10 +59,8 @@ test('each fault window is a row with its fault, its evidence and the client res
   expect(rows[1]).toContain('cannot progress');
 });
 
-test('a log gets the verdict, what was checked and the paths, and only the file gets the tables', () => {
-  const short = text({}, {}, 'log');
-  expect(short).toContain('Faults that took effect: 1 of 1');
-  expect(short).toMatch(/^Files: \/runs\/7\nTables: \/runs\/7\/summary.txt\nReproduce: npx ballotproof run /m);
-  expect(short).not.toMatch(/^(Operations|Fault windows|Coverage)$/m);
+test('the file has the tables, and a command however long it is', () => {
+  const nemesis = Array.from({ length: 100 }, () => 'kill').join();
   expect(text()).toMatch(/^Operations$[^]*^Fault windows$[^]*^Coverage$/m);
+  expect(text({}, { nemesis, timeLimit: '1000' })).toContain(nemesis);
 });

@@ -1,7 +1,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
-import { type Content, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
+import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
 import { type Violation } from '../failure/violation.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
@@ -20,10 +20,11 @@ import { explainedList } from './page/explained-section.ts';
 import { overviewSvg } from './page/overview-svg.ts';
 import { reportPage } from './page/report-page.ts';
 import { reproduceLine } from './reproduce-line.ts';
+import { runAnswer } from './run-answer.ts';
 import { runRecords } from './run-records.ts';
 import { sceneSvg } from './scene/scene-svg.ts';
 import { pageLink } from './store-index.ts';
-import { type Reader, summaryText } from './summary.ts';
+import { summaryText } from './summary.ts';
 
 /** The content of `results.json` and the output of `--json`. */
 export type RunResults = Readonly<{
@@ -46,10 +47,11 @@ export function readResults(files: RunFiles): RunResults & Judgement {
   return { ...results, plan: planWithRoles(results.plan) };
 }
 
-export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; summaryFor: (reader: Reader) => string }>;
+/** `answer`: the run on one screen. */
+export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; answer: () => Answer }>;
 
 /**
- * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains an invalid
+ * Writes `results.json` and `summary.txt`, and draws the run in `report.html` and `report.svg`. Explains an invalid
  * history in `violation.html` and the related files. `aroundMs`: the time at which the page shows the messages, if the run has them.
  * With `hasPages` false it draws nothing.
  */
@@ -115,11 +117,10 @@ export async function writeReport(
     const scene = explained?.scene?.shown ?? cause.scene;
     if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
   }
-  const summaryFor = (reader: Reader): string =>
-    summaryText(judgement, { directory, reproduce, cause, explained, page: files.report.html, violation }, reader);
+  const parts = { directory, reproduce, cause, explained, page: files.report.html, violation };
   writeJson(files.results, results);
-  writeFileSync(files.summary, summaryFor('file'));
-  return { results, cause, summaryFor };
+  writeFileSync(files.summary, summaryText(judgement, parts));
+  return { results, cause, answer: () => runAnswer(judgement, parts) };
 }
 
 /** Null: it is the same run, or is gone. */

@@ -24,13 +24,14 @@ export class LeaderSpans {
 }
 
 /** For example `n2 in fast round 3`; null: there is no leader. Leaders of lower rounds are stale and are ignored. */
-export function leaderText(reports: readonly StatusReport[]): string | null {
+function leaderText(reports: readonly StatusReport[]): string | null {
   const first = leaderIn(reports);
   if (first === undefined) return null;
   return first.roundText === undefined ? first.node : `${first.node} in ${first.roundText}`;
 }
 
-function leaderIn(reports: readonly StatusReport[]): StatusReport | undefined {
+/** The leader in the highest round; undefined: there is none. */
+export function leaderIn(reports: readonly StatusReport[]): StatusReport | undefined {
   return reports
     .filter(({ leads }) => leads)
     .toSorted((one, other) => (other.round?.number ?? 0) - (one.round?.number ?? 0))[0];

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { wholeNumber } from '#foundation';
+import { oneScreen, wholeNumber } from '#foundation';
 import { moveEarlyToSimulate } from '../environments/docker/controller/cannot-simulate.ts';
 import { traitsOf, usualEnvironment } from '../plan/environment-traits.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
@@ -48,6 +48,7 @@ export async function prepareTests(
   await removeAllLeftOvers({ store, environment: request.environment, say });
   if (request.environment !== undefined) return tests;
   const { name, reason } = await environmentFor(system);
-  say(`environment ${name}: ${reason}; choose another with --environment`);
+  const choice = `environment ${name}: ${reason}; choose another with --environment`;
+  say(oneScreen([[{ items: [choice] }]]).trimEnd());
   return name === tests[0]?.plan.environment ? tests : planTests(system, { ...request, environment: name });
 }

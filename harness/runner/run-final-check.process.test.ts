@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 
 const definition = `process: exec sleep 60
@@ -39,7 +40,7 @@ test('each kind of violation is stored with its time, and is judged again withou
 });
 
 test('the first line says that a check has never been seen to fail', async () => {
-  expect((await run('exit 0', '20')).stdout).toMatch(/^VALID: .*has never been seen to fail/m);
+  expect(unwrapped((await run('exit 0', '20')).stdout)).toMatch(/^VALID: .*has never been seen to fail/m);
 });
 
 test('a check that follows no successful operation finds nothing', async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { knownVariable } from '../failure/adapters/known-today.ts';
 import type { HuntedSystem } from '../hunt/index.ts';
@@ -59,7 +60,7 @@ describe('a run that ends at its first violation', { tags: ['simulator'] }, () =
     ['a crash', 'exit 3', '--nemesis-interval 4', /^INVALID: n1 /],
   ] as const)('ends soon after %s', async ([, script, options, text]) => {
     const { stdout, seconds } = await system({ script }).run(options);
-    expect(stdout).toMatch(text);
+    expect(unwrapped(stdout)).toMatch(text);
     expect(seconds).toBeLessThan(20);
   });
 
@@ -100,7 +101,7 @@ describe('a run that ends at its first violation', { tags: ['simulator'] }, () =
     onTestFinished(() => void vi.unstubAllEnvs());
     const { call, common } = system({ script: 'sleep 25; exit 3', keptWrites: 10 });
     const { stdout } = await call(`run ${common.replace('pause', 'none')} --time-limit 40 --end-at violation`);
-    expect(stdout).toMatch(/n1 .*(status|code) 3/);
+    expect(unwrapped(stdout)).toMatch(/n1\b.*(status|code) 3/);
   });
 
   test('is made again in full if the judge does not confirm the sign', async () => {

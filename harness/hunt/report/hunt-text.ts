@@ -4,7 +4,6 @@ import { knownEntryText } from '../../failure/known-bug.ts';
 import { sideFailureLines } from '../../lab/side-failures.ts';
 import { explainedLines, labelled, runLines } from '../../report/explained.ts';
 import { isTooLongToPrint } from '../../report/reproduce-line.ts';
-import type { Reader } from '../../report/summary.ts';
 import { differenceLines } from '../../run/run-difference.ts';
 import { memoryLines } from '../memory/memory-report.ts';
 import { propertyLines } from '../runs/hunted-properties.ts';
@@ -16,7 +15,7 @@ const lostShownMax = 10;
 const changedShownMax = 20;
 
 /** The report of a hunt. If it has findings, only the file says what else was tried. */
-export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: Reader = 'log'): string {
+export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, reader: 'log' | 'file' = 'log'): string {
   const { verdict, sentence, runs, failures, unknown, coverage, outlook, page = null } = hunted;
   const isWhole = verdict !== 'invalid' || reader === 'file';
   const isAlone = failures.length === 1 && runs.invalid === 1;
@@ -83,7 +82,7 @@ export function huntedSystemText(hunted: HuntedSystem & Partial<WatchedHunt>, re
 }
 
 /** The files of these runs are gone, so only their commands repeat them. */
-function laterLines({ later }: ReportedFailure, reader: Reader): readonly string[] {
+function laterLines({ later }: ReportedFailure, reader: 'log' | 'file'): readonly string[] {
   return later.flatMap(({ run, reproduce }) => {
     if (reproduce === undefined) return [];
     const isOnPage = reader !== 'file' && isTooLongToPrint(reproduce);

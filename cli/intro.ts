@@ -1,0 +1,94 @@
+/** A run of the built-in node in words that need no knowledge of Paxos. `npm start` shows them. */
+
+import { type Answer, counted, shellQuoted, spanText } from '#foundation';
+import type { Judgement } from '#harness/judge';
+import { type RunPlan, traitsOf } from '#harness/plan';
+import { effectiveFaults } from '#harness/report';
+import type { ReportedRun } from '#harness/runner';
+
+const faultMeanings: Readonly<Partial<Record<string, string>>> = {
+  partition: 'some nodes could not reach the others for a while',
+  kill: 'nodes were ended without warning, and started again later',
+  pause: 'nodes were frozen, and went on later',
+};
+
+/** What is about to happen. */
+export function introLines(plan: RunPlan): readonly string[] {
+  const faults = plan.schedule.length === 0 ? '' : ', while Ballotproof injects faults';
+  return [
+    `This run tests ${storeText(plan)}.`,
+    `For ${spanText(plan.timeLimitMs)}, clients send requests${faults}. Then it checks every answer.`,
+  ];
+}
+
+/** What was tested, what was done to it, what the verdict means, and what to try next. `typed`: the words of the command. */
+export function introAnswer({ judgement, cause, files }: ReportedRun, typed: readonly string[]): Answer {
+  const { verdict, plan, facts, findings } = judgement;
+  const { ok, invoked } = facts.ops;
+  const sentence = verdict === 'valid' ? 'the store gave no wrong answer.' : cause.sentence;
+  // The whole command of the run has a dozen options of Paxos.
+  const seed = typed.includes('--seed') ? [] : ['--seed', String(plan.seed)];
+  const toCopy = [
+    ['Page', files.report.html],
+    ['Files', files.directory],
+    ['Reproduce', `npx ballotproof ${[...typed, ...seed].map(shellQuoted).join(' ')}`],
+  ] as const;
+  const next = [
+    ...(verdict === 'invalid' ? [] : [['See it catch a bug', 'npm start -- --reads local'] as const]),
+    ['Test your own system', 'npx ballotproof systems new'],
+  ] as const;
+  const notes = findings.flatMap((one) => (verdict === 'valid' ? one.sentence : []));
+  return [
+    [{ items: [`${verdict.toUpperCase()}: ${sentence}`] }],
+    [
+      { label: 'Tested', items: [`${storeText(plan).replace(/^a/, 'A')}.`, ...shortcutText(plan)] },
+      {
+        label: 'Clients',
+        items: [
+          `${ok} of ${counted(invoked, 'request')} succeeded. A request may fail, but it must not get a wrong answer.`,
+        ],
+      },
+      { label: 'Faults', items: faultSentences(judgement) },
+      { label: 'Meaning', items: meaningOf(judgement) },
+      { label: 'Note', items: [...notes, ...facts.system.notJudged], itemsMin: 1 },
+    ],
+    ...[toCopy, next].map((lines) => lines.map(([label, text]) => ({ label, items: [text], isToCopy: true }))),
+  ];
+}
+
+function storeText({ nodes, environment }: RunPlan): string {
+  return `a replicated key-value store that comes with Ballotproof, run on ${counted(nodes.length, 'node')} ${traitsOf(environment).where}`;
+}
+
+function shortcutText(plan: RunPlan): readonly string[] {
+  return 'reads' in plan && plan.reads === 'local'
+    ? ['With --reads local it has a bug on purpose: a node answers reads from its own copy, which may be old.']
+    : [];
+}
+
+function meaningOf({ verdict, plan }: Judgement): readonly string[] {
+  const recorded = 'Ballotproof recorded each request and its answer';
+  const passed =
+    plan.workload === 'register'
+      ? 'A single machine could have given the same answers.'
+      : `They passed the checks of the workload ${plan.workload}.`;
+  return {
+    valid: [
+      `${recorded}. ${passed}`,
+      'That is evidence, not proof. A wrong answer would give INVALID, and too little evidence UNKNOWN.',
+    ],
+    invalid: [
+      `${recorded}, and watched the nodes. The store broke a promise.`,
+      'The page shows when that happened, and which faults were in force.',
+    ],
+    unknown: ['The run has proved no violation, but it has too little evidence to call the store correct.'],
+  }[verdict];
+}
+
+function faultSentences(judgement: Judgement): readonly string[] {
+  const sentences = Array.from(effectiveFaults(judgement), ([name, count]) => {
+    const meaning = faultMeanings[name];
+    return meaning === undefined ? `${count} of the kind ${name}.` : `${counted(count, name)}: ${meaning}.`;
+  });
+  return sentences.length === 0 ? ['No fault took effect.'] : sentences;
+}

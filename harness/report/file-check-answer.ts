@@ -1,0 +1,41 @@
+import type { ExplanationForms, FileCheck } from '#checker';
+import type { Answer } from '#foundation';
+
+/** The verdict on a history file, with the explanation of a violation. `isDrawn`: a page gets the whole explanation. */
+export function fileCheckAnswer(
+  { verdict, file }: FileCheck,
+  forms: ExplanationForms | null,
+  { isDrawn }: Readonly<{ isDrawn: boolean }>,
+): Answer {
+  const { kind, model, anomaly } = verdict;
+  const { sentences = [], operations = [] } = forms?.words ?? {};
+  return [
+    [
+      { items: [`${kind.toUpperCase()}${model === 'auto' ? '' : ` as ${model}`}`] },
+      { label: 'Violation', items: anomaly === undefined ? [] : [anomaly] },
+      kind === 'unknown'
+        ? { label: 'Missing', items: verdict.reasons }
+        : { label: kind === 'valid' ? 'Checked' : 'Details', items: verdict.evidence, ...(forms && { itemsMin: 3 }) },
+      { label: 'Why', items: sentences, itemsMin: 3 },
+      { label: 'Operations', items: operations, itemsMin: 0 },
+    ],
+    [
+      { label: 'History', items: file === null ? [] : historySentences(file) },
+      {
+        label: 'Not tested',
+        items: ['Faults, and the agreement, state and logs of the nodes. A history file does not contain them.'],
+      },
+      { label: 'To do', items: forms === null || isDrawn ? [] : ['Add --html FILE to see the violation on a page.'] },
+    ],
+  ];
+}
+
+function historySentences({ operations, format, tornTail, fields, notes }: NonNullable<FileCheck['file']>): string[] {
+  const { ok, fail, info } = operations;
+  const torn = tornTail ? ' The last line was incomplete and is ignored.' : '';
+  return [
+    `Operations: ${ok} ok, ${fail} fail, ${info} info (read as ${format}).${torn}`,
+    ...(fields === null ? [] : [fields.summary]),
+    ...notes,
+  ];
+}

@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { oneScreen, unwrapped } from '#foundation';
+import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
+import type { RunFacts } from '../judge/run-facts.ts';
+import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
+import { runAnswer } from './run-answer.ts';
+import { summarizedRun } from './testing/summarized-run.ts';
+
+function screen(...run: Parameters<typeof summarizedRun>): string {
+  const { judgement, parts } = summarizedRun(...run);
+  const text = oneScreen(runAnswer(judgement, parts));
+  expectOneScreen(text);
+  return unwrapped(text);
+}
+
+const numbered = (count: number, words: string): string[] =>
+  Array.from({ length: count }, (_, at) => `${words} ${at}.`);
+const simulation = { hash: 'h', calls: 1, packets: 1 };
+
+function crashOf(node: string, name: string): RunFacts['unexpectedExits'][number] {
+  const inner = `example::storage::persistence::Journal::${name}`;
+  const message = `terminate called after throwing an instance of 'std::runtime_error' what(): void ${inner}(const Index&) [with Index = std::map<int, int>]: record has only 32 bytes`;
+  const frames = ['example::storage::die', inner, 'main'].map((one, at) => ({
+    name: one,
+    file: 'kv.cc',
+    line: at + 1,
+  }));
+  const crash = { signal: 'SIGABRT', frames, message };
+  return { node, atNs: 2e9, exit: { signal: 'SIGABRT' }, status: 'was ended by SIGABRT', logTail: message, crash };
+}
+
+test('a pass says what was tested, and keeps all its limits however much was checked', () => {
+  const system = {
+    ...factsOfAGoodRun().system,
+    evidence: numbered(30, 'Fact'),
+    notJudged: numbered(3, 'Not checked:'),
+  };
+  const text = screen({ system, simulation });
+  expect(text).toMatch(/^VALID: .*\n\nTested: +register with .*\n.* succeeded .*\n +Faults that took effect: 1 of 1/);
+  expect(text).toMatch(/\(and \d+ more\)\nNot tested: [^]*Races between threads[^]*Not checked: 2\.\n/);
+  expect(text).toMatch(/^Files: \/runs\/7\nReproduce: npx ballotproof run register .*\n$/m);
+});
+
+test('a crash is told once: its message first, and then its place in the code', () => {
+  const text = screen({ isExitViolation: true, unexpectedExits: [crashOf('n1', 'replay')], simulation });
+  expect(text).toMatch(/^INVALID: n1 ended by itself \(SIGABRT\): std::runtime_error: record has only 32 bytes\n/);
+  expect(text).toMatch(/^Code: +Journal::replay \(kv.cc:2\) < main \(kv.cc:3\)$/m);
+  expect(text.match(/32 bytes/g)).toHaveLength(1);
+  expect(text).toMatch(/^Find the steps: npx ballotproof shrink \/runs\/7\nAfter a fix: npx ballotproof retest /m);
+});
+
+test('further crashes are listed, and real nodes get no advice that needs the simulator', () => {
+  const text = screen({ isExitViolation: true, unexpectedExits: [crashOf('n1', 'replay'), crashOf('n2', 'compact')] });
+  expect(text).toMatch(/^Crashes: +n2 at 2.00 s: SIGABRT, in .*Journal::compact /m);
+  expect(text).not.toContain('retest');
+});
+
+test('each check that objects is named before the second objection of any', () => {
+  const verdicts = ['linearizability', 'agreement', 'succession'].map((checker) => ({
+    checker,
+    verdict: { kind: 'invalid', evidence: numbered(9, 'Wrong'), anomaly: 'Stale read.' } as const,
+  }));
+  expect(screen({ verdicts })).toMatch(/^Details: +linearizability: .*\n +agreement: .*\n +succession: .*24 more\)$/m);
+});
+
+test('an unknown run says what is missing, and offers no fix', () => {
+  const text = screen({ final: null, isInterrupted: true });
+  expect(text).toMatch(/^UNKNOWN: the run ended before[^]*seed 7 \(interrupted: partial run checked\)/);
+  expect(text).not.toMatch(/shrink|retest/);
+});
+
+test('a very long command is replaced by a replay', () => {
+  const nemesis = Array.from({ length: 100 }, () => 'kill').join();
+  expect(screen({}, { nemesis, timeLimit: '1000' })).toMatch(/^Reproduce: npx ballotproof replay \/runs\/7$/m);
+});

@@ -1,0 +1,145 @@
+import type { VerdictKind } from '#checker';
+import { type Answer, type AnswerPart, shellQuoted, textTable, withShortNames } from '#foundation';
+import { crashOf, crashPlace, crashText } from '../judge/crash.ts';
+import type { Judgement } from '../judge/judge-run.ts';
+import { ruleOf } from '../judge/rules.ts';
+import type { Cause } from './cause/cause.ts';
+import { explanationParts } from './explained.ts';
+import { isTooLongToPrint } from './reproduce-line.ts';
+import { sceneLines, sceneTitle } from './scene/scene-story.ts';
+import type { SummaryParts } from './summary.ts';
+import { checkedPart, notTestedPart, testedPart } from './tested-parts.ts';
+
+/** The crash that the cause is about. `sentence`: the cause without the frames, which are in `place`. */
+type ToldCrash = Readonly<{ sentence: string; place: string | null; message: string; listedAs: string }>;
+
+/**
+ * The answer of a run. A failure has what is wrong, how it came about and where in the code. A pass has what was and was not tested.
+ * `summary.txt` and the page have everything.
+ */
+export function runAnswer(judgement: Judgement, parts: SummaryParts): Answer {
+  const { verdict } = judgement;
+  const crash = toldCrash(judgement, parts.cause);
+  const head = { items: [`${verdict.toUpperCase()}: ${crash?.sentence ?? parts.cause.sentence}`] };
+  const groups =
+    verdict === 'valid'
+      ? [[head], passParts(judgement)]
+      : [[head], failureParts(judgement, parts, crash), [testedPart(judgement), ...tableParts(judgement)]];
+  const short = groups.map((group) => group.map((part) => ({ ...part, items: part.items.map(withShortNames) })));
+  return [...short, nextParts(judgement, parts)];
+}
+
+function passParts(judgement: Judgement): readonly AnswerPart[] {
+  const gaps = (judgement.facts.simulation?.gaps ?? []).slice(0, 1);
+  const notes = [
+    ...sentencesOf(judgement.findings, 'valid'),
+    ...gaps.map((gap) => `${gap}. Most programs then take another way.`),
+  ];
+  return [
+    testedPart(judgement),
+    checkedPart(judgement),
+    notTestedPart(judgement),
+    { label: 'Note', items: notes },
+    ...tableParts(judgement),
+  ];
+}
+
+function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCrash | null): readonly AnswerPart[] {
+  const { verdict, findings, facts } = judgement;
+  const { cause } = parts;
+  const isToldCrash = (row: string): boolean =>
+    crash !== null && ['crash', 'unexpectedExit'].includes(ruleOf({ row }).id ?? '');
+  const untold = findings.filter(
+    (one) => !cause.consequences.includes(one) && !isToldCrash(one.row) && !cause.sentence.includes(one.sentence),
+  );
+  const isQuoted = (error: string): boolean => crash?.message.includes(error.slice(error.indexOf(': ') + 2)) === true;
+  const details = inTurns(sentencesOf(untold, verdict));
+  const checkerCount = new Set(details.map(checkerOf)).size;
+  return [
+    verdict === 'invalid'
+      ? { label: 'Details', items: details, itemsMin: 1, itemsMax: Math.min(Math.max(2, checkerCount), 4) }
+      : { label: 'Missing', items: details, itemsMin: 1, itemsMax: 4 },
+    ...provokingParts(parts),
+    { label: 'Code', items: crash?.place ? [crash.place] : [] },
+    {
+      label: 'Crashes',
+      items: cause.crashes.filter((one) => crash === null || !one.startsWith(crash.listedAs)),
+      itemsMin: 1,
+      itemsMax: 3,
+    },
+    { label: 'Stuck', items: cause.stuck, itemsMin: 2, itemsMax: 4 },
+    { label: 'Logs', items: cause.errors.filter((error) => !isQuoted(error)), itemsMin: 0, itemsMax: 3 },
+    { label: 'Votes', items: votesOf(facts.system.violation), itemsMin: 0 },
+    // A violation stands whatever else the run lacks.
+    { label: 'Note', items: verdict === 'unknown' ? sentencesOf(untold, 'valid') : [], itemsMin: 0, itemsMax: 2 },
+  ];
+}
+
+/** The steps, if experiments or a scene have shown them, and else the faults of that time. */
+function provokingParts({ cause: { scene, faults }, explained = null }: SummaryParts): readonly AnswerPart[] {
+  const explanation = explained === null ? [] : explanationParts(explained);
+  if (explained?.scene !== undefined) return explanation;
+  if (scene !== undefined)
+    return [...explanation, { label: 'Scene', items: [`${sceneTitle(scene)}.`, ...sceneLines(scene)] }];
+  if (explained?.trigger || explained?.enough) return explanation;
+  return [...explanation, { label: 'Faults', items: faults, itemsMin: 3, itemsMax: 6 }];
+}
+
+function toldCrash({ facts }: Judgement, { sentence, failed }: Cause): ToldCrash | null {
+  const exit = facts.unexpectedExits.find(({ node, atNs = -1 }) => node === failed?.node && atNs / 1e6 === failed.atMs);
+  if (exit === undefined || failed === undefined) return null;
+  const { status, crash = crashOf(exit) } = exit;
+  // A sanitizer names two places, which only the list of the crashes has with all their frames.
+  if (crash.sanitizer !== undefined) return null;
+  const place = crashPlace(crash);
+  const withFrames = withShortNames(crashText(crash, status));
+  return {
+    sentence: withShortNames(sentence).replace(withFrames, () => (place === null ? status : (crash.signal ?? status))),
+    place,
+    message: crash.message,
+    listedAs: `${failed.node} at ${(failed.atMs / 1000).toFixed(2)} s`,
+  };
+}
+
+function sentencesOf(findings: Judgement['findings'], verdict: VerdictKind): readonly string[] {
+  return [...new Set(findings.flatMap((one) => (one.verdict === verdict ? one.sentence : [])))];
+}
+
+/** The first sentence of each checker, then the second of each, and so on. So a cut list still has several checkers. */
+function inTurns(sentences: readonly string[]): readonly string[] {
+  const groups = Map.groupBy(sentences, checkerOf);
+  return [...groups.values()]
+    .flatMap((group) => group.map((sentence, turn) => ({ sentence, turn })))
+    .toSorted((one, other) => one.turn - other.turn)
+    .map(({ sentence }) => sentence);
+}
+
+function checkerOf(sentence: string): string {
+  return sentence.split(':')[0] ?? '';
+}
+
+function votesOf(table: Judgement['facts']['system']['violation']): readonly string[] {
+  return table === null ? [] : [table.heading, ...textTable(table.rows)];
+}
+
+/** The properties of a set-up and the messages of Maelstrom nodes are a part of the result. Properties that have passed come last. */
+function tableParts({ facts: { system, waives, properties } }: Judgement): readonly AnswerPart[] {
+  if (system.table === null || waives === undefined) return [];
+  const { heading, rows, notes = [] } = system.table;
+  const [others, passed] = [false, true].map((isPassed) => rows.filter(([first]) => isPassed === (first === 'passed')));
+  const items = [...textTable([...(others ?? []), ...(passed ?? [])]), ...notes];
+  return [{ label: heading, items, itemsMin: properties === undefined ? 0 : (others?.length ?? 0) }];
+}
+
+function nextParts({ verdict, facts, plan }: Judgement, parts: SummaryParts): readonly AnswerPart[] {
+  const { directory, reproduce, explained = null, page = null } = parts;
+  const on = (command: string): string => `npx ballotproof ${command} ${shellQuoted(directory)}`;
+  const isFailure = verdict === 'invalid';
+  return [
+    { label: 'Page', items: page === null ? [] : [page] },
+    { label: 'Files', items: [directory] },
+    { label: 'Reproduce', items: [isTooLongToPrint(reproduce) ? on('replay') : reproduce] },
+    { label: 'Find the steps', items: isFailure && explained === null && plan.isEdited !== true ? [on('shrink')] : [] },
+    { label: 'After a fix', items: isFailure && facts.simulation !== undefined ? [on('retest')] : [] },
+  ].map((part) => ({ ...part, isToCopy: true }));
+}

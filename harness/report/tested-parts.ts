@@ -1,0 +1,59 @@
+/** The parts of a run's answer that say what its verdict rests on. */
+
+import type { AnswerPart } from '#foundation';
+import type { Judgement } from '../judge/judge-run.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
+import { coverageGaps } from './coverage-rows.ts';
+import { runTitle } from './summary.ts';
+
+/** Such as `stale: [1,2]`, which can be very long. */
+const isListOfElements = /: \[.*\]\.?$/;
+
+/** The system, its operations and its faults. A failure needs only the system. */
+export function testedPart(judgement: Judgement): AnswerPart {
+  const { verdict, facts, evidence, plan } = judgement;
+  const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
+  const names = [...effectiveFaults(judgement)].map(([name, count]) => `${count} ${name}`).join(', ');
+  const faults = `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.`;
+  const items = [
+    runTitle(judgement),
+    ...(facts.ops.invoked === 0 ? [] : evidence.slice(0, 1)),
+    ...(facts.windows.length === 0 ? [] : [faults]),
+    // The last sentence names the hosts of the pods.
+    ...(traitsOf(plan.environment).isRemote === true ? evidence.slice(-1) : []),
+  ];
+  return { label: 'Tested', items, ...(verdict !== 'valid' && { itemsMin: 1 }) };
+}
+
+/** How often each fault took effect, by its name in `--nemesis`. */
+export function effectiveFaults({ facts }: Pick<Judgement, 'facts'>): ReadonlyMap<string, number> {
+  const names = facts.windows.flatMap((window) => (window.outcome === 'effective' ? window.names : []));
+  return new Map([...Map.groupBy(names, (name) => name)].map(([name, all]) => [name, all.length]));
+}
+
+/** What each check has shown, and what the system says about the run. */
+export function checkedPart({ facts: { verdicts, system } }: Judgement): AnswerPart {
+  const held = verdicts.flatMap(({ checker, verdict }) =>
+    verdict.kind === 'valid'
+      ? verdict.evidence.filter((one) => !isListOfElements.test(one)).map((one) => `${checker}: ${one}`)
+      : [],
+  );
+  return { label: 'Checked', items: [...held, ...system.evidence], itemsMin: 1 };
+}
+
+/** The limits of a pass. */
+export function notTestedPart({ facts: { coverage, system, simulation, waives } }: Judgement): AnswerPart {
+  const { faults, kinds } = coverageGaps(coverage);
+  const hasNoRaces = simulation !== undefined && !simulation.holds?.count;
+  // Maelstrom has no such flag.
+  const remedy = waives === undefined ? ' To try them, add --races all.' : '';
+  return {
+    label: 'Not tested',
+    items: [
+      ...(kinds.length === 0 ? [] : [`Other faults: ${kinds.join(', ')}.`]),
+      ...(faults.length === 0 ? [] : [`Faults that this seed did not draw: ${faults.join(', ')}.`]),
+      ...(hasNoRaces ? [`Races between threads, because one ran at a time.${remedy}`] : []),
+      ...system.notJudged,
+    ],
+  };
+}

@@ -1,0 +1,38 @@
+import type { OperationSummary } from '#checker';
+import { paxosTest } from '#cluster-node/system';
+import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { evidenceOf } from '../../judge/evidence.ts';
+import type { Judgement } from '../../judge/judge-run.ts';
+import { combinedVerdict } from '../../judge/proofs.ts';
+import type { RunFacts } from '../../judge/run-facts.ts';
+import { factsOfAGoodRun } from '../../judge/testing/facts-of-a-good-run.ts';
+import { findings } from '../../judge/verdict-table.ts';
+import { causeOf } from '../cause/cause.ts';
+import { reproduceLine } from '../reproduce-line.ts';
+import type { SummaryParts } from '../summary.ts';
+
+const latency = { p50Ms: 8.04, p99Ms: 120, maxMs: 900 };
+const total = { ok: 950, fail: 40, info: 10 };
+const summary: OperationSummary = { total, latency, byFunction: { read: { counts: total, latency } } };
+
+/** A run in `/runs/7` that is valid apart from `changes`, with all that its texts need. */
+export function summarizedRun(
+  changes: Partial<RunFacts> = {},
+  asked: Partial<AskedPaxosRun> = {},
+): Readonly<{ judgement: Judgement; parts: SummaryParts }> {
+  const facts = factsOfAGoodRun(changes);
+  const found = findings(facts);
+  const judgement = {
+    verdict: combinedVerdict(found),
+    exitStatus: 0,
+    findings: found,
+    proved: [],
+    evidence: evidenceOf(facts, summary),
+    plan: preparePaxosRun('register', { seed: '7', nodes: '3', ...asked }),
+    facts,
+    summary,
+  };
+  const cause = causeOf(judgement, { ops: [], logs: null, needed: null });
+  const reproduce = reproduceLine(paxosTest(judgement.plan), '3f2c1aa');
+  return { judgement, parts: { directory: '/runs/7', reproduce, cause, page: '/runs/7/report.html' } };
+}
