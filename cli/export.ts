@@ -31,8 +31,8 @@ const usualTimeLimit = '20m';
 export function addExport(command: Command, end: (status: number) => void): void {
   withHelp(command, exportHelp)
     .argument('<run>', 'directory of a run, such as store/latest or a result of "shrink"')
-    .option('--out <file>', 'the archive (default: SYSTEM-ANOMALY-SEED.tar.gz)')
-    .option('--test <file>', 'write a test file for "retest" instead, such as faults/lost-write.yaml')
+    .option('--test <file>', 'write a test file for "retest", such as faults/lost-write.yaml')
+    .option('--out <file>', 'without --test: the archive (default: SYSTEM-ANOMALY-SEED.tar.gz)')
     .option('--time-limit <time>', `with --test: stop the runs after this time (default: ${usualTimeLimit})`)
     .option('--workers <n>', 'with --test: simulations at once (default: one for each core)')
     .option('--store <dir>', `with --test: where its runs are stored (default: ${storeDefault})`)
@@ -115,9 +115,9 @@ function refuseOut(out: string | undefined): void {
 
 const exportHelp: HelpPage = {
   notes: [
+    'A test file has only the steps that bring the failure about. Commit it, and CI can run it with "retest". Write it before you fix the bug: it is run several times, to record how often it fails and what those runs reach.',
     'The archive has a page of Markdown for a tracker, the logs, the diagram, the capture, and the plan and scripts that repeat the run. Binaries are only named, with their hash. Your folders, user name, host name and secrets are left out. Nothing is sent anywhere.',
     'Shrink the run first. A simulated run is replayed once, to see that its cleaned copy repeats.',
-    'A test file has only the steps that bring the failure about, and is meant to be committed. Write it before you fix the bug: it is run several times, to record how often it fails and what those runs reach.',
   ],
   statuses: '0 the file is written, 2 interrupted or the test does not fail, 254 wrong usage, 255 internal error',
   condition: 'after a run has failed',

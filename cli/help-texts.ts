@@ -4,10 +4,11 @@ import { environmentNames } from '#harness/plan';
 export const exitStatuses = '0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 internal error';
 
 /** The units that options accept. */
-export const unitsHelp = 'Times take units (500ms, 90s, 2m, 1h30m), and so do counts (10k, 2M).';
+export const unitsHelp =
+  'Times take units (500ms, 90s, 2m, 1h30m, 1d), and so do counts (10k, 2M) and sizes (1k and 1KB are 1024 bytes).';
 
 export const storeDefault = 'store';
-export const storeHelp = 'directory for the files of runs';
+export const storeHelp = 'the results folder';
 export const jsonHelp = 'print the result as JSON';
 
 /** The heading of the commands and options that a user's own system does not need. It is the last one of `--help-all`. */

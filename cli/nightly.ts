@@ -38,8 +38,8 @@ export function addNightly(nightly: Command, end: (status: number) => void): voi
       end(summary === null ? exitStatus.unknown : printNight(summary, options));
     });
   withHelp(nightly.command('merge'), mergeHelp)
-    .argument('<stores...>', 'the stores of the shards')
-    .description('merge the latest nights of all shards')
+    .argument('<stores...>', 'the results folders of the shards')
+    .description('merge the latest nightly runs of all shards')
     .action(async (stores: readonly string[]) => {
       const options = nightly.opts<Options>();
       end(printNight(await mergeNights(stores, { store: options.store, say }), options));
@@ -51,15 +51,15 @@ const exampleNight = 'nightly examples/built-in-night.yaml --time-limit 15m';
 const nightlyHelp: HelpPage = {
   rare: ['--on', '--workers'],
   notes: [
-    'A test without --system tests the built-in node. After an interruption, the same command continues the night.',
+    'A test without --system tests the built-in node. After an interruption, the same command continues the nightly run.',
   ],
   statuses:
-    '0 nothing needs attention, 1 something is new, 2 nothing was proved or the night was interrupted, 254 wrong usage',
+    '0 nothing needs attention, 1 something is new, 2 nothing was proved or it was interrupted, 254 wrong usage',
   example: [exampleNight],
 };
 
 const mergeHelp: HelpPage = {
-  usual: { stores: true, '--store': 'directory for the merged night', '--json': true },
+  usual: { stores: true, '--store': 'results folder for the merged nightly run', '--json': true },
   example: [
     ...[1, 2].map((part) => `${exampleNight} --shard ${part}/2 --store part-${part}`),
     'nightly merge part-1 part-2',

@@ -64,7 +64,7 @@ const helps: Readonly<Record<string, string>> = {
     'faults of every run, as for "run" (default: random faults, of the kinds that the system promises to survive)',
   when: 'inject many overlapping faults at these events in every run, as for "run" (default: most simulated runs do)',
   races:
-    'hold threads in every run, in "all" functions or in these; "none" makes no runs for races (default: some simulated runs do, if the program has busy threads)',
+    'delay threads in every run, in "all" functions or in these; "none" makes no runs for races (default: some simulated runs do, if the program has busy threads)',
   nodes: 'number of nodes (built-in node: 1 to 15, by default random)',
   environment: 'sim, process, docker or kubernetes (default: docker if it is running, else process)',
 };

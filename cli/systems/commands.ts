@@ -54,6 +54,9 @@ const checkHelp: HelpPage = {
   notes: [
     'It also tries each workload, fault and check of the definition in a short run. With --environment sim it simulates one seed twice, and reports whether the run repeats.',
   ],
+  details: [
+    'With real nodes it restarts each node, and tests that a client never sends a write twice. It follows load.rate, up to 40 operations a second.',
+  ],
   statuses:
     '0 no problems, 1 a problem or a violation, 2 a part of the definition was not seen to work, 254 the definition does not work, 255 internal error',
   example: [`systems check ${exampleSystem}`],

@@ -1,3 +1,4 @@
+import { clusterHelp, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import type { Helps } from './all-helps.ts';
 
 type Help = Pick<Helps, 'name' | 'full'>;
@@ -10,9 +11,12 @@ const emptyGroup = /^\S.*:\n(?=\n)/gm;
 /** Notes that many helps have. The page has them once, at its top. */
 const commonNotes = [
   'Exit status: 0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 internal error.',
-  'Times take units (500ms, 90s, 2m, 1h30m), and so do counts (10k, 2M).',
-  'Kubernetes needs --namespace; "ballotproof --help-all" has its other options.',
+  unitsHelp,
+  clusterHelp,
 ];
+
+/** Options that most commands describe like this. The page has them at its top too. */
+const commonOptions = [`--store <dir> ${storeHelp} (default: ${storeDefault})`, `--json ${jsonHelp}`];
 
 /** The text of docs/reference/commands.md. An option that several commands describe alike is described under the first. */
 export function commandsPage(helps: readonly Help[]): string {
@@ -26,6 +30,7 @@ This page has what \`--help-all\` prints for each command, with one example each
 its value in place of the default of \`run\`. The options of all commands are under ${link('')}. These notes apply unless a command says otherwise:
 
 ${commonNotes.map((note) => `- ${note}`).join('\n')}
+${commonOptions.map((words) => `- ${words.replace(/^\S+(?: <\w+>)?/, '`$&`:')}.`).join('\n')}
 
 The commands are ${shown.flatMap(({ name }) => (name === '' ? [] : link(name))).join(', ')}.
 
@@ -35,8 +40,13 @@ ${shown.map((help) => section(help, owners)).join('\n')}`;
 /** `owners` has the command under which each option was described. It gains the options that are new in this help. */
 function section({ name, full }: Help, owners: Map<string, string>): string {
   const shared = new Map<string, readonly string[]>();
+  const common: string[] = [];
   const own = full.replaceAll(option, (entry, flag: string) => {
     const words = entry.replaceAll(/\s+/g, ' ');
+    if (commonOptions.includes(words.trim())) {
+      common.push(`\`${flag}\``);
+      return '';
+    }
     const owner = owners.get(words);
     if (owner !== undefined) {
       shared.set(owner, [...(shared.get(owner) ?? []), `\`${flag}\``]);
@@ -47,16 +57,23 @@ function section({ name, full }: Help, owners: Map<string, string>): string {
     if (name === 'run') owners.set(words.replace(/\(default: .*/, ''), name);
     return entry;
   });
-  const text = own
+  const text = commonNotes
+    .reduce((rest, note) => rest.replace(wrappedNote(note), ''), own)
     .replace(otherExamples, '')
     .replaceAll(emptyGroup, '')
-    .split('\n')
-    .filter((line) => !commonNotes.includes(line))
-    .join('\n')
     .replaceAll(/\n{3,}/g, '\n\n');
-  const lists = Array.from(shared, ([owner, flags]) => `${flags.join(', ')} as ${link(owner)} does`);
+  const lists = [
+    ...Array.from(shared, ([owner, flags]) => `${flags.join(', ')} as ${link(owner)} does`),
+    ...(common.length === 0 ? [] : [common.join(', ')]),
+  ];
   const others = lists.length === 0 ? '' : `\nIt also takes ${lists.join(', and ')}.\n`;
   return `## ${name || 'ballotproof'}\n\n\`\`\`text\n${text}\`\`\`\n${others}`;
+}
+
+/** A help may have wrapped it. */
+function wrappedNote(note: string): RegExp {
+  const pattern = note.replaceAll(/\W/g, (sign) => (sign === ' ' ? '\\s' : `\\${sign}`));
+  return new RegExp(`^${pattern}\n`, 'm');
 }
 
 function link(name: string): string {
