@@ -134,7 +134,7 @@ test('a twin that passes by chance is not believed if the run fails without any 
 
 test('an explanation that is cut short lists its experiments, and says that it lacks a control', async () => {
   expect(explainedLines((await explain(hasKill, { runsMax: 2 })).explained).join('\n')).toMatch(
-    /^Enough: [^]*^So far: +only the last 3 faults[^]*may need no fault/m,
+    /^Steps: +1\. [^]*^So far: +only the last 3 faults[^]*may need no fault/m,
   );
 });
 

@@ -1,12 +1,13 @@
 import { existsSync, rmSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { counted, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import { type AnswerPart, counted, fileTextOrNull, isObject, jsonOrNull, orElse, withShortNames } from '#foundation';
 import type { Scene } from '#nemesis';
 import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { FailedScene } from './scene/failed-scene.ts';
 import { sceneLines } from './scene/scene-story.ts';
+import { stepInstruction } from './step-instruction.ts';
 
 /**
  * What experiments have shown about one violation of a simulated run. It is the content of `explanation.json`, in the run itself and in
@@ -72,45 +73,68 @@ export type Enough = Readonly<{
   passedWithoutHolds?: number;
 }>;
 
-/** A label, such as `Trigger`, and its sentences. */
-export type ExplainedPart = Readonly<{ label: string; lines: readonly string[] }>;
+/** A label, such as `Trigger`, and its sentences. A screen may leave out those beyond `linesMin` (default: all stay). */
+export type ExplainedPart = Readonly<{ label: string; lines: readonly string[]; linesMin?: number }>;
 
 export const dataLossSentence = 'So the failure needs the loss of data that was written but not synced.';
 
+/** An explanation for a screen: the steps, the trigger and what is not known, with short names. The page has the experiments. */
+export function explanationParts(explained: Explained): readonly AnswerPart[] {
+  return [...provokingParts(explained), ...storyParts(explained), ...gapParts(explained)].map(
+    ({ label, lines, linesMin = lines.length }) => ({ label, items: lines.map(withShortNames), itemsMin: linesMin }),
+  );
+}
+
+/** The whole explanation for a page, which draws the story of a scene itself. */
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
-  const { needsNoFault, trigger, enough, freshRunsInVain, notNeeded, soFar, gap } = explained;
-  const part = (label: string, ...lines: readonly string[]): ExplainedPart => ({ label, lines });
-  if (explained.scene !== undefined)
-    return [
-      part('Scene', explained.scene.title, ...(enough === null ? [] : [rateSentence(enough)])),
-      ...(gap === null ? [] : [part('Not known', gap)]),
-    ];
-  return [
-    ...(needsNoFault ? [part('Trigger', 'It needs no fault: a run without any fails in the same way.')] : []),
-    ...(trigger === null
-      ? []
-      : [
-          part(
-            'Trigger',
-            `${trigger.text}, at ${(trigger.atMs / 1000).toFixed(2)} s${trigger.isOfShortRun ? ' of a short run' : ''}.`,
-            ...trigger.twins,
-          ),
-        ]),
-    ...(enough === null
-      ? []
-      : [part('Enough', `${enough.steps.join('; then ')}.`, rateSentence(enough), ...controlLines(explained, enough))]),
-    ...(freshRunsInVain === null
-      ? []
-      : [
-          part(
-            'Enough',
-            `The last steps alone did not fail in a fresh cluster (${counted(freshRunsInVain, 'run')}), so the failure needs state from earlier in the run, or rare timing.`,
-          ),
-        ]),
-    ...(notNeeded.length === 0 ? [] : [part('Not needed', `${notNeeded.join(', and ')}.`)]),
-    ...(soFar === undefined ? [] : [part('So far', ...soFar.map((line) => `${line}.`))]),
-    ...(gap === null ? [] : [part('Not known', gap)]),
+  const { notNeeded, soFar = [], scene } = explained;
+  const experiments = [
+    { label: 'Not needed', lines: notNeeded.length === 0 ? [] : [`${notNeeded.join(', and ')}.`] },
+    { label: 'So far', lines: soFar.map((line) => `${line}.`) },
   ];
+  const parts = [...provokingParts(explained), ...(scene === undefined ? experiments : []), ...gapParts(explained)];
+  return parts.filter(({ lines }) => lines.length > 0);
+}
+
+function provokingParts(explained: Explained): readonly ExplainedPart[] {
+  const { scene, trigger, enough } = explained;
+  if (scene !== undefined)
+    return [{ label: 'Scene', lines: [scene.title, ...(enough === null ? [] : [rateSentence(enough)])] }];
+  const steps = { label: 'Steps', lines: stepLines(explained) };
+  const parts = trigger === null ? [steps] : [steps, triggerPart(trigger)];
+  // Without steps to follow, the trigger says more.
+  return (enough === null ? parts.toReversed() : parts).filter(({ lines }) => lines.length > 0);
+}
+
+function stepLines(explained: Explained): readonly string[] {
+  const { needsNoFault, enough, freshRunsInVain } = explained;
+  if (needsNoFault) return ['Run the workload. It needs no fault: a run without any fails in the same way.'];
+  if (enough !== null)
+    return [
+      ...enough.steps.map((step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1 })}`),
+      [rateSentence(enough), ...controlLines(explained, enough)].join(' '),
+    ];
+  if (freshRunsInVain === null) return [];
+  return [
+    `Repeat the whole run. Its last faults alone did not fail in a fresh cluster (${counted(freshRunsInVain, 'run')}), so the failure needs state from earlier in the run, or rare timing.`,
+  ];
+}
+
+function triggerPart({ text, atMs, isOfShortRun, twins }: Trigger): ExplainedPart {
+  const lines = [`${text}, at ${(atMs / 1000).toFixed(2)} s${isOfShortRun ? ' of a short run' : ''}.`, ...twins];
+  return { label: 'Trigger', lines, linesMin: Math.max(1, lines.indexOf(dataLossSentence) + 1) };
+}
+
+function storyParts({ scene }: Explained): readonly ExplainedPart[] {
+  if (scene === undefined) return [];
+  return [
+    { label: 'Steps', lines: sceneLines(scene.shown) },
+    { label: 'Result', lines: [scene.shown.sentence] },
+  ];
+}
+
+function gapParts({ gap }: Explained): readonly ExplainedPart[] {
+  return gap === null ? [] : [{ label: 'Not known', lines: [gap] }];
 }
 
 /** What the steps that are enough were compared with, if the other lines leave a doubt. */
@@ -124,7 +148,7 @@ function controlLines(
     ...(isRare && passedWithoutFault > 0
       ? [`Without any fault, ${counted(passedWithoutFault, 'such run')} passed.`]
       : []),
-    ...(passedWithoutHolds > 0 ? [`Without any hold, ${counted(passedWithoutHolds, 'such run')} passed.`] : []),
+    ...(passedWithoutHolds > 0 ? [`Without any thread delay, ${counted(passedWithoutHolds, 'such run')} passed.`] : []),
     ...(isLossUntold ? ['With kills in place of the power failures, the run passes.', dataLossSentence] : []),
   ];
 }
@@ -137,17 +161,9 @@ function rateSentence({ rounds, seeds, failedSeeds }: Enough): string {
   return `${how}, that fails ${failedSeeds.length} of ${counted(seeds.length, 'run')}.`;
 }
 
-/** The explanation for a terminal, with the labels in a column. */
+/** The whole explanation for a text file, with the labels in a column. */
 export function explainedLines(explained: Explained): readonly string[] {
-  const { shown } = explained.scene ?? {};
-  const story =
-    shown === undefined
-      ? []
-      : [
-          { label: 'Steps', lines: sceneLines(shown) },
-          { label: 'Result', lines: [shown.sentence] },
-        ];
-  return [...explainedParts(explained), ...story].flatMap(labelled);
+  return [...explainedParts(explained), ...storyParts(explained)].flatMap(labelled);
 }
 
 /** Where to look next. */
