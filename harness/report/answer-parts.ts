@@ -1,0 +1,69 @@
+/** The parts that the answers of `retest`, `shrink` and `nightly` share. Pure. */
+
+import { type AnswerPart, oneLine, screenSize, shellQuoted, withShortNames } from '#foundation';
+import { knownEntryLine } from '../failure/known-bug.ts';
+import type { SentFinding } from '../failure/sent-finding.ts';
+import { type FailureWords, failureWords } from './failure-words.ts';
+
+/** The room for one line beside its label. */
+const itemColumns = screenSize.columns - 'Not tested: '.length;
+/** The last item of a list may get the number of the items that are left out. */
+const countColumns = ' (and 999 more)'.length;
+
+/** The first line of an answer. What was not tested gets a part of its own, so that a long sentence cannot push it off the screen. */
+export function verdictParts(verdict: string, sentence: string): readonly [head: AnswerPart, untested: AnswerPart] {
+  const [head = '', ...untested] = withShortNames(sentence).split('; not tested: ');
+  return [
+    { items: [`${verdict.toUpperCase()}: ${head}.`] },
+    { label: 'Not tested', items: untested.map((text) => `${text}.`) },
+  ];
+}
+
+export function codePart({ code }: FailureWords): AnswerPart {
+  return { label: 'Code', items: code === null ? [] : [code.replaceAll(' < ', ', called by ')] };
+}
+
+/** A list with one line for each item. The screen shows at least `itemsMin` of them, and says how many more there are. */
+export function listPart(label: string, items: readonly string[], itemsMin: number): AnswerPart {
+  const columns = itemColumns - (items.length > itemsMin ? countColumns : 0);
+  return { label, items: items.map((item) => oneLine(withShortNames(item), columns)), itemsMin };
+}
+
+/** `command`: the one that repeats the run (default: `replay` of its directory). */
+export function runParts(directory: string | null, command?: string): readonly AnswerPart[] {
+  if (directory === null) return [];
+  return [
+    { label: 'Files', items: [directory], isToCopy: true },
+    { label: 'Reproduce', items: [command ?? `npx ballotproof replay ${shellQuoted(directory)}`], isToCopy: true },
+  ];
+}
+
+/** The lines that can be pasted under `known`. If there are several, each has the beginning of its sentence. */
+export function entryPart(findings: readonly Pick<SentFinding, 'fingerprint' | 'sentence'>[]): AnswerPart {
+  const label = 'Entry for "known"';
+  const items = findings.map(({ fingerprint, sentence }) => {
+    const line = knownEntryLine(fingerprint, findings.length > 1 ? failureWords(sentence).what : undefined);
+    return oneLine(line, screenSize.columns - `${label}: `.length);
+  });
+  return { label, items, isToCopy: true, itemsMin: 1 };
+}
+
+/** The first of the failures that a command has met on its way, with its directory, because no page lists it. */
+export function otherFailuresParts(
+  failures: readonly Readonly<{ sentence: string; why: string; directory: string | null }>[] = [],
+): readonly AnswerPart[] {
+  const [first, ...others] = failures;
+  if (first === undefined) return [];
+  const more = others.length === 0 ? '' : ` --json lists ${others.length} more.`;
+  return [
+    listPart('Also', [`Another run failed: ${failureWords(first.sentence).what}`, `${first.why}${more}`], 2),
+    { label: 'Its files', items: first.directory === null ? [] : [first.directory], isToCopy: true },
+  ];
+}
+
+/** A line of progress. If it ends with the sentence of a crash, that loses its frames. */
+export function shortLine(text: string): string {
+  return oneLine(
+    withShortNames(text.replace(/\S+ (?:ended by itself|cannot start after) .*/s, (crash) => failureWords(crash).what)),
+  );
+}
