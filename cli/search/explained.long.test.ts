@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -57,7 +58,7 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
     const architecture = process.arch === 'x64' ? 'arm64' : 'x64';
     writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), architecture }));
     const found = await call(`replay ${folder}/bug/run --system ${folder}/kv.yaml`);
-    expect(found.stdout).toMatch(/^INVALID: [^]*The local run has the explained steps.* It repeats exactly/);
+    expect(unwrapped(found.stdout)).toMatch(/^INVALID: [^]*The local run has the explained steps.* It repeats exactly/);
   });
 
   test('is avoided by a hunt that goes on, and listed once', async () => {

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { architectureText } from '#foundation';
+import { architectureText, unwrapped } from '#foundation';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
@@ -40,8 +40,11 @@ describe('a failure from another architecture', { tags: ['simulator', 'python3',
   test('is found again at a place that is inlined, in a local run that repeats', async () => {
     build(here, '-DAPART=static inline __attribute__((always_inline))');
     const { status, stdout } = await call(`replay ${copy}`);
-    expect([status, stdout]).toEqual([1, expect.stringMatching(`^INVALID: .*${madeOn}.* fails in the same way`)]);
-    const [, local] = /^Repeat: npx ballotproof replay (.*)$/m.exec(stdout) ?? [];
+    expect([status, unwrapped(stdout)]).toEqual([
+      1,
+      expect.stringMatching(`^INVALID: .*${madeOn}.* fails in the same way`),
+    ]);
+    const [, local] = /^Reproduce: npx ballotproof replay (.*)$/m.exec(stdout) ?? [];
     expect(readFileSync(`${local}/history.jsonl`, 'utf8')).toContain('truncate of data/journal in main');
     const { architecture, searchPaths } = JSON.parse(readFileSync(`${local}/simulation.json`, 'utf8'));
     expect([architecture, searchPaths.PATH]).toEqual([process.arch, expect.not.stringContaining('/nowhere')]);
@@ -51,7 +54,7 @@ describe('a failure from another architecture', { tags: ['simulator', 'python3',
   test('is unknown if the local build does not fail', async () => {
     build(here, '-DFIXED');
     const { status, stdout } = await call(`replay ${copy} --tries 1`);
-    expect([status, stdout]).toEqual([2, expect.stringMatching(/^UNKNOWN: .*did not come back in 1 run/)]);
+    expect([status, unwrapped(stdout)]).toEqual([2, expect.stringMatching(/^UNKNOWN: .*did not come back in 1 run/)]);
   });
 
   test.each(['retest', 'shrink', 'replay --until 1s', 'replay --messages'])('is refused by %s', async (command) => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 
@@ -14,7 +15,7 @@ describe('a store with a bug at one place', { tags: ['simulator', 'python3', 'cc
     const failing = store.latest();
     expect((await store.call('replay', failing)).stdout).toMatch(/^INVALID: the same run/);
     const renamed = await store.call('retest', failing, '--set', 'build=renamed', '--seeds', '1');
-    expect(renamed.stdout).toMatch(/^UNKNOWN: .*never reached the entry of save_values/);
+    expect(unwrapped(renamed.stdout)).toMatch(/^UNKNOWN: .*never reached the entry of save_values/);
   });
 
   test('may exit late after an error, and runs again', async () => {

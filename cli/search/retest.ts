@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { askedWorkers, durationMs, orElse, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { readExplained } from '#harness/report';
 import { retest, retestedText, usualSeeds } from '#harness/retest';
 import { runFiles } from '#harness/run';
 import { retestedSystems, type SystemChange } from '#systems';
@@ -62,7 +63,7 @@ async function retestCommand(paths: readonly string[], options: RetestOptions): 
     isQuiet: true,
   });
   const result = await retest(run, changed, { runner, store, seeds, timeLimitMs, workers });
-  printResult(options, result, () => retestedText(result));
+  printResult(options, result, () => retestedText(result, readExplained(run.files)));
   return exitStatus[result.verdict];
 }
 

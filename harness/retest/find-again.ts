@@ -1,6 +1,6 @@
 /** A failure from another architecture cannot be repeated, because another binary makes another run. So `replay` looks for it. */
 
-import { architectureText, counted, shellQuoted, visibleText } from '#foundation';
+import { architectureText, counted, oneScreen } from '#foundation';
 import type { Place } from '#interfaces';
 import { Laboratory } from '../lab/laboratory.ts';
 import { laterSeed } from '../lab/later-seed.ts';
@@ -10,7 +10,7 @@ import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { placeKey } from '../lab/retest-demands.ts';
 import type { Attempt } from '../lab/search.ts';
 import { servedAttempt } from '../lab/served-attempt.ts';
-import { type SideFailure, SideFailures, sideFailureLines } from '../lab/side-failures.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { attemptText, outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
 import { withPortableHolds } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -21,7 +21,9 @@ import {
   type ReplayedSimulation,
   replaySimulation,
 } from '../replay/replay-simulation.ts';
+import { codePart, otherFailuresParts, runParts, shortLine, verdictParts } from '../report/answer-parts.ts';
 import { readShortPlan } from '../report/explained.ts';
+import { failureWords } from '../report/failure-words.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
@@ -55,7 +57,7 @@ const whyAside = 'It came up in the search for the stored failure, and may be an
 export async function findAgain(run: RepeatableRun, architecture: string, place: SearchContext): Promise<FoundAgain> {
   const { runner, store, tries } = place;
   const [there, here] = [architectureText(architecture), architectureText(process.arch)];
-  const say = (line: string): void => runner.say(visibleText(line));
+  const say = (line: string): void => runner.say(shortLine(line));
   say(`the stored run was made on ${there}, and this machine is ${here}. Another binary makes another run.`);
   say(`looking for the same failure with the local build for ${here}, in up to ${counted(tries, 'run')}`);
   const wanted = await storedFailure(run.files);
@@ -110,24 +112,20 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
 }
 
 export function foundAgainText({ verdict, sentence, storedSentence, found, ...more }: FoundAgain): string {
-  const head = [`${verdict.toUpperCase()}: ${sentence}.`, `  stored: ${storedSentence}`];
-  const lines =
-    found === null
-      ? [
-          ...head,
-          'That does not show that the failure is gone. Raise --tries, or use "hunt".',
-          ...sideFailureLines(more.otherFailures),
-        ]
-      : [
-          ...head,
-          `  local:  ${found.sentence}`,
-          `The local run has ${found.plan}, and seed ${found.seed}. ${repetitionText(found.repeats)}`,
-          ...comparisonLines(more),
-          ...sideFailureLines(more.otherFailures),
-          `Files: ${found.directory}`,
-          `Repeat: npx ballotproof replay ${shellQuoted(found.directory)}`,
-        ];
-  return visibleText(`${lines.join('\n')}\n`);
+  const stored = { label: 'Stored', items: [failureWords(storedSentence).what] };
+  const head = [...verdictParts(verdict, sentence), stored];
+  const others = otherFailuresParts(more.otherFailures);
+  if (found === null) {
+    const remedy = 'That does not show that the failure is gone. Raise --tries, or use "hunt".';
+    return oneScreen([[...head, ...others, { label: 'To do', items: [remedy] }]]);
+  }
+  const failure = failureWords(found.sentence);
+  const how = `The local run has ${found.plan}, and seed ${found.seed}. ${repetitionText(found.repeats)}`;
+  return oneScreen([
+    [...head, { label: 'Local', items: [failure.what] }, codePart(failure)],
+    [{ items: [how] }, { items: comparisonLines(more), itemsMin: 3 }, ...others],
+    runParts(found.directory),
+  ]);
 }
 
 /** Each plan has its own seed first, because a similar program often makes a similar run. `turn` counts the runs of that plan. */

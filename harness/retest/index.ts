@@ -7,4 +7,5 @@
  */
 
 export { findAgain, foundAgainText, usualFindingTries } from './find-again.ts';
-export { type ChangedSystem, retest, retestedText, usualSeeds } from './retest.ts';
+export { type ChangedSystem, retest, usualSeeds } from './retest.ts';
+export { retestedText } from './retest-text.ts';

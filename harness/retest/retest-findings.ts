@@ -1,7 +1,6 @@
 /** The failures that a retest meets, and whether `known` lists them. */
 
 import type { KnownBug } from '#interfaces';
-import { knownEntryLine } from '../failure/known-bug.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import type { Trial } from '../lab/laboratory.ts';
 import { findingsOfRun } from '../triage/findings-of-run.ts';
@@ -32,13 +31,4 @@ export function countedFindings(
   return findings.map(({ standing = 'new', fingerprint }) =>
     countedFinding({ is: standing, knownAs: fingerprint }, known),
   );
-}
-
-/** The known bugs that have come, and for each other finding the entry that would list it. */
-export function entryLines(findings: readonly SentFinding[]): readonly string[] {
-  return findings.map((finding) => {
-    const { fingerprint, sentence } = finding;
-    if (isExcused(finding)) return `Known as ${fingerprint}: ${sentence}`;
-    return `Its entry for "known": ${knownEntryLine(fingerprint, findings.length > 1 ? sentence : undefined)}`;
-  });
 }

@@ -1,20 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { readHistory } from '#checker';
-import {
-  counted,
-  fileHash,
-  fileTextOrNull,
-  inOrder,
-  isCopyOf,
-  type Job,
-  shellQuoted,
-  UsageError,
-  visibleText,
-} from '#foundation';
-import type { KnownBug, SystemProfile } from '#interfaces';
-import { homeFolder, relocatedPath } from '#simulator';
-import { cachePath } from '../environments/user-cache.ts';
+import { counted, inOrder, type Job, UsageError } from '#foundation';
+import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { failureKey, type WantedViolation } from '../failure/violation.ts';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
@@ -24,21 +10,21 @@ import { laterSeed } from '../lab/later-seed.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { retestDemands } from '../lab/retest-demands.ts';
 import { type RetestAttempt, servedAttempt } from '../lab/served-attempt.ts';
-import { type SideFailure, SideFailures, sideFailureLines } from '../lab/side-failures.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { attemptText, outcomeOf } from '../lab/tally.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
-import { simulatedPlace } from '../run/definition-place.ts';
-import { keptProgram, programsOf } from '../run/kept-programs.ts';
+import { shortLine } from '../report/answer-parts.ts';
 import { changedPrograms } from '../run/run-difference.ts';
-import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
-import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import type { WantedProof } from '../verdict/index.ts';
+import { earlierProgram } from './earlier-program.ts';
 import { unreachedCode } from './reach/unreached-code.ts';
-import { countedFindings, entryLines, isExcused, retestFindings } from './retest-findings.ts';
+import { countedFindings, isExcused, retestFindings } from './retest-findings.ts';
 import { harsherRuns, type NamedPlan, planBeforeShrinking, reducedPlan, retestPlans } from './retest-plans.ts';
 import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
 
@@ -83,7 +69,6 @@ const failuresEnough = 20;
 const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
 /** The code that the programs reach is compared in this many runs. */
 const reachRuns = 3;
-const changesShownMax = 5;
 
 /** A run of the new program. `name`: that of a harsher run. */
 type NewAttempt = RetestAttempt & Readonly<{ findings: readonly SentFinding[]; name?: string }>;
@@ -127,7 +112,7 @@ export async function retest(
     store,
     deadline: AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1))),
   });
-  const say = (line: string): void => runner.say(visibleText(line));
+  const say = (line: string): void => runner.say(shortLine(line));
   runner.show?.({ timeLimitMs, doing: 'the stored seed on the new program' });
   const [ofOld, ofNew] = [new SideFailures(), new SideFailures()];
   const isNewKind = (attempt: RetestAttempt, kinds: SideFailures, why: string): boolean =>
@@ -338,78 +323,4 @@ async function likeliestPlan(
   for (const { named, failed, ended } of scores) say(`  ${named.name}: failed ${failed} of ${counted(ended, 'time')}`);
   const rate = ({ failed, cost }: Score): number => failed / Math.max(1, cost);
   return scores.reduce((best, other) => (rate(other) >= rate(best) ? other : best)).named;
-}
-
-export function retestedText({
-  verdict,
-  outcome,
-  sentence,
-  before,
-  now,
-  changed,
-  plan,
-  isCutShort,
-  kept,
-  findings,
-  otherFailures,
-}: Retested): string {
-  const more = changed.length - changesShownMax;
-  const apart = (what: string, count: 'other' | 'unknown'): readonly string[] =>
-    before[count] + now[count] === 0 ? [] : [`${what}: ${before[count]} before, ${now[count]} now.`];
-  const lines = [
-    `${verdict.toUpperCase()}: ${sentence}.`,
-    ...(kept === null ? [] : [`  ${kept.sentence}`]),
-    ...apart('Failed in another way', 'other'),
-    ...apart('Ended unknown', 'unknown'),
-    ...(changed.length === 0
-      ? []
-      : [`Changes: ${[...changed.slice(0, changesShownMax), ...(more > 0 ? [`and ${more} more`] : [])].join('; ')}.`]),
-    ...(plan === null ? [] : [`Plan: ${plan}.`]),
-    ...(isCutShort ? [`Stopped early, after ${counted(now.tries, 'seed')}.`] : []),
-    ...(outcome === 'too-rare' ? [`Raise ${isCutShort ? '--time-limit' : '--seeds'}, or use "hunt".`] : []),
-    ...sideFailureLines(otherFailures),
-    ...(kept === null
-      ? []
-      : [`Files: ${kept.directory}`, `Repeat: npx ballotproof replay ${shellQuoted(kept.directory)}`]),
-    ...entryLines(findings),
-  ];
-  return visibleText(`${lines.join('\n')}\n`);
-}
-
-/**
- * The copies of those inputs of a stored run that have changed since, by their paths on this machine. `profile`: that of its system.
- * @throws UsageError if such a file or an image is gone
- */
-async function earlierProgram(
-  files: RunFiles,
-  record: SimulationRecord,
-  profile: Pick<SystemProfile, 'source' | 'isBundled'>,
-): Promise<Readonly<Record<string, string>>> {
-  const gone = (what: string, folder: string): UsageError =>
-    new UsageError(
-      `the old program is gone: ${what}, and ${cachePath(folder)} has no copy. Restore it, run "ballotproof replay ${shellQuoted(files.directory)}" once, and apply the fix again.`,
-    );
-  const place = simulatedPlace(profile, record.definition);
-  const here = { home: homeFolder(), project: place?.project ?? null };
-  const copies: Record<string, string> = {};
-  for (const [stored, digest] of programsOf(record)) {
-    const path = resolve(relocatedPath(stored, record.folders ?? here, here));
-    const now = await fileHash(path).catch(() => null);
-    if (now === digest) continue;
-    const copy = await keptProgram(digest);
-    if (copy === null) throw gone(`${path} ${now === null ? 'is missing' : 'has changed'}`, 'programs');
-    const top = `/${path.split('/')[1]}`;
-    if (!existsSync(top))
-      throw new UsageError(`the old program had ${path}, which cannot be shown without ${top}. Create that again.`);
-    copies[path] = copy;
-  }
-  for (const id of new Set(Object.values((readJson(files.images) ?? {}) as Readonly<Record<string, string>>))) {
-    const { cachedImage } = await import('../environments/images/image-cache.ts'); // few runs need it
-    if ((await cachedImage(id)) === null) throw gone(`the run had the image ${id.slice(0, 19)}`, 'images');
-  }
-  const name = readdirSync(files.directory).find((entry) => /^definition(\.\w+)?$/.test(entry));
-  if (place === null || name === undefined) return copies;
-  const path = join(place.project, place.definition);
-  const copy = join(files.directory, name);
-  return isCopyOf(fileTextOrNull(copy) ?? '', fileTextOrNull(path) ?? '') ? copies : { ...copies, [path]: copy };
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { knownVariable } from '../failure/adapters/known-today.ts';
 import type { HuntedSystem } from '../hunt/index.ts';
@@ -92,7 +93,7 @@ describe('a run that ends at its first violation', { tags: ['simulator'] }, () =
     const text = readFileSync(file, 'utf8').replace('++writes > 10 || ', '');
     writeFileSync(file, text.replace("f === 'write'", refusing));
     const { stdout } = await call(`retest ${join(store, 'latest')} --seeds 1 --workers 1`);
-    expect(stdout).toMatch(/^UNKNOWN: .*"write" succeeded \d+ times before, and only/);
+    expect(unwrapped(stdout)).toMatch(/^UNKNOWN: .*"write" succeeded \d+ times before, and only/);
   });
 
   test('goes on to a later crash in a night with known findings', async () => {

@@ -1,0 +1,48 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fileHash, fileTextOrNull, isCopyOf, shellQuoted, UsageError } from '#foundation';
+import type { SystemProfile } from '#interfaces';
+import { homeFolder, relocatedPath } from '#simulator';
+import { cachePath } from '../environments/user-cache.ts';
+import { simulatedPlace } from '../run/definition-place.ts';
+import { keptProgram, programsOf } from '../run/kept-programs.ts';
+import { type RunFiles, readJson } from '../run/run-store.ts';
+import type { SimulationRecord } from '../run/simulation-record.ts';
+
+/**
+ * The copies of those inputs of a stored run that have changed since, by their paths on this machine. `profile`: that of its system.
+ * @throws UsageError if such a file or an image is gone
+ */
+export async function earlierProgram(
+  files: RunFiles,
+  record: SimulationRecord,
+  profile: Pick<SystemProfile, 'source' | 'isBundled'>,
+): Promise<Readonly<Record<string, string>>> {
+  const gone = (what: string, folder: string): UsageError =>
+    new UsageError(
+      `the old program is gone: ${what}, and ${cachePath(folder)} has no copy. Restore it, run "ballotproof replay ${shellQuoted(files.directory)}" once, and apply the fix again.`,
+    );
+  const place = simulatedPlace(profile, record.definition);
+  const here = { home: homeFolder(), project: place?.project ?? null };
+  const copies: Record<string, string> = {};
+  for (const [stored, digest] of programsOf(record)) {
+    const path = resolve(relocatedPath(stored, record.folders ?? here, here));
+    const now = await fileHash(path).catch(() => null);
+    if (now === digest) continue;
+    const copy = await keptProgram(digest);
+    if (copy === null) throw gone(`${path} ${now === null ? 'is missing' : 'has changed'}`, 'programs');
+    const top = `/${path.split('/')[1]}`;
+    if (!existsSync(top))
+      throw new UsageError(`the old program had ${path}, which cannot be shown without ${top}. Create that again.`);
+    copies[path] = copy;
+  }
+  for (const id of new Set(Object.values((readJson(files.images) ?? {}) as Readonly<Record<string, string>>))) {
+    const { cachedImage } = await import('../environments/images/image-cache.ts'); // few runs need it
+    if ((await cachedImage(id)) === null) throw gone(`the run had the image ${id.slice(0, 19)}`, 'images');
+  }
+  const name = readdirSync(files.directory).find((entry) => /^definition(\.\w+)?$/.test(entry));
+  if (place === null || name === undefined) return copies;
+  const path = join(place.project, place.definition);
+  const copy = join(files.directory, name);
+  return isCopyOf(fileTextOrNull(copy) ?? '', fileTextOrNull(path) ?? '') ? copies : { ...copies, [path]: copy };
+}
