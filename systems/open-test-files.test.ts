@@ -6,6 +6,8 @@ import { prepareRun, type RunPlan } from '#harness/plan';
 import { retestCommands } from '#harness/subcommand';
 import { type OpenTestFile, openTestFile } from '#harness/test-files';
 import { faultOnLeader, grudgeLinks, leaderNodes } from '#nemesis';
+import { longCrash, longExplained, longFunction } from '../harness/report/testing/long-failure.ts';
+import type { Draft } from '../harness/test-files/drafts-of-run.ts';
 import { testFileText } from '../harness/test-files/test-file-text.ts';
 import { withoutEmptySteps, writtenSteps } from '../harness/test-files/written-steps.ts';
 import { loadSystem } from './load-system.ts';
@@ -87,7 +89,7 @@ test.each([
   );
   const { length } = plan.schedule;
   const file = { system: 'kv.yaml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
-  const again = (await opened(testFileText(file, ''))).plan(9).plan;
+  const again = (await opened(testFileText(file))).plan(9).plan;
   expect(essence(again, length)).toEqual(essence(plan, length));
 });
 
@@ -109,6 +111,15 @@ test('a step takes over the aim of an empty step before it', () => {
 });
 
 test.each([
+  ['kill: n2', 'a fault is no key; write "- kill@n2"'],
+  ['compact: leader', 'write "- compact@leader"'],
+  ['delay: n2', 'write "- delay@n2"'],
+  ['{ pause: [n1, n2], for: 1s }', 'write "- fault: pause@n1 n2"'],
+  ['kill@n2: { for: 1s }', 'write "- fault: kill@n2"'],
+  ['fualt: kill', 'did you mean "fault"'],
+  ['delay: 1s', '"fault" is missing'],
+  ['kill @n2', 'write "kill@n2"'],
+  ['{ fault: crash all, at: function=save }', 'write "crash@all"'],
   ['kil', 'did you mean "kill"'],
   ['kill@follower5', 'none of the nodes'],
   ['kill@that', 'add "when"'],
@@ -149,7 +160,7 @@ test.each([
   const plan = await shopPlan(options);
   const { length } = plan.schedule;
   const file = { system: 'shop.yml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
-  const again = (await opened(testFileText(file, ''))).plan(9).plan;
+  const again = (await opened(testFileText(file))).plan(9).plan;
   const faults = (of: RunPlan) => (essence(of, length) as { faults: unknown }[]).map((step) => step.faults);
   expect(faults(again)).toEqual(faults(plan));
 });
@@ -189,4 +200,83 @@ test.each([
 ])('the first step %s begins %d ms after a write', async (step, afterMs) => {
   const { schedule } = (await opened(`{ system: shop.yml, steps: [${step}] }`)).plan(1).plan;
   expect(schedule[0]?.cue).toMatchObject({ on: 'write', afterMs });
+});
+
+/** The text with its comments, after a check that they change no step. */
+async function explainedText(draft: Draft, sentence: string = longCrash): Promise<string> {
+  const plain = await opened(testFileText(draft));
+  const text = testFileText(draft, { sentence, explained: longExplained, plan: plain.plan(0).plan });
+  expect(await opened(text)).toMatchObject({ steps: draft.steps, failure: draft.failure ?? [] });
+  return text;
+}
+
+test('a written file explains its failure, its own steps, its targets and its places in short lines', async () => {
+  const at = [`write of data/journal in ${longFunction} < ${longFunction}_all < main`];
+  const text = await explainedText({
+    system: 'kv.yaml',
+    steps: [
+      { fault: 'partition:isolate@node2' },
+      { fault: 'power@node2' },
+      { fault: 'pause@leader' },
+      { fault: 'none' },
+      { fault: 'crash-before@other1', at },
+    ],
+    rounds: 3,
+    failure: [`crash ${longCrash}`],
+  });
+  expect(text.split('\n').filter(({ length }) => length > 120)).toEqual([]);
+  expect(text.replaceAll(/^(?:system|options|failure| +[^ #-]).*\n/gm, '')).toMatchInlineSnapshot(`
+    "# n1 crashed with SIGABRT within 1 s after a restart: record has only 32 bytes
+    #
+    # Steps:
+    #   1. Cut a node off from the rest.
+    #   2. Cut the power of the same node. Start it again later.
+    #   3. Pause the leader.
+    #   4. Only wait.
+    #   5. Kill a follower just before the write of data/journal in
+    #      WriteAheadJournalWithRecovery::append_and_synchronize. Then start it again.
+    #   Each run repeats this 3 times.
+    # Code:
+    #   WriteAheadJournalWithRecovery::handle_incomplete_record_at_the_end (store.cc:57)
+    #   called by WriteAheadJournalWithRecovery::replay_committed_records_into
+    # Trigger of the run that was found:
+    #   a kill of n1 just before the write of data/journal in
+    #   WriteAheadJournalWithRecovery::append_and_synchronize (store.cc:50)
+    #
+    # Run this file with "npx ballotproof retest FILE". It fails until the bug is fixed.
+
+    steps:
+      # "node2" is any one node, and the next one in each round.
+      - fault: partition:isolate@node2
+      # "node2" is the same node as in step 1.
+      - fault: power@node2
+      - fault: pause@leader
+      - fault: none
+      # "other1" is a node other than the leader of step 3.
+      # It strikes at the write of data/journal in WriteAheadJournalWithRecovery::append_and_synchronize.
+      # Each "<" leads to a caller.
+      - fault: crash-before@other1
+    rounds: 3
+
+    # The rest is what the failing runs have shown. "retest" uses it to judge a fix.
+    "
+  `);
+});
+
+test('the comments tell one node of a role from all of them', async () => {
+  const steps = [
+    { fault: 'partition@api>db' },
+    { fault: 'kill@api' },
+    { fault: 'pause@api' },
+    { fault: 'kill@worker' },
+  ];
+  expect((await explainedText({ system: 'shop.yml', steps })).match(/(?<=^ +# ).*/gm)).toEqual([
+    '"api" is one node of that role, and the next one in each round.',
+    '"api" is the same node as in step 2.',
+  ]);
+});
+
+test('no line of a failure can end the header', async () => {
+  const text = await explainedText({ system: 'kv.yaml', steps: [] }, 'a\nrounds: 1\rb\u2028c\u001b');
+  expect(text.split('\n')[0]).toBe(String.raw`# a rounds: 1\u000db\u2028c\u001b`);
 });

@@ -1,4 +1,4 @@
-import { OperatingError } from '#foundation';
+import { OperatingError, oneLine } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/environments';
 import { knownBugs, knownFindings, withEntry } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
@@ -9,7 +9,7 @@ import {
   runTestFile,
   type TestedFile,
   testedFilesSummary,
-  testedFileText,
+  testedFilesText,
 } from '#harness/test-files';
 import { openTestFiles, type SystemChange } from '#systems';
 import { printResult } from '../print.ts';
@@ -59,12 +59,13 @@ export async function retestFiles(
     await sendResult({ kind: 'findings', findings: findings.map((finding) => withEntry(finding, system)) });
     if (verdict !== 'invalid') await sendResult({ kind: 'empty-hunt', verdict, sentence: `${path}: ${sentence}` });
     const isMeasured = verdict === 'unknown' && own !== null && reached !== null;
-    const note = `The file lacks this key, so its own system was measured. You can add and edit it: reached: ${JSON.stringify(reached)}`;
-    files.push(isMeasured ? { ...tested, notes: [...tested.notes, note] } : tested);
+    const note =
+      'The file lacks "reached", so its own system was measured. --json has that key, which you can add and edit.';
+    if (opened.length > 1) runner.say(oneLine(`file ${files.length + 1} of ${opened.length} is ${verdict}: ${path}`));
+    files.push(isMeasured ? { ...tested, notes: [...tested.notes, note], reached } : tested);
   }
   const { verdict, sentence } = testedFilesSummary(files);
-  const total = files.length === 1 ? '' : `${verdict.toUpperCase()}: ${sentence}.\n\n`;
-  printResult(options, { version: 1, verdict, sentence, files }, () => total + files.map(testedFileText).join(''));
+  printResult(options, { version: 1, verdict, sentence, files }, () => testedFilesText(files));
   return exitStatus[verdict];
 }
 

@@ -1,6 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { runCommand } from '#harness/subcommand';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { tinyStore } from '../testing/tiny-store.ts';
@@ -19,7 +20,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     const path = written(store.folder, 'function=save_values');
     const on = async (build: string): Promise<string> => {
       const { status, stdout } = await store.call('retest', path, '--set', `build=${build}`, '--seeds', '1');
-      return `${status} ${stdout}`;
+      return `${status} ${unwrapped(stdout)}`;
     };
     expect(await on('buggy')).toMatch(/^1 INVALID: .*run 1 failed/);
     expect(await on('fixed')).toMatch(/^0 VALID: /);
@@ -36,7 +37,9 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     using store = compactingStore();
     const path = written(store.folder, 'write of data/journal in put < append < serve < main');
     const { stdout } = await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1');
-    expect(stdout).toMatch(/^VALID: .*\n.*step 1 waited at "write of data\/journal in append < serve < main/);
+    expect(unwrapped(stdout)).toMatch(
+      /^VALID: .*\n.*step 1 waited at "write of data\/journal in append < serve < main/,
+    );
   });
 
   test('is unknown if no run enters a function that it records, unless the build lacks that', async () => {
@@ -44,10 +47,10 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     const reaching = async (code: string): Promise<string> => {
       const path = written(store.folder, 'function=save_values');
       appendFileSync(path, `reached: { code: [${code}] }\n`);
-      return (await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1')).stdout;
+      return unwrapped((await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1')).stdout);
     };
     expect(await reaching('function=never_called')).toMatch(/^UNKNOWN: .*"function=never_called", and no run does/);
-    expect(await reaching('function=compact, function=gone')).toMatch(/^VALID: [^;]*; not tested: function=gone \(/);
+    expect(await reaching('function=compact, function=gone')).toMatch(/^VALID: [^;]*\nNot tested: function=gone \(/);
   });
 
   test('goes on without a step that provokes a known bug, unless it records that bug', async () => {
@@ -56,10 +59,10 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
     const definition = store.build('project', ['crashesAtStart']);
     writeFileSync(path, `system: ${definition}\nrounds: 1\nsteps: [pause, { fault: kill, afterHeal: true }]\n`);
     const retest = async (...words: readonly string[]): Promise<string> =>
-      (await store.call('retest', path, '--seeds', '1', ...words)).stdout;
+      unwrapped((await store.call('retest', path, '--seeds', '1', ...words)).stdout);
     const [{ findings, violations }] = JSON.parse(await retest('--json')).files;
     appendFileSync(definition, `known: [{ fingerprint: "${findings[0].fingerprint}", ticket: ABC-12 }]\n`);
-    expect(await retest()).toMatch(/^VALID: .*not tested: step 2 \(kill\), because of ABC-12/);
+    expect(await retest()).toMatch(/^VALID: .*\nNot tested: step 2 \(kill\), because of ABC-12/);
     appendFileSync(path, `failure: ${JSON.stringify(violations[0].kind)}\n`);
     expect(await retest()).toMatch(/^INVALID: .*in the recorded way/);
   });

@@ -1,13 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
+import { counted, inOrder, type Job, oneScreen, shellQuoted, UsageError, withShortNames } from '#foundation';
 import { isDeclared, kindOfWord } from '#nemesis';
 import { explainStored } from '../explain/explain-stored.ts';
 import { isSameViolation, type Violation, type WantedViolation } from '../failure/violation.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
-import { type SideFailure, SideFailures, sideFailureLines } from '../lab/side-failures.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { attemptText } from '../lab/tally.ts';
+import { otherFailuresParts, shortLine } from '../report/answer-parts.ts';
 import { readExplained } from '../report/explained.ts';
 import { type FailingReach, recordedReach } from '../retest/reach/recorded-reach.ts';
 import { withSparePlace } from '../retest/reach/written-place.ts';
@@ -18,6 +19,7 @@ import { failedChecks } from './failed-checks.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { neededRuns } from './file-verdict.ts';
 import { openTestFile, type TestFileRequest } from './open-test-file.ts';
+import { roundDraft } from './round-draft.ts';
 import { shorterDrafts } from './shorter-drafts.ts';
 import { noFault, usual, type WrittenStep } from './test-file.ts';
 import { testFileText } from './test-file-text.ts';
@@ -49,8 +51,12 @@ type Measured = Readonly<{
   }>[];
 }>;
 
-/** A stage ends after this many failures or runs. Each draft gets a `glance`, or a `search` if none fails, and the best one gets its `rate`. */
+/**
+ * A stage ends after this many failures or runs. A draft is first tried with `round` numbers. Then it gets a `glance`, or a `search` if none
+ * fails, and the best one gets its `rate`.
+ */
 const stages = {
+  round: { failed: 2, runs: 3 },
   glance: { failed: 2, runs: 4 },
   search: { failed: 1, runs: 16 },
   rate: { failed: 5, runs: 20 },
@@ -78,7 +84,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   const measure = async (one: Measured, enough: Rate, endsAtOther = false): Promise<Measured> => {
     const { draft, runs } = one;
     if (!tried.includes(one)) tried.push(one);
-    const file = await openTestFile(path, { load, text: testFileText(draft, '') });
+    const file = await openTestFile(path, { load, text: testFileText(draft) });
     const length = rateOf(one).failed >= enough.failed ? 0 : Math.max(0, enough.runs - runs.length);
     const jobs = Array.from({ length }, (_, at): Job<FileRun | null> => {
       const seed = runs.length + at + 1;
@@ -94,9 +100,9 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
       own.addOthers(attempt, [shown ?? wanted], '');
       runs.push({ misses, shown, other: own.all[0], failing: shown && ended.failing?.(shown) });
       lab.settle(attempt.directory, others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the test file.'));
-      const holds = draft.options?.['races'] === undefined ? '' : ' and holds of threads';
-      const label = `a file with ${counted(file.steps.length, 'step')}${holds}, run ${runs.length}`;
-      runner.say(visibleText(`${label}: ${attemptText(attempt, shown ?? wanted)}`));
+      const holds = draft.options?.['races'] === undefined ? '' : ' and thread delays';
+      const label = `draft ${tried.indexOf(one) + 1} with ${counted(file.steps.length, 'step')}${holds}, run ${runs.length}`;
+      (runner.log ?? runner.say)(shortLine(`${label}: ${attemptText(attempt, shown ?? wanted)}`));
       if (rateOf(one).failed >= enough.failed || (endsAtOther && hasFailed(one) && otherOf(one) !== undefined)) break;
     }
     return one;
@@ -106,6 +112,10 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     for (const draft of drafts) {
       // A long file is the last resort.
       if (own.some((one) => hasFailed(one) && draft.steps.length > 2 * one.draft.steps.length + 4)) break;
+      const round = roundDraft(draft);
+      const plain =
+        round !== null && (await opens(round)) ? await measure({ draft: round, runs: [] }, stages.round) : null;
+      if (plain !== null && rateOf(plain).failed >= stages.round.failed) return plain;
       const one = await measure({ draft, runs: [] }, stages.glance);
       if (rateOf(one).failed >= stages.glance.failed) return one;
       own.push(one);
@@ -132,7 +142,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   // A step may be aimed at the node of one that is gone.
   const opens = async (draft: Draft): Promise<boolean> => {
     try {
-      await openTestFile(path, { load, text: testFileText(draft, '') });
+      await openTestFile(path, { load, text: testFileText(draft) });
       return true;
     } catch (error) {
       if (error instanceof UsageError) return false;
@@ -164,12 +174,13 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     at: step.at?.flatMap((text) => withSparePlace(text, reached)),
   }));
   const checks = failedChecks(run.files, profile.oracles?.allowedAssertions ?? []);
+  const { plan } = (await openTestFile(path, { load, text: testFileText(best.draft) })).plan(0);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(
     path,
     testFileText(
       { ...best.draft, steps, ...(checks.length > 0 && { checks }), failure, failed, reached: reach },
-      sentence,
+      { sentence, explained, plan },
     ),
   );
   return {
@@ -192,8 +203,18 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
 }
 
 export function exportedTestText({ file, sentence, warnings, otherFailures }: ExportedTest): string {
-  const next = file === null ? [] : [`Run it: npx ballotproof retest ${shellQuoted(file)}`];
-  return visibleText(`${[sentence, ...warnings, ...sideFailureLines(otherFailures), ...next].join('\n')}\n`);
+  return oneScreen([
+    [
+      { items: [sentence] },
+      { label: 'Warning', items: warnings.map(withShortNames), itemsMin: 3 },
+      ...otherFailuresParts(otherFailures),
+      {
+        label: 'Reproduce',
+        items: file === null ? [] : [`npx ballotproof retest ${shellQuoted(file)}`],
+        isToCopy: true,
+      },
+    ],
+  ]);
 }
 
 /** The same lost write is a stale read under one seed, and a lost update under another. */

@@ -28,6 +28,8 @@ export type FileRunRequest = Readonly<{
   muted?: readonly number[];
   /** Whether it lists every function that it enters, for `failing` (default: false). */
   recordsReach?: boolean;
+  /** Whether it ends as soon as it has shown a violation (default: false). */
+  endsEarly?: boolean;
   unwanted?: AbortSignal;
 }>;
 
@@ -35,14 +37,15 @@ export type FileRunRequest = Readonly<{
 export async function fileRun(
   file: OpenTestFile,
   lab: Laboratory,
-  { seed, places, muted = [], recordsReach = false, unwanted }: FileRunRequest,
+  { seed, places, muted = [], recordsReach = false, endsEarly = false, unwanted }: FileRunRequest,
 ): Promise<FileRun | null> {
   const { system, steps, checks, reached } = file;
   const { plan: whole, owners } = file.plan(seed, places);
   const plan = muted.length === 0 ? whole : withMuted(whole, (place) => muted.includes(owners?.[place] ?? -1));
   const entries = recordsReach ? ('all' as const) : reached?.code && watchedFunctions(reached);
   const listsPlaces = entries === undefined ? steps.some(({ at }) => at !== undefined) && 'calls' : { entries };
-  const trial = await lab.run(plan, (one) => simulatedWith(system.open(one), { listsPlaces }), { unwanted });
+  const performed = endsEarly ? { ...plan, endsAtViolation: true } : plan;
+  const trial = await lab.run(performed, (one) => simulatedWith(system.open(one), { listsPlaces }), { unwanted });
   if (trial === null) return null;
   const { judged, error, attempt } = trial;
   if (error instanceof NotSimulated || error instanceof VersionUnavailable) throw error;

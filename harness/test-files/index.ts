@@ -9,7 +9,8 @@
 export { exportedTestText, exportTest } from './export-test.ts';
 export { measureReach } from './measure-reach.ts';
 export { type OpenTestFile, openTestFile } from './open-test-file.ts';
-export { runTestFile, type TestedFile, testedFilesSummary, testedFileText } from './run-test-file.ts';
+export { runTestFile, type TestedFile } from './run-test-file.ts';
 export { testFileSchema } from './test-file.ts';
+export { testedFilesSummary, testedFilesText } from './tested-files-text.ts';
 export { withTestFiles } from './with-test-files.ts';
 export { writeSceneTest } from './write-scene-test.ts';

@@ -1,6 +1,8 @@
-import { inOrder, type Job, OperatingError, StoreFull, visibleText } from '#foundation';
+import { basename } from 'node:path';
+import { inOrder, type Job, OperatingError, StoreFull } from '#foundation';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { attemptText } from '../lab/tally.ts';
+import { shortLine } from '../report/answer-parts.ts';
 import type { Reach } from '../retest/reach/reach.ts';
 import { type FailingReach, recordedReach } from '../retest/reach/recorded-reach.ts';
 import { type FileRun, fileRun } from './file-run.ts';
@@ -29,7 +31,7 @@ export async function measureReach(
       if (run === null || run.judged === null) break;
       const { attempt } = run;
       (runner.log ?? runner.say)(
-        visibleText(`${file.path} on its own system, run ${++count}: ${attemptText(attempt, null)}`),
+        shortLine(`${basename(file.path)} on its own system, run ${++count}: ${attemptText(attempt, null)}`),
       );
       const violation = attempt.violations?.find((one) => file.failure.length === 0 || isRecorded(file, one));
       if (violation !== undefined && run.failing !== null) failing.push(run.failing(violation));

@@ -13,6 +13,7 @@ import { YamlValue } from '../yaml/yaml-value.ts';
 import { at, located } from './located.ts';
 import { openScene } from './open-scene.ts';
 import { plannedStep } from './planned-step.ts';
+import { refuseFaultsAsKeys } from './step-mistakes.ts';
 import { type TestFile, testFileSchema, usual, type WrittenStep } from './test-file.ts';
 
 /** `system`, `set` and `image` override the file. `text`: its content (default: it is read). */
@@ -51,6 +52,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
     throw yaml.error(
       'this is no test file, because it has neither "system" nor "steps". A hunt or "export --test" writes one.',
     );
+  refuseFaultsAsKeys(yaml.at('steps'));
   const file = yaml.parsed(testFileSchema);
   refuseMixedKeys(yaml, file);
   for (const [index, piece] of (file.reached?.code ?? []).entries())

@@ -1,12 +1,15 @@
-import { strongestVerdict, type VerdictKind } from '#checker';
-import { counted, inOrder, type Job, shellQuoted, UsageError, visibleText } from '#foundation';
+import { basename } from 'node:path';
+import type { VerdictKind } from '#checker';
+import { counted, inOrder, type Job, UsageError } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import type { Violation } from '../failure/violation.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { attemptText } from '../lab/tally.ts';
+import { shortLine } from '../report/answer-parts.ts';
+import type { Reach } from '../retest/reach/reach.ts';
 import { rebuiltPlaces } from '../retest/reach/written-place.ts';
-import { countedFindings, entryLines, isExcused, retestFindings } from '../retest/retest-findings.ts';
+import { countedFindings, isExcused, retestFindings } from '../retest/retest-findings.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import {
   anyFault,
@@ -22,6 +25,7 @@ import {
 import { type FileRun, fileRun } from './file-run.ts';
 import { fileEvidence, hasBug, isRecorded, neededRuns, passSubject, spoilingSteps, stepWords } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
+import type { WrittenStep } from './test-file.ts';
 
 /** `seed`: that of the first run. `runs` null: as many as the recorded rate needs. `onFailure` gets the run that fails the test. */
 export type TestFileContext = LaboratoryContext &
@@ -44,6 +48,10 @@ export type TestedFile = Readonly<{
   file: string;
   verdict: VerdictKind;
   sentence: string;
+  /** The parts of `sentence` that say what a pass has not shown. */
+  limits: readonly string[];
+  /** The fault of each step, with its place. A scene has none. */
+  steps: readonly string[];
   runs: number;
   /** The number of the step that took no effect; null: there is none. */
   step: number | null;
@@ -52,6 +60,8 @@ export type TestedFile = Readonly<{
   findings: readonly SentFinding[];
   /** The places of this build that stood for written ones, as sentences. */
   notes: readonly string[];
+  /** What the runs on its own system have reached. Only an `unknown` file that lacks this key has it. */
+  reached?: Reach;
   /** The run that explains the verdict; null: there is none. */
   directory: string | null;
 }>;
@@ -119,7 +129,9 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     for await (const run of inOrder(jobs.values(), workers)) {
       if (run === null) break;
       const { attempt, misses, evidence } = run;
-      (runner.log ?? runner.say)(visibleText(`${file.path}, run ${all.length + 1}: ${attemptText(attempt, null)}`));
+      (runner.log ?? runner.say)(
+        shortLine(`${basename(file.path)}, run ${all.length + 1}: ${attemptText(attempt, null)}`),
+      );
       const own = await retestFindings(run, { ...context, known, open: async (plan) => file.system.open(plan) });
       const fresh = own.filter(
         (one) => !findings.some((old) => old.fingerprint === one.fingerprint && old.standing === one.standing),
@@ -161,6 +173,8 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const result = {
     file: file.path,
     verdict,
+    limits: [],
+    steps: file.plan(context.seed).owners === null ? [] : file.steps.map(stepText),
     runs: all.length,
     step: null,
     violations: [],
@@ -168,7 +182,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     notes,
     directory,
   };
-  if (verdict === 'valid') return { ...result, sentence: passText(file, judged, evidence) };
+  if (verdict === 'valid') return { ...result, ...passWords(file, judged, evidence) };
   if (verdict === 'unknown') {
     const isIdle = (index: number): boolean =>
       reason.kind === 'missing' &&
@@ -189,18 +203,24 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   return { ...result, sentence: `run ${all.length} failed${how}`, violations };
 }
 
-function passText(file: OpenTestFile, { missing }: CommandVerdict, { runs }: Evidence): string {
+function passWords(
+  file: OpenTestFile,
+  { missing }: CommandVerdict,
+  { runs }: Evidence,
+): Pick<TestedFile, 'sentence' | 'limits'> {
   const { failed, reached } = file;
-  return [
-    `no violation in ${counted(runs.passed, 'run')}`,
-    failed === null ? [] : `with the bug, ${failed.failed} of ${failed.runs} failed`,
+  const limits = [
     untestedText(missing) ?? [],
     hasBug(file) && reached === null
       ? 'the file records no reach, so these runs may have missed the code of the bug'
       : [],
-  ]
-    .flat()
-    .join('; ');
+  ].flat();
+  const rate = failed === null ? [] : [`with the bug, ${failed.failed} of ${failed.runs} failed`];
+  return { sentence: [`no violation in ${counted(runs.passed, 'run')}`, ...rate, ...limits].join('; '), limits };
+}
+
+function stepText({ fault, at: [place] = [] }: WrittenStep): string {
+  return place === undefined ? fault : `${fault} at ${place}`;
 }
 
 function unknownText(judged: CommandVerdict, evidence: Evidence): string {
@@ -210,25 +230,4 @@ function unknownText(judged: CommandVerdict, evidence: Evidence): string {
   if (reason.kind !== 'missing') return doubtText({ ...judged, missing: ofSteps }, evidence) ?? '';
   if (reason.proof.excuses.length === 0) return reason.proof.why.replace(/\.$/, '');
   return untestedText(ofSteps.length > 0 ? ofSteps : excused) ?? '';
-}
-
-export function testedFileText(tested: TestedFile): string {
-  const { file, verdict, sentence, violations, findings, notes, step, directory } = tested;
-  const details = [
-    ...violations.map((violation) => violation.sentence),
-    ...notes,
-    ...(step === null || directory === null ? [] : ['If the code has changed, edit the step.']),
-    ...(directory === null ? [] : [`Repeat: npx ballotproof replay ${shellQuoted(directory)}`]),
-    ...entryLines(findings),
-  ];
-  return visibleText(`${[`${verdict.toUpperCase()}: ${file}: ${sentence}.`, ...details].join('\n  ')}\n`);
-}
-
-/** The verdict on several files. */
-export function testedFilesSummary(files: readonly TestedFile[]): Readonly<{ verdict: VerdictKind; sentence: string }> {
-  const count = (wanted: VerdictKind): number => files.filter(({ verdict }) => verdict === wanted).length;
-  return {
-    verdict: strongestVerdict(files.map(({ verdict }) => verdict)),
-    sentence: `of ${counted(files.length, 'test file')}, ${count('valid')} passed, ${count('invalid')} failed and ${count('unknown')} ended unknown`,
-  };
 }

@@ -21,6 +21,7 @@ import {
 import { checkPort, planFaults } from '../plan/plan-faults.ts';
 import type { SystemPlan } from '../plan/tested-system.ts';
 import { readPlace } from '../retest/reach/written-place.ts';
+import { withoutSpace } from './step-mistakes.ts';
 import { type Aim, aimOf, type Cast, isName, linksOf, nodeOf, nodesOf, portOf, shapes, wordsOf } from './targets.ts';
 import type { WrittenStep } from './test-file.ts';
 
@@ -38,6 +39,8 @@ type Part = Readonly<{ entry: string; words: string | null }>;
 /** The fault of a step. It is drawn as an entry of `--nemesis` is, and then gets the target and the details of the step. @throws UsageError */
 export function stepFault(step: WrittenStep, setting: FaultSetting): StepFault {
   const { system, nodes, rng } = setting;
+  const joined = withoutSpace(step.fault);
+  if (joined !== null) throw new UsageError(`"${step.fault}": only "@" stands before a target; write "${joined}".`);
   if (step.at?.[0] !== undefined) return atPlace(step, step.at[0], setting);
   if (step.fault.includes(','))
     throw new UsageError(`"${step.fault}": a step has one fault, and spaces separate its nodes; remove the comma.`);

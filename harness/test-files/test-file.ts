@@ -73,7 +73,7 @@ const time = is.scalar((given) => Math.round(durationMs(keyName, given, { minMs:
 });
 const count = is.wholeNumber(1, 100_000);
 
-const step = is.fields({
+const stepShape = {
   fault: is.required(is.text, 'One entry of `--nemesis`, such as `kill@leader`, or `none`.'),
   at: is.optional(is.list(is.text, 1), 'The place at which it strikes, and others for builds that lack the first.'),
   nth: is.optional(count, 'It strikes at the nth such call.'),
@@ -100,7 +100,9 @@ const step = is.fields({
   untilStep: is.optional(count, 'It ends when the step with this number has begun.'),
   untilWrites: is.optional(count, 'It ends when the other nodes have acknowledged this many writes.'),
   outlastsNext: is.optional(is.flag, 'Those writes count only after the next fault has ended.'),
-});
+};
+
+export const stepKeys: readonly string[] = Object.keys(stepShape);
 
 const rate = is.scalar(
   (given): Rate => {
@@ -127,7 +129,10 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
     'The keys of the workload `register` (default: as in `run`).',
   ),
   windows: is.optional(is.flag, 'Each step has an interval of its own, as in a run without `--when`.'),
-  steps: is.optional(is.items(is.either(is.text, step)), 'The faults in their order, such as `[kill@leader]`.'),
+  steps: is.optional(
+    is.items(is.either(is.text, is.fields(stepShape))),
+    'The faults in their order, such as `[kill@leader]`.',
+  ),
   leader: is.optional(is.text, 'The node of `scene` that leads at its beginning (default: the first).'),
   scene: is.optional(
     is.items(sceneStepSchema, 1),

@@ -1,37 +1,63 @@
-/** Gives the new findings of a simulated hunt their test files. It makes no run, so all that a file says comes from the explanation. */
+/** Gives the new findings of a simulated hunt their test files. A file has the steps of the explanation, with round numbers if those fail as often. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
-import { errorLine, shellQuoted } from '#foundation';
+import { errorLine, OperatingError, shellQuoted } from '#foundation';
+import { isSameViolation } from '../failure/violation.ts';
 import type { HuntedSystem, ReportedFailure } from '../hunt/report/hunt-report.ts';
+import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import type { Explained } from '../report/explained.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
-import { explainedDraft } from './drafts-of-run.ts';
+import { type Draft, explainedDraft } from './drafts-of-run.ts';
 import { failedChecks } from './failed-checks.ts';
-import { openTestFile } from './open-test-file.ts';
+import { fileRun } from './file-run.ts';
+import { type OpenTestFile, openTestFile } from './open-test-file.ts';
+import { rateIfAsOften, roundDraft } from './round-draft.ts';
 import { testFileText } from './test-file-text.ts';
 import { writeSceneTest } from './write-scene-test.ts';
 
-/** The report, in which each new finding names its `test`, or says `whyNoTest`. An error loses only that file. */
-export async function withTestFiles(report: HuntedSystem, system: TestedSystem): Promise<HuntedSystem> {
+/** `others` gets the failures of another kind that its runs meet. */
+type Trying = LaboratoryContext & Readonly<{ others: SideFailures }>;
+
+const whyAside = 'It ran a draft of the test file, and may be another bug.';
+
+/**
+ * The report, in which each new finding names its `test`, or says `whyNoTest`. An error loses only that file. `context` null: this machine
+ * makes no run, so the numbers stay as they were found.
+ */
+export async function withTestFiles(
+  report: HuntedSystem,
+  system: TestedSystem,
+  context: LaboratoryContext | null = null,
+): Promise<HuntedSystem> {
+  const others = new SideFailures();
+  const seen = report.otherFailures ?? [];
+  for (const other of seen) others.add(other);
   const failures: ReportedFailure[] = [];
   for (const failure of report.failures) {
     const isNew = (failure.violations?.[0]?.standing ?? 'new') === 'new';
     try {
       for (const explained of failure.explanations) writeSceneTest(explained, system);
-      failures.push(isNew ? { ...failure, ...(await testOf(failure, system)) } : failure);
+      failures.push(
+        isNew ? { ...failure, ...(await testOf(failure, system, context && { ...context, others })) } : failure,
+      );
     } catch (error) {
       failures.push(isNew ? { ...failure, whyNoTest: errorLine(error) } : failure);
     }
   }
-  return { ...report, failures };
+  const isReported = ({ kind }: SideFailure): boolean =>
+    failures.some(({ explanations }) => explanations.some((one) => one.kind === kind));
+  const fresh = others.all.filter((other) => !seen.includes(other) && !isReported(other));
+  return { ...report, failures, ...(fresh.length > 0 && { otherFailures: [...seen, ...fresh] }) };
 }
 
 async function testOf(
   { directory, explanations, sentence }: ReportedFailure,
   system: TestedSystem,
+  trying: Trying | null,
 ): Promise<Pick<ReportedFailure, 'test' | 'whyNoTest'>> {
   if (directory === null) return { whyNoTest: 'the files of its run are lost.' };
   const explained = explanations.find(failsAgain);
@@ -50,20 +76,51 @@ async function testOf(
   if (profile.command !== undefined) return { whyNoTest: 'a test file needs a definition, and this system has none.' };
   const { seeds = [], failedSeeds = [] } = explained.enough ?? {};
   const checks = failedChecks(files, profile.oracles?.allowedAssertions ?? []);
-  const text = testFileText(
-    {
-      ...draft,
-      ...(profile.isBundled !== true && { system: portablePath(profile.source, home.directory) }),
-      ...(checks.length > 0 && { checks }),
-      ...(seeds.length > 0 && { failed: { failed: failedSeeds.length, runs: seeds.length } }),
-      failure: [explained.kind],
-    },
-    sentence,
-  );
+  const found: Draft = {
+    ...draft,
+    ...(profile.isBundled !== true && { system: portablePath(profile.source, home.directory) }),
+    ...(checks.length > 0 && { checks }),
+    ...(seeds.length > 0 && { failed: { failed: failedSeeds.length, runs: seeds.length } }),
+    failure: [explained.kind],
+  };
   // A file that `retest` would refuse is not written.
-  await openTestFile(path, { load: async () => system, text });
-  writeFileSync(path, text);
+  const open = (one: Draft): Promise<OpenTestFile> =>
+    openTestFile(path, { load: async () => system, text: testFileText(one) });
+  const { plan } = (await open(found)).plan(0);
+  const round = trying && (await failingRoundDraft(found, open, trying));
+  writeFileSync(path, testFileText(round ?? found, { sentence, explained, plan }));
   return { test: path };
+}
+
+/** The draft with round numbers and their own rate. Null: it has no such form, or that fails less often. */
+async function failingRoundDraft(
+  found: Draft,
+  open: (draft: Draft) => Promise<OpenTestFile>,
+  trying: Trying,
+): Promise<Draft | null> {
+  const { runner, others } = trying;
+  const draft = roundDraft(found);
+  if (draft === null) return null;
+  using lab = new Laboratory(trying);
+  const [kind = ''] = found.failure ?? [];
+  const recorded = { kind, check: '', place: kind };
+  const fails = async (seed: number): Promise<boolean | null> => {
+    const { attempt } = (await fileRun(await open(draft), lab, { seed, endsEarly: true })) ?? {};
+    if (attempt === undefined) return null;
+    lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
+    const hasFailed = attempt.violations?.some((one) => isSameViolation(recorded, one)) === true;
+    (runner.log ?? runner.say)(
+      `the test file with round numbers, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
+    );
+    return hasFailed;
+  };
+  try {
+    const failed = await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, fails);
+    return failed && { ...draft, failed };
+  } catch (error) {
+    if (error instanceof OperatingError) return null;
+    throw error;
+  }
 }
 
 /** Steps that failed once, and then in none of their further runs, would pass with the bug. */

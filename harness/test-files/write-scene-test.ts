@@ -30,7 +30,10 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
     : undefined;
   writeFileSync(
     path,
-    testFileText({ ...draft, failure: kind === undefined ? undefined : [kind], failed }, scene.shown.sentence),
+    testFileText(
+      { ...draft, failure: kind === undefined ? undefined : [kind], failed },
+      { sentence: scene.shown.sentence, explained, plan },
+    ),
   );
   return path;
 }

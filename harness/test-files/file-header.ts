@@ -1,0 +1,58 @@
+import { oneLine, withShortNames } from '#foundation';
+import { roundWords } from '../explain/step-words.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { Explained } from '../report/explained.ts';
+import { failureWords } from '../report/failure-words.ts';
+import { sceneLines } from '../report/scene/scene-story.ts';
+import { stepInstruction } from '../report/step-instruction.ts';
+import type { Draft } from './drafts-of-run.ts';
+
+/** `sentence`: what has failed. `plan`: one that the file gives, or the run of its scene. */
+export type FileFacts = Readonly<{ sentence: string; explained: Explained | null; plan: RunPlan }>;
+
+const stepsShownMax = 12;
+const sentenceMax = 400;
+
+/** The paragraphs of the comment at the top of a test file. It names no path, so that the file can be moved. Pure. */
+export function fileHeader(draft: Draft, facts: FileFacts): readonly string[] {
+  const { what, code } = failureWords(facts.sentence);
+  const trigger = withShortNames(facts.explained?.trigger?.text ?? '').split(' < ')[0] ?? '';
+  // Without a line of code, the trigger only repeats the last step.
+  const hasCode = /\(\S+:\d+\)/.test(trigger);
+  return [
+    oneLine(what, sentenceMax),
+    '',
+    'Steps:',
+    ...stepLines(draft, facts).map((line) => `  ${line}`),
+    ...(code === null
+      ? []
+      : ['Code:', ...code.split(' < ').map((frame, at) => `  ${at > 0 ? 'called by ' : ''}${frame}`)]),
+    ...(hasCode ? ['Trigger of the run that was found:', `  ${trigger}`] : []),
+    '',
+    'Run this file with "npx ballotproof retest FILE". It fails until the bug is fixed.',
+  ];
+}
+
+function stepLines({ steps, scene, options, rounds = 1 }: Draft, { explained, plan }: FileFacts): readonly string[] {
+  const repeated = rounds > 1 ? [`Each run repeats this ${rounds} times.`] : [];
+  if (scene !== undefined) return [...(explained?.scene ? sceneLines(explained.scene.shown) : []), ...repeated];
+  const races = options?.['races'];
+  const functions = races === 'all' ? 'any function' : withShortNames(races ?? '');
+  const delays = races === undefined ? [] : [`Delay the threads that run in ${functions}, all the time.`];
+  if (steps.length === 0) return races === undefined ? ['Run the workload. It needs no fault.'] : delays;
+  const shown = instructions(plan, steps.length).slice(0, stepsShownMax);
+  const more = steps.length > shown.length ? [`The other ${steps.length - shown.length} are listed below.`] : [];
+  return [...delays, ...shown.map((words, index) => `${index + 1}. ${words}`), ...more, ...repeated];
+}
+
+/** The words come from the file itself, because it may have harsher or fewer faults than the explanation. */
+function instructions(plan: RunPlan, count: number): readonly string[] {
+  const steps = plan.schedule.slice(0, count).map((step, index) => ({ index, step }));
+  const live = steps.flatMap(({ index, step }) => (step.isMuted === true ? [] : index));
+  const words = roundWords({ steps, live, spanMs: 0 }, plan);
+  return steps.map(({ index }) => {
+    const own = words[live.indexOf(index)];
+    if (own === undefined) return 'Only wait.';
+    return stepInstruction(withShortNames(own).replaceAll(/ < [^\s,]+/g, ''), { isLast: index === live.at(-1) });
+  });
+}

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { rateIfAsOften, roundDraft } from './round-draft.ts';
+
+const draft = {
+  system: 'kv.yaml',
+  options: { nodes: '11', rate: '37', 'nemesis-interval': '0.28', 'op-timeout': '11', 'link-delay': 'n1>n2=33' },
+  steps: [
+    { fault: 'crash@all', nth: 13, delay: 34, wait: 275, after: 1, strikeWithin: 2100, for: 1480 },
+    { fault: 'link:loss=23.4@leader', untilStep: 12 },
+    { fault: 'link:loss=97@leader' },
+  ],
+};
+
+test('amounts go to the nearest round number, limits go up, and positions stay', () => {
+  expect(roundDraft(draft)).toEqual({
+    system: 'kv.yaml',
+    options: { ...draft.options, rate: '40', 'nemesis-interval': '0.3', 'op-timeout': '15' },
+    steps: [
+      { fault: 'crash@all', nth: 13, delay: 30, wait: 300, after: 1, strikeWithin: 2500, for: 1500 },
+      { fault: 'link:loss=25@leader', untilStep: 12 },
+      { fault: 'link:loss=97@leader' },
+    ],
+  });
+});
+
+test('a round draft has no other form, so it costs no run', () => {
+  expect(roundDraft(roundDraft(draft) ?? draft)).toBeNull();
+});
+
+test.each([
+  { failed: 2, runs: 2, outcomes: [true, true], rate: { failed: 2, runs: 2 } },
+  { failed: 2, runs: 2, outcomes: [false], rate: null },
+  { failed: 2, runs: 2, outcomes: [true, null], rate: null },
+  { failed: 1, runs: 3, outcomes: [false, true, true], rate: { failed: 2, runs: 3 } },
+  { failed: 1, runs: 3, outcomes: [false, false, false], rate: null },
+  { failed: 1, runs: 8, outcomes: [], rate: null },
+])('after $failed of $runs, the round runs $outcomes give the rate $rate', async ({ outcomes, rate, ...wanted }) => {
+  const seeds: number[] = [];
+  const found = await rateIfAsOften(wanted, async (seed) => outcomes[seeds.push(seed) - 1] ?? null);
+  expect([found, seeds.length]).toEqual([rate, outcomes.length]);
+});
