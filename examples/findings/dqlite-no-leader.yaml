@@ -1,4 +1,13 @@
 # After interrupted elections, two of three nodes elect no leader for as long as the third is away.
+#
+# Steps:
+#   1. Kill a node just after it has synced its metadata. Start it again later.
+#   2. Cut the leader off from the rest.
+#   3. As soon as there is a new leader, cut that one off instead.
+#   Each run repeats this 8 times.
+#
+# Run this file with "npx ballotproof retest FILE". It fails until the bug is fixed.
+
 system: dqlite
 set: { version: 1.18.7 }
 workload: register
