@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
@@ -22,7 +23,7 @@ test('a failed scene is reduced to a test file that tells the bug from the fix',
     cpSync(join(examples, name), join(folder, name), { recursive: true });
   const call = async (...words: readonly string[]): Promise<string> => {
     const { stdout, stderr } = await startBallotproof(...words, '--store', join(folder, 'store')).ended;
-    return stdout || stderr;
+    return unwrapped(stdout) || stderr;
   };
   const [server, written] = [join(folder, 'cas-paxos/server.py'), join(folder, 'test.yaml')];
   const correct = readFileSync(server, 'utf8');

@@ -79,7 +79,7 @@ function showSteps(): (progress: ShrinkProgress) => void {
   let last = '';
   return ({ runs, step, best }) => {
     commandProgress().show({ results: [`${runs} runs, ${step}: ${sizeText(best)}`] });
-    if (step !== last) logOnly(`${step}: ${sizeText(best)}`);
-    last = step;
+    if (sizeText(best) !== last) logOnly(`${step}: ${sizeText(best)}`);
+    last = sizeText(best);
   };
 }

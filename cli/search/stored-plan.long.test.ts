@@ -21,9 +21,9 @@ test('a simulated run of bank shrinks to a plan without faults, and the printed 
   const options = '--environment sim --mutant no-rollback --nemesis kill --nemesis-interval 4 --time-limit 4 --seed 1';
   expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
   const { status, stdout } = await call('shrink', latest);
-  expect(stdout).toContain('Faults: no fault is needed.\nFailure rate: failed 1 of 1 time, in the same way.');
+  expect(stdout).toMatch(/This plan failed 1 of 1 time, in the same way\..*\nFaults: +no fault is needed\./);
   expect(status).toBe(1);
-  const small = /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '';
+  const small = /^Reproduce: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '';
   expect(JSON.parse(readFileSync(join(small, 'shrink.json'), 'utf8'))).toMatchObject({ shrunk: { faults: [] } });
   expect(readFileSync(join(small, 'summary.txt'), 'utf8')).toContain('Reproduce: npx ballotproof replay ');
   const reports = (): readonly string[] =>
@@ -49,7 +49,7 @@ test.each(slowVariants('processes'))(
     expect([status, stdout]).toEqual([1, expect.stringContaining('no fault is needed')]);
     const again = await call(
       'replay',
-      /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '',
+      /^Reproduce: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '',
       '--tries',
       '1',
     );

@@ -111,9 +111,11 @@ export async function shrinkPlanCommand(
   if (run.isSupervised) await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest run so far is the result', isQuiet: true });
   const result = await shrinkPlan(run, { ...place, runner, timeLimitMs, workers });
-  if (result.explanation?.scene !== undefined)
-    writeSceneTest(result.explanation, await loadSystem((await run.open(run.plan)).profile.source));
-  printResult(options, result, () => shrunkPlanText(result, run.isSupervised));
+  const test =
+    result.explanation?.scene === undefined
+      ? null
+      : writeSceneTest(result.explanation, await loadSystem((await run.open(run.plan)).profile.source));
+  printResult(options, result, () => shrunkPlanText(result, { isExact: run.isSupervised, test }));
   if (result.shrunk === null) return exitStatus.unknown;
   if (out !== undefined) writeJson(out, result);
   return exitStatus.invalid;

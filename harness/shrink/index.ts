@@ -6,4 +6,5 @@
  * Invariant: a smaller plan is kept only if it fails with the same violation.
  */
 
-export { shrinkPlan, shrunkPlanText } from './shrink-plan.ts';
+export { shrinkPlan } from './shrink-plan.ts';
+export { shrunkPlanText } from './shrunk-text.ts';

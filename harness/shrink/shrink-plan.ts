@@ -1,6 +1,6 @@
 import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { counted, makeFolder, shellQuoted, UsageError, visibleText } from '#foundation';
+import { counted, makeFolder, shellQuoted, UsageError } from '#foundation';
 import { explainStored } from '../explain/explain-stored.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { anomalyName } from '../failure/anomaly-name.ts';
@@ -11,13 +11,14 @@ import { Laboratory } from '../lab/laboratory.ts';
 import { planSearch, type SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure, storedViolations } from '../lab/repeatable-run.ts';
 import { operationCount } from '../lab/run-cost.ts';
-import { type SideFailure, SideFailures, sideFailureLines } from '../lab/side-failures.ts';
-import { type Tally, tallyText } from '../lab/tally.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
+import type { Tally } from '../lab/tally.ts';
 import { Trials } from '../lab/trials.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { addMessages, type MessageFiles, messageLines } from '../replay/replay-messages.ts';
-import { type Explained, explainedLines, runLines, writeExplained } from '../report/explained.ts';
+import { addMessages, type MessageFiles } from '../replay/replay-messages.ts';
+import { shortLine } from '../report/answer-parts.ts';
+import { type Explained, writeExplained } from '../report/explained.ts';
 import { type RunResults, readResults, writeReport } from '../report/write-report.ts';
 import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
@@ -73,7 +74,7 @@ export async function shrinkPlan(
   const startMs = performance.now();
   const elapsedMs = (): number => performance.now() - startMs;
   const { log = runner.say } = runner;
-  const timed = (line: string): string => `${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`;
+  const timed = (line: string): string => shortLine(`${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`);
   const say = (line: string): void => runner.say(timed(line));
   runner.show?.({ timeLimitMs });
   const deadline = AbortSignal.timeout(Math.ceil(timeLimitMs));
@@ -102,8 +103,10 @@ export async function shrinkPlan(
     return sizeText(plan, runFiles(directory), run.isSupervised);
   };
   const keep = (plan: RunPlan): void => {
+    const isFirst = !existsSync(link);
     pointTo(trials.failureOf(plan)?.directory ?? null, link);
-    say(`smallest so far: ${sizeOf(plan)}; ${command}`);
+    if (isFirst) runner.say(`smallest run so far: ${link}`);
+    say(`shrunk to ${sizeOf(plan)}`);
   };
 
   const before = sizeText(run.plan, run.files, run.isSupervised);
@@ -224,72 +227,9 @@ function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
   const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
   return [
     ...(when === undefined ? [counted(faults, 'fault window'), `${timeLimitMs / 1000} s`] : [counted(faults, 'fault')]),
-    ...(holds > 0 ? [counted(holds, 'hold')] : []),
+    ...(holds > 0 ? [counted(holds, 'thread delay')] : []),
     ...(plan.operations === undefined ? [counted(concurrency / pipeline, 'client'), ...keys] : []),
     ...(isExact ? [counted(operationCount(files), 'operation')] : []),
     counted(nodes.length, 'node'),
   ].join(', ');
-}
-
-export function shrunkPlanText(
-  {
-    fromSentence,
-    anomalies,
-    before,
-    after,
-    isComplete,
-    runs,
-    tally,
-    shrunk,
-    explanation,
-    otherFailures,
-    messages,
-  }: ShrunkPlan,
-  isExact = false,
-): string {
-  if (explanation?.scene !== undefined) {
-    const head = shrunk === null ? 'UNKNOWN: the scene was not reduced.' : `INVALID: ${fromSentence}`;
-    const next = [
-      ...runLines(explanation),
-      ...sideFailureLines(otherFailures),
-      ...(shrunk === null ? [] : [`Repeat: ${shrunk.command}`]),
-    ];
-    return visibleText(`${[head, '', ...explainedLines(explanation), ...next].join('\n')}\n`);
-  }
-  if (shrunk === null) {
-    const remedy = isExact ? '"replay" shows what has changed' : 'raise --tries';
-    const advice = isComplete ? `The stored plan ${tallyText(tally)}; ${remedy}` : 'Raise --time-limit';
-    const head = `UNKNOWN: the violation did not come back in ${counted(runs, 'run')}. ${advice}.`;
-    return visibleText(`${[head, ...sideFailureLines(otherFailures)].join('\n')}\n`);
-  }
-  const { sentence, faults, directory, command } = shrunk;
-  const lines = [
-    `INVALID: ${sentence}`,
-    ...(anomalies === undefined
-      ? []
-      : [`${anomalyChange(anomalies)}; the same check fails. The original run: ${fromSentence}`]),
-    '',
-    ...(explanation === undefined ? [] : [...explainedLines(explanation), ...runLines(explanation), '']),
-    `Before: ${before}`,
-    `After:  ${after}`,
-    `${counted(runs, 'run')}${isComplete ? '' : '; stopped early, so a smaller plan may fail too'}.`,
-    '',
-    ...(faults.length === 0 ? ['Faults: no fault is needed.'] : ['Faults:', ...faults.map(faultLine)]),
-    `Failure rate: ${tallyText(tally)}.`,
-    ...sideFailureLines(otherFailures),
-    `Files: ${directory}`,
-    ...(messages === undefined ? [] : messageLines(messages)),
-    `Repeat: ${command}`,
-  ];
-  return visibleText(`${lines.join('\n')}\n`);
-}
-
-/** One check may fail with several anomalies. */
-function anomalyChange([was, is]: readonly [string | null, string | null]): string {
-  return was === null || is === null ? 'The anomaly has changed' : `The anomaly has changed from "${was}" to "${is}"`;
-}
-
-function faultLine({ text, isNeeded, without }: KeptFault): string {
-  const evidence = without.tries === 0 ? 'no run without it has ended' : `without it, the plan ${tallyText(without)}`;
-  return `  ${text}: ${isNeeded ? 'needed' : 'not shown to be needed'}; ${evidence}.`;
 }
