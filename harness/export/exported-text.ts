@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { isObject, orElse, shellQuoted } from '#foundation';
+import { type AnswerPart, isObject, oneScreen, orElse, shellQuoted } from '#foundation';
+import { failureWords } from '../report/failure-words.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
 import type { ExportedRun } from './export-run.ts';
 
@@ -12,38 +13,36 @@ export function exportedText(exported: ExportedRun, given: string, directory: st
     exported;
   const file = shellQuoted(shortPath(archive));
   const more = missing.length > missingMax ? ` and ${missing.length - missingMax} more` : '';
-  const lines = [
-    `Wrote ${file} (${Math.ceil(sizeBytes / 1024)} KiB).`,
-    `  ${verdict.toUpperCase()}: ${sentence}`,
-    '',
-    'It contains',
-    ...contents.map(({ name, purpose }) => `  - ${name}: ${purpose}`),
-    '',
-    'It leaves out',
-    '  - your folders, user name, host name and secrets',
-    ...(missing.length === 0
-      ? []
-      : [
-          `  - ${missing.slice(0, missingMax).join(', ')}${more}: a replay needs that, so the page has the hash and the place`,
-        ]),
-    ...leftOut.map(({ what, why }) => `  - ${what}: ${why}`),
-    '',
-    ...warnings,
-    ...(trial === null
-      ? []
-      : [
-          trial.reason === null
-            ? 'The cleaned copy replays as the same run.'
-            : `The cleaned copy does not replay as the same run: ${trial.reason}`,
-        ]),
-    ...(isShrunk || verdict !== 'invalid' ? [] : [shrinkAdvice(given, directory)]),
-    `Read the page before you send it: tar -xOzf ${file} ${shellQuoted(page)}`,
+  const hashed = `${missing.slice(0, missingMax).join(', ')}${more}: a replay needs that, so the page has the hash and the place`;
+  const absent = [
+    'your folders, user name, host name and secrets',
+    ...(missing.length === 0 ? [] : [hashed]),
+    ...leftOut.map(({ what, why }) => `${what}: ${why}`),
   ];
-  return `${lines.join('\n')}\n`;
+  const replay =
+    trial?.reason === null
+      ? 'The cleaned copy replays as the same run.'
+      : `The cleaned copy does not replay as the same run: ${trial?.reason}`;
+  return oneScreen([
+    [
+      { items: [`Wrote ${file} (${Math.ceil(sizeBytes / 1024)} KiB).`] },
+      { label: 'Run', items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] },
+      { label: 'Tried', items: trial === null ? [] : [replay] },
+      { label: 'Warning', items: warnings },
+    ],
+    [
+      { label: 'Left out', items: absent, itemsMin: 3 },
+      { label: 'Contains', items: contents.map(({ name, purpose }) => `${name}: ${purpose}`), itemsMin: 2 },
+    ],
+    [
+      ...(isShrunk || verdict !== 'invalid' ? [] : shrinkAdvice(given, directory)),
+      { label: 'Read it before you send it', items: [`tar -xOzf ${file} ${shellQuoted(page)}`], isToCopy: true },
+    ],
+  ]);
 }
 
 /** `shrink` does not move `latest`. A run lies two or three folders below its store. */
-function shrinkAdvice(given: string, directory: string): string {
+function shrinkAdvice(given: string, directory: string): readonly AnswerPart[] {
   const smaller = ['../../shrunk', '../../../shrunk']
     .map((path) => join(directory, path))
     .flatMap((folder) =>
@@ -55,9 +54,11 @@ function shrinkAdvice(given: string, directory: string): string {
       const shrunk = orElse(() => readJson(runFiles(link).shrink), null);
       return isObject(shrunk) && shrunk['from'] === directory;
     });
-  return smaller === undefined
-    ? `This run is not shrunk. For a shorter report, export the result of: npx ballotproof shrink ${shellQuoted(given)}`
-    : `This run is not shrunk, but you have a shrunk one: npx ballotproof export ${shellQuoted(shortPath(smaller))}`;
+  const [advice, command] =
+    smaller === undefined
+      ? ['. For a shorter report, export the result of:', `shrink ${shellQuoted(given)}`]
+      : [', but you have a shrunk one:', `export ${shellQuoted(shortPath(smaller))}`];
+  return [{ items: [`This run is not shrunk${advice}`] }, { items: [`  npx ballotproof ${command}`], isToCopy: true }];
 }
 
 function shortPath(path: string): string {
