@@ -1,5 +1,5 @@
 import { type AnyModel, checkHistory, explanationForms, type HistoryEvent, type HistoryVerdict } from '#checker';
-import { shellQuoted } from '#foundation';
+import { oneScreen, shellQuoted } from '#foundation';
 
 /** Additional matchers for `expect(events)`. The events are those that `checkHistory` takes. */
 export type HistoryMatchers<Result> = Readonly<{
@@ -35,21 +35,21 @@ function matched(verdict: HistoryVerdict, options: string): Matched {
     message: () =>
       kind === 'valid'
         ? `The history is valid as ${model}, but should not be.`
-        : [
-            `The history is invalid as ${model}:`,
-            ...evidence.map((sentence) => `  - ${sentence}`),
-            ...(minimal.length === 0
-              ? []
-              : [
-                  '',
-                  'A minimal set of operations that shows the violation, and the command to check it:',
-                  ...repeated(minimal, options),
-                ]),
-          ].join('\n'),
+        : invalidText(`The history is invalid as ${model}:`, evidence, checkCommand(minimal, options)),
   };
 }
 
-/** A shell command that checks `lines`. */
-function repeated(lines: readonly string[], options: string): readonly string[] {
-  return [`npx ballotproof check${options} /dev/stdin <<'END'`, ...lines.map((line) => line.trimEnd()), 'END'];
+/** The command has a line for each event, and is never cut. */
+function invalidText(head: string, evidence: readonly string[], command: string | null): string {
+  const told = oneScreen([[{ items: [head] }, { items: evidence.map((sentence) => `  - ${sentence}`), itemsMin: 1 }]]);
+  if (command === null) return told.trimEnd();
+  return `${told}\nThis command checks a minimal set of operations that shows the violation.\nReproduce: ${command}`;
+}
+
+/** A shell command that checks `lines`. Null: there are none. */
+function checkCommand(lines: readonly string[], options: string): string | null {
+  if (lines.length === 0) return null;
+  return [`npx ballotproof check${options} /dev/stdin <<'END'`, ...lines.map((line) => line.trimEnd()), 'END'].join(
+    '\n',
+  );
 }

@@ -1,4 +1,5 @@
 import { type TestContext, test } from 'vitest';
+import { oneScreen, withShortNames } from '#foundation';
 import { retestCommands, runCommand } from '#harness/subcommand';
 
 export type TortureOptions = Readonly<{
@@ -51,11 +52,12 @@ export async function expectValid(
 ): Promise<void> {
   const { verdict, sentence, directory, reproduce } = await runCommand({ command, timeLimitMs, signal });
   if (verdict === 'valid') return;
-  throw new Error(
+  const message = oneScreen([
     [
-      `${verdict.toUpperCase()}: ${sentence}`,
-      ...(directory === null ? [] : [`Page: ${directory}/report.html`]),
-      `Reproduce: ${reproduce}`,
-    ].join('\n'),
-  );
+      { items: [`${verdict.toUpperCase()}: ${withShortNames(sentence)}`] },
+      { label: 'Page', items: directory === null ? [] : [`${directory}/report.html`], isToCopy: true },
+      { label: 'Reproduce', items: [reproduce], isToCopy: true },
+    ],
+  ]);
+  throw new Error(message.trimEnd());
 }

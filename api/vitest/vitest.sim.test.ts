@@ -19,7 +19,7 @@ test('a run of a broken node fails, and reports the violation and how to reprodu
     signal: new AbortController().signal,
   });
   await expect(broken).rejects.toThrow(
-    /^INVALID: .+\nPage: .+report\.html\nReproduce: npx ballotproof run .*--mutant no-rollback/,
+    /^INVALID: .+(?:\n {14}.+)*\nPage: .+report\.html\nReproduce: npx ballotproof run .*--mutant no-rollback/,
   );
 });
 
@@ -42,7 +42,7 @@ test('object histories are linearizable, or the conflicting operations are named
   expect(reading(1)).toBeLinearizable('register');
   expect(reading(null)).not.toBeLinearizable('register');
   expect(() => expect(reading(null)).toBeLinearizable('register')).toThrow(
-    /contradicts write 1[\s\S]+npx ballotproof check --model register \/dev\/stdin <<'END'\n\{.*"write"/,
+    /contradicts\s+write\s+1[\s\S]+\nReproduce: npx ballotproof check --model register \/dev\/stdin <<'END'\n\{.*"write"/,
   );
   expect(() => expect([]).toBeLinearizable('register')).toThrow('could not be checked');
 });
