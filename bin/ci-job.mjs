@@ -213,9 +213,15 @@ function annotation(ended) {
 }
 
 function reasonOf({ status, stdout, stderr, firstLines }) {
-  const [first = '', second = ''] = stdout.trim().split('\n');
+  // An answer wraps a long sentence, and gives each further line of it this indent.
+  const lines = stdout
+    .trim()
+    .replaceAll(/\n {14}(?=\S)/g, ' ')
+    .split('\n');
+  const [first = '', second = ''] = lines;
   if (first.startsWith('RED:')) return first; // a night, whatever its status
   if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
     return `${first}: ${second.replace(/^[\s-]+/, '')}`;
-  return firstLines?.get(status) ?? ((status <= 2 && first) || lastLines(stderr, 1));
+  const reason = lines.find((line) => line.startsWith(reasonWords.get(status))) ?? firstLines?.get(status);
+  return reason ?? ((status <= 2 && first) || lastLines(stderr, 1));
 }
