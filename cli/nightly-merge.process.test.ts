@@ -40,7 +40,10 @@ test('two merged shards equal one nightly run, and failures are logged even if s
   const { status, stdout, stderr } = await merge(storeWith('1/2', passed), storeWith('2/2', failed));
   const whole = NightFiles.last(storeWith('1/1', passed, failed))?.summary;
   expect({ ...(JSON.parse(stdout) as NightSummary), startedAt: '' }).toEqual(whole);
-  expect([status, stderr]).toEqual([1, expect.stringMatching(/^RED: .*new \(f\): lost.*run set.*page: /s)]);
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringMatching(/^RED: .*New: +lost.*Page: .*Reproduce: .*run set.*fingerprint: "f"/s),
+  ]);
 });
 
 test('a missing or unfinished shard fails the merge', async () => {
@@ -57,7 +60,7 @@ test('a summary that a cache kept from an earlier night is not merged', async ()
   rmSync(NightFiles.last(cached)?.suitePath ?? '');
   expect(await merge(storeWith('1/2', passed), cached)).toMatchObject({
     status: 254,
-    stderr: expect.stringContaining('only the summary of an earlier night'),
+    stderr: expect.stringContaining('only the summary of an earlier nightly run'),
   });
 });
 

@@ -82,7 +82,7 @@ test('a night that does not start replaces the last night as the newest one, unt
       .toSorted()
       .findLast((name) => name !== 'index.html') ?? '';
   for (const file of [join(newest, 'summary.md'), 'index.html']) {
-    expect(readFileSync(join(nights, file), 'utf8')).toMatch(/RED.*the night did not start: .*bnak/s);
+    expect(readFileSync(join(nights, file), 'utf8')).toMatch(/RED.*the nightly run did not start: .*bnak/s);
   }
   const merged = await callBallotproof('nightly', 'merge', store, '--store', join(folder, 'merged'));
   expect(merged).toMatchObject({ status: 254, stderr: expect.stringContaining('did not start') });

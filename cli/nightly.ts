@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { askedWorkers, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
@@ -7,9 +7,9 @@ import {
   mergeNights,
   type NightlyOptions,
   type NightSummary,
+  nightScreen,
   nightVerdicts,
   runNight,
-  summaryForLog,
 } from '#harness/nightly';
 import { type ClusterAccess, nightOnWorkers, type Trial } from '#harness/remote';
 import { runFiles } from '#harness/run';
@@ -72,7 +72,7 @@ async function night(file: string, options: Options, cluster: ClusterAccess | nu
   if (cluster === null && workers !== undefined) throw new UsageError('--workers needs --on kubernetes.');
   if (cluster !== null && shard !== undefined) throw new UsageError('--shard and --on kubernetes cannot be combined.');
   using runner = terminalRunner(store, {
-    stopping: 'stopping; the same command continues the night later',
+    stopping: 'stopping; the same command continues the nightly run later',
     isQuiet: true,
   });
   const request = { ...options, refuseWrongCommands, shrinksPlan, signal: runner.stop, say };
@@ -95,10 +95,8 @@ async function shrinksPlan(directory: string): Promise<boolean> {
 
 /** Returns 0 if nothing needs attention, 1 if something does, and 2 if the night proved nothing. */
 function printNight(summary: NightSummary, options: Options): number {
-  const store = resolve(options.store);
-  const text = summaryForLog(summary, store);
+  const text = nightScreen(summary, resolve(options.store));
   printResult(options, summary, () => text);
   if (options.json === true) process.stderr.write(text);
-  say(`page: ${join(store, 'nights', 'index.html')}`);
   return exitStatus[nightVerdicts[summary.verdict].kind];
 }

@@ -7,8 +7,9 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { summarizeNight } from '../../harness/nightly/classify.ts';
-import { summaryForLog } from '../../harness/nightly/night-reports.ts';
+import { nightScreen } from '../../harness/nightly/night-screen.ts';
 import { runCommand } from '../../harness/subcommand/run-command.ts';
 import type { Ended } from '../testing/start-ballotproof.ts';
 import { type TinyBug, type TinyStore, tinyStore } from '../testing/tiny-store.ts';
@@ -53,7 +54,7 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
       startedAt: '2027-01-01T00:00:00.000Z',
       tookMs: 1,
     });
-    return { verdict: outcome.verdict, report: summaryForLog(summary, 'store') };
+    return { verdict: outcome.verdict, report: unwrapped(nightScreen(summary, 'store')) };
   };
 
   beforeAll(async () => {
@@ -71,7 +72,7 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
     const expectEnd = ({ verdict, report }: Night, untested: string): void => {
       const isGreen = bugs.length === 1;
       expect(report).toMatch(
-        isGreen ? new RegExp(`^GREEN: .*${untested}`) : /^RED: [^]*- new .*(Stale read|Lost write)/,
+        isGreen ? new RegExp(`^GREEN: [^]*${untested}`) : /^RED: .*\nNew: .*(Stale read|Lost write)/,
       );
       expect(verdict, report).toBe(isGreen ? 'valid' : 'invalid');
     };
@@ -81,13 +82,13 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
       async (place) => {
         const baseline = place === 'a baseline' ? ` --baseline ${build(['crashesAtStart'])}` : '';
         const ended = await night(`hunt --system ${build(bugs, place)} ${hunting}${baseline}`, place);
-        expectEnd(ended, `not tested: kill, because of ${baseline === '' ? 'ABC-12' : 'a bug of the baseline'}`);
+        expectEnd(ended, `Not tested: kill, because of ${baseline === '' ? 'ABC-12' : 'a bug of the baseline'}`);
       },
     );
 
     test.each<Place>(['the definition', 'the suite'])('in a test file, if %s has the old one', async (place) => {
       const file = beside(build(bugs, place), 'steps.yaml', `system: tiny.yaml\n${steps}`);
-      expectEnd(await night(`retest ${file} --seeds 1 --workers 1`, place), 'not tested: .*because of ABC-12');
+      expectEnd(await night(`retest ${file} --seeds 1 --workers 1`, place), 'Not tested: .*because of ABC-12');
     });
 
     test('in a hunt, if "restart: always" covers the old one', async () => {
@@ -116,7 +117,7 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
     async (command) => {
       const options = '--environment sim --rate 10 --nemesis-interval 1 --nemesis kill,pause';
       const { report } = await night(`${command} --system ${build(['crashesAtStart'], 'the definition')} ${options}`);
-      expect(report).toMatch(/^UNKNOWN: .*not tested: kill.*, because of ABC-12/);
+      expect(report).toMatch(/^UNKNOWN: [^]*[Nn]ot tested: kill.*, because of ABC-12/);
     },
   );
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { fingerprintOfSentence } from '../failure/fingerprint.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import type { WantedProof } from '../verdict/evidence.ts';
@@ -6,7 +7,8 @@ import { evidenceOfRun } from '../verdict/evidence-of-run.ts';
 import { type MadeRun, madeRun } from '../verdict/testing/made-run.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
-import { junitXml, summaryForLog, summaryMarkdown } from './night-reports.ts';
+import { junitXml, summaryMarkdown } from './night-reports.ts';
+import { nightScreen } from './night-screen.ts';
 
 const passed: NightRecord = {
   kind: 'test',
@@ -37,7 +39,7 @@ describe('a nightly run', () => {
     const suite = { tests: [], known: [], controls: [{ command: 'run register', weight: 1 }] };
     expect(summarize([control, passed], { suite })).toMatchObject({ verdict: 'green', reasons: [] });
     expect(summarize([{ ...passed, kind: 'control' }], { suite }).reasons[0]).toMatch('should have been invalid');
-    expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 controls had no time to run']);
+    expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 canaries had no time to run']);
   });
 
   const knowing = (fingerprint: string): Partial<NightResults> => ({
@@ -131,18 +133,18 @@ describe('a nightly run', () => {
     const old: NightRecord = { ...failed, standing: 'known', entry, ...shown };
     const night = (isRequired: boolean): string => {
       const wanted = [{ subject: 'fault:kill', isRequired, why: '' }];
-      return summaryForLog(summarize([old, { ...passed, ...showing({ struck: ['pause'] }, wanted) }]), 'store');
+      return nightScreen(summarize([old, { ...passed, ...showing({ struck: ['pause'] }, wanted) }]), 'store');
     };
-    expect(night(false)).toMatch(/^GREEN: .*not tested: kill, because of ABC-12\.\n/);
+    expect(night(false)).toMatch(/^GREEN: [^]*^Not tested: kill, because of ABC-12\.$/m);
     expect(night(true)).toMatch(/^UNKNOWN: .*not tested: kill, because of ABC-12\.\n/);
   });
 
   test('says why it is green without a valid run, if each run had only a known alarm', () => {
     const alarmed = { ...failed, ...showing({ struck: ['kill'], violations: [violationOfKind('alarm', 'report')] }) };
-    expect(summaryForLog(summarize([alarmed, alarmed], knowing('f')), 'store')).toMatch(
-      /^GREEN: .*\n {2}0 valid, 2 invalid \(2 had only a known alarm or assertion, and passed all other checks\), 0 unknown/,
+    expect(unwrapped(nightScreen(summarize([alarmed, alarmed], knowing('f')), 'store'))).toMatch(
+      /^GREEN: .*\n\nTested: .*: 0 valid, 2 invalid \(2 had only a known alarm or assertion, and passed all other checks\), 0 unknown/,
     );
-    expect(summaryForLog(summarize([alarmed]), 'store')).toMatch(/^RED: .*\n {2}0 valid, 1 invalid, 0 unknown/);
+    expect(nightScreen(summarize([alarmed]), 'store')).toMatch(/^RED: [^]*\nTested: .*: 0 valid, 1 invalid, 0 unknown/);
   });
 
   test('says on its first line which faults no run had, and that a test has not run since an interruption', () => {
@@ -150,7 +152,9 @@ describe('a nightly run', () => {
     expect(summarize([short]).limit).toBe('not tested: power (no time)');
     const records = [passed, { ...passed, command: 'run set' }];
     expect(summarize(records).limit).toBeUndefined();
-    expect(summarize(records, { resumedAt: 1 }).limit).toMatch('1 test ran only before the night was interrupted');
+    expect(summarize(records, { resumedAt: 1 }).limit).toMatch(
+      '1 test ran only before the nightly run was interrupted',
+    );
   });
 
   test('reports each finding once, and whether it is new', () => {

@@ -10,8 +10,10 @@ import {
   type NightlyFailure,
   type NightRecord,
   type NightSummary,
+  type TestLimit,
   type WideEntry,
 } from './night.ts';
+import { findingReason } from './night-words.ts';
 import type { Suite } from './suite.ts';
 import { type TestOfNight, testsOfNight } from './tests-of-night.ts';
 
@@ -70,10 +72,11 @@ export function summarizeNight(results: NightResults): NightSummary {
     ...findingReasons(findings),
   ];
   const passed = records.filter(({ verdict }) => verdict === 'valid').map(({ expects }) => expects);
-  const undecided = findings.filter(({ state }) => state === 'undecided').map(findingLine);
+  const undecided = findings.filter(({ state }) => state === 'undecided').map(findingReason);
   const tests = testsOfNight(suite.tests, records, findings);
   const open = tests.find(({ verdict }) => verdict !== 'valid');
   const isProved = tests.length > 0 && open === undefined && undecided.length === 0;
+  const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, violations);
   const limit =
     open === undefined
@@ -87,6 +90,7 @@ export function summarizeNight(results: NightResults): NightSummary {
     ...(limit !== null && { limit }),
     reasons,
     notes: [...undecided, ...tests.flatMap(notesOf)],
+    ...(limits.length > 0 && { limits }),
     ...(warnings.length > 0 && { warnings }),
     findings,
     gone: (last?.findings ?? [])
@@ -120,10 +124,10 @@ function controlReasons(
   return [
     ...missed.map(({ command, verdict, fingerprint }) =>
       fingerprint === null
-        ? `a control was ${verdict} and should have been invalid: ${command}`
-        : `a control failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
+        ? `a canary was ${verdict} and should have been invalid: ${command}`
+        : `a canary failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
     ),
-    ...(controls.length < wanted ? [`${wanted - controls.length} of ${wanted} controls had no time to run`] : []),
+    ...(controls.length < wanted ? [`${wanted - controls.length} of ${wanted} canaries had no time to run`] : []),
   ];
 }
 
@@ -133,11 +137,7 @@ function failureReasons(records: readonly NightRecord[]): readonly string[] {
 }
 
 function findingReasons(findings: readonly NightlyFailure[]): readonly string[] {
-  return findings.filter(({ state }) => state !== 'known' && state !== 'undecided').map(findingLine);
-}
-
-function findingLine({ state, sentence, fingerprint, first: { evidence } }: NightlyFailure): string {
-  return `${state} (${fingerprint}): ${sentence}${evidence === undefined ? '' : ` (${evidence})`}`;
+  return findings.filter(({ state }) => state !== 'known' && state !== 'undecided').map(findingReason);
 }
 
 /** Of the records with one fingerprint, the one that needs most attention stands for all. */
@@ -162,7 +162,7 @@ function wideEntries(known: readonly KnownBug[], violations: readonly NightRecor
 /** The system may have been rebuilt during an interruption. `later`: the records since then. */
 function notResumed(tests: readonly TestOfNight[], later: readonly NightRecord[]): TestOfNight['missing'] {
   const { length } = tests.filter(({ command }) => later.every((record) => record.command !== command));
-  const why = `${counted(length, 'test')} ran only before the night was interrupted`;
+  const why = `${counted(length, 'test')} ran only before the nightly run was interrupted`;
   return length === 0
     ? []
     : [{ subject: partSubject('the present build'), isRequired: false, why, shown: 0, excuses: [] }];
@@ -173,21 +173,27 @@ function testDoubt(test: TestOfNight): string | null {
   return test.records.length === 0 ? 'a test had no time to run' : doubtText(test, test.evidence);
 }
 
+/** Null: the test has run, and each of its runs has reached a verdict, or it has a finding. */
+function limitOf(test: TestOfNight): TestLimit | null {
+  const { command, records, verdict, reason } = test;
+  if (records.length === 0) return { command, kind: 'not-run', why: null };
+  if (verdict === 'invalid' || reason.kind === 'undecided') return null;
+  if (verdict === 'unknown') return { command, kind: 'not-proved', why: testDoubt(test) };
+  const [first] = unknownRecords(test);
+  return first === undefined ? null : { command, kind: 'flaky', why: first.doubt ?? first.sentence };
+}
+
 /** Notes on a test that did not run, has shown too little, has left something untested, or was flaky. */
 function notesOf(test: TestOfNight): readonly string[] {
-  const { command, records, verdict, reason, missing } = test;
-  if (records.length === 0) return [`not run, for lack of time: ${command}`];
-  if (verdict === 'invalid' || reason.kind === 'undecided') return [];
-  if (verdict === 'unknown') return [`not proved: ${command}: ${testDoubt(test)}`];
-  const unknown = records.filter((record) => record.verdict === 'unknown' && record.kind === 'test');
-  const untested = untestedText(missing);
-  return [
-    ...(untested === null ? [] : [`${command}: ${untested}`]),
-    ...unknown
-      .slice(0, 1)
-      .map(
-        ({ doubt, sentence }) =>
-          `flaky, unknown ${unknown.length} of ${records.length} times: ${command}: ${doubt ?? sentence}`,
-      ),
-  ];
+  const { command, records, verdict, missing } = test;
+  const { kind, why } = limitOf(test) ?? {};
+  if (kind === 'not-run') return [`not run, for lack of time: ${command}`];
+  if (kind === 'not-proved') return [`not proved: ${command}: ${why}`];
+  const untested = verdict === 'valid' ? untestedText(missing) : null;
+  const flaky = `flaky, unknown ${unknownRecords(test).length} of ${records.length} times: ${command}: ${why}`;
+  return [...(untested === null ? [] : [`${command}: ${untested}`]), ...(kind === 'flaky' ? [flaky] : [])];
+}
+
+function unknownRecords({ records }: TestOfNight): readonly NightRecord[] {
+  return records.filter(({ verdict, kind }) => verdict === 'unknown' && kind === 'test');
 }

@@ -22,7 +22,9 @@ export type StoredComparison =
 export async function compareStored(one: string, other: string): Promise<StoredComparison> {
   const nights = [one, other].flatMap((directory) => readNight(directory) ?? []);
   if (nights.length === 1)
-    throw new UsageError(`only one of ${one} and ${other} is a finished night; specify two nights or two runs.`);
+    throw new UsageError(
+      `only one of ${one} and ${other} is a finished nightly run; specify two nightly runs or two runs.`,
+    );
   if (nights.length === 2) return { version: 1, nights: [one, other], rows: compareNights(nights) };
   const [first, second] = await Promise.all([storedRun(one), storedRun(other)]);
   const verdicts = [first.verdict, second.verdict];

@@ -50,7 +50,7 @@ export class NightFiles {
       startedAt: now.toISOString(),
       tookMs: 0,
       verdict: 'red',
-      reasons: [`the night did not start: ${reason}`],
+      reasons: [`the nightly run did not start: ${reason}`],
       findings: [],
       gone: [],
       records: [],

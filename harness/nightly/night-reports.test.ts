@@ -45,7 +45,7 @@ test('the JUnit report conforms to the Ant and Jenkins schemas', () => {
     `${open('test')}><failure message="a &amp; \\u0007" type="abc">npx &lt;b&gt;</failure></testcase>`,
     `${open('test')}><error message="a &amp; \\u0007" type="failed">npx &lt;b&gt;</error></testcase>`,
     `${open('test')}><skipped message="a &amp; \\u0007"/></testcase>`,
-    `${open('control')}><failure message="the control was not detected" type="valid">npx &lt;b&gt;</failure></testcase>`,
+    `${open('control')}><failure message="the canary was not detected" type="valid">npx &lt;b&gt;</failure></testcase>`,
     '<system-out/>',
     '<system-err/>',
     '</testsuite>',

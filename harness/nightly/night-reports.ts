@@ -1,4 +1,3 @@
-import { dirname, join } from 'node:path';
 import {
   htmlList,
   htmlPage,
@@ -6,13 +5,11 @@ import {
   htmlTable,
   type Markup,
   markup,
-  shellQuoted,
   spanText,
   styleOf,
   visibleText,
 } from '#foundation';
-import { triesFolder } from '../environments/left-overs/index.ts';
-import { knownEntryLine, knownEntryText } from '../failure/known-bug.ts';
+import { knownEntryLine } from '../failure/known-bug.ts';
 import { type IndexedJob, pageLink } from '../report/store-index.ts';
 import {
   findingRecords,
@@ -22,6 +19,7 @@ import {
   type NightSummary,
   nightVerdicts,
 } from './night.ts';
+import { countsText, nightSentence, pageOf } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /**
@@ -63,31 +61,8 @@ function testCase(record: NightRecord, finding: NightlyFailure | undefined): Mar
     return markup`${open}><error message="${sentence}" type="failed">${reproduce}</error></testcase>`;
   const isExcused = kind !== 'control' && (finding?.state === 'known' || finding?.state === 'undecided');
   if (verdict === 'unknown' || isExcused) return markup`${open}><skipped message="${sentence}"/></testcase>`;
-  const why = kind === 'control' ? 'the control was not detected' : sentence;
+  const why = kind === 'control' ? 'the canary was not detected' : sentence;
   return markup`${open}><failure message="${why}" type="${fingerprint ?? verdict}">${[...(finding?.explanation ?? []), reproduce].join('\n')}</failure></testcase>`;
-}
-
-/** The summary for a CI job's log, which may be the only output that is kept. */
-export function summaryForLog(summary: NightSummary, store: string): string {
-  const { verdict, reasons, notes = [], warnings, findings, gone, records } = summary;
-  const lines = [
-    headline(summary),
-    ...[countsText(records, findings), ...testedLines(records)].map((line) => `  ${line}`),
-    ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
-    ...(verdict === 'green' ? testRows(records).map(({ command, verdicts }) => `  ${command}: ${verdicts}`) : []),
-    ...warningLines(warnings),
-    ...findings.flatMap(({ fingerprint, state, ticket, sentence, shrunk, first, explanation = [] }) => {
-      const page = pageOf(first);
-      return [
-        `Repeat ${fingerprint}: ${first.reproduce}`,
-        `  ${state === 'known' ? `known${ticket ? ` as ${ticket}` : ''}: ${sentence}` : knownEntryText(fingerprint)}`,
-        ...explanation.map((line) => `  ${line}`),
-        ...(shrunk === null ? [] : [`  shrunk: ${shrunk}`]),
-        ...(page === null ? [] : [`  replay: ${replayCommand(store, page)}`, `  page: ${join(store, page)}`]),
-      ];
-    }),
-  ];
-  return visibleText(`${lines.join('\n')}\n`);
 }
 
 /** The entries can be pasted into a suite. */
@@ -98,56 +73,32 @@ function warningLines(warnings: NightSummary['warnings'] = []): readonly string[
   ]);
 }
 
-function replayCommand(store: string, page: string): string {
-  return `npx ballotproof replay ${shellQuoted(join(store, dirname(page)))}`;
-}
-
-function headline({ verdict, findings, limit }: Pick<NightSummary, 'verdict' | 'findings' | 'limit'>): string {
-  if (verdict === 'unknown' && findings.some(({ state }) => state === 'undecided'))
-    return 'UNKNOWN: a finding may be new, and the experiments could not tell.';
-  if (verdict === 'unknown' && limit !== undefined) return `UNKNOWN: a test has shown too little: ${limit}.`;
-  const untested = verdict === 'green' && limit !== undefined ? `; ${limit}` : '';
-  return `${verdict.toUpperCase()}: ${nightVerdicts[verdict].sentence}${untested}.`;
-}
-
-/** Relative to the store. A failure of a hunt on the built-in node has no page. */
-function pageOf({ command, directory }: NightRecord): string | null {
-  const isSimulatedHunt = command.startsWith('hunt') && directory?.startsWith(`${triesFolder}/`) !== true;
-  return directory === null || isSimulatedHunt ? null : `${directory}/report.html`;
-}
-
 /** The Markdown summary for a CI job's page. */
 export function summaryMarkdown(summary: NightSummary): string {
   const { verdict, findings, gone, records, startedAt, tookMs, notes = [] } = summary;
   const reasons = [...summary.reasons, ...notes];
   const lines = [
-    `# ${plain(headline(summary))}`,
+    `# ${plain(`${verdict.toUpperCase()}: ${nightSentence(summary)}.`)}`,
     '',
-    `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.`,
+    `Nightly run of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.`,
     ...testedLines(records).flatMap((line) => ['', plain(line)]),
     ...(reasons.length === 0 ? [] : ['', ...reasons.map((reason) => `- ${plain(reason)}`)]),
     ...(summary.warnings === undefined
       ? []
-      : ['', '## Warnings', '', ...warningLines(summary.warnings).map((line) => `    ${visibleText(line)}`)]),
-    ...(findings.length === 0 ? [] : ['', '| state | finding | times | repeat |', '| --- | --- | --- | --- |']),
+      : ['', '## Warnings', '', ...warningLines(summary.warnings).map((line) => `    ${inOneLine(line)}`)]),
+    ...(findings.length === 0 ? [] : ['', '| state | finding | times | reproduce |', '| --- | --- | --- | --- |']),
     ...findings.map(
       ({ state, sentence, times, shrunk, first, ticket, fingerprint }) =>
-        `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(sentence)} (${fingerprint}) | ${times} | ${code(shrunk ?? first.reproduce)} |`,
+        `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(`${sentence} (${fingerprint})`)} | ${times} | ${code(first.reproduce)}${shrunk === null ? '' : `, shrunk: ${code(shrunk)}`} |`,
     ),
     ...findings.flatMap(({ sentence, explanation = [] }) =>
       explanation.length === 0
         ? []
-        : [
-            '',
-            `**${plain(sentence)}**`,
-            '',
-            ...explanation.map((line) => `    ${visibleText(line).replaceAll('\n', ' ')}`),
-          ],
+        : ['', `**${plain(sentence)}**`, '', ...explanation.map((line) => `    ${inOneLine(line)}`)],
     ),
-    ...(verdict === 'green'
-      ? ['', ...testRows(records).map(({ command, verdicts }) => `- ${code(command)}: ${verdicts}`)]
-      : []),
-    ...(gone.length === 0 ? [] : ['', `Gone since the previous night: ${gone.join(', ')}.`]),
+    ...(records.length === 0 ? [] : ['', '| command | verdicts |', '| --- | --- |']),
+    ...testRows(records).map(({ command, verdicts }) => `| ${code(command)} | ${verdicts} |`),
+    ...(gone.length === 0 ? [] : ['', `Gone since the previous nightly run: ${plain(gone.join(', '))}.`]),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -155,7 +106,7 @@ export function summaryMarkdown(summary: NightSummary): string {
 /** All nights of a store as one page, newest first. */
 export function indexOfNights(nights: readonly NightSummary[]): string {
   const sections = nights.map((night, place) => nightSection(night, place === 0));
-  return htmlPage({ title: 'Nights', style: styleOf('hunt') }, [markup`<h1>Nights</h1>`, sections]);
+  return htmlPage({ title: 'Nightly runs', style: styleOf('hunt') }, [markup`<h1>Nightly runs</h1>`, sections]);
 }
 
 /** A night in the index of its store. */
@@ -197,7 +148,7 @@ function testRows(records: readonly NightRecord[]): readonly TestRow[] {
 function testsTable(records: readonly NightRecord[]): Markup {
   const rows = testRows(records).map(({ kind, command, verdicts, tookMs, page }) =>
     htmlRow([
-      kind,
+      kind === 'control' ? 'canary' : kind,
       markup`<code>${command}</code>`,
       verdicts,
       spanText(tookMs),
@@ -209,12 +160,12 @@ function testsTable(records: readonly NightRecord[]): Markup {
 
 function nightSection(night: NightSummary, isLatest: boolean): Markup {
   const { startedAt, verdict, reasons, notes = [], findings, gone, records, tookMs } = night;
-  const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Repeat'], findings.map(findingRow));
+  const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Reproduce'], findings.map(findingRow));
   return markup`<section id="${anchorOf(startedAt)}"><h2>${minuteOf(startedAt)}</h2>
-<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.</p>
+<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.</p>
 ${htmlList([...testedLines(records), ...reasons])}
 ${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
-${gone.length > 0 && markup`<p>Gone since the previous night: ${gone.join(', ')}.</p>`}
+${gone.length > 0 && markup`<p>Gone since the previous nightly run: ${gone.join(', ')}.</p>`}
 ${htmlList(notes)}
 ${night.warnings !== undefined && markup`<pre>${warningLines(night.warnings).join('\n')}</pre>`}
 ${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary>${testsTable(records)}</details>`}
@@ -233,7 +184,7 @@ function findingRow({
 }: NightlyFailure): Markup {
   const path = pageOf(first);
   const page = path !== null && pageLink(`../${path}`, 'open');
-  const repeat = markup`<code>${shrunk ?? first.reproduce}</code>`;
+  const repeat = markup`<code>${first.reproduce}</code>${shrunk !== null && markup`<br>Shrunk: <code>${shrunk}</code>`}`;
   return htmlRow([
     ticket === null ? state : `${state} (${ticket})`,
     markup`${sentence} (${fingerprint})${explanation.length > 0 && markup`<pre>${explanation.join('\n')}</pre>`}`,
@@ -247,26 +198,6 @@ function testedLines(records: readonly NightRecord[]): readonly string[] {
   return Array.from(testedSystems(records), ([name, versions]) => `Tested: ${name}: ${versions}`);
 }
 
-function countsText(records: readonly NightRecord[], findings: readonly NightlyFailure[]): string {
-  const count = (verdict: string): number =>
-    records.filter((record) => record.verdict === verdict && record.kind !== 'control').length;
-  const controls = records.filter(({ kind }) => kind === 'control');
-  const alarmed = records.filter((record) => hasOnlyKnownAlarms(record, findings)).length;
-  const note = alarmed === 0 ? '' : ` (${alarmed} had only a known alarm or assertion, and passed all other checks)`;
-  return `${count('valid')} valid, ${count('invalid')} invalid${note}, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter((control) => isDetected(control)).length} of ${controls.length} controls detected`;
-}
-
-/** Such a command is `invalid`, but counts as a pass of its test. */
-function hasOnlyKnownAlarms(record: NightRecord, findings: readonly NightlyFailure[]): boolean {
-  const { passed = 0, failed, inconclusive } = record.shown?.evidence.runs ?? {};
-  const isKnown = ({ fingerprint }: NightRecord): boolean =>
-    findings.some((one) => one.fingerprint === fingerprint && one.state === 'known');
-  const hasPassed = passed > 0 && failed === 0 && inconclusive === 0;
-  return (
-    record.kind !== 'control' && record.verdict === 'invalid' && hasPassed && findingRecords(record).every(isKnown)
-  );
-}
-
 function minuteOf(isoTime: string): string {
   return isoTime.replace('T', ' ').slice(0, 16);
 }
@@ -277,10 +208,14 @@ function seconds(ms: number): string {
 
 /** Formats a command for a table cell. */
 function code(text: string): string {
-  return `\`\` ${text.replaceAll('`', "'").replaceAll('|', String.raw`\|`)} \`\``;
+  return `\`\` ${inOneLine(text).replaceAll('`', "'").replaceAll('|', String.raw`\|`)} \`\``;
 }
 
 /** Escapes user input, so that it does not become markup. */
 function plain(text: string): string {
-  return text.replaceAll(/[\\`*_{}[\]<>|#]/g, String.raw`\$&`).replaceAll('\n', ' ');
+  return inOneLine(text).replaceAll(/[\\`*_{}[\]<>|#~&$]/g, String.raw`\$&`);
+}
+
+function inOneLine(text: string): string {
+  return visibleText(text).replaceAll('\n', ' ');
 }

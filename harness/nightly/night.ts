@@ -56,6 +56,8 @@ export type NightSummary = Readonly<{
   limit?: string;
   /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
   notes?: readonly string[];
+  /** The same tests as data (default: none). */
+  limits?: readonly TestLimit[];
   /** One for each entry of `known` that covers more than one bug could, with the entries to write instead (default: none). */
   warnings?: readonly WideEntry[];
   /** Default: the whole suite. */
@@ -67,6 +69,9 @@ export type NightSummary = Readonly<{
   gone: readonly string[];
   records: readonly NightRecord[];
 }>;
+
+/** A test that has shown less than it should. `why` null: its kind says it all. */
+export type TestLimit = Readonly<{ command: string; kind: 'not-run' | 'not-proved' | 'flaky'; why: string | null }>;
 
 /** An entry of `known`, and the findings that it has covered, with their own fingerprints. */
 export type WideEntry = Readonly<{
@@ -81,7 +86,10 @@ export type Shard = Readonly<{ part: number; parts: number }>;
 export const nightVerdicts = {
   green: { kind: 'valid', sentence: 'nothing needs attention' },
   red: { kind: 'invalid', sentence: 'this needs attention' },
-  unknown: { kind: 'unknown', sentence: 'a test reached no verdict; give the night more time or a quieter machine' },
+  unknown: {
+    kind: 'unknown',
+    sentence: 'a test reached no verdict; give the nightly run more time or a quieter machine',
+  },
 } as const;
 
 /** The record with other paths for the runs of its findings; null: that run is not here. */

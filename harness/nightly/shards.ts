@@ -30,13 +30,14 @@ export function readShards(
   const nights = stores.map((path) => {
     const files = NightFiles.last(resolve(path));
     if (files === null) throw new UsageError(`${path} contains no nightly run; specify the --store of a shard.`);
-    if (!files.hasStarted) throw new UsageError(`the last night in ${path} did not start; its summary.md says why.`);
+    if (!files.hasStarted)
+      throw new UsageError(`the last nightly run in ${path} did not start; its summary.md says why.`);
     const { summary, suitePath } = files;
     if (summary === null)
       throw new UsageError(`the nightly run in ${path} has not finished; rerun its command to resume it.`);
     // A CI cache keeps only the summaries.
     if (!existsSync(suitePath))
-      throw new UsageError(`${path} has only the summary of an earlier night; run this shard again.`);
+      throw new UsageError(`${path} has only the summary of an earlier nightly run; run this shard again.`);
     return { path, summary, suitePath };
   });
   refuseMissing(nights.flatMap(({ summary }) => summary.shard ?? []));

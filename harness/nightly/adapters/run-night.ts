@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { decodedText, durationMs, errorLine } from '#foundation';
+import { decodedText, durationMs, errorLine, oneLine, screenSize } from '#foundation';
 import { explainedLines, readExplained } from '../../report/explained.ts';
 import { runFiles } from '../../run/run-store.ts';
 import { isWorker } from '../../subcommand/ask-owner.ts';
@@ -38,7 +38,7 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
   const started = new Date();
   const files = NightFiles.open(store, decodedText(readFileSync(path)), started);
   const done = files.records;
-  if (done.length > 0) say(`continuing the night in ${files.directory}: ${done.length} commands are done`);
+  if (done.length > 0) say(`continuing the nightly run: ${done.length} commands are done`);
   const spentMs = done.reduce((sum, { tookMs }) => sum + tookMs, 0);
   const startMs = performance.now();
   const nowMs = (): number => spentMs + performance.now() - startMs;
@@ -58,7 +58,7 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
       return starts?.around(request, run) ?? run();
     },
     shrink: async (record, leftMs) => {
-      say(`shrinking ${record.fingerprint}`);
+      say(`shrinking the finding ${record.fingerprint}`);
       await shrinkFinding(record, { store, leftMs, signal, shrinksPlan });
       tellOwner({ kind: 'shrunk', record });
     },
@@ -138,7 +138,7 @@ export async function beforeNight<Prepared>(
     try {
       NightFiles.recordNotStarted(store, errorLine(error), new Date());
     } catch (unwritten) {
-      say(`${store} still shows an earlier night: ${errorLine(unwritten)}`);
+      say(`${store} still shows an earlier nightly run: ${errorLine(unwritten)}`);
     }
     throw error;
   }
@@ -156,9 +156,10 @@ export async function planNight(path: string, options: NightRequest): Promise<Pi
 }
 
 export function progressLine({ kind, command, verdict, tookMs }: NightRecord, leftMs: number): string {
-  const what = kind === 'test' ? '' : `${kind}: `;
+  const what = kind === 'test' ? '' : `${kind === 'control' ? 'canary' : kind}: `;
   const left = Math.max(0, Math.round(leftMs / 60_000));
-  return `${verdict.toUpperCase().padEnd(7)} ${what}${command} (${Math.round(tookMs / 1000)} s; ${left} min left)`;
+  const times = ` (${Math.round(tookMs / 1000)} s; ${left} min left)`;
+  return `${oneLine(`${verdict.toUpperCase().padEnd(7)} ${what}${command}`, screenSize.columns - times.length)}${times}`;
 }
 
 function tellOwner(message: RecordMessage): void {

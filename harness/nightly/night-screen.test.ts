@@ -1,0 +1,132 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
+import { expectOneScreen, expectShortLines } from '../../cli/testing/screen-limits.ts';
+import { writeExplained } from '../report/explained.ts';
+import { longCrash, longExplained } from '../report/testing/long-failure.ts';
+import { runFiles } from '../run/run-store.ts';
+import { evidenceOfRun } from '../verdict/evidence-of-run.ts';
+import { madeRun } from '../verdict/testing/made-run.ts';
+import { progressLine } from './adapters/run-night.ts';
+import { summarizeNight } from './classify.ts';
+import type { NightRecord, NightSummary } from './night.ts';
+import { indexOfNights, summaryMarkdown } from './night-reports.ts';
+import { nightScreen } from './night-screen.ts';
+
+const store = mkdtempSync(join(tmpdir(), 'ballotproof-screen-'));
+afterAll(() => rmSync(store, { recursive: true }));
+const files = runFiles(join(store, 'tries/register/4'));
+mkdirSync(files.directory, { recursive: true });
+writeExplained(files, longExplained);
+writeFileSync(files.test, '');
+
+const commands = Array.from(
+  { length: 40 },
+  (_, at) => `hunt --system systems/store-${at}.yaml --environment sim ${'--set feature=enabled '.repeat(6)}--seeds 9`,
+);
+const passed = commands.map(
+  (command): NightRecord => ({
+    kind: 'test',
+    command,
+    seed: 1,
+    verdict: 'valid',
+    sentence: 'fine',
+    fingerprint: null,
+    directory: null,
+    reproduce: `npx ballotproof ${command} --seed 1`,
+    systems: [{ name: command.split(' ')[2] ?? '', commit: '3f2c1aa' }],
+    shown: {
+      wanted: [{ subject: 'fault:power', isRequired: false, why: 'no time' }],
+      evidence: evidenceOfRun(madeRun({ struck: ['kill'] })),
+    },
+    tookMs: 1000,
+  }),
+);
+const failed = passed.slice(0, 12).map(
+  ({ shown: _shown, ...record }, at): NightRecord => ({
+    ...record,
+    verdict: 'invalid',
+    sentence: longCrash,
+    fingerprint: `f${String(at).padStart(11, '0')}`,
+    directory: `tries/register/${at}`,
+  }),
+);
+
+/** The first `knownCount` findings are listed. */
+function summarize(records: readonly NightRecord[], knownCount: number): NightSummary {
+  const known = failed
+    .slice(0, knownCount)
+    .map(({ fingerprint }) => ({ fingerprint: fingerprint ?? '', ticket: 'ABC-12', until: null }));
+  return summarizeNight({
+    suite: { tests: commands.map((command) => ({ command, weight: 1 })), known, controls: [] },
+    records,
+    earlier: [],
+    shrunk: new Map([['f00000000005', 'npx ballotproof replay small']]),
+    startedAt: '2027-01-01T00:00:00.000Z',
+    tookMs: 1_800_000,
+  });
+}
+
+function screenOf(summary: NightSummary): string {
+  const screen = nightScreen(summary, store);
+  expectOneScreen(screen);
+  return unwrapped(screen);
+}
+
+test('a red screen leads with the first new finding, its steps and its code, and counts the known ones', () => {
+  const screen = screenOf(summarize([...failed, ...passed], 4));
+  expect(screen).toMatch(/^RED: 8 new findings\.\nNew: +n1 crashed with SIGABRT.*record has only 32 bytes\n/);
+  expect(screen).toMatch(/^Steps: +1\. Pause the leader\.\n +2\. Kill a follower/m);
+  expect(screen).toMatch(/^Code: +WriteAheadJournalWithRecovery::handle_incomplete_record_at_the_end \(store.cc:57\)/m);
+  expect(screen).toMatch(/^Also: +new \(f00000000005\): n1 crashed/m);
+  expect(screen).not.toContain('Without this step');
+  expect(screen).toMatch(/^Known: +4 findings/m);
+  expect(screen).toContain(`\nReproduce: ${failed[4]?.reproduce}\nAfter a fix: npx ballotproof retest ${files.test}\n`);
+});
+
+test('a red screen keeps a problem of the tests beside many findings', () => {
+  const canaries = passed.slice(0, 5).map((record): NightRecord => ({ ...record, kind: 'control' }));
+  const screen = screenOf(summarize([...canaries, ...canaries, ...failed, ...passed], 4));
+  expect(screen).toMatch(/^RED: 8 new findings and 5 problems with the tests\.\n[^]*^Problems: +a canary was valid/m);
+});
+
+test('a green screen says what was tested, what was not, and which tests were flaky', () => {
+  const flaky = passed.map(
+    ({ shown: _shown, ...one }): NightRecord => ({ ...one, verdict: 'unknown', sentence: 'late' }),
+  );
+  const screen = screenOf(summarize([...failed, ...flaky, ...passed, ...passed], 12));
+  expect(screen).toMatch(/^GREEN: .*\n+Tested: +40 tests in 30 min: 80 valid, 12 invalid, 40 unknown.*\n.*kill 80/);
+  expect(screen).toMatch(/^Not tested: power.*\n +40 tests sometimes ended unknown, such as: hunt .*\(late\)/m);
+  expect(screen).toMatch(/^Known: +12 findings: f00000000000 \(ABC-12\)/m);
+});
+
+test('an unknown screen counts the tests that had no time, and says what to do', () => {
+  const screen = screenOf(summarize(passed.slice(0, 10), 0));
+  expect(screen).toMatch(
+    /^UNKNOWN: [^]*^Not tested: 30 tests had no time to run, such as: .*store-10[^]*^To do: +Raise/m,
+  );
+});
+
+test('the page and the summary keep each fingerprint and each command', () => {
+  const summary = summarize([...failed, ...passed], 4);
+  const wanted = [...commands, ...failed.flatMap((one) => [one.fingerprint, one.reproduce]), 'replay small'];
+  for (const report of [indexOfNights([summary]), summaryMarkdown(summary)])
+    expect(wanted.filter((text) => !report.includes(text ?? ''))).toEqual([]);
+});
+
+test('a line of progress loses the end of a long command, and keeps its times', () => {
+  const lines = passed.map((record) => progressLine(record, 300_000));
+  expectShortLines(lines.join('\n'));
+  expect(lines[7]).toMatch(/^VALID +hunt .*store-7.*… \(1 s; 5 min left\)$/);
+});
+
+test('summary.md shows the lines of a check as text', () => {
+  const hostile = 'a\u001b[31m b\r c\u202e ~~d~~ &amp; $e$';
+  const [record] = failed;
+  const records = record ? [{ ...record, sentence: hostile, command: 'run \u001b', reproduce: 'npx \r\n\u202e' }] : [];
+  const text = summaryMarkdown(summarize(records, 0));
+  expect(['\u001b', '\r', '\u202e', '~~', ' &amp;'].filter((raw) => text.includes(raw))).toEqual([]);
+  expect(text).toContain(String.raw`b\\u000d c\\u202e \~\~d\~\~ \&amp; \$e\$`);
+});

@@ -1,0 +1,153 @@
+/** The answer of `nightly` on one screen. The page, `summary.md` and `summary.json` have each finding and each command. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  type Answer,
+  type AnswerPart,
+  counted,
+  oneLine,
+  oneScreen,
+  shellQuoted,
+  spanText,
+  withShortNames,
+} from '#foundation';
+import { faultSubject } from '../judge/proofs.ts';
+import { codePart, entryPart, listPart, verdictParts } from '../report/answer-parts.ts';
+import { explanationParts, readExplained } from '../report/explained.ts';
+import { briefFailure, failureWords } from '../report/failure-words.ts';
+import { isTooLongToPrint } from '../report/reproduce-line.ts';
+import { runFiles } from '../run/run-store.ts';
+import { together } from '../verdict/evidence.ts';
+import { anyFault } from '../verdict/subjects.ts';
+import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
+import { countsText, nightSentence, pageOf, problemsOf } from './night-words.ts';
+import { testedSystems } from './tested-systems.ts';
+
+/** The findings that need attention, the most urgent first, with their labels. */
+const labels = { new: 'New', back: 'Back', again: 'Again', expired: 'Expired', undecided: 'Undecided' } as const;
+/** The room for texts that share an item with others. */
+const columns = { command: 70, finding: 80, systems: 200 } as const;
+const limitWords = {
+  'not-run': 'had no time to run',
+  'not-proved': 'showed too little',
+  flaky: 'sometimes ended unknown',
+} as const;
+
+/** `store`: the results folder, in which the runs of the findings have their explanations. */
+export function nightScreen(summary: NightSummary, store: string): string {
+  const { verdict, findings, records } = summary;
+  const isRed = verdict === 'red';
+  const open = Object.keys(labels).flatMap((state) => findings.filter((finding) => finding.state === state));
+  // An undecided finding is not the reason for red.
+  const first = open.find(({ state }) => !isRed || state !== 'undecided');
+  const [told = [], toCopy = []] = first === undefined ? [] : findingAnswer(first, summary, store);
+  const [head, untested] = verdictParts(verdict, nightSentence(summary));
+  const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
+  const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.`;
+  const tested = [ran, ...(first === undefined ? testedLines(summary) : [])];
+  const isShort = summary.limits?.some(({ kind }) => kind === 'not-run') === true;
+  return oneScreen([
+    // The other findings need the room of the experiments.
+    [head, ...(open.length > 1 ? told.map((part) => ({ ...part, items: part.items.slice(0, part.itemsMin) })) : told)],
+    [
+      listPart('Also', open.filter((one) => one !== first).map(findingLine), 3),
+      { label: 'Problems', items: problemsOf(summary).map(withShortNames), itemsMin: 1 },
+      { label: 'Tested', items: tested, itemsMin: first === undefined ? 2 : 1 },
+      { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
+      ...knownParts(summary),
+      {
+        label: 'To do',
+        items: verdict === 'unknown' && isShort ? ['Raise --time-limit, or split the suite with --shard.'] : [],
+      },
+    ],
+    [{ label: 'Page', items: [join(store, 'nights', 'index.html')], isToCopy: true }, ...toCopy],
+  ]);
+}
+
+function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store: string): Answer {
+  const { state, fingerprint, sentence, times, first } = finding;
+  const failure = failureWords(sentence);
+  // Only one of the commands that have found it may have explained it.
+  const runs = [first, ...records.flatMap(findingRecords)].flatMap((record) =>
+    record.fingerprint === fingerprint && record.directory !== null ? runFiles(join(store, record.directory)) : [],
+  );
+  const explained = runs.map(readExplained).find((one) => one !== null);
+  const test = runs.map((files) => files.test).find((path) => existsSync(path));
+  const directory = first.directory === null ? null : join(store, first.directory);
+  const isReplayed = directory !== null && pageOf(first) !== null && isTooLongToPrint(first.reproduce);
+  const toCopy = (label: string, item: string | null | undefined): AnswerPart => ({
+    label,
+    items: item ? [item] : [],
+    isToCopy: true,
+  });
+  const label = state === 'known' ? 'Known' : labels[state];
+  return [
+    [
+      { label, items: [failure.what, ...(first.evidence === undefined ? [] : [withShortNames(first.evidence)])] },
+      listPart('Found', [`${counted(times, 'time')}, by: ${first.command}`], 1),
+      ...(explained ? explanationParts(explained) : []),
+      codePart(failure),
+    ],
+    [
+      toCopy('Files', directory),
+      toCopy('Reproduce', isReplayed ? `npx ballotproof replay ${shellQuoted(directory)}` : first.reproduce),
+      toCopy('After a fix', test && `npx ballotproof retest ${shellQuoted(test)}`),
+      entryPart([finding]),
+    ],
+  ];
+}
+
+function findingLine({ state, fingerprint, sentence }: NightlyFailure): string {
+  return `${state} (${fingerprint}): ${briefFailure(sentence, columns.finding)}`;
+}
+
+/** The faults that runs have survived, and the versions. */
+function testedLines({ records }: NightSummary): readonly string[] {
+  const { shown } = together(
+    records.flatMap(({ kind, shown: own }) => (kind === 'control' ? [] : (own?.evidence ?? []))),
+  );
+  const systems = Array.from(testedSystems(records), ([name, versions]) => `${name}: ${versions}`);
+  const faults = Object.entries(shown)
+    .filter(([subject]) => subject.startsWith(faultSubject('')) && subject !== anyFault)
+    .map(([subject, runs]) => ({ name: subject.slice(faultSubject('').length), runs }))
+    .filter(({ name }) => !/[:@]/.test(name))
+    .toSorted((one, other) => other.runs - one.runs);
+  return [
+    ...(faults.length === 0
+      ? []
+      : [`Runs that passed with each fault: ${faults.map(({ name, runs }) => `${name} ${runs}`).join(', ')}.`]),
+    ...(systems.length === 0 ? [] : [oneLine(systems.join('; '), columns.systems)]),
+  ];
+}
+
+/** One item for each kind of limit, with its first test. */
+function limitLines({ limits = [], limit }: NightSummary): readonly string[] {
+  return Object.entries(limitWords).flatMap(([kind, words]) => {
+    const own = limits.filter((one) => one.kind === kind);
+    const [first] = own;
+    if (first === undefined) return [];
+    const example = `${own.length === 1 ? ':' : ', such as:'} ${oneLine(first.command, columns.command)}`;
+    // The first line of the screen has one reason already.
+    const why = first.why === null || first.why === limit ? '' : ` (${withShortNames(first.why)})`;
+    return `${counted(own.length, 'test')} ${words}${example}${why}`;
+  });
+}
+
+function knownParts({ findings, gone, warnings = [] }: NightSummary): readonly AnswerPart[] {
+  const known = findings
+    .filter(({ state }) => state === 'known')
+    .map(({ fingerprint, ticket }) => (ticket ? `${fingerprint} (${ticket})` : fingerprint));
+  const countedList = (names: readonly string[], words = ''): readonly string[] =>
+    names.length === 0 ? [] : [`${counted(names.length, 'finding')}${words}: ${names.join(', ')}`];
+  const wide = warnings.map(({ fingerprint }) => fingerprint).join(', ');
+  const subject = warnings.length === 1 ? `The known entry ${wide} is` : `The known entries ${wide} are`;
+  return [
+    listPart('Known', countedList(known), 1),
+    listPart('Gone', countedList(gone, ' of the previous nightly run'), 0),
+    {
+      label: 'Warning',
+      items:
+        wide === '' ? [] : [`${subject} too wide, and can hide a new bug. The page has the entries to write instead.`],
+    },
+  ];
+}
