@@ -225,5 +225,6 @@ function reasonOf({ status, stdout, stderr, firstLines }) {
   if (first.startsWith('RED:')) return first; // a night, whatever its status
   if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
     return `${first}: ${second.replace(/^[\s-]+/, '')}`;
-  return firstLines?.get(status) ?? ((status <= 2 && first) || lastLines(stderr, 1));
+  const reason = lines.find((line) => line.startsWith(reasonWords.get(status))) ?? firstLines?.get(status);
+  return reason ?? ((status <= 2 && first) || lastLines(stderr, 1));
 }
