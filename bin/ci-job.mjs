@@ -129,7 +129,8 @@ function run(file, args) {
       output.firstLines.set(openStatus, `${output.firstLines.get(openStatus)} ${line.trim()}`);
       return;
     }
-    [openStatus] = [...reasonWords].find(([status, word]) => line.startsWith(word) && !output.firstLines.has(status)) ?? [];
+    [openStatus] =
+      [...reasonWords].find(([status, word]) => line.startsWith(word) && !output.firstLines.has(status)) ?? [];
     if (openStatus !== undefined) output.firstLines.set(openStatus, line);
   });
   child.stderr.setEncoding('utf8').on('data', (text) => {
@@ -221,7 +222,10 @@ function annotation(ended) {
 }
 
 function reasonOf({ status, stdout, stderr, firstLines }) {
-  const [first = '', second = ''] = stdout.trim().replaceAll(new RegExp(`\n${continuedLine.source}`, 'gm'), ' ').split('\n');
+  const [first = '', second = ''] = stdout
+    .trim()
+    .replaceAll(new RegExp(`\n${continuedLine.source}`, 'gm'), ' ')
+    .split('\n');
   if (first.startsWith('RED:')) return first; // a night, whatever its status
   if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
     return `${first}: ${second.replace(/^[\s-]+/, '')}`;

@@ -5,10 +5,10 @@ import { commandsPage } from './testing/commands-page.ts';
 
 const all = await allHelps(100);
 
-test('docs/reference/commands.md is what the help says; "npm run docs:commands" writes it', async () => {
+test('docs/reference/commands.md is what the help says; "npm run docs:generate" writes it', async () => {
   await expect(commandsPage(all)).toMatchFileSnapshot(
     join(import.meta.dirname, '../docs/reference/commands.md'),
-    'the page is stale; run "npm run docs:commands"',
+    'the page is stale; run "npm run docs:generate"',
   );
 });
 

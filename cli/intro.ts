@@ -5,6 +5,7 @@ import type { Judgement } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import { effectiveFaults } from '#harness/report';
 import type { ReportedRun } from '#harness/runner';
+import { remedyPart } from '#harness/verdict';
 
 const faultMeanings: Readonly<Partial<Record<string, string>>> = {
   partition: 'some nodes could not reach the others for a while',
@@ -50,6 +51,7 @@ export function introAnswer({ judgement, cause, files }: ReportedRun, typed: rea
       },
       { label: 'Faults', items: faultSentences(judgement) },
       { label: 'Meaning', items: meaningOf(judgement) },
+      remedyPart(verdict, sentence),
       { label: 'Note', items: [...notes, ...facts.system.notJudged], itemsMin: 1 },
     ],
     ...[toCopy, next].map((lines) => lines.map(([label, text]) => ({ label, items: [text], isToCopy: true }))),

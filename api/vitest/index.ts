@@ -1,5 +1,5 @@
 /**
- * `ballotproof/vitest`: matchers for the tests of other projects. docs/vitest.md describes it.
+ * `ballotproof/vitest`: matchers for the tests of other projects. docs/library.md describes it.
  *
  * Entry point: importing this file, which registers the matchers.
  *

@@ -145,6 +145,9 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const known = knownBugs(system);
   for (const { fingerprint, until } of system.known?.filter((entry) => !known.includes(entry)) ?? [])
     runner.say(visibleText(`the entry ${fingerprint} of "known" has expired on ${until}, so its bug counts as new`));
+  // The runs that try round numbers in a test file keep to the time limit too.
+  const deadline = AbortSignal.timeout(Math.ceil(Math.min(limits.timeLimitMs ?? 2 ** 31, 2 ** 31 - 1)));
+  const trying = cluster === null ? { runner, store, deadline } : null;
   const place = {
     ...limits,
     runner,
@@ -156,7 +159,9 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     expects: expectedFinding(),
     hasPage: !isWorker(),
     complete:
-      asksForVirtualTime(options) && !isPart ? (ended: HuntedSystem) => withTestFiles(ended, system) : undefined,
+      asksForVirtualTime(options) && !isPart
+        ? (ended: HuntedSystem) => withTestFiles(ended, system, trying)
+        : undefined,
   };
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt(system.name, store) }) })

@@ -44,7 +44,12 @@ test('a run of bank on processes is shrunk as a plan, and the printed command ru
   expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
   const { status, stdout } = await call('shrink', latest, '--tries', '1');
   expect([status, stdout]).toEqual([1, expect.stringContaining('no fault is needed')]);
-  const again = await call('replay', /^Reproduce: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '', '--tries', '1');
+  const again = await call(
+    'replay',
+    /^Reproduce: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '',
+    '--tries',
+    '1',
+  );
   expect([again.status, again.stdout]).toEqual([1, expect.stringContaining('failed 1 of 1 time, in the same way')]);
 });
 

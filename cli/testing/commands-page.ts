@@ -24,7 +24,7 @@ export function commandsPage(helps: readonly Help[]): string {
   const owners = new Map<string, string>();
   return `# Commands and options
 
-<!-- "npm run docs:commands" writes this page from the help texts. Do not edit it. -->
+<!-- "npm run docs:generate" writes this page from the help texts. Do not edit it. -->
 
 This page has what \`--help-all\` prints for each command, with one example each. A shared option is described only once, but a hunt may draw
 its value in place of the default of \`run\`. The options of all commands are under ${link('')}. These notes apply unless a command says otherwise:

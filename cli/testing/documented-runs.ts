@@ -195,10 +195,7 @@ async function expectRun(run: ShownCommand, terminal: Terminal, isRepeated: bool
   return printed;
 }
 
-async function expectStatus(
-  { command, status }: ShownCommand,
-  terminal: Terminal,
-): Promise<string> {
+async function expectStatus({ command, status }: ShownCommand, terminal: Terminal): Promise<string> {
   const { exitCode, printed } = await shell(command, terminal);
   terminal.context.expect(exitCode, `the exit status of ${command}\n${printed}`).toBe(status);
   return printed;

@@ -36,7 +36,7 @@ export const proposersMeaning: readonly [summary: string, ...rules: string[]] = 
   'The proposers come first among the nodes, so `p1` gets the steps of `prepare` and the first place in `zones`. `--concurrency 2n` counts the proposers.',
 ];
 
-/** The keys whose values are plain data, and the same in YAML and in a module. After a change, run `npm run schemas`. */
+/** The keys whose values are plain data, and the same in YAML and in a module. After a change, run `npm run docs:generate`. */
 export const dataKeys: is.Shape = {
   packages: optional(list(text), 'Debian packages, from which Ballotproof builds the image of the nodes.'),
   image: optional(

@@ -48,11 +48,14 @@ const files: Readonly<Record<string, () => string>> = {
   'docs/reference/keys.md': referencePage,
 };
 
-test.each(Object.entries(files))('%s is what the schemas give; "npm run schemas" writes it', async (path, textOf) => {
-  const options = { cwd: root, input: textOf(), encoding: 'utf8', timeout: 120_000 } as const;
-  const biome = join(root, 'node_modules/.bin/biome');
-  const text = path.endsWith('.md')
-    ? options.input
-    : execFileSync(biome, ['format', '--stdin-file-path', path], options);
-  await expect(text).toMatchFileSnapshot(join(root, path));
-});
+test.each(Object.entries(files))(
+  '%s is what the schemas give; "npm run docs:generate" writes it',
+  async (path, textOf) => {
+    const options = { cwd: root, input: textOf(), encoding: 'utf8', timeout: 120_000 } as const;
+    const biome = join(root, 'node_modules/.bin/biome');
+    const text = path.endsWith('.md')
+      ? options.input
+      : execFileSync(biome, ['format', '--stdin-file-path', path], options);
+    await expect(text).toMatchFileSnapshot(join(root, path));
+  },
+);

@@ -1,4 +1,4 @@
-// Generated from data-keys.ts and yaml-keys.ts by "npm run schemas". Do not edit.
+// Generated from data-keys.ts and yaml-keys.ts by "npm run docs:generate". Do not edit.
 
 /** The keys of a definition whose values are plain data. */
 export type DefinitionData = Readonly<{

@@ -17,7 +17,7 @@ export const request: is.Schema = is.noted(
   { label: 'request', tsType: 'YamlRequest' },
 );
 
-/** The keys of `register`. After a change in this file, run `npm run schemas`. */
+/** The keys of `register`. After a change in this file, run `npm run docs:generate`. */
 export const registerKeys: is.Shape = {
   read: required(request, 'Returns the value, such as `GET /kv/{key}`.'),
   write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),

@@ -4,7 +4,7 @@ import { unknownKey } from './unknown-key.ts';
 
 const { byName, fields, flag, list, optional, text, wholeNumber, word } = is;
 
-/** The keys of a role whose values are plain data. After a change, run `npm run schemas`. */
+/** The keys of a role whose values are plain data. After a change, run `npm run docs:generate`. */
 export const roleData: is.Shape = {
   count: optional(
     wholeNumber(1, 31),

@@ -269,7 +269,7 @@ const topKeys: is.Shape = {
   $schema: is.schemaKey,
 };
 
-/** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
+/** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run docs:generate`. */
 export const yamlKeys: is.Shape = {
   ...topKeys,
   roles: rolesKey(

@@ -10,7 +10,7 @@ const pages = [...new Set(args.filter((word) => word !== '--all').map(normalize)
 const wrong = pages.find((page) => !page.endsWith('.md') || !existsSync(join(projectRoot, page)));
 if (pages.length === 0 || wrong !== undefined) {
   const problem = wrong === undefined ? 'name the pages to renew' : `there is no page "${wrong}"`;
-  console.error(`${problem}. Example: npm run docs:samples -- [--all] README.md docs/faults.md`);
+  console.error(`${problem}. Example: npm run docs:samples -- [--all] README.md docs/choosing-faults.md`);
   process.exit(254);
 }
 

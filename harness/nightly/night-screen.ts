@@ -1,4 +1,5 @@
 /** The answer of `nightly` on one screen. The page, `summary.md` and `summary.json` have each finding and each command. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -18,6 +19,7 @@ import { briefFailure, failureWords } from '../report/failure-words.ts';
 import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import { runFiles } from '../run/run-store.ts';
 import { together } from '../verdict/evidence.ts';
+import { remedyPart } from '../verdict/remedies.ts';
 import { anyFault } from '../verdict/subjects.ts';
 import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
 import { countsText, nightSentence, pageOf, problemsOf } from './night-words.ts';
@@ -45,7 +47,6 @@ export function nightScreen(summary: NightSummary, store: string): string {
   const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
   const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.`;
   const tested = [ran, ...(first === undefined ? testedLines(summary) : [])];
-  const isShort = summary.limits?.some(({ kind }) => kind === 'not-run') === true;
   return oneScreen([
     // The other findings need the room of the experiments.
     [head, ...(open.length > 1 ? told.map((part) => ({ ...part, items: part.items.slice(0, part.itemsMin) })) : told)],
@@ -55,10 +56,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
       { label: 'Tested', items: tested, itemsMin: first === undefined ? 2 : 1 },
       { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
       ...knownParts(summary),
-      {
-        label: 'To do',
-        items: verdict === 'unknown' && isShort ? ['Raise --time-limit, or split the suite with --shard.'] : [],
-      },
+      remedyPart(verdict, nightSentence(summary)),
     ],
     [{ label: 'Page', items: [join(store, 'nights', 'index.html')], isToCopy: true }, ...toCopy],
   ]);

@@ -61,7 +61,7 @@ const suiteFile = is.fields({
   $schema: is.schemaKey,
 });
 
-/** The keys of a suite file. `npm run schemas` makes schemas/suite.json and their reference from it. */
+/** The keys of a suite file. `npm run docs:generate` makes schemas/suite.json and their reference from it. */
 export const suiteSchema: is.Schema = suiteFile;
 
 /** Reads a suite file. @throws UsageError with the line */

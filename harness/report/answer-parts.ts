@@ -1,4 +1,4 @@
-/** The parts that the answers of `retest`, `shrink` and `nightly` share. Pure. */
+/** The parts that the answers of several commands share. Pure. */
 
 import { type AnswerPart, oneLine, screenSize, shellQuoted, withShortNames } from '#foundation';
 import { knownEntryLine } from '../failure/known-bug.ts';
@@ -19,7 +19,7 @@ export function verdictParts(verdict: string, sentence: string): readonly [head:
   ];
 }
 
-export function codePart({ code }: FailureWords): AnswerPart {
+export function codePart({ code }: Pick<FailureWords, 'code'>): AnswerPart {
   return { label: 'Code', items: code === null ? [] : [code.replaceAll(' < ', ', called by ')] };
 }
 

@@ -1,10 +1,13 @@
 import type { VerdictKind } from '#checker';
 import { type Answer, type AnswerPart, shellQuoted, textTable, withShortNames } from '#foundation';
-import { crashOf, crashPlace, crashText } from '../judge/crash.ts';
+import { crashOf, crashPlace } from '../judge/crash.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { ruleOf } from '../judge/rules.ts';
+import { remedyPart } from '../verdict/remedies.ts';
+import { codePart } from './answer-parts.ts';
 import type { Cause } from './cause/cause.ts';
 import { explanationParts } from './explained.ts';
+import { failureWords } from './failure-words.ts';
 import { isTooLongToPrint } from './reproduce-line.ts';
 import { sceneLines, sceneTitle } from './scene/scene-story.ts';
 import type { SummaryParts } from './summary.ts';
@@ -59,8 +62,9 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
     verdict === 'invalid'
       ? { label: 'Details', items: details, itemsMin: 1, itemsMax: Math.min(Math.max(2, checkerCount), 4) }
       : { label: 'Missing', items: details, itemsMin: 1, itemsMax: 4 },
+    remedyPart(verdict, cause.sentence, ...sentencesOf(findings, 'unknown')),
     ...provokingParts(parts),
-    { label: 'Code', items: crash?.place ? [crash.place] : [] },
+    codePart({ code: crash?.place ?? null }),
     {
       label: 'Crashes',
       items: cause.crashes.filter((one) => crash === null || !one.startsWith(crash.listedAs)),
@@ -88,14 +92,12 @@ function provokingParts({ cause: { scene, faults }, explained = null }: SummaryP
 function toldCrash({ facts }: Judgement, { sentence, failed }: Cause): ToldCrash | null {
   const exit = facts.unexpectedExits.find(({ node, atNs = -1 }) => node === failed?.node && atNs / 1e6 === failed.atMs);
   if (exit === undefined || failed === undefined) return null;
-  const { status, crash = crashOf(exit) } = exit;
+  const { crash = crashOf(exit) } = exit;
   // A sanitizer names two places, which only the list of the crashes has with all their frames.
   if (crash.sanitizer !== undefined) return null;
-  const place = crashPlace(crash);
-  const withFrames = withShortNames(crashText(crash, status));
   return {
-    sentence: withShortNames(sentence).replace(withFrames, () => (place === null ? status : (crash.signal ?? status))),
-    place,
+    sentence: failureWords(sentence).what,
+    place: crashPlace(crash),
     message: crash.message,
     listedAs: `${failed.node} at ${(failed.atMs / 1000).toFixed(2)} s`,
   };

@@ -115,7 +115,7 @@ const rate = is.scalar(
 
 const options = Object.fromEntries(optionNames.map((name) => [name, is.optional(is.text, `As \`--${name}\`.`)]));
 
-/** `npm run schemas` makes schemas/test.json from it. */
+/** `npm run docs:generate` makes schemas/test.json from it. */
 export const testFileSchema: is.Schema<TestFile> = is.fields({
   system: is.required(is.text, 'The definition, relative to this file, or the name of a bundled system.'),
   set: is.optional(is.byName(is.text, '"mode: fast"'), 'Settings of the definition, as in `--set`.'),

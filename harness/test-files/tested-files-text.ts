@@ -4,6 +4,7 @@ import { type Answer, counted, oneScreen, withShortNames } from '#foundation';
 import { codePart, listPart, runParts, verdictParts } from '../report/answer-parts.ts';
 import { failureWords } from '../report/failure-words.ts';
 import { findingParts } from '../retest/retest-text.ts';
+import { remedyPart } from '../verdict/remedies.ts';
 import type { TestedFile } from './run-test-file.ts';
 
 /** The answer of `retest` for test files. Of several files, each gets one line. */
@@ -42,7 +43,9 @@ function fileAnswer(tested: TestedFile): Answer {
       ),
       { label: 'Note', items: notes.map(withShortNames), itemsMin: 2 },
       known,
-      { label: 'To do', items: step === null || directory === null ? [] : ['If the code has changed, edit the step.'] },
+      step === null || directory === null
+        ? remedyPart(verdict, sentence)
+        : { label: 'To do', items: ['If the code has changed, edit the step.'] },
     ],
     [...runParts(directory), entries],
   ];

@@ -18,10 +18,11 @@ test('a hunt that quotes the reason of a run gets the remedy of that reason', ()
 });
 
 test('the first reason that has a remedy counts, and none is made up', () => {
-  expect(remedyPart('the moon is full', 'no run ended in time', 'no fault took effect').items).toEqual([
+  expect(remedyPart('unknown', 'the moon is full', 'no run ended in time', 'no fault took effect').items).toEqual([
     'Raise --time-limit.',
   ]);
-  expect(remedyPart('the moon is full').items).toEqual([]);
+  expect(remedyPart('unknown', 'the moon is full').items).toEqual([]);
+  expect(remedyPart('invalid', 'n1 ended by itself').items).toEqual([]);
 });
 
 test('each message of the table stands in the source, or in a test of what the source prints', () => {

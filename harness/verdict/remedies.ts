@@ -1,9 +1,10 @@
 import type { AnswerPart } from '#foundation';
 import { remedyTable } from './remedy-table.ts';
 
-/** The part of an `unknown` answer that says what to do. `reasons`: its sentences, the main one first. It is empty if none has a remedy. */
-export function remedyPart(...reasons: readonly string[]): AnswerPart {
-  return { label: 'To do', items: reasons.flatMap((reason) => remedyOf(reason) ?? []).slice(0, 1) };
+/** The part of an answer that says what to do about `unknown`. `reasons` has the main one first. It is empty if none has a remedy. */
+export function remedyPart(verdict: string, ...reasons: readonly string[]): AnswerPart {
+  const remedies = verdict === 'unknown' ? reasons.flatMap((reason) => remedyOf(reason) ?? []) : [];
+  return { label: 'To do', items: remedies.slice(0, 1) };
 }
 
 /**

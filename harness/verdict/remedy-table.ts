@@ -220,7 +220,7 @@ export const remedyTable: readonly RemedySection[] = [
         ['may be new'],
         'Raise the time limit, so that the experiments can tell. If you know this bug, list it under `known`.',
       ],
-      [['had no time to run'], 'Raise `time-limit` in the suite, or share the suite among more machines.'],
+      [['had no time to run'], 'Raise `--time-limit`, or split the suite with `--shard`.'],
     ],
   },
   {

@@ -25,7 +25,7 @@ export type PaxosRule = Readonly<{
   needs: readonly RuleNeed[];
 }>;
 
-/** The rules on which the safety of Fast Flexible Paxos rests: of acceptors, proposers, learners and reads. docs/paxos-rules.md lists them. */
+/** The rules on which the safety of Fast Flexible Paxos rests: of acceptors, proposers, learners and reads. docs/certificates.md lists them. */
 export const paxosRules: readonly PaxosRule[] = [
   {
     id: 'keep-promise',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
-import { unlabelledBars } from '../../harness/report/page/testing/unlabelled-bars.ts';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
+import { unlabelledBars } from '../../harness/report/page/testing/unlabelled-bars.ts';
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';

@@ -1,7 +1,7 @@
 import { isObject, itemsOf } from '#foundation';
 import { numbersOf } from '../own-check.ts';
 
-/** The value of every operation of the workload `leases` but `read`. docs/leases.md describes the operations. */
+/** The value of every operation of the workload `leases` but `read`. docs/reference/workloads.md#leases describes the operations. */
 export type LeaseRequest = Readonly<{
   /** The number of the lease. No other lease of the run has it. */
   lease: number;

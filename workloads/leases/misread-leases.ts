@@ -7,7 +7,7 @@ import { heldIn, leaseIn } from './lease-call.ts';
 export function malformedLeaseAnswer(operations: readonly Operation[]): string | null {
   for (const op of operations) {
     const expected = op.type === 'ok' ? expectedOf(op) : null;
-    if (expected !== null) return wrongAnswerText(op, expected, 'docs/leases.md');
+    if (expected !== null) return wrongAnswerText(op, expected, 'docs/reference/workloads.md#leases');
   }
   return null;
 }
@@ -31,7 +31,7 @@ export function unprovenLeaseClient(operations: readonly Operation[]): string | 
   for (const f of ['attach', 'renew']) {
     const tries = answered.filter((op) => op.f === f);
     if (tries.length > 0 && tries.every(({ output }) => leaseIn(output).isGone))
-      return `every "${f}" found its lease gone. Check its request, and how it names the lease (see docs/leases.md).`;
+      return `every "${f}" found its lease gone. Check its request, and how it names the lease (see docs/reference/workloads.md#leases).`;
   }
   const ttls = new Map(
     operations.flatMap(({ f, input }) => (f === 'attach' ? [[leaseIn(input).id, leaseIn(input).ttl]] : [])),
@@ -40,5 +40,5 @@ export function unprovenLeaseClient(operations: readonly Operation[]): string | 
   // Equal numbers would also fit in the wrong order.
   const isWritten = ([id, ttl]: readonly [number, number]): boolean => ttls.get(id) === ttl && id !== ttl;
   if (reads.length === 0 || reads.some(({ output }) => heldIn(output).some(isWritten))) return null;
-  return 'no "read" returned a value that an "attach" had written. Check that both use the same keys, and the value [ID,TTL] (see docs/leases.md).';
+  return 'no "read" returned a value that an "attach" had written. Check that both use the same keys, and the value [ID,TTL] (see docs/reference/workloads.md#leases).';
 }

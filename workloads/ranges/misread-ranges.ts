@@ -7,7 +7,7 @@ import type { RangeCall, RangeEntry } from './range-call.ts';
 export function malformedRangeAnswer(calls: readonly RangeCall[]): string | null {
   for (const { op } of calls) {
     const expected = op.type === 'ok' ? expectedOf(op) : null;
-    if (expected !== null) return wrongAnswerText(op, expected, 'docs/ranges.md');
+    if (expected !== null) return wrongAnswerText(op, expected, 'docs/reference/workloads.md#ranges');
   }
   return null;
 }
@@ -46,5 +46,5 @@ export function unprovenRangeClient(calls: readonly RangeCall[]): string | null 
   const isWritten = ([key, id, revision]: RangeEntry): boolean =>
     hasWritten(id, key) && !hasWritten(key, id) && (writers.get(id)?.revision ?? revision) === revision;
   if (calls.some(({ found }) => found.some(isWritten))) return null;
-  return 'no read returned a key with the value and the revision of its write. Check that reads and writes use the same keys, and that an entry is [KEY,VALUE,REVISION] (see docs/ranges.md).';
+  return 'no read returned a key with the value and the revision of its write. Check that reads and writes use the same keys, and that an entry is [KEY,VALUE,REVISION] (see docs/reference/workloads.md#ranges).';
 }

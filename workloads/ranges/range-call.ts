@@ -8,7 +8,7 @@ export type KeyRange = readonly [from: number, to: number];
 /** A key, the `id` of the request that wrote it, and the revision of that write. */
 export type RangeEntry = readonly [key: number, id: number, revision: number];
 
-/** The value of an operation of the workload `ranges`, which is one atomic step. docs/ranges.md describes the operations. */
+/** The value of an operation of the workload `ranges`, which is one atomic step. docs/reference/workloads.md#ranges describes the operations. */
 export type RangeRequest = Readonly<{
   /** The value that the step writes to each key in `put`. */
   id?: number;

@@ -7,7 +7,7 @@ import { type Part, partOf } from './json-schema.ts';
 /** The text of ../key-types.ts, before it is formatted. Users get these types with their doc comments, and without zod. */
 export function keyTypesText(): string {
   const yaml = partOf(is.fields(yamlKeys));
-  return `// Generated from data-keys.ts and yaml-keys.ts by "npm run schemas". Do not edit.
+  return `// Generated from data-keys.ts and yaml-keys.ts by "npm run docs:generate". Do not edit.
 
 /** The keys of a definition whose values are plain data. */
 export type DefinitionData = ${typeOf(partOf(is.fields(dataKeys)), true)};

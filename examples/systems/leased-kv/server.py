@@ -1,4 +1,4 @@
-"""A key-value store with leases on the wall clock, for docs/faults.md.
+"""A key-value store with leases on the wall clock, for docs/choosing-faults.md.
 
 n1 has the data. The others answer reads from a copy while they hold a lease on it, and n1 delays a write until all
 leases on its key have ended. That is correct only if all clocks measure a lease alike.

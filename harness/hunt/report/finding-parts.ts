@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { type AnswerPart, oneLine, withShortNames } from '#foundation';
 import { knownEntryLine } from '../../failure/known-bug.ts';
 import type { Standing } from '../../failure/sent-finding.ts';
+import { codePart } from '../../report/answer-parts.ts';
 import { type ShownDifference, watchedMs } from '../../report/builds-compared.ts';
 import { explanationLine, explanationParts } from '../../report/explained.ts';
 import { briefFailure, failureWords } from '../../report/failure-words.ts';
@@ -37,10 +38,9 @@ export function stepsParts(failure: ReportedFailure, isCrowded: boolean): readon
   const { sentence, explanations } = failure;
   const explained = explanations.find(({ enough }) => enough !== null) ?? explanations[0];
   const parts = explained === undefined ? [unexplainedPart(failure)] : explanationParts(explained);
-  const { code } = failureWords(sentence);
   return [
     ...parts.map((part) => (isCrowded ? { ...part, items: part.items.slice(0, part.itemsMin) } : part)),
-    { label: 'Code', items: code === null ? [] : [code.replaceAll(' < ', ', called by ')] },
+    codePart(failureWords(sentence)),
   ];
 }
 

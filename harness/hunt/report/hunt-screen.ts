@@ -1,5 +1,6 @@
 import { type Answer, type AnswerPart, counted, oneLine, oneScreen, withShortNames } from '#foundation';
 import { failureWords } from '../../report/failure-words.ts';
+import { remedyPart } from '../../verdict/remedies.ts';
 import { commandParts, failureParts, othersPart, standingOf, stepsParts } from './finding-parts.ts';
 import { type HuntedSystem, type ReportedFailure, storeCommand } from './hunt-report.ts';
 import { runsLine } from './hunt-text.ts';
@@ -26,7 +27,7 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
   const head = { items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] };
   const wentOn = runs.invalid > 1 || isInterrupted;
   return [
-    [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided')],
+    [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided'), remedyPart(verdict, sentence)],
     stepsParts(lead, others.length > 0),
     [
       othersPart(lead, others),
@@ -49,6 +50,7 @@ function testedAnswer(hunted: ShownHunt): Answer {
     [
       { items: [`${verdict.toUpperCase()}: ${reason}`] },
       differencePart(hunted),
+      remedyPart(verdict, sentence),
       testedPart(hunted),
       notTestedPart(hunted, reason),
       unknownPart(hunted, reason),

@@ -91,7 +91,7 @@ function testedLines(hunt: WatchedHunt): readonly string[] {
   ];
 }
 
-function limitLines(hunt: WatchedHunt & Readonly<{ notTested?: readonly string[] }>): readonly string[] {
+function limitLines(hunt: WatchedHunt): readonly string[] {
   const { untried, unproved, tried, repeats, notTested = unproved.map(({ why }) => why) } = hunt;
   return [
     ...(untried.faults.length === 0 ? [] : [`Faults never tried: ${untried.faults.join(', ')}.`]),
