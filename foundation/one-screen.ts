@@ -60,7 +60,11 @@ export function oneLine(text: string, columns: number = screenSize.columns): str
 }
 
 /** A line of a table or a list in as many lines as it needs, up to `linesMax`. They continue below the start of `text`. */
-export function hangingLines(start: string, text: string, linesMax = Number.POSITIVE_INFINITY): readonly string[] {
+export function hangingLines(
+  start: string,
+  text: string,
+  linesMax: number = Number.POSITIVE_INFINITY,
+): readonly string[] {
   const columns = Math.max(screenSize.columns, start.length + hangingColumnsMin);
   return wrapped(start, text, { linesMax, columns, hanging: ' '.repeat(start.length) });
 }

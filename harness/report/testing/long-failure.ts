@@ -3,7 +3,7 @@ import type { Explained } from '../explained.ts';
 
 const journal = 'example::storage::replicated_state_machine::persistence::WriteAheadJournalWithRecovery';
 
-export const longFunction = `${journal}::append_and_synchronize`;
+export const longFunction: string = `${journal}::append_and_synchronize`;
 
 export const longCrash: string =
   `n1 ended by itself (SIGABRT in ${journal}::handle_incomplete_record_at_the_end (store.cc:57) < ${journal}::replay_committed_records_into)` +
