@@ -28,9 +28,6 @@ const errorLinesMax = 20;
 const isGitHub = Boolean(env.GITHUB_OUTPUT || env.GITHUB_ACTIONS);
 /** GitHub reads the two streams in any order, so only standard output is sure to come while its commands are stopped. */
 const errorStream = isGitHub ? process.stdout : process.stderr;
-/** An answer wraps a long sentence, and continues it with this indent. */
-const continuedLine = /^ {14}(?=\S)/;
-
 /** The first word of the lines that are the reason for a status. A command with several results prints a line for each. */
 const reasonWords = new Map([
   [1, 'INVALID'],
@@ -123,15 +120,9 @@ function run(file, args) {
     if (output.stdout.length <= charactersMax) output.stdout += text;
   });
   // The reason may come after the part of the output that is kept.
-  let openStatus;
   createInterface({ input: child.stdout }).on('line', (line) => {
-    if (openStatus !== undefined && continuedLine.test(line)) {
-      output.firstLines.set(openStatus, `${output.firstLines.get(openStatus)} ${line.trim()}`);
-      return;
-    }
-    [openStatus] =
-      [...reasonWords].find(([status, word]) => line.startsWith(word) && !output.firstLines.has(status)) ?? [];
-    if (openStatus !== undefined) output.firstLines.set(openStatus, line);
+    for (const [status, word] of reasonWords)
+      if (line.startsWith(word) && !output.firstLines.has(status)) output.firstLines.set(status, line);
   });
   child.stderr.setEncoding('utf8').on('data', (text) => {
     errorStream.write(text);
@@ -222,10 +213,12 @@ function annotation(ended) {
 }
 
 function reasonOf({ status, stdout, stderr, firstLines }) {
-  const [first = '', second = ''] = stdout
+  // An answer wraps a long sentence, and gives each further line of it this indent.
+  const lines = stdout
     .trim()
-    .replaceAll(new RegExp(`\n${continuedLine.source}`, 'gm'), ' ')
+    .replaceAll(/\n {14}(?=\S)/g, ' ')
     .split('\n');
+  const [first = '', second = ''] = lines;
   if (first.startsWith('RED:')) return first; // a night, whatever its status
   if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
     return `${first}: ${second.replace(/^[\s-]+/, '')}`;

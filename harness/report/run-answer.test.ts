@@ -44,7 +44,7 @@ test('a pass says what was tested, and keeps all its limits however much was che
 test('a crash is told once: its message first, and then its place in the code', () => {
   const text = screen({ isExitViolation: true, unexpectedExits: [crashOf('n1', 'replay')], simulation });
   expect(text).toMatch(/^INVALID: n1 crashed with SIGABRT: std::runtime_error: record has only 32 bytes\n/);
-  expect(text).toMatch(/^Code: +Journal::replay \(kv.cc:2\) < main \(kv.cc:3\)$/m);
+  expect(text).toMatch(/^Code: +Journal::replay \(kv.cc:2\), called by main \(kv.cc:3\)$/m);
   expect(text.match(/32 bytes/g)).toHaveLength(1);
   expect(text).toMatch(/^Find the steps: npx ballotproof shrink \/runs\/7\nAfter a fix: npx ballotproof retest /m);
 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { paxosRules } from '#cluster-node';
+import { unwrapped } from '#foundation';
 import type { Exploration } from './explore.ts';
 import { type ExploreScope, messagesThatChoose } from './explore-scope.ts';
 import { explorationText } from './explore-text.ts';
@@ -36,7 +37,7 @@ it('the report lists excluded messages and how collisions are recovered', () => 
   );
   expect(textOf(scope)).toContain('a leader recovers its fast round on request');
   expect(textOf({ ...scope, delivered: new Set(['phase1a']) })).toContain('phase1b, phase2a, phase2b');
-  expect(textOf({ ...scope, rounds: [{ node: 0, kind: 'classic' }] })).toContain(
+  expect(unwrapped(textOf({ ...scope, rounds: [{ node: 0, kind: 'classic' }] }))).toContain(
     'recovery of collisions within the fast round',
   );
 });
