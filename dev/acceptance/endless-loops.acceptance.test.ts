@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { watchedCommand } from '../../cli/testing/watched-command.ts';
 import { simulate } from '../../harness/environments/simulated/testing/simulate.ts';
@@ -15,7 +16,10 @@ test('nodes for Maelstrom that flood each other for ever end unknown, with their
   const node = join(import.meta.dirname, '../../definitions/maelstrom/testing/node.py');
   const words = 'maelstrom test -w broadcast --node-count 3 --rate 100 --latency 20 --seed 1 flooding'.split(' ');
   const { status, stdout } = await startBallotproof(...words, '--bin', node, '--store', store).ended;
-  expect([status, stdout]).toEqual([2, expect.stringMatching(/^UNKNOWN: n\d sends messages in a loop.*"gossip"/)]);
+  expect([status, unwrapped(stdout)]).toEqual([
+    2,
+    expect.stringMatching(/^UNKNOWN: n\d sends messages in a loop.*"gossip"/),
+  ]);
 });
 
 test('threads that wake each other for ever are refused', async () => {
@@ -32,7 +36,7 @@ test('a command whose main thread is stuck is killed after its time limit, with 
 
 test('a supervisor that does not react ends after its command was killed', async () => {
   const command = watchedCommand(`run register --environment sim ${calm} --time-limit 36000`);
-  await expect.poll(command.stderr, patience).toContain('\nworkload\n');
+  await expect.poll(command.stderr, patience).toContain('\nrunning the workload ');
   const isSupervisor = (pid: string): boolean =>
     /^[^\0]*node\0.*simulator\/main\.js/.test(readFileSync(`/proc/${pid}/cmdline`, 'latin1'));
   const supervisors = command.left().filter(isSupervisor);

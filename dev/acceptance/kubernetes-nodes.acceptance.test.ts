@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { useCluster } from './kubernetes-cluster.ts';
 import { namespaceVariable, testPodDrivers } from './testing/pod-drivers.ts';
 
@@ -25,7 +26,7 @@ function testFromOutside(): void {
     const namespace = await cluster.namespace();
     const { all } = await cluster.ballotproof(run(namespace, `--system etcd ${faults}`));
     expect(all).toMatch(/^VALID/m);
-    expect(all).toMatch(/Hosts: (?=.* on h1)(?=.* on h2)/);
+    expect(unwrapped(all)).toMatch(/Hosts: (?=.* on h1)(?=.* on h2)/);
     for (const kind of ['partition', 'kill', 'pause'])
       expect(all).toMatch(new RegExp(`Faults that took effect: (\\d+) of \\1 .*\\d ${kind}`));
     const stale = await cluster.ballotproof(run(namespace, `--system etcd --set reads=serializable ${faults}`));
@@ -65,7 +66,7 @@ function testFromOutside(): void {
       const holder = await kubectl(`exec ${pod} --container holder -- busybox pidof node`);
       await kubectl(line.replace('POD', pod).replace('HOLDER', holder));
       const { exitCode, all } = await command;
-      expect(all).toMatch(new RegExp(`^UNKNOWN: .*the pod of n2 on host h\\d was lost: .*${sentence}`, 'm'));
+      expect(unwrapped(all)).toMatch(new RegExp(`^UNKNOWN: .*the pod of n2 on host h\\d was lost: .*${sentence}`, 'm'));
       expect([exitCode, await kubectl('get pods --output name')]).toEqual([2, '']);
     },
     300_000,

@@ -53,7 +53,7 @@ test.for(['my-kv-process.yaml', 'image.yaml'])(
     const cwd = newProject();
     const { namespace, on } = await onWorkers();
     const { all, exitCode } = await cluster.ballotproof(`hunt --system ${system} ${failing} ${on} --seed 1`, { cwd });
-    expect([exitCode, all]).toEqual([1, expect.stringContaining('Workers: 2 wanted')]);
+    expect([exitCode, all]).toEqual([1, expect.stringMatching(/Workers: +2 wanted/)]);
     expect(await cluster.kubectl(`get jobs,pods -n ${namespace} -o name`)).toBe('');
     await expectSameRun('store/latest', cwd);
   },

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { unwrapped } from '#foundation';
 import { kept, run, storeWithAgent, useStores } from '../../cli/testing/container-runs.ts';
 
 useStores();
@@ -10,7 +11,7 @@ describe('a named process', { tags: ['docker'] }, () => {
     const agent = 'echo agent has $AGENT_KEY; mkdir /began || { sleep 2; exit 4; }; exec sleep 1000';
     const system = storeWithAgent(`${agent}\nsecrets: [AGENT_KEY]`);
     const { stdout, stderr } = await run(system, '--nemesis kill@agent:n1 --time-limit 12');
-    expect(stdout, stderr).toContain('ended by itself: agent, with status 4');
+    expect(unwrapped(stdout), stderr).toContain('ended by itself: agent, with status 4');
     expect(kept('nodes/n1/node.log').match(/agent has \[AGENT_KEY\]/g)).toHaveLength(2);
   });
 
@@ -21,7 +22,7 @@ describe('a named process', { tags: ['docker'] }, () => {
     );
     const { stdout, stderr } = await run(system, '--nemesis error:write-eio=agent.log@n1 --time-limit 8');
     expect(kept('nodes/n1/node.log'), `${stdout}${stderr}`).toContain('agent ended during a fault, with status 5');
-    expect(stdout.match(/(?<=^ {2}- )n\d raised an alarm.*/gm)).toEqual([
+    expect(kept('summary.txt').match(/(?<=^ {2}- )n\d raised an alarm.*/gm)).toEqual([
       expect.stringMatching(/^n1.*agent, with status 6$/),
     ]);
   });

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { unwrapped } from '#foundation';
 import { test } from './testing/acceptance-test.ts';
 import { type ProgramResult, projectDirectory, type Shell } from './testing/shell.ts';
 
@@ -21,12 +22,12 @@ test('a hunt without options finds the race of the example, and names both funct
     1,
     expect.stringMatching(/^Trigger: +a thread of n1 waits in flush \(server\.c:/m),
   ]);
-  expect(stdout).toMatch(/Meanwhile .*\bget \(server\.c:/);
+  expect(unwrapped(stdout)).toMatch(/Meanwhile .*\bget \(server\.c:/);
 });
 
 test('the correct form is valid in a hunt that holds threads', async ({ shell }) => {
   const { status, stdout, stderr } = await simulateExample(shell, 'hunt --seeds 8 --set unlock=late');
-  expect([status, stderr], stdout).toEqual([0, expect.stringContaining('--races all')]);
+  expect([status, stdout], stderr).toEqual([0, expect.stringContaining('Races, with thread delays in')]);
   expect(stderr).not.toContain('no more runs look for races');
 });
 

@@ -18,7 +18,10 @@ test('a safe change of the Flexible Paxos example has no objection', { tags: ['s
 }) => {
   const system = join(projectDirectory, 'examples/systems/flexible-paxos.yaml');
   const { status, stdout } = await certify(shell, '5/4/2 --today 5/4/3 --seed 1', '--system', system);
-  expect([status, stdout]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND: .*\n.*\nThe votes show [1-9]/)]);
+  expect([status, stdout]).toEqual([
+    0,
+    expect.stringMatching(/^NO OBJECTION FOUND: [^]*^Votes: +The votes show [1-9]/m),
+  ]);
 });
 
 test('safe quorums of the built-in node are tested, along with deliberately broken nodes', async ({ shell }) => {

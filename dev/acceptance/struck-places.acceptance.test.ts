@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { compactingStore } from '../../cli/testing/compacting-store.ts';
 
 test('a finding at a place shrinks, and passes retest with its fix', async () => {
@@ -6,7 +7,10 @@ test('a finding at a place shrinks, and passes retest with its fix', async () =>
   expect((await store.run('--nemesis crash --when function=save_values')).status).toBe(1);
   const failing = store.latest();
   const shrunk = await store.call('shrink', failing);
-  expect([shrunk.status, shrunk.stdout]).toEqual([1, expect.stringContaining('at the entry of save_values')]);
+  expect([shrunk.status, unwrapped(shrunk.stdout)]).toEqual([
+    1,
+    expect.stringContaining('at the entry of save_values'),
+  ]);
   const fixed = await store.call('retest', failing, '--set', 'build=fixed', '--seeds', '8');
   expect(fixed.stdout).toMatch(/^VALID: the failure is gone/);
 });
