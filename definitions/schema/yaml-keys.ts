@@ -122,7 +122,7 @@ const proposerKeys = {
 const topKeys: is.Shape = {
   port: optional(
     port,
-    'The client port of a container; required with an image.',
+    'The client port of a container. An image needs it, unless the definition has `roles`.',
     'Clients reach a Compose service at its first port by default.',
   ),
   command: optional(
