@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { restartSentence } from '../judge/node-exits.ts';
 import { remedyOf, remedyPart } from './remedies.ts';
 import { remedyTable } from './remedy-table.ts';
 
@@ -15,6 +16,12 @@ test('a hunt that quotes the reason of a run gets the remedy of that reason', ()
   const hidden = 'a run ended unknown, and may hide a bug';
   expect(remedyOf(`${hidden}: none of 9 operations succeeded`)).toMatch(/^Check the requests/);
   expect(remedyOf(`${hidden}: the moon is full`)).toMatch(/^Your system or your check has complained/);
+});
+
+test('a role that keeps restarting gets its own remedy, and not that of a single exit', () => {
+  const status = 'exited with status 1';
+  const sentence = restartSentence({ node: 'api1', count: 9, status, logTail: '', isLooping: true });
+  expect(remedyOf(sentence)).toMatch(/"restart: always" only excuses/);
 });
 
 test('the first reason that has a remedy counts, and none is made up', () => {

@@ -106,7 +106,7 @@ export const remedyTable: readonly RemedySection[] = [
         'Read the log of the node in `nodes/`. If it is only slow to start, raise `startSeconds`.',
       ],
       [
-        ['keeps failing without a fault', 'does not stay up'],
+        ['keeps failing without a fault', 'did not stay up at the end'],
         'Read the log of the node. `restart: always` only excuses exits that a fault causes. If the status is no error, list it in `allowedExits`.',
       ],
       [
