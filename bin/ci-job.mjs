@@ -219,9 +219,10 @@ function reasonOf({ status, stdout, stderr, firstLines }) {
     .replaceAll(/\n {14}(?=\S)/g, ' ')
     .split('\n');
   const [first = '', second = ''] = lines;
+  if (second.startsWith('New: ')) return `${first} ${second.replace(/^New: +/, '')}`;
   if (first.startsWith('RED:')) return first; // a night, whatever its status
   if (/^(?:INVALID|UNKNOWN)(?: as [^:]*)?$/.test(first) && status <= 2)
-    return `${first}: ${second.replace(/^[\s-]+/, '')}`;
+    return `${first}: ${second.replace(/^(?:Violation:|Missing:)?[\s-]+/, '')}`;
   const reason = lines.find((line) => line.startsWith(reasonWords.get(status))) ?? firstLines?.get(status);
   return reason ?? ((status <= 2 && first) || lastLines(stderr, 1));
 }

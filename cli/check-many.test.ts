@@ -3,9 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
-import { expectShortLines } from './testing/screen-limits.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'ballotproof-many-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -38,8 +36,7 @@ test.each([
   const names = words.split(' ');
   const { status, stdout, stderr } = await callBallotproof('check', ...names.map(pathOf));
   expect([status, stderr]).toEqual([worst, '']);
-  expectShortLines(stdout);
-  expect(unwrapped(stdout).trimEnd().split('\n')).toEqual([
+  expect(stdout.trimEnd().split('\n')).toEqual([
     ...names.map((name) => expect.stringMatching(`^${name.toUpperCase()} +${pathOf(name)}:`)),
     expect.stringMatching(`^${names.length} histories: `),
   ]);

@@ -1,5 +1,5 @@
 import { type FileCheck, isModelFile, knownModel, ModelFileError } from '#checker';
-import { errorLine, UsageError, wholeAnswer } from '#foundation';
+import { errorLine, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { fileCheckOptions, type HistoryCommandOptions, historyCheck } from './check-history-file.ts';
 import { isStandardInput } from './check-standard-input.ts';
@@ -28,10 +28,8 @@ export async function checkMany(
   for (const path of paths) {
     const { outcome, sentence, json } = await checkOne(path, options, signal).catch(ofError);
     const named = sentence.startsWith(`${path}:`) ? sentence : `${path}: ${sentence}`;
-    const line = `${outcome.toUpperCase().padEnd(7)} ${named}`;
-    printResult({ json: isJson }, { path, ...json, exitStatus: statuses[outcome] }, () =>
-      wholeAnswer([[{ items: [line] }]]),
-    );
+    const line = `${outcome.toUpperCase().padEnd(7)} ${named.replaceAll(/\s*\n\s*/g, ' ')}\n`;
+    printResult({ json: isJson }, { path, ...json, exitStatus: statuses[outcome] }, () => line);
     found.push(outcome);
   }
   const occurred = outcomes.filter((outcome) => found.includes(outcome));

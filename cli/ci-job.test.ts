@@ -104,7 +104,8 @@ test.each([
   [2, 'VALID   a\nUNKNOWN b', 'UNKNOWN b'],
   [254, 'VALID   a\nREFUSED b: 5%', 'REFUSED b: 5%25'],
   [1, `INVALID: a long\n${' '.repeat(14)}sentence\nSteps:      1.`, 'INVALID: a long sentence'],
-  [1, 'INVALID as register\n  Stale read', 'INVALID as register: Stale read'],
+  [1, 'INVALID: 1 new finding.\nNew:        n1 crashed', 'INVALID: 1 new finding. n1 crashed'],
+  [1, 'INVALID as register\nViolation:  Stale read', 'INVALID as register: Stale read'],
 ])('the annotation quotes the line that caused the status %i', async (status, report, line) => {
   const { log } = await runnerWith(`console.log(${JSON.stringify(report)}); process.exitCode = ${status};`).job(
     'check',

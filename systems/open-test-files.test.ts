@@ -131,7 +131,7 @@ test.each([
   ['{ fault: kill, when: any }', 'one event'],
   ['{ fault: kill, untilStep: 1 }', 'a later step'],
   ['{ fault: kill, fro: 1s }', 'unknown key'],
-  ['{ fault: crash, at: save }', 'not a place'],
+  ['{ fault: crash, at: save }', 'not an injection point'],
   ['{ fault: eio, at: function=save }', 'cannot happen'],
 ])('the step %s is refused with its line', async (step, why) => {
   await expect(opened(`system: kv.yaml\nsteps:\n  - pause\n  - ${step}`)).rejects.toThrow(

@@ -42,8 +42,7 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
   if (first === undefined) return null;
   if (first.kind === 'transactions') {
     const { transactions, transactionCount } = first;
-    const those = transactions.length === 1 ? 'it' : 'them';
-    const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly; the page shows ${those}.`;
+    const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly.`;
     return {
       words: { sentences: [size], operations: [] },
       html: anomalyPage(first, anomaly),

@@ -30,7 +30,7 @@ const intervalMinMs = 1000;
 export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plans {
   const { operations, schedule, ratePerSecond: rate } = plan;
   yield* withoutMuted(plan);
-  if (plan.races !== undefined) yield { change: 'without holds of threads', one: withoutRaces(plan) };
+  if (plan.races !== undefined) yield { change: 'without thread delays', one: withoutRaces(plan) };
   if (operations !== undefined) return yield* smallerLists({ ...plan, operations }, clues);
   const isDense = plan.when !== undefined;
   if (isDense) yield* smallerDense(plan, clues.blamedWindows);

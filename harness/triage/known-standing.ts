@@ -47,7 +47,7 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
   // A run without some steps has another timing, so its passing does not clear the other faults.
   return {
     is: 'undecided',
-    evidence: `it came after faults of the sorts ${own}, and no experiment has shown that its trigger is the known one, ${known}`,
+    evidence: `it came after faults of the kinds ${own}, and no experiment has shown that its trigger is the known one, ${known}`,
   };
 }
 

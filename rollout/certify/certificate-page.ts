@@ -129,7 +129,7 @@ ${table([['Path', 'Result', ''], ...paths.map(({ path, outcome, sentence }) => [
 
 function huntSection({ denseHunt }: Certificate): Content {
   if (denseHunt === null) return null;
-  return markup`<h2>Dense hunt</h2>
+  return markup`<h2>Hunt with overlapping faults</h2>
 <p>Overlapping faults at events of the nodes, with the new quorums.</p>
 ${htmlList(denseHunt.lines)}`;
 }
@@ -172,7 +172,7 @@ function measuredSection({ measured, delaysFrom, environment }: Certificate): Co
   return markup`<h2>Answer times</h2>
 <p>Median answer time of one client at a time on ${environment !== null && traitsOf(environment).isVirtual ? 'simulated nodes, in virtual time' : 'this machine'}, alternating between the settings, with all nodes up.
 ${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages had your network delays, as described in ${delaysFrom}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
-${table([['Setting', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
+${table([['Quorums', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
 }
 
 function throughputSection({ measured }: Certificate): Content {
@@ -185,7 +185,7 @@ function throughputSection({ measured }: Certificate): Content {
   ]);
   return markup`<h2>Throughput</h2>
 <p>The same clusters with many concurrent clients, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
-${table([['Setting', 'Path', 'Writes per second', 'All runs'], ...rows], '')}`;
+${table([['Quorums', 'Path', 'Writes per second', 'All runs'], ...rows], '')}`;
 }
 
 function tightEvents({ trials }: Certificate): Content {
