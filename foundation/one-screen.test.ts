@@ -75,3 +75,12 @@ test('every answer fits, and keeps the start of each part that has to stay', () 
   });
   fc.assert(fits, { numRuns: 25 });
 });
+
+test('commands that find no room are counted', () => {
+  const lines = linesOf(oneScreen([[{ label: 'Debug', items: numbered(30, 'gdb'), isToCopy: true }]]));
+  expect(lines.slice(-2)).toEqual(['Debug: gdb 23', '            (and 7 more)']);
+});
+
+test('a long row of spaces takes no long time', () => {
+  expect(oneLine(`a${' '.repeat(300_000)}b`, 5)).toMatch(/^a *…$/);
+});

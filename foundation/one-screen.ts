@@ -100,11 +100,17 @@ function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly
   const { label, items, isToCopy = false } = part;
   const shown = items.slice(0, counts.get(part) ?? items.length);
   const head = label === undefined ? '' : `${label}: `;
-  if (isToCopy) return shown.map((item) => visibleText(`${head}${item}`));
+  const more = `(and ${items.length - shown.length} more)`;
+  const isCut = shown.length > 0 && shown.length < items.length;
+  if (isToCopy) {
+    // Nothing may follow a command, so the count takes a line. That is no gain if it stands for one item.
+    const isCounted = isCut && shown.length < items.length - 1;
+    const lines = (isCut && !isCounted ? items : shown).map((item) => visibleText(`${head}${item}`));
+    return isCounted ? [...lines, `${' '.repeat(labelWidth)}${more}`] : lines;
+  }
   return shown.flatMap((item, at) => {
     const start = label === undefined ? '' : (at === 0 ? head : '').padEnd(labelWidth);
-    const end =
-      at === shown.length - 1 && shown.length < items.length ? ` (and ${items.length - shown.length} more)` : '';
+    const end = isCut && at === shown.length - 1 ? ` ${more}` : '';
     return wrapped(start, item, { linesMax: itemLinesMax, columns: screenSize.columns, end });
   });
 }
@@ -116,7 +122,8 @@ function wrapped(start: string, text: string, room: Room): readonly string[] {
   const { linesMax, columns, end = '', hanging = continued } = room;
   const lines: string[] = [];
   let indent = start;
-  let rest = visibleText(text.trimEnd().replaceAll(/\s*\n\s*|\t/g, ' '));
+  const flat = text.trimEnd().replaceAll(/\s+/g, (gap) => (gap.includes('\n') ? ' ' : gap.replaceAll('\t', ' ')));
+  let rest = visibleText(flat);
   while (indent.length + rest.length + end.length > columns) {
     const width = Math.max(1, columns - indent.length - end.length);
     if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, width - 1)}…${end}`];
