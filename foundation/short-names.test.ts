@@ -99,3 +99,12 @@ test.each(['a::b<', 'a::b(', '<', 'a.', 'a::', 'x) [with T = ', 'a.b/', 'a', ' '
     expect(withShortNames(`a::b ${piece.repeat(100_000 / piece.length)}`)).toMatch(/^a::b/);
   },
 );
+
+test.each([
+  'got Shop::Orders::Item::Paid, expected Shop::Carts::Item::Paid',
+  'app::cache::users::alice has "1", but app::db::users::alice has "2"',
+])('two names never become the same: %s', (sentence) => expect(withShortNames(sentence)).toBe(sentence));
+
+test('one name with two lists of template arguments stays short', () => {
+  expect(withShortNames('app::Log<int>::put < app::Log<long>::put')).toBe('Log::put < Log::put');
+});

@@ -1,4 +1,4 @@
-import { withShortScopes } from './short-scopes.ts';
+import { sharedShortNames, withShortScopes } from './short-scopes.ts';
 
 /** URLs, quoted words, keys and quoted source code are data, even if they look like the name of a function. */
 const data = /(\b[a-z][a-z\d+]{1,15}:\/\/\S+|"[^"\s]*"|\bkeys? \S+|`[^`'\n]{1,200}[`'])/;
@@ -19,9 +19,11 @@ const goArguments = /(?<=\w\.\w+)\((?:\.\.\.|[{\s]*0x[\da-fx?,{}. _]*)\)/g;
  * Files, pages and JSON keep the whole names, and so do commands.
  */
 export function withShortNames(sentence: string): string {
-  const short = withoutRuntimeWords(withoutTraceback(sentence))
+  const plain = withoutRuntimeWords(withoutTraceback(sentence));
+  const shared = sharedShortNames(plain);
+  const short = plain
     .split(data)
-    .map((part, at) => (at % 2 === 1 ? part : withoutPackages(withShortScopes(part))))
+    .map((part, at) => (at % 2 === 1 ? part : withoutPackages(withShortScopes(part, shared))))
     .join('');
   return withoutRepeatedFunction(short);
 }

@@ -22,20 +22,44 @@ const templateArguments = new RegExp(String.raw`(?<=\w)${angles}`, 'g');
 const mayBeKey = /^[a-z\d_]+::[a-z\d_]+::[a-z\d_]+$/;
 const onlyInTypes = /[\w)][&*]|\b(?:const|std|int|long|char|bool|unsigned|double|\w+_t)\b/;
 
-/** The text with each name of C++ or Rust cut down to its last two parts, without types. `withShortNames` is its only user. */
-export function withShortScopes(text: string): string {
+/** The short forms that several names of a text would share. They would turn two values, or two functions, into one. */
+export function sharedShortNames(text: string): ReadonlySet<string> {
+  const names = text.includes('::') ? Array.from(text.matchAll(qualifiedName), ([, , name = '']) => partsOf(name)) : [];
+  const isShared = ([, all]: readonly [string, readonly (readonly string[])[]]): boolean => {
+    // A message may repeat a function without its namespace.
+    const whole = all.map((parts) => `::${parts.join('::')}`);
+    const longest = whole.reduce((one, other) => (other.length > one.length ? other : one));
+    return whole.some((name) => !longest.endsWith(name));
+  };
+  return new Set([...Map.groupBy(names, lastParts)].filter(isShared).map(([short]) => short));
+}
+
+/**
+ * The text with each name of C++ or Rust cut down to its last two parts, without types. A name keeps all its parts if those two are
+ * `shared`. `withShortNames` is its only user.
+ */
+export function withShortScopes(text: string, shared: ReadonlySet<string>): string {
   if (!text.includes('::')) return text;
+  const shortName = (name: string): string => {
+    const parts = partsOf(name);
+    return shared.has(lastParts(parts)) ? parts.join('::') : lastParts(parts);
+  };
   return text.replaceAll(qualifiedName, (_, before: string | undefined, name: string, after: string | undefined) =>
     after !== undefined && isParameterList(after)
       ? shortName(name)
-      : `${withShortScopes(before ?? '')}${mayBeKey.test(name) ? name : shortName(name)}${after ?? ''}`,
+      : `${withShortScopes(before ?? '', shared)}${mayBeKey.test(name) ? name : shortName(name)}${after ?? ''}`,
   );
 }
 
-function shortName(name: string): string {
+/** They end with the first closure. */
+function partsOf(name: string): readonly string[] {
   const parts = Array.from(name.matchAll(scopes), ([part]) => plainScope(part)).filter((part) => part !== '');
   const closure = parts.findIndex((part) => part.startsWith('{'));
-  return (closure < 0 ? parts.slice(-2) : parts.slice(Math.max(0, closure - 2), closure + 1)).join('::');
+  return closure < 0 ? parts : parts.slice(0, closure + 1);
+}
+
+function lastParts(parts: readonly string[]): string {
+  return parts.slice(parts.at(-1)?.startsWith('{') === true ? -3 : -2).join('::');
 }
 
 /** Empty: the part tells a reader nothing. */
