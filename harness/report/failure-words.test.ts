@@ -24,3 +24,9 @@ test('a line that is too short for both keeps the message, and not the function'
   expect(briefFailure(crash)).toMatch(/short record, in Log::replay \(log\.cc:57\)$/);
   expect(briefFailure(crash, 70)).toMatch(/short record$/);
 });
+
+test('a race keeps both of its sides in the sentence', () => {
+  const race =
+    'n1 ended by itself (data race on hits: read in get (kv.c:6) < serve, and write in put (kv.c:8) < serve).';
+  expect(failureWords(race)).toEqual({ what: race, code: null });
+});

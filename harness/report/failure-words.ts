@@ -11,7 +11,8 @@ export function failureWords(sentence: string): FailureWords {
   const [whole, node, deed, status = '', frames = ''] = exitWithFrames.exec(sentence) ?? [];
   // The frames still stand before the message here, so a function that the message repeats is left out.
   const short = withShortNames(sentence);
-  if (whole === undefined) return { what: short, code: null };
+  // A sanitizer may name two accesses, each with its own frames.
+  if (whole === undefined || frames.includes(', and ')) return { what: short, code: null };
   const isCrash = deed === 'ended by itself' && status.startsWith('SIG');
   const head = isCrash ? `${node} crashed with ${status}` : `${node} ${deed} (${status})`;
   return { what: short.replace(exitWithFrames, () => head), code: withShortNames(frames) };
