@@ -123,11 +123,13 @@ function provokingParts(explained: Explained): readonly ExplainedPart[] {
 }
 
 function stepLines(explained: Explained): readonly string[] {
-  const { needsNoFault, enough, freshRunsInVain } = explained;
+  const { kind, needsNoFault, enough, freshRunsInVain } = explained;
   if (needsNoFault) return ['Run the workload. It needs no fault: a run without any fails in the same way.'];
   if (enough !== null)
     return [
-      ...enough.steps.map((step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1 })}`),
+      ...enough.steps.map(
+        (step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1, kind })}`,
+      ),
       [rateSentence(enough), ...controlLines(explained, enough)].join(' '),
     ];
   if (freshRunsInVain === null) return [];

@@ -49,3 +49,33 @@ test('a long description of a node stands at the end of its instruction', () => 
 test('a fault without a verb of its own is still an instruction', () => {
   expect(stepInstruction('bad links (slow)', { isLast: true })).toBe('Cause bad links (slow).');
 });
+
+test.each([
+  ['a kill of n1, n2 and n3', 'Kill n1, n2 and n3. Then start them again.'],
+  [
+    'a clean stop of n1, n2 and n3, just after a node started',
+    'Stop n1, n2 and n3 cleanly, just after a node started. Then start them again.',
+  ],
+  ['a clean stop of a node that has just started', 'Cleanly stop a node that has just started. Then start it again.'],
+  ['quick restarts of a node that has just started', 'Quickly and repeatedly restart a node that has just started.'],
+  ['the removal of a node that has just started', 'Remove from the cluster a node that has just started.'],
+  [
+    'a kill of a node that has just started and another node',
+    'Kill a node that has just started and another node. Then start them again.',
+  ],
+  [
+    'a kill of a node that has just written a rare line "up and running"',
+    'Kill a node that has just written a rare line "up and running". Then start it again.',
+  ],
+])('the nodes of "%s" stay together', (step, instruction) => {
+  expect(stepInstruction(step, { isLast: true })).toBe(instruction);
+});
+
+test.each(['stuck', 'deadlock in flush'])(
+  'a system may be %s while the node is down, so its start does not follow at once',
+  (kind) => {
+    expect(stepInstruction('a kill of the leader', { isLast: true, kind })).toBe(
+      'Kill the leader. Start it again later.',
+    );
+  },
+);

@@ -33,26 +33,29 @@ export function fileHeader(draft: Draft, facts: FileFacts): readonly string[] {
   ];
 }
 
-function stepLines({ steps, scene, options, rounds = 1 }: Draft, { explained, plan }: FileFacts): readonly string[] {
+function stepLines(
+  { steps, scene, options, failure, rounds = 1 }: Draft,
+  { explained, plan }: FileFacts,
+): readonly string[] {
   const repeated = rounds > 1 ? [`Each run repeats this ${rounds} times.`] : [];
   if (scene !== undefined) return [...(explained?.scene ? sceneLines(explained.scene.shown) : []), ...repeated];
   const races = options?.['races'];
   const functions = races === 'all' ? 'any function' : withShortNames(races ?? '');
   const delays = races === undefined ? [] : [`Delay the threads that run in ${functions}, all the time.`];
   if (steps.length === 0) return races === undefined ? ['Run the workload. It needs no fault.'] : delays;
-  const shown = instructions(plan, steps.length).slice(0, stepsShownMax);
+  const shown = instructions(plan, steps.length, failure?.[0]).slice(0, stepsShownMax);
   const more = steps.length > shown.length ? [`The other ${steps.length - shown.length} are listed below.`] : [];
   return [...delays, ...shown.map((words, index) => `${index + 1}. ${words}`), ...more, ...repeated];
 }
 
 /** The words come from the file itself, because it may have harsher or fewer faults than the explanation. */
-function instructions(plan: RunPlan, count: number): readonly string[] {
+function instructions(plan: RunPlan, count: number, kind: string | undefined): readonly string[] {
   const steps = plan.schedule.slice(0, count).map((step, index) => ({ index, step }));
   const live = steps.flatMap(({ index, step }) => (step.isMuted === true ? [] : index));
   const words = roundWords({ steps, live, spanMs: 0 }, plan);
   return steps.map(({ index }) => {
     const own = words[live.indexOf(index)];
     if (own === undefined) return 'Only wait.';
-    return stepInstruction(withShortNames(own).replaceAll(/ < [^\s,]+/g, ''), { isLast: index === live.at(-1) });
+    return stepInstruction(withShortNames(own).replaceAll(/ < [^\s,]+/g, ''), { isLast: index === live.at(-1), kind });
   });
 }
