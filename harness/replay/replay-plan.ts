@@ -10,6 +10,7 @@ import type { Attempt } from '../lab/search.ts';
 import { type Tally, tallyText } from '../lab/tally.ts';
 import { Trials } from '../lab/trials.ts';
 import { runFiles } from '../run/run-store.ts';
+import { remedyPart } from '../verdict/remedies.ts';
 
 /** The output of `replay --json` for a defined system. */
 export type ReplayedPlan = Readonly<{
@@ -52,13 +53,15 @@ export async function replayPlan(run: RepeatableRun, place: SearchContext): Prom
 
 export function replayedPlanText({ verdict, sentence, runs }: ReplayedPlan): string {
   const shown = runs.findLast((run) => run.verdict === verdict);
-  return oneScreen([[{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, outcomePart(shown)], fileParts(shown)]);
+  return oneScreen([[{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, ...outcomeParts(shown)], fileParts(shown)]);
 }
 
-/** What went wrong in a try. It is empty if that has passed. */
-export function outcomePart(run: Attempt | undefined): AnswerPart {
-  const items = run === undefined || run.verdict === 'valid' ? [] : [withShortNames(run.sentence)];
-  return { label: run?.verdict === 'invalid' ? 'Failure' : 'Missing', items };
+/** What went wrong in a try. There are none if that has passed. */
+export function outcomeParts(run: Attempt | undefined): readonly AnswerPart[] {
+  if (run === undefined || run.verdict === 'valid') return [];
+  const { verdict, sentence } = run;
+  const label = verdict === 'invalid' ? 'Failure' : 'Missing';
+  return [{ label, items: [withShortNames(sentence)] }, remedyPart(verdict, sentence)];
 }
 
 export function fileParts(run: Attempt | undefined): readonly AnswerPart[] {

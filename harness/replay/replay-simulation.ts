@@ -17,7 +17,7 @@ import {
 import type { RunFiles } from '../run/run-store.ts';
 import { modelOf, readSimulationRecord, secretDigests, simulationModel } from '../run/simulation-record.ts';
 import { readObservations, readPlan } from '../run/stored-run.ts';
-import { fileParts, outcomePart, type ReplayedPlan } from './replay-plan.ts';
+import { fileParts, outcomeParts, type ReplayedPlan } from './replay-plan.ts';
 
 /** How a new run relates to the stored one. `difference.one` is of the stored run. `changed`: the inputs that differ, in words. */
 export type Comparison = Readonly<{ difference: RunDifference | null; changed: readonly string[] }>;
@@ -98,7 +98,7 @@ export function replayedSimulationText(
 ): string {
   const last = runs.at(-1);
   return oneScreen([
-    [{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, outcomePart(last)],
+    [{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, ...outcomeParts(last)],
     [{ items: comparisonLines(comparison).map(withShortNames) }],
     [...fileParts(last), { items: paths, isToCopy: true }],
   ]);

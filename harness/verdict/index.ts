@@ -11,7 +11,7 @@ export { askedFaults } from './asked-faults.ts';
 export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './evidence.ts';
 export { evidenceOfCommand } from './evidence-of-command.ts';
 export { evidenceOfRun, evidenceOfVerdict } from './evidence-of-run.ts';
-export { remedyOf, remedyPart } from './remedies.ts';
+export { remedyPart } from './remedies.ts';
 export { anyFault, effectSubject, heldThreads, isTurnSubject, partSubject } from './subjects.ts';
 export {
   type CommandEvidence,

@@ -46,3 +46,20 @@ test('the manual has the table of remedies; "npm run docs:generate" renews it', 
   expect(text).toMatch(generated);
   await expect(text.replace(generated, () => `\n${sections.join('\n')}\n`)).toMatchFileSnapshot(page);
 });
+
+const stopped = 'n1 took no write for 9 s during a pause, although they were up, connected and enough for a write';
+
+test.each([
+  [
+    'no violation in 5 runs, of which 2 had only an old alarm or assertion; not tested: kill (every run in which it took effect ended unknown).',
+    /^The page gives the reasons/,
+  ],
+  ['only 2 of 9 faults took effect', /^Take the fault that misses/],
+  [
+    `${stopped}. Despite "promisesRecovery", this is no proof, because this machine may have been overloaded`,
+    /quiet machine/,
+  ],
+  ['n1 took no write for 9 s, although they were up and connected, and should suffice', /may be a real bug/],
+  ['interrupted before the first run ended.', /let it end by itself/],
+  ['9 runs of the old program saw kill at work, and only 1 of the new one', /switched off/],
+])('the remedy fits its reason: %s', (reason, remedy) => expect(remedyOf(reason)).toMatch(remedy));

@@ -11,7 +11,7 @@ export const remedyTable: readonly RemedySection[] = [
     rows: [
       [
         ['no fault took effect'],
-        'Choose faults that your system can meet. The table of fault windows in `summary.txt` says why each one missed.',
+        'Choose faults that your system can meet. The table of fault windows in the `summary.txt` of a run says why each one missed.',
       ],
       [
         ['no window of … was proved effective'],
@@ -26,7 +26,7 @@ export const remedyTable: readonly RemedySection[] = [
         'Let local processes use the addresses in `{peers}` or `{nodes}`, and let containers reach each other directly.',
       ],
       [
-        ['only … took effect', 'had no effect in … tries'],
+        ['only … faults took effect', 'had no effect in … tries'],
         'Take the fault that misses out of `--nemesis`, or raise `--rate` so that there is more to hit.',
       ],
       [
@@ -74,7 +74,10 @@ export const remedyTable: readonly RemedySection[] = [
         ['final reads succeeded', 'no final read succeeded'],
         'Some node did not serve reads at the end. Read its log in `nodes/`.',
       ],
-      [['the run ended before the final reads', 'the run was cut short'], 'Run it again, and let it end by itself.'],
+      [
+        ['the run ended before the final reads', 'the run was cut short', 'interrupted before the first run ended'],
+        'Run it again, and let it end by itself.',
+      ],
       [
         ['the run ended early, at a sign of a violation'],
         'To see what follows, repeat it without `--end-at violation`.',
@@ -93,11 +96,7 @@ export const remedyTable: readonly RemedySection[] = [
     heading: 'The cluster did not recover',
     rows: [
       [
-        [
-          'after all faults had ended',
-          'although they were up, connected and enough',
-          'kept passing messages to each other',
-        ],
+        ['after all faults had ended', 'although they were up', 'kept passing messages to each other'],
         'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, a stuck system is `invalid`.',
       ],
       [['this machine may have been overloaded'], 'Run it again on a quiet machine, or with `--environment sim`.'],
@@ -188,11 +187,8 @@ export const remedyTable: readonly RemedySection[] = [
         ['a run ended unknown, and may hide a bug'],
         'Your system or your check has complained, and no known bug explains that. Read the report of that run.',
       ],
-      [
-        ['of … ended unknown'],
-        'More runs were `unknown` than have passed. The page gives each reason with the folder of a run.',
-      ],
-      [['no run ended in time', 'interrupted before the first run ended'], 'Raise `--time-limit`.'],
+      [['of … ended unknown'], 'Too many runs were `unknown`. Read the report of one of them.'],
+      [['no run ended in time'], 'Raise `--time-limit`.'],
       [
         ['every run failed with an old bug'],
         'Fix that bug, or give the hunt more time, so that some runs can avoid it.',
@@ -236,7 +232,7 @@ export const remedyTable: readonly RemedySection[] = [
         'Your change may have broken something else. Read the run that the report names.',
       ],
       [['before, and only … now'], 'The new build refuses many operations, which could hide the bug. Find out why.'],
-      [['at work, and none of the new one'], 'Your change has switched off an action or a check. Make it work again.'],
+      [['at work, and … of the new one'], 'Your change has switched off an action or a check. Make it work again.'],
       [
         ['never reached the assertion', 'does not declare the assertion'],
         'Keep the assertion that failed, with the same message.',
