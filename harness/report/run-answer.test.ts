@@ -73,3 +73,28 @@ test('a very long command is replaced by a replay', () => {
   const nemesis = Array.from({ length: 100 }, () => 'kill').join();
   expect(screen({}, { nemesis, timeLimit: '1000' })).toMatch(/^Reproduce: npx ballotproof replay \/runs\/7$/m);
 });
+
+test('many notes of one rule hide no other note, and cut no limit', () => {
+  const { judgement, parts } = summarizedRun({ simulation });
+  const note = (row: string, sentence: string) => ({ row, verdict: 'valid' as const, sentence });
+  const findings = [
+    ...numbered(30, 'It does not count: window').map((sentence) => note('idle', sentence)),
+    note('quiet', 'The role worker did nothing.'),
+  ];
+  const notJudged = [`${'A long limit. '.repeat(12)}The end.`];
+  const facts = { ...judgement.facts, system: { ...judgement.facts.system, notJudged } };
+  const text = unwrapped(oneScreen(runAnswer({ ...judgement, findings, facts }, parts)));
+  expect(text).toMatch(/The end\.\n[^]*The role worker did nothing/);
+});
+
+test('a stuck run on an overloaded machine is not told to promise recovery', () => {
+  const { judgement, parts } = summarizedRun();
+  const sentence = 'the cluster took no write for 20 s after all faults had ended';
+  const doubt = 'Despite "promisesRecovery", this is no proof, because this machine may have been overloaded';
+  const findings = [{ row: 'no write', verdict: 'unknown' as const, sentence: `${sentence}. ${doubt}` }];
+  const answer = runAnswer(
+    { ...judgement, verdict: 'unknown', findings },
+    { ...parts, cause: { ...parts.cause, sentence } },
+  );
+  expect(oneScreen(answer)).toMatch(/^To do: +Run it again on a quiet machine/m);
+});

@@ -16,6 +16,8 @@ import { checkedPart, notTestedPart, testedPart } from './tested-parts.ts';
 /** The crash that the cause is about. `sentence`: the cause without the frames, which are in `place`. */
 type ToldCrash = Readonly<{ sentence: string; place: string | null; message: string; listedAs: string }>;
 
+const notesMin = 3;
+
 /**
  * The answer of a run. A failure has what is wrong, how it came about and where in the code. A pass has what was and was not tested.
  * `summary.txt` and the page have everything.
@@ -35,14 +37,16 @@ export function runAnswer(judgement: Judgement, parts: SummaryParts): Answer {
 function passParts(judgement: Judgement): readonly AnswerPart[] {
   const gaps = (judgement.facts.simulation?.gaps ?? []).slice(0, 1);
   const notes = [
-    ...sentencesOf(judgement.findings, 'valid'),
-    ...gaps.map((gap) => `${gap}. Most programs then take another way.`),
+    ...judgement.findings.filter(({ verdict }) => verdict === 'valid'),
+    ...gaps.map((gap) => ({ row: 'gap', sentence: `${gap}. Most programs then take another way.` })),
   ];
+  // A long run may have the same note for dozens of faults. Each kind of note stays.
+  const items = [...new Set(inTurns(notes, ({ row }) => row).map(({ sentence }) => sentence))];
   return [
     testedPart(judgement),
     checkedPart(judgement),
     notTestedPart(judgement),
-    { label: 'Note', items: notes },
+    { label: 'Note', items, itemsMin: Math.max(notesMin, new Set(notes.map(({ row }) => row)).size) },
     ...tableParts(judgement),
   ];
 }
@@ -56,13 +60,15 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
     (one) => !cause.consequences.includes(one) && !isToldCrash(one.row) && !cause.sentence.includes(one.sentence),
   );
   const isQuoted = (error: string): boolean => crash?.message.includes(error.slice(error.indexOf(': ') + 2)) === true;
-  const details = inTurns(sentencesOf(untold, verdict));
+  const details = inTurns(sentencesOf(untold, verdict), checkerOf);
   const checkerCount = new Set(details.map(checkerOf)).size;
+  // Only the finding behind the cause says why that is no proof.
+  const main = findings.find((one) => one.verdict === verdict && !cause.consequences.includes(one));
   return [
     verdict === 'invalid'
       ? { label: 'Details', items: details, itemsMin: 1, itemsMax: Math.min(Math.max(2, checkerCount), 4) }
       : { label: 'Missing', items: details, itemsMin: 1, itemsMax: 4 },
-    remedyPart(verdict, cause.sentence, ...sentencesOf(findings, 'unknown')),
+    remedyPart(verdict, `${cause.sentence} ${main?.sentence ?? ''}`, ...sentencesOf(findings, 'unknown')),
     ...provokingParts(parts),
     codePart({ code: crash?.place ?? null }),
     {
@@ -107,13 +113,12 @@ function sentencesOf(findings: Judgement['findings'], verdict: VerdictKind): rea
   return [...new Set(findings.flatMap((one) => (one.verdict === verdict ? one.sentence : [])))];
 }
 
-/** The first sentence of each checker, then the second of each, and so on. So a cut list still has several checkers. */
-function inTurns(sentences: readonly string[]): readonly string[] {
-  const groups = Map.groupBy(sentences, checkerOf);
-  return [...groups.values()]
-    .flatMap((group) => group.map((sentence, turn) => ({ sentence, turn })))
+/** The first item of each kind, then the second of each, and so on. So a cut list still has several kinds. */
+function inTurns<Item>(items: readonly Item[], kindOf: (item: Item) => string): readonly Item[] {
+  return [...Map.groupBy(items, kindOf).values()]
+    .flatMap((group) => group.map((item, turn) => ({ item, turn })))
     .toSorted((one, other) => one.turn - other.turn)
-    .map(({ sentence }) => sentence);
+    .map(({ item }) => item);
 }
 
 function checkerOf(sentence: string): string {
