@@ -130,3 +130,9 @@ test('summary.md shows the lines of a check as text', () => {
   expect(['\u001b', '\r', '\u202e', '~~', ' &amp;'].filter((raw) => text.includes(raw))).toEqual([]);
   expect(text).toContain(String.raw`b\\u000d c\\u202e \~\~d\~\~ \&amp; \$e\$`);
 });
+
+test('a green screen keeps the last of many limits', () => {
+  const idle = Array.from({ length: 9 }, (_, at) => `the action compact-${at} (it never took effect on any node)`);
+  const limit = `not tested: ${idle.join('; ')}; kill, because of ABC-12`;
+  expect(screenOf({ ...summarize(passed, 0), limit })).toContain('kill, because of ABC-12.');
+});

@@ -3,6 +3,7 @@
 import { type AnswerPart, oneLine, screenSize, shellQuoted, withShortNames } from '#foundation';
 import { knownEntryLine } from '../failure/known-bug.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
+import { untestedPhrases } from '../verdict/verdict-text.ts';
 import { type FailureWords, failureWords } from './failure-words.ts';
 
 /** The room for one line beside its label. */
@@ -15,8 +16,14 @@ export function verdictParts(verdict: string, sentence: string): readonly [head:
   const [head = '', ...untested] = withShortNames(sentence).split('; not tested: ');
   return [
     { items: [`${verdict.toUpperCase()}: ${head}.`] },
-    { label: 'Not tested', items: untested.map((text) => `${text}.`) },
+    { label: 'Not tested', items: untested.flatMap(limitPhrases).map((text) => `${text}.`) },
   ];
+}
+
+/** An item holds only three lines, so each reason gets its own. Known bugs come first, because a full screen loses its last items. */
+export function limitPhrases(limit: string): readonly string[] {
+  const isOfBug = (phrase: string): number => Number(phrase.includes(', because of '));
+  return untestedPhrases(withShortNames(limit)).toSorted((one, other) => isOfBug(other) - isOfBug(one));
 }
 
 export function codePart({ code }: Pick<FailureWords, 'code'>): AnswerPart {

@@ -68,3 +68,18 @@ test('thirty files that pass keep the limit that only one of them has', () => {
   const text = textOf(...times(29, passed), { ...passed, limits: ['not tested: step 2 (kill), because of ABC-12'] });
   expect(text).toMatch(/^VALID: [^]*^Not tested: 29 files: .*\n +valid-29.yaml: step 2 \(kill\), because of ABC-12\n/m);
 });
+
+test.each([1, 2])('the last of many limits stays on the screen of %d files', (count) => {
+  const idle = Array.from(
+    { length: 6 },
+    (_, at) => `step ${at + 1} (no node reached the write of data/journal-${at}; it waited 9 s)`,
+  );
+  const limit = `not tested: ${idle.join('; ')}; step 7 (kill), because of ABC-12`;
+  const text = textOf(...times(count, { ...passed, sentence: `no violation in 5 runs; ${limit}`, limits: [limit] }));
+  for (const phrase of [...idle, 'step 7 (kill), because of ABC-12']) expect(text).toContain(phrase);
+});
+
+test('several files that end unknown get the remedy of the first', () => {
+  const text = textOf(passed, { ...unknown, sentence: '3 of 3 runs ended unknown: none of 9 operations succeeded' });
+  expect(text).toMatch(/^To do: +Check the requests/m);
+});

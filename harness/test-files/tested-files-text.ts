@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { type Answer, counted, oneScreen, withShortNames } from '#foundation';
-import { codePart, listPart, runParts, verdictParts } from '../report/answer-parts.ts';
+import { codePart, limitPhrases, listPart, runParts, verdictParts } from '../report/answer-parts.ts';
 import { failureWords } from '../report/failure-words.ts';
 import { findingParts } from '../retest/retest-text.ts';
 import { remedyPart } from '../verdict/remedies.ts';
@@ -32,7 +32,7 @@ function fileAnswer(tested: TestedFile): Answer {
   return [
     [
       ...verdictParts(verdict, `${file}: ${withoutLimits(sentence, limits)}`),
-      { label: 'Not tested', items: limits.map((limit) => `${limitText(limit)}.`) },
+      { label: 'Not tested', items: limits.flatMap(limitPhrases).map((limit) => `${limit}.`) },
       { label: 'Failure', items: first === undefined ? [] : [first.what] },
       listPart('Steps', first === undefined ? [] : numbered, 3),
       ...(first === undefined ? [] : [codePart(first)]),
@@ -60,9 +60,11 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
   const nameOf = ({ file }: Pick<TestedFile, 'file'>): string => (isClear ? basename(file) : file);
   const lineOf = (one: TestedFile): string =>
     `${nameOf(one)}: ${failureWords(one.violations[0]?.sentence ?? one.sentence).what}`;
-  const limited = passed.flatMap(({ file, limits }) => limits.map((limit) => ({ file: nameOf({ file }), limit })));
+  const limited = passed.flatMap(({ file, limits }) =>
+    limits.flatMap(limitPhrases).map((limit) => ({ file: nameOf({ file }), limit })),
+  );
   const limitLines = [...Map.groupBy(limited, ({ limit }) => limit)].map(
-    ([limit, own]) => `${own.length === 1 ? own[0]?.file : counted(own.length, 'file')}: ${limitText(limit)}`,
+    ([limit, own]) => `${own.length === 1 ? own[0]?.file : counted(own.length, 'file')}: ${limit}`,
   );
   const [worst] = [...failed, ...unknown];
   const known = new Set(
@@ -79,8 +81,9 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
         passed.length === 0 ? [] : [`in ${counted(runs, 'run')}: ${passed.map(nameOf).join(', ')}`],
         1,
       ),
-      listPart('Not tested', limitLines, worst === undefined ? 16 : 3),
+      worst === undefined ? { label: 'Not tested', items: limitLines } : listPart('Not tested', limitLines, 3),
       { label: 'Known', items: known.size === 0 ? [] : [`${counted(known.size, 'known bug')} came up.`] },
+      remedyPart(verdict, ...unknown.map((one) => one.sentence)),
     ],
     [
       { items: worst === undefined ? [] : ['For the details of a file, retest it alone, or add --json.'] },
@@ -91,8 +94,4 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
 
 function withoutLimits(sentence: string, limits: readonly string[]): string {
   return limits.reduce((rest, limit) => rest.replace(`; ${limit}`, ''), sentence);
-}
-
-function limitText(limit: string): string {
-  return withShortNames(limit.replace(/^not tested: /, ''));
 }

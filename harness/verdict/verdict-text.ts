@@ -41,6 +41,13 @@ export function untestedText(missing: readonly MissingProof[]): string | null {
   return parts.length === 0 ? null : `not tested: ${parts.join('; ')}`;
 }
 
+/** An `untestedText` as one phrase for each reason, without its first words. */
+export function untestedPhrases(text: string | null): readonly string[] {
+  // A reason stands in parentheses, and may have a semicolon of its own.
+  const phrases = text?.replace(/^not tested: /, '').match(/(?:\((?:[^()]|\([^()]*\))*\)|[^;])+/g);
+  return phrases?.map((phrase) => phrase.trim()) ?? [];
+}
+
 /** Leaves out `kill@db` beside `kill`, and "any fault" beside the name of one. */
 function telling(missing: readonly MissingProof[]): readonly MissingProof[] {
   const subjects = missing.map(({ subject }) => subject);

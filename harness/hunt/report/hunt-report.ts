@@ -14,13 +14,14 @@ import type { Explained } from '../../report/explained.ts';
 import type { RunDifference } from '../../run/run-difference.ts';
 import { hinderedIn, noEvidence } from '../../verdict/evidence.ts';
 import { type CommandEvidence, countedFinding, verdictOf } from '../../verdict/verdict-of.ts';
+import { untestedPhrases, untestedText } from '../../verdict/verdict-text.ts';
 import type { MemoryReport } from '../memory/memory-report.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { huntedProperties } from '../runs/hunted-properties.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
 import type { Tried } from '../runs/tried.ts';
 import { type Finding } from './findings.ts';
-import { huntSentence, untestedPhrases } from './hunt-sentence.ts';
+import { huntSentence } from './hunt-sentence.ts';
 import type { RuleYield } from './rule-yields.ts';
 import type { RunsOfKind } from './runs-by-kind.ts';
 
@@ -249,7 +250,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       .filter(({ subject, isRequired }) => isRequired && /^(?!turn:|part:)/.test(subject))
       .map(({ subject, why }) => ({ subject: subject.replace(/^effect:/, faultSubject('')), why })),
     ...rest,
-    notTested: [...untestedPhrases(decided), ...leftOut],
+    notTested: [...untestedPhrases(untestedText(decided.missing)), ...leftOut],
     store,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },

@@ -59,10 +59,3 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
   ];
   return `${[none, ...limits.filter((limit) => limit !== null)].join('; ')}.`;
 }
-
-/** What the runs have not tested, with one phrase for each reason. */
-export function untestedPhrases({ missing }: CommandVerdict): readonly string[] {
-  const text = untestedText(missing)?.replace(/^not tested: /, '');
-  // A reason stands in parentheses, and may have a semicolon of its own.
-  return text?.match(/(?:\((?:[^()]|\([^()]*\))*\)|[^;])+/g)?.map((phrase) => phrase.trim()) ?? [];
-}
