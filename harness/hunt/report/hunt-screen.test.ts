@@ -293,3 +293,9 @@ test('the report of a system with roles does not deny the faults that came at th
   expect(summary).toMatch(/just after a node started \(2\)[^]*The roles talk over api>db/);
   expect(summary).not.toMatch(/no (crash|fault).*start/i);
 });
+
+test('a finding of a system that does not repeat says so, because its command may not fail again', () => {
+  const first = { run: 1, seed: 7, directories: [], difference: { place: 'record 5', one: 'x', other: 'y' } };
+  const screen = screenOf(failed([finding(crashes.go, 'new')], { repeats: { twice: 2, different: 1, first } }));
+  expect(screen).toMatch(/^Differs: +1 of 2 seeds gave another run/m);
+});

@@ -32,6 +32,7 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
     [
       othersPart(lead, others),
       restPart(hunted, [lead, ...others]),
+      { ...differencePart(hunted), itemsMin: 1 },
       workersPart(hunted),
       { label: 'Runs', items: wentOn ? [runsLine(hunted)] : [], itemsMin: 0 },
     ],

@@ -120,10 +120,8 @@ function untestedFunctions(change: ProgramChange): readonly string[] {
 
 /** The first texts, and the number of the others. */
 function listed(texts: readonly string[]): string {
-  const count = Math.max(
-    1,
-    texts.findLastIndex((_, at) => texts.slice(0, at + 1).join(', ').length <= listColumns) + 1,
-  );
+  const tooMany = texts.findIndex((_, at) => texts.slice(0, at + 1).join(', ').length > listColumns);
+  const count = tooMany === -1 ? texts.length : Math.max(1, tooMany);
   const shown = oneLine(texts.slice(0, count).join(', '), listColumns);
   return count < texts.length ? `${shown}, and ${texts.length - count} more` : shown;
 }
