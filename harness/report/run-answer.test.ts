@@ -76,7 +76,7 @@ test('a very long command is replaced by a replay', () => {
 
 test('many notes of one rule hide no other note, and cut no limit', () => {
   const { judgement, parts } = summarizedRun({ simulation });
-  const note = (row: string, sentence: string) => ({ row, verdict: 'valid' as const, sentence });
+  const note = (row: string, sentence: string) => ({ row, verdict: 'valid' as const, exitStatus: 0, sentence });
   const findings = [
     ...numbered(30, 'It does not count: window').map((sentence) => note('idle', sentence)),
     note('quiet', 'The role worker did nothing.'),
@@ -91,7 +91,7 @@ test('a stuck run on an overloaded machine is not told to promise recovery', () 
   const { judgement, parts } = summarizedRun();
   const sentence = 'the cluster took no write for 20 s after all faults had ended';
   const doubt = 'Despite "promisesRecovery", this is no proof, because this machine may have been overloaded';
-  const findings = [{ row: 'no write', verdict: 'unknown' as const, sentence: `${sentence}. ${doubt}` }];
+  const findings = [{ row: 'no write', verdict: 'unknown' as const, exitStatus: 2, sentence: `${sentence}. ${doubt}` }];
   const answer = runAnswer(
     { ...judgement, verdict: 'unknown', findings },
     { ...parts, cause: { ...parts.cause, sentence } },
