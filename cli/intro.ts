@@ -1,6 +1,6 @@
 /** A run of the built-in node in words that need no knowledge of Paxos. `npm start` shows them. */
 
-import { type Answer, counted, shellQuoted, spanText } from '#foundation';
+import { type Answer, counted, shellQuoted, spanText, toCopy } from '#foundation';
 import type { Judgement } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import { effectiveFaults } from '#harness/report';
@@ -29,15 +29,6 @@ export function introAnswer({ judgement, cause, files }: ReportedRun, typed: rea
   const sentence = verdict === 'valid' ? 'the store gave no wrong answer.' : cause.sentence;
   // The whole command of the run has a dozen options of Paxos.
   const seed = typed.includes('--seed') ? [] : ['--seed', String(plan.seed)];
-  const toCopy = [
-    ['Page', files.report.html],
-    ['Files', files.directory],
-    ['Reproduce', `npx ballotproof ${[...typed, ...seed].map(shellQuoted).join(' ')}`],
-  ] as const;
-  const next = [
-    ...(verdict === 'invalid' ? [] : [['See it catch a bug', 'npm start -- --reads local'] as const]),
-    ['Test your own system', 'npx ballotproof systems new'],
-  ] as const;
   const notes = findings.flatMap((one) => (verdict === 'valid' ? one.sentence : []));
   return [
     [{ items: [`${verdict.toUpperCase()}: ${sentence}`] }],
@@ -54,7 +45,15 @@ export function introAnswer({ judgement, cause, files }: ReportedRun, typed: rea
       remedyPart(verdict, sentence),
       { label: 'Note', items: [...notes, ...facts.system.notJudged], itemsMin: 1 },
     ],
-    ...[toCopy, next].map((lines) => lines.map(([label, text]) => ({ label, items: [text], isToCopy: true }))),
+    [
+      toCopy('Page', files.report.html),
+      toCopy('Files', files.directory),
+      toCopy('Reproduce', `npx ballotproof ${[...typed, ...seed].map(shellQuoted).join(' ')}`),
+    ],
+    [
+      toCopy('See it catch a bug', verdict === 'invalid' ? null : 'npm start -- --reads local'),
+      toCopy('Test your own system', 'npx ballotproof systems new'),
+    ],
   ];
 }
 

@@ -3,6 +3,9 @@ import { visibleText } from './visible-text.ts';
 /** The room for the answer of a command. */
 export const screenSize = { lines: 24, columns: 120 } as const;
 
+/** The column in which the items of a labelled part begin. */
+export const labelWidth: number = 'Not tested: '.length;
+
 /** One fact of an answer, such as its trigger. A part without items is left out. */
 export type AnswerPart = Readonly<{
   /** Up to ten letters, so that the items stand in one column. */
@@ -25,7 +28,6 @@ type Layout = Readonly<{ counts: ReadonlyMap<AnswerPart, number>; itemLinesMax: 
 
 /** Words stay readable beside a row that is wide in itself, such as the diagram of a large cluster. */
 const hangingColumnsMin = 30;
-const labelWidth = 'Not tested: '.length;
 /** Only a line that continues an item has this indent, so a program can join the lines again. */
 const continued = ' '.repeat(labelWidth + 2);
 
@@ -47,6 +49,11 @@ export function oneScreen(answer: Answer, freeLines = 0): string {
 export function wholeAnswer(answer: Answer): string {
   const layout = { counts: new Map(), itemLinesMax: Number.POSITIVE_INFINITY, isSpaced: true };
   return `${linesOf(answer, layout).join('\n')}\n`;
+}
+
+/** A command or a path after its label. Without one, the part is empty. */
+export function toCopy(label: string, item: string | null | undefined): AnswerPart {
+  return { label, items: item ? [item] : [], isToCopy: true };
 }
 
 /** Undoes the wrapping of a screen, so that each item is one line. */

@@ -1,4 +1,4 @@
-import { oneScreen, withShortNames } from '#foundation';
+import { oneScreen, toCopy, withShortNames } from '#foundation';
 import type { RunOutcome } from '#harness/judge';
 import type { PublishedBug } from './published-bug.ts';
 import { type FindingReport, isDetection, type Try } from './reproduce-finding.ts';
@@ -25,7 +25,7 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
     ],
     [
       { label: 'Files', items: odd.flatMap(({ directory }) => directory ?? []).slice(0, 3), isToCopy: true },
-      { label: 'Reproduce', items: first?.reproduce === undefined ? [] : [first.reproduce], isToCopy: true },
+      toCopy('Reproduce', first?.reproduce),
     ],
   ]);
 }

@@ -1,5 +1,5 @@
 import { type TestContext, test } from 'vitest';
-import { oneScreen, withShortNames } from '#foundation';
+import { oneScreen, toCopy, withShortNames } from '#foundation';
 import { retestCommands, runCommand } from '#harness/subcommand';
 
 export type TortureOptions = Readonly<{
@@ -55,8 +55,8 @@ export async function expectValid(
   const message = oneScreen([
     [
       { items: [`${verdict.toUpperCase()}: ${withShortNames(sentence)}`] },
-      { label: 'Page', items: directory === null ? [] : [`${directory}/report.html`], isToCopy: true },
-      { label: 'Reproduce', items: [reproduce], isToCopy: true },
+      toCopy('Page', directory && `${directory}/report.html`),
+      toCopy('Reproduce', reproduce),
     ],
   ]);
   throw new Error(message.trimEnd());

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, NodeLost, shellQuoted, UsageError } from '#foundation';
+import { counted, NodeLost, shellQuoted, toCopy, UsageError } from '#foundation';
 import {
   type CheckFinding,
   calmCheckOptions,
@@ -104,7 +104,7 @@ export async function checkSystemCommand(
     ];
     report.end([
       { items: [`${sums.join(', ') || 'The first run did not end'}. The files have the logs of the nodes.`] },
-      { label: 'Files', items: [directory], isToCopy: true },
+      toCopy('Files', directory),
     ]);
     return violations + problems > 0 ? exitStatus.invalid : exitStatus.unknown;
   }
@@ -123,7 +123,7 @@ export async function checkSystemCommand(
     ...(store === storeDefault ? [] : ['--store', shellQuoted(store)]),
     ...clusterOptions().map(shellQuoted),
   ];
-  report.end([{ items: ['No problems.'] }, { label: 'Next', items: [next.join(' ')], isToCopy: true }]);
+  report.end([{ items: ['No problems.'] }, toCopy('Next', next.join(' '))]);
   return 0;
 }
 

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { type AnswerPart, isObject, oneScreen, orElse, shellQuoted } from '#foundation';
+import { type AnswerPart, isObject, oneScreen, orElse, shellQuoted, toCopy } from '#foundation';
 import { failureWords } from '../report/failure-words.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
 import type { ExportedRun } from './export-run.ts';
@@ -36,7 +36,7 @@ export function exportedText(exported: ExportedRun, given: string, directory: st
     ],
     [
       ...(isShrunk || verdict !== 'invalid' ? [] : shrinkAdvice(given, directory)),
-      { label: 'Read it before you send it', items: [`tar -xOzf ${file} ${shellQuoted(page)}`], isToCopy: true },
+      toCopy('Read it before you send it', `tar -xOzf ${file} ${shellQuoted(page)}`),
     ],
   ]);
 }

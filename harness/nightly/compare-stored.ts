@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
-import { type MedianInterval, oneScreen, screenTable, textTable, UsageError } from '#foundation';
+import { type MedianInterval, oneScreen, screenTable, textTable, toCopy, UsageError } from '#foundation';
 import { compareRuns } from '../report/compare-runs.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
@@ -34,10 +34,7 @@ export async function compareStored(one: string, other: string): Promise<StoredC
 /** The comparison as a table. Of two nightly runs it has the verdicts, and the rows in which they differ. */
 export function storedComparisonText(compared: StoredComparison): string {
   const [one = '', other = ''] = 'nights' in compared ? compared.nights : compared.runs;
-  const names = [
-    { label: 'A', items: [one], isToCopy: true },
-    { label: 'B', items: [other], isToCopy: true },
-  ];
+  const names = [toCopy('A', one), toCopy('B', other)];
   if ('nights' in compared) {
     const shown = compared.rows.filter(([, left, right], at) => at === 0 || left !== right);
     // The name of a row may be a long command, so it comes last.

@@ -10,6 +10,7 @@ import {
   oneScreen,
   shellQuoted,
   spanText,
+  toCopy,
   withShortNames,
 } from '#foundation';
 import { faultSubject } from '../judge/proofs.ts';
@@ -42,7 +43,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
   const open = Object.keys(labels).flatMap((state) => findings.filter((finding) => finding.state === state));
   // An undecided finding is not the reason for red.
   const first = open.find(({ state }) => !isRed || state !== 'undecided');
-  const [told = [], toCopy = []] = first === undefined ? [] : findingAnswer(first, summary, store);
+  const [told = [], commands = []] = first === undefined ? [] : findingAnswer(first, summary, store);
   const [head, untested] = verdictParts(verdict, nightSentence(summary));
   const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
   const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.`;
@@ -58,7 +59,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
       ...knownParts(summary),
       remedyPart(verdict, nightSentence(summary)),
     ],
-    [{ label: 'Page', items: [join(store, 'nights', 'index.html')], isToCopy: true }, ...toCopy],
+    [toCopy('Page', join(store, 'nights', 'index.html')), ...commands],
   ]);
 }
 
@@ -73,11 +74,6 @@ function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store
   const test = runs.map((files) => files.test).find((path) => existsSync(path));
   const directory = first.directory === null ? null : join(store, first.directory);
   const isReplayed = directory !== null && pageOf(first) !== null && isTooLongToPrint(first.reproduce);
-  const toCopy = (label: string, item: string | null | undefined): AnswerPart => ({
-    label,
-    items: item ? [item] : [],
-    isToCopy: true,
-  });
   const label = state === 'known' ? 'Known' : labels[state];
   return [
     [

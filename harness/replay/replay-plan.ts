@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readHistory, type VerdictKind } from '#checker';
-import { type AnswerPart, oneScreen, withShortNames } from '#foundation';
+import { type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import { faultText, withHitTargets } from '../lab/edit-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
@@ -68,6 +68,6 @@ export function fileParts(run: Attempt | undefined): readonly AnswerPart[] {
   if (run === undefined || run.directory === null) return [];
   return [
     { label: 'Page', items: [runFiles(run.directory).report.html].filter(existsSync), isToCopy: true },
-    { label: 'Files', items: [run.directory], isToCopy: true },
+    toCopy('Files', run.directory),
   ];
 }

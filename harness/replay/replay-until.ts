@@ -1,6 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { oneScreen, orElse, shellQuoted, suggestion, UsageError, withShortNames } from '#foundation';
+import { oneScreen, orElse, shellQuoted, suggestion, toCopy, UsageError, withShortNames } from '#foundation';
 import type { Core } from '#simulator';
 import { NodeFiles } from '../environments/node-files.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
@@ -127,7 +127,7 @@ export function stoppedReplayText({ untilMs, directory, isSame, moment, cores, .
       },
     ],
     [
-      { label: 'Files', items: [directory], isToCopy: true },
+      toCopy('Files', directory),
       { label: 'Debug', items: (cores ?? []).map(({ command }) => command), isToCopy: true },
     ],
   ]);

@@ -1,15 +1,15 @@
 /** The parts that the answers of several commands share. Pure. */
 
-import { type AnswerPart, oneLine, screenSize, shellQuoted, withShortNames } from '#foundation';
+import { type AnswerPart, labelWidth, oneLine, screenSize, shellQuoted, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine } from '../failure/known-bug.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { untestedPhrases } from '../verdict/verdict-text.ts';
 import { type FailureWords, failureWords } from './failure-words.ts';
 
 /** The room for one line beside its label. */
-const itemColumns = screenSize.columns - 'Not tested: '.length;
-/** The last item of a list may get the number of the items that are left out. */
-const countColumns = ' (and 999 more)'.length;
+const itemColumns = screenSize.columns - labelWidth;
+/** The same for the last item of a list, which may get the number of the items that are left out. */
+export const briefColumns: number = itemColumns - ' (and 999 more)'.length;
 
 /** The first line of an answer. What was not tested gets a part of its own, so that a long sentence cannot push it off the screen. */
 export function verdictParts(verdict: string, sentence: string): readonly [head: AnswerPart, untested: AnswerPart] {
@@ -32,7 +32,7 @@ export function codePart({ code }: Pick<FailureWords, 'code'>): AnswerPart {
 
 /** A list with one line for each item. The screen shows at least `itemsMin` of them, and says how many more there are. */
 export function listPart(label: string, items: readonly string[], itemsMin: number): AnswerPart {
-  const columns = itemColumns - (items.length > itemsMin ? countColumns : 0);
+  const columns = items.length > itemsMin ? briefColumns : itemColumns;
   return { label, items: items.map((item) => oneLine(withShortNames(item), columns)), itemsMin };
 }
 
@@ -40,8 +40,8 @@ export function listPart(label: string, items: readonly string[], itemsMin: numb
 export function runParts(directory: string | null, command?: string): readonly AnswerPart[] {
   if (directory === null) return [];
   return [
-    { label: 'Files', items: [directory], isToCopy: true },
-    { label: 'Reproduce', items: [command ?? `npx ballotproof replay ${shellQuoted(directory)}`], isToCopy: true },
+    toCopy('Files', directory),
+    toCopy('Reproduce', command ?? `npx ballotproof replay ${shellQuoted(directory)}`),
   ];
 }
 
@@ -64,7 +64,7 @@ export function otherFailuresParts(
   const more = others.length === 0 ? '' : ` --json lists ${others.length} more.`;
   return [
     listPart('Also', [`Another run failed: ${failureWords(first.sentence).what}`, `${first.why}${more}`], 2),
-    { label: 'Its files', items: first.directory === null ? [] : [first.directory], isToCopy: true },
+    toCopy('Its files', first.directory),
   ];
 }
 

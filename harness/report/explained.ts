@@ -6,6 +6,7 @@ import {
   fileTextOrNull,
   isObject,
   jsonOrNull,
+  labelWidth,
   oneLine,
   orElse,
   withShortNames,
@@ -198,7 +199,7 @@ export function runLines({ enough, directories: { failingTwin, result } }: Expla
 }
 
 export function labelled({ label, lines }: ExplainedPart): readonly string[] {
-  return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd('Not needed: '.length)}${line}`);
+  return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd(labelWidth)}${line}`);
 }
 
 /** The run also gets the plan of the short run, because it may be copied to another machine without that one. */

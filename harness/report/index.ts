@@ -6,7 +6,7 @@
  * Invariant: a report only shows the judgement, and what users or nodes wrote stays text.
  */
 
-export { type Explained, explainedLines, explanationParts, labelled, readExplained } from './explained.ts';
+export { type Explained, explainedLines, explanationParts, readExplained } from './explained.ts';
 export { assertWritable, writeExplanation } from './explanation-files.ts';
 export { fileCheckAnswer } from './file-check-answer.ts';
 export { explainedList } from './page/explained-section.ts';

@@ -1,5 +1,5 @@
 import type { VerdictKind } from '#checker';
-import { type Answer, type AnswerPart, shellQuoted, textTable, withShortNames } from '#foundation';
+import { type Answer, type AnswerPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
 import { crashOf, crashPlace } from '../judge/crash.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { ruleOf } from '../judge/rules.ts';
@@ -143,10 +143,10 @@ function nextParts({ verdict, facts, plan }: Judgement, parts: SummaryParts): re
   const on = (command: string): string => `npx ballotproof ${command} ${shellQuoted(directory)}`;
   const isFailure = verdict === 'invalid';
   return [
-    { label: 'Page', items: page === null ? [] : [page] },
-    { label: 'Files', items: [directory] },
-    { label: 'Reproduce', items: [isTooLongToPrint(reproduce) ? on('replay') : reproduce] },
-    { label: 'Find the steps', items: isFailure && explained === null && plan.isEdited !== true ? [on('shrink')] : [] },
-    { label: 'After a fix', items: isFailure && facts.simulation !== undefined ? [on('retest')] : [] },
-  ].map((part) => ({ ...part, isToCopy: true }));
+    toCopy('Page', page),
+    toCopy('Files', directory),
+    toCopy('Reproduce', isTooLongToPrint(reproduce) ? on('replay') : reproduce),
+    toCopy('Find the steps', isFailure && explained === null && plan.isEdited !== true ? on('shrink') : null),
+    toCopy('After a fix', isFailure && facts.simulation !== undefined ? on('retest') : null),
+  ];
 }

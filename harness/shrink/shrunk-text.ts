@@ -1,4 +1,4 @@
-import { type AnswerPart, counted, oneScreen } from '#foundation';
+import { type AnswerPart, counted, oneScreen, toCopy } from '#foundation';
 import { tallyText } from '../lab/tally.ts';
 import { codePart, listPart, otherFailuresParts, runParts } from '../report/answer-parts.ts';
 import { explanationParts } from '../report/explained.ts';
@@ -29,8 +29,8 @@ export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFact
     [{ items: [`INVALID: ${failure.what}`] }, { label: 'Note', items: change }],
     [...explained, codePart(failure), ...(isScene ? [] : planParts(result, shrunk.faults)), ...others],
     [
-      { label: 'Page', items: [runFiles(shrunk.directory).report.html], isToCopy: true },
-      { label: 'Test file', items: test === null ? [] : [test], isToCopy: true },
+      toCopy('Page', runFiles(shrunk.directory).report.html),
+      toCopy('Test file', test),
       ...runParts(shrunk.directory, shrunk.command),
     ],
   ]);

@@ -1,4 +1,4 @@
-import { type AnswerPart, oneScreen, withShortNames } from '#foundation';
+import { type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
 import { testedRulesSentence, weakRulesSentence } from '../rules/rules-text.ts';
 import type { Certificate } from './certificate.ts';
 import type { Certified } from './certify.ts';
@@ -25,9 +25,9 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       { items: counterexample.slice(-1), isToCopy: true },
     ],
     [
-      { label: 'Page', items: [page], isToCopy: true },
-      { label: 'Files', items: failed?.directory === undefined ? [] : [failed.directory], isToCopy: true },
-      { label: 'Reproduce', items: failed?.directory === undefined ? [] : [failed.command], isToCopy: true },
+      toCopy('Page', page),
+      toCopy('Files', failed?.directory),
+      toCopy('Reproduce', failed?.directory && failed.command),
       retestPart(scene),
     ],
   ]);

@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type AnswerPart, type Content, markup, OperatingError, shellQuoted, visibleText } from '#foundation';
+import { type AnswerPart, type Content, markup, OperatingError, shellQuoted, toCopy, visibleText } from '#foundation';
 import { explainScene } from '#harness/explain';
 import { sideFailureLines, storedFailure } from '#harness/lab';
 import type { TestedSystem } from '#harness/plan';
@@ -68,8 +68,7 @@ export function convictingSceneParts(scene: ConvictingScene | null = null): read
 }
 
 export function retestPart(scene: ConvictingScene | null = null): AnswerPart {
-  const items = scene?.testFile ? [`npx ballotproof retest ${shellQuoted(scene.testFile)}`] : [];
-  return { label: 'After a fix', items, isToCopy: true };
+  return toCopy('After a fix', scene?.testFile && `npx ballotproof retest ${shellQuoted(scene.testFile)}`);
 }
 
 export function convictingSceneSection(scene: ConvictingScene | null = null): Content {

@@ -1,18 +1,16 @@
 /** The parts of a hunt's screen that are about its findings. */
 
 import { basename } from 'node:path';
-import { type AnswerPart, oneLine, withShortNames } from '#foundation';
+import { type AnswerPart, oneLine, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine } from '../../failure/known-bug.ts';
 import type { Standing } from '../../failure/sent-finding.ts';
-import { codePart } from '../../report/answer-parts.ts';
+import { briefColumns, codePart } from '../../report/answer-parts.ts';
 import { type ShownDifference, watchedMs } from '../../report/builds-compared.ts';
 import { explanationLine, explanationParts } from '../../report/explained.ts';
 import { briefFailure, failureWords } from '../../report/failure-words.ts';
 import { isTooLongToPrint } from '../../report/reproduce-line.ts';
 import { type HuntedSystem, type ReportedFailure, storeCommand } from './hunt-report.ts';
 
-/** The room for an item of one line, beside its label and a count of the items that are left out. */
-export const briefColumns = 92;
 const othersMin = 4;
 
 export function standingOf({ violations: [own] = [] }: ReportedFailure): Standing['is'] {
@@ -57,11 +55,6 @@ export function commandParts(failure: ReportedFailure, { repeats, store }: Hunte
   const isExplained = explanations.some(({ gap }) => gap === null);
   // Only a simulated run can be retested.
   const retested = test ?? (repeats === undefined || standingOf(failure) !== 'new' ? null : directory);
-  const toCopy = (label: string, item: string | null | undefined): AnswerPart => ({
-    label,
-    items: typeof item === 'string' ? [item] : [],
-    isToCopy: true,
-  });
   return [
     toCopy('Files', directory),
     toCopy('Reproduce', reproduce === undefined || isTooLongToPrint(reproduce) ? replay : reproduce),

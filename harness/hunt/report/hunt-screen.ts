@@ -1,4 +1,4 @@
-import { type Answer, type AnswerPart, counted, oneLine, oneScreen, withShortNames } from '#foundation';
+import { type Answer, type AnswerPart, counted, oneLine, oneScreen, toCopy, withShortNames } from '#foundation';
 import { failureWords } from '../../report/failure-words.ts';
 import { remedyPart } from '../../verdict/remedies.ts';
 import { commandParts, failureParts, othersPart, standingOf, stepsParts } from './finding-parts.ts';
@@ -36,7 +36,7 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
       workersPart(hunted),
       { label: 'Runs', items: wentOn ? [runsLine(hunted)] : [], itemsMin: 0 },
     ],
-    [pagePart(hunted), ...commandParts(lead, hunted)],
+    [toCopy('Page', hunted.page), ...commandParts(lead, hunted)],
   ];
 }
 
@@ -60,7 +60,7 @@ function testedAnswer(hunted: ShownHunt): Answer {
       notesPart(hunted),
       { label: 'Outlook', items: hasOutlook && outlook !== undefined ? [outlook.sentence] : [], itemsMin: 0 },
     ],
-    [pagePart(hunted), ...(verdict === 'unknown' ? doubtfulRunParts(hunted) : [])],
+    [toCopy('Page', hunted.page), ...(verdict === 'unknown' ? doubtfulRunParts(hunted) : [])],
   ];
 }
 
@@ -85,10 +85,6 @@ function restPart(
   );
   const where = page === null ? '--json has' : 'The page has';
   return { label: 'Also', items: phrases.length === 0 ? [] : [`${phrases.join('; ')}. ${where} the details.`] };
-}
-
-function pagePart({ page = null }: ShownHunt): AnswerPart {
-  return { label: 'Page', items: page === null ? [] : [page], isToCopy: true };
 }
 
 /** The two runs that differed, or else the first that ended `unknown`. */

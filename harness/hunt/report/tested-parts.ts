@@ -4,8 +4,8 @@ import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
 import { type CueKind, cueTexts } from '#nemesis';
 import { changeLines, type ProgramChange, percentText } from '../../coverage/index.ts';
 import { stopSentences } from '../../judge/stop-notes.ts';
+import { briefColumns } from '../../report/answer-parts.ts';
 import { briefFailure } from '../../report/failure-words.ts';
-import { briefColumns } from './finding-parts.ts';
 import type { HuntedSystem } from './hunt-report.ts';
 import { avoidedLines, runsLine, unknownChange } from './hunt-text.ts';
 

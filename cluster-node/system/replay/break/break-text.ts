@@ -1,5 +1,5 @@
 import { breakInSimulator, describeSteps, diagramRows, diagramSvg } from '#cluster-node/simulator';
-import { textTable, wholeAnswer } from '#foundation';
+import { textTable, toCopy, wholeAnswer } from '#foundation';
 import { examineQuorums, nodeNames, type QuorumExamination, type QuorumSystem, systemText } from '#quorums';
 import { type BreakResult } from './break-result.ts';
 import { type BreakTarget } from './break-target.ts';
@@ -60,7 +60,7 @@ export function breakResultText({ schedule, runs, isShown, why }: BreakResult): 
         ...(role === 'unsafe' ? fingerprint.sentences.map((sentence) => `  ${sentence}`) : []),
       ],
     },
-    { label: 'Files', items: [directory], isToCopy: true },
+    toCopy('Files', directory),
   ]);
   return `${targetText(schedule)}\n${wholeAnswer([[...ofRuns, { items: [`${isShown ? 'Shown' : 'Not shown'}: ${why}.`] }]])}`;
 }
