@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { expectOneScreen, expectShortLines } from './testing/screen-limits.ts';
 
@@ -21,4 +24,14 @@ test('a replay of the built-in node shows the rows before the violation, unless 
   const { stdout } = await callBallotproof('replay', scenario);
   expectOneScreen(stdout);
   expect(stdout).toMatch(/earlier rows are hidden[^]*═ +picking: [^]*^VIOLATION of picking/m);
+});
+
+test('a shrunk scenario whose diagram goes to a file fits one screen', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-shrink-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const svg = join(folder, 'small.svg');
+  const { stdout } = await callBallotproof('shrink', scenario, '--keep', 'rule', '--svg', svg, '--store', folder);
+  expectOneScreen(stdout);
+  expect(stdout).toContain(`\nDiagram: ${svg}\nReproduce: `);
+  expect(readFileSync(svg, 'utf8')).toContain('picking');
 });

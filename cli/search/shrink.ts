@@ -65,11 +65,11 @@ export async function shrinkCommand(what: string, options: ShrinkOptions): Promi
   }
   if (svg !== undefined) writeFileSync(svg, shrunkSvg(found));
   if (environment === undefined) {
-    printResult(options, shrunkReport(found), () => shrunkText(found));
+    printResult(options, shrunkReport(found), () => shrunkText(found, svg));
     return exitStatus.invalid;
   }
   // Prints the scenario before playing it, because playing takes time and may be refused.
-  if (options.json !== true) process.stdout.write(shrunkText(found));
+  if (options.json !== true) process.stdout.write(shrunkText(found, svg));
   const played = await playOnCluster(found.shrunk.scenario, { environment, tries, runner });
   printResult(options, { ...shrunkReport(found), played }, () => triesText(played, environment, found.shrunk));
   return exitStatus.invalid;

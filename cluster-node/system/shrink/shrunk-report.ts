@@ -6,7 +6,7 @@ import {
   recordRun,
   type SimScenario,
 } from '#cluster-node/simulator';
-import { counted, shellQuoted, wholeAnswer } from '#foundation';
+import { counted, shellQuoted, toCopy, wholeAnswer } from '#foundation';
 import { systemJson } from '#quorums';
 import { headLines, outcomeLines } from '../replay/scenario-lines.ts';
 import { type ShrunkRun } from './shrink-run.ts';
@@ -27,11 +27,11 @@ export function shrunkSvg({ shrunk: { scenario } }: ShrunkRun): string {
   return diagramSvg(diagramRows(eventsAround(events, null, false), names), names, scenario.because);
 }
 
-/** The small scenario as text, with its diagram. */
-export function shrunkText({ before, shrunk, file, tookMs }: ShrunkRun): string {
+/** The small scenario as text, with its diagram. `svg`: the file that has the diagram instead (default: none). */
+export function shrunkText({ before, shrunk, file, tookMs }: ShrunkRun, svg?: string): string {
   const { scenario, outcome, violation, runs, isMinimal } = shrunk;
   const { names, events } = recordRun(scenario);
-  const rows = diagramRows(eventsAround(events, null, false), names);
+  const rows = svg === undefined ? diagramRows(eventsAround(events, null, false), names) : [];
   const left = Math.max(0, rows.length - rowsMax);
   const head = [
     ...headLines(scenario),
@@ -48,9 +48,10 @@ export function shrunkText({ before, shrunk, file, tookMs }: ShrunkRun): string 
   return wholeAnswer([
     [
       { items: head },
-      { items: diagramText(rows.slice(left), names), isToCopy: true },
+      { items: svg === undefined ? diagramText(rows.slice(left), names) : [], isToCopy: true },
       { items: outcomes },
-      { label: 'Reproduce', items: [`npx ballotproof replay ${shellQuoted(file)}`], isToCopy: true },
+      toCopy('Diagram', svg),
+      toCopy('Reproduce', `npx ballotproof replay ${shellQuoted(file)}`),
     ],
   ]);
 }
