@@ -3,6 +3,9 @@ import { visibleText } from './visible-text.ts';
 /** The room for the answer of a command. */
 export const screenSize = { lines: 24, columns: 120 } as const;
 
+/** The column in which the items of a labelled part begin. */
+export const labelWidth: number = 'Not tested: '.length;
+
 /** One fact of an answer, such as its trigger. A part without items is left out. */
 export type AnswerPart = Readonly<{
   /** Up to ten letters, so that the items stand in one column. */
@@ -25,7 +28,6 @@ type Layout = Readonly<{ counts: ReadonlyMap<AnswerPart, number>; itemLinesMax: 
 
 /** Words stay readable beside a row that is wide in itself, such as the diagram of a large cluster. */
 const hangingColumnsMin = 30;
-const labelWidth = 'Not tested: '.length;
 /** Only a line that continues an item has this indent, so a program can join the lines again. */
 const continued = ' '.repeat(labelWidth + 2);
 
@@ -47,6 +49,11 @@ export function oneScreen(answer: Answer, freeLines = 0): string {
 export function wholeAnswer(answer: Answer): string {
   const layout = { counts: new Map(), itemLinesMax: Number.POSITIVE_INFINITY, isSpaced: true };
   return `${linesOf(answer, layout).join('\n')}\n`;
+}
+
+/** A command or a path after its label. Without one, the part is empty. */
+export function toCopy(label: string, item: string | null | undefined): AnswerPart {
+  return { label, items: item ? [item] : [], isToCopy: true };
 }
 
 /** Undoes the wrapping of a screen, so that each item is one line. */
@@ -100,11 +107,17 @@ function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly
   const { label, items, isToCopy = false } = part;
   const shown = items.slice(0, counts.get(part) ?? items.length);
   const head = label === undefined ? '' : `${label}: `;
-  if (isToCopy) return shown.map((item) => visibleText(`${head}${item}`));
+  const more = `(and ${items.length - shown.length} more)`;
+  const isCut = shown.length > 0 && shown.length < items.length;
+  if (isToCopy) {
+    // Nothing may follow a command, so the count takes a line. That is no gain if it stands for one item.
+    const isCounted = isCut && shown.length < items.length - 1;
+    const lines = (isCut && !isCounted ? items : shown).map((item) => visibleText(`${head}${item}`));
+    return isCounted ? [...lines, `${' '.repeat(labelWidth)}${more}`] : lines;
+  }
   return shown.flatMap((item, at) => {
     const start = label === undefined ? '' : (at === 0 ? head : '').padEnd(labelWidth);
-    const end =
-      at === shown.length - 1 && shown.length < items.length ? ` (and ${items.length - shown.length} more)` : '';
+    const end = isCut && at === shown.length - 1 ? ` ${more}` : '';
     return wrapped(start, item, { linesMax: itemLinesMax, columns: screenSize.columns, end });
   });
 }
@@ -116,7 +129,8 @@ function wrapped(start: string, text: string, room: Room): readonly string[] {
   const { linesMax, columns, end = '', hanging = continued } = room;
   const lines: string[] = [];
   let indent = start;
-  let rest = visibleText(text.trimEnd().replaceAll(/\s*\n\s*|\t/g, ' '));
+  const flat = text.trimEnd().replaceAll(/\s+/g, (gap) => (gap.includes('\n') ? ' ' : gap.replaceAll('\t', ' ')));
+  let rest = visibleText(flat);
   while (indent.length + rest.length + end.length > columns) {
     const width = Math.max(1, columns - indent.length - end.length);
     if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, width - 1)}…${end}`];

@@ -6,6 +6,7 @@ import {
   fileTextOrNull,
   isObject,
   jsonOrNull,
+  labelWidth,
   oneLine,
   orElse,
   withShortNames,
@@ -123,11 +124,13 @@ function provokingParts(explained: Explained): readonly ExplainedPart[] {
 }
 
 function stepLines(explained: Explained): readonly string[] {
-  const { needsNoFault, enough, freshRunsInVain } = explained;
+  const { kind, needsNoFault, enough, freshRunsInVain } = explained;
   if (needsNoFault) return ['Run the workload. It needs no fault: a run without any fails in the same way.'];
   if (enough !== null)
     return [
-      ...enough.steps.map((step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1 })}`),
+      ...enough.steps.map(
+        (step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1, kind })}`,
+      ),
       [rateSentence(enough), ...controlLines(explained, enough)].join(' '),
     ];
   if (freshRunsInVain === null) return [];
@@ -196,7 +199,7 @@ export function runLines({ enough, directories: { failingTwin, result } }: Expla
 }
 
 export function labelled({ label, lines }: ExplainedPart): readonly string[] {
-  return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd('Not needed: '.length)}${line}`);
+  return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd(labelWidth)}${line}`);
 }
 
 /** The run also gets the plan of the short run, because it may be copied to another machine without that one. */

@@ -4,8 +4,8 @@ import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
 import { type CueKind, cueTexts } from '#nemesis';
 import { changeLines, type ProgramChange, percentText } from '../../coverage/index.ts';
 import { stopSentences } from '../../judge/stop-notes.ts';
+import { briefColumns } from '../../report/answer-parts.ts';
 import { briefFailure } from '../../report/failure-words.ts';
-import { briefColumns } from './finding-parts.ts';
 import type { HuntedSystem } from './hunt-report.ts';
 import { avoidedLines, runsLine, unknownChange } from './hunt-text.ts';
 
@@ -120,10 +120,8 @@ function untestedFunctions(change: ProgramChange): readonly string[] {
 
 /** The first texts, and the number of the others. */
 function listed(texts: readonly string[]): string {
-  const count = Math.max(
-    1,
-    texts.findLastIndex((_, at) => texts.slice(0, at + 1).join(', ').length <= listColumns) + 1,
-  );
+  const tooMany = texts.findIndex((_, at) => texts.slice(0, at + 1).join(', ').length > listColumns);
+  const count = tooMany === -1 ? texts.length : Math.max(1, tooMany);
   const shown = oneLine(texts.slice(0, count).join(', '), listColumns);
   return count < texts.length ? `${shown}, and ${texts.length - count} more` : shown;
 }
