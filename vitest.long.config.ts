@@ -5,17 +5,16 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 const computing = [
   '**/*.sim',
   'checker/**/*',
-  'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
-  'cli/{antithesis,ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,one-screen,restarted-roles,role-members,stacks}',
+  'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
+  'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,one-screen,restarted-roles,role-members,stacks}',
   'cli/quorum/simulated-paxos',
   'cli/systems/new',
-  'cli/search/{coverage,crossed-checks,debugging,declared-checks,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
+  'cli/search/{coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
   'definitions/roles/role-runs',
   'dev/bench/bugs/bugs-benchmark',
-  'dev/scripts/*',
   'harness/coverage/go-lines',
   'harness/environments/compose/read-project',
   'harness/environments/simulated/{crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
@@ -23,12 +22,11 @@ const computing = [
   'harness/{report,hunt/report}/page/*',
   'harness/run/data-bugs',
   'harness/runner/violation-watch',
-  'systems/simulated-systems',
 ].map((name) => `${name}.long.test.ts`);
 
 /** Files whose real nodes mostly wait. They measure no speed, and need no leftovers of a killed run, which any other run removes. */
 const waiting = [
-  'cli/{append,as-in-docker,call-faults,custom-faults,installed-package,local-reads,network-faults,own-system,secrets,stopped-processes,versions}',
+  'cli/{append,call-faults,custom-faults,installed-package,local-reads,network-faults,own-system,secrets,stopped-processes,versions}',
   'cli/search/{hunt-system,stored-plan}',
   'cli/systems/check',
   'cluster-node/specification/check-records',

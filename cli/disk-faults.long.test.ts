@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { python } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -28,7 +29,7 @@ async function summaryOf(nemesis: string, flaw: string): Promise<string> {
     folder,
     ...options,
   );
-  return (await ended).stdout;
+  return unwrapped((await ended).stdout);
 }
 
 describe('a store with a preallocated log', { tags: ['simulator', 'python3'] }, () => {

@@ -2,7 +2,6 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 test('nodes of a long run restart from snapshots, and the verdict needs their archives', async () => {
@@ -18,6 +17,6 @@ test('nodes of a long run restart from snapshots, and the verdict needs their ar
   const archive = join(store, 'latest/nodes/n1/data/journal.archive');
   expect(existsSync(archive)).toBe(true);
   rmSync(archive, { recursive: true });
-  const check = await callBallotproof('check', join(store, 'latest'));
-  expect([check.status, unwrapped(check.stdout)]).toEqual([2, expect.stringContaining('its archive has 0 of')]);
+  const check = await callBallotproof('check', join(store, 'latest'), '--json');
+  expect([check.status, check.stdout]).toEqual([2, expect.stringContaining('its archive has 0 of')]);
 });

@@ -75,6 +75,6 @@ describe('the answers about a C++ program with long names', { tags: ['simulator'
   test('a nightly run leads with its finding', async () => {
     const suite = join(folder, 'nightly.yaml');
     writeFileSync(suite, `tests:\n  - retest ${testFile()} --workers 1\n`);
-    expect(await answerOf(`nightly ${suite} --time-limit 30s`, 1)).toMatch(/^RED: [^]*record has only 32 bytes/);
+    expect(await answerOf(`nightly ${suite} --time-limit 75s`, 1)).toMatch(/^RED: [^]*record has only 32 bytes/);
   });
 });

@@ -20,7 +20,7 @@ export type Row = Readonly<{
 export type Column = Readonly<{
   keys: readonly string[];
   bug: string;
-  /** The workload with which the long test runs it. */
+  /** The workload with which its sample runs. */
   sample: string;
   /** The faults (default: an operator action), and further options. */
   nemesis?: string;
@@ -166,7 +166,7 @@ export const cells: readonly Cell[] = rows.flatMap((row) =>
     }),
 );
 
-/** The cells of the long test: a correct run of each row, and one broken run of each column. */
+/** The cells that are run: a correct run of each row, and one broken run of each column. */
 export const samples: readonly Cell[] = [
   ...cells.filter(({ command, isBroken, column }) => command === 'run' && !isBroken && column === columns['actions']),
   ...Object.values(columns).flatMap(

@@ -27,5 +27,5 @@ test('a client program serves several workloads at once, and the report names th
 
 test('a bank that loses money is convicted', async () => {
   const { status, stdout } = await run('bank', (client) => client.replace('before[payee] + amount', 'before[payee]'));
-  expect([status, unwrapped(stdout)]).toEqual([1, expect.stringMatching(/bank: .*total/)]);
+  expect([status, unwrapped(stdout)]).toEqual([1, expect.stringMatching(/^INVALID: Wrong total/)]);
 });

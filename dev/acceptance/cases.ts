@@ -14,12 +14,15 @@ export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; sub
 export const suiteSecondsMax: number = 2 * 3600;
 
 const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, subject: string])[] = [
+  ['antithesis', 'computing', 120, 'a set-up that was written for Antithesis'],
   ['arm64', 'computing', 450, 'simulations on an emulated arm64 machine'],
+  ['as-in-docker', 'waiting', 170, 'containers behave alike in Docker and in the simulator'],
   ['built-in-node-docker', 'waiting', 120, 'the built-in node in containers'],
+  ['checkout-installation', 'computing', 100, 'a fresh checkout installs and builds itself'],
   ['compose-endings', 'waiting', 100, 'Compose runs that do not start, are interrupted or are killed'],
   ['compose-features', 'waiting', 130, 'a larger Compose project, and the contract of its nodes'],
-  ['crossed-checks', 'computing', 160, 'each key that judges something, in a hunt and in a retest'],
-  ['declared-checks', 'computing', 100, 'each declared check, with a correct store and with one that hides its bug'],
+  ['crossed-checks', 'computing', 370, 'each key that judges something, in a run, a hunt and a retest'],
+  ['declared-checks', 'computing', 210, 'each declared check, with a correct store and with one that hides its bug'],
   ['dqlite-story', 'computing', 300, 'the page about dqlite, from the hunt to the patch'],
   ['endless-loops', 'waiting', 110, 'nodes, clients and supervisors that never end'],
   ['findings-docker', 'waiting', 900, 'the track record: the bugs that need Docker'],
@@ -40,6 +43,9 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['races', 'computing', 150, 'hunts for races between threads'],
   ['roles', 'waiting', 170, 'roles as processes, in Docker and from a Compose file'],
   ['rollout', 'computing', 450, 'whole certificates of safe quorums'],
+  ['simulated-images', 'computing', 100, 'images and Compose files in the simulator'],
+  ['simulated-programs', 'computing', 140, 'programs of many kinds in the simulator'],
+  ['simulated-systems', 'computing', 80, 'the bundled systems repeat in the simulator'],
   ['struck-places', 'computing', 40, 'shrinking and retesting a finding at an injection point'],
   ['travelling-runs', 'computing', 70, 'failing runs that another user repeats with the package'],
   ['unrepeatable-runs', 'computing', 10, 'a hunt of a system whose runs do not repeat'],

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { cells, samples } from '../../cli/testing/crossed-checks.ts';
 import { expectCell } from '../../cli/testing/expect-cell.ts';
 
-// The long test has a cell of `run` for each workload and each key. Here each key gets a hunt, and `retest` gets both verdicts.
+// Each workload and each key gets a run. Each key also gets a hunt, and `retest` gets both verdicts.
 
 const names = [
+  ...samples.map(({ name }) => name),
   ...samples.filter(({ isBroken }) => isBroken).map(({ name }) => name.replace(/^run /, 'hunt ')),
   'hunt counter (module) with actions: correct',
   'hunt log (yaml) with promisesRecovery: refuses-send',

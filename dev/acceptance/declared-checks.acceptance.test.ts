@@ -4,7 +4,7 @@ import { declaredChecks, expectStatus, hidings } from '../../cli/testing/declare
 /** A violation, `unknown` or a refusal. */
 const notPassed = [1, 2, 254];
 
-// The long test has the broken store of each key with a sample. The other keys take the ways of hiding in turn.
+// A key without a sample takes the ways of hiding in turn.
 describe.for(Object.entries(declaredChecks).map(([name, check], index) => ({ name, index, ...check })))(
   '$name',
   { tags: ['simulator', 'python3'] },
@@ -12,8 +12,10 @@ describe.for(Object.entries(declaredChecks).map(([name, check], index) => ({ nam
     test('accepts the correct store', () => expectStatus(name, { hasBug: false, hiding: 'none' }, [0]));
 
     const possible = hidings.filter((hiding) => !limits.includes(hiding));
-    const hiding = possible[index % possible.length];
-    if (sample !== undefined || hiding === undefined) return;
-    test(`does not pass the bug, hidden as "${hiding}"`, () => expectStatus(name, { hasBug: true, hiding }, notPassed));
+    const hiding = sample ?? possible[index % possible.length];
+    if (hiding === undefined) return;
+    // No sample is refused, so a refusal would show a wrong definition.
+    const statuses = sample === undefined ? notPassed : [1, 2];
+    test(`does not pass the bug, hidden as "${hiding}"`, () => expectStatus(name, { hasBug: true, hiding }, statuses));
   },
 );

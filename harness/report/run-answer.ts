@@ -61,6 +61,8 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
   );
   const isQuoted = (error: string): boolean => crash?.message.includes(error.slice(error.indexOf(': ') + 2)) === true;
   const details = inTurns(sentencesOf(untold, verdict), checkerOf);
+  // A violation stands whatever else the run lacks. But a note of the system's own may explain it.
+  const notes = verdict === 'unknown' ? untold : untold.filter((one) => ruleOf(one).id === undefined);
   const checkerCount = new Set(details.map(checkerOf)).size;
   // Only the finding behind the cause says why that is no proof.
   const main = findings.find((one) => one.verdict === verdict && !cause.consequences.includes(one));
@@ -80,8 +82,7 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
     { label: 'Stuck', items: cause.stuck, itemsMin: 2, itemsMax: 4 },
     { label: 'Logs', items: cause.errors.filter((error) => !isQuoted(error)), itemsMin: 0, itemsMax: 3 },
     { label: 'Votes', items: votesOf(facts.system.violation), itemsMin: 0 },
-    // A violation stands whatever else the run lacks.
-    { label: 'Note', items: verdict === 'unknown' ? sentencesOf(untold, 'valid') : [], itemsMin: 0, itemsMax: 2 },
+    { label: 'Note', items: sentencesOf(notes, 'valid'), itemsMin: 0, itemsMax: 2 },
   ];
 }
 

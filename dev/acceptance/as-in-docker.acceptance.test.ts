@@ -2,13 +2,13 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import type { RunResults } from '../harness/report/write-report.ts';
-import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
+import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import type { RunResults } from '../../harness/report/write-report.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-as-in-docker-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
-cpSync(join(import.meta.dirname, '../examples/systems/my-kv'), join(folder, 'my-kv'), { recursive: true });
+cpSync(join(import.meta.dirname, '../../examples/systems/my-kv'), join(folder, 'my-kv'), { recursive: true });
 
 const build = { context: './my-kv', args: { BASE: 'ballotproof-base:bookworm' } };
 const shell = (script: string, more: object = {}): object => ({

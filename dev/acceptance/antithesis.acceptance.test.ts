@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
-import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
-import { wholeSummary } from './testing/whole-summary.ts';
+import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { wholeSummary } from '../../cli/testing/whole-summary.ts';
 
-const fixture = join(import.meta.dirname, '../definitions/antithesis/testing/set-up');
+const fixture = join(import.meta.dirname, '../../definitions/antithesis/testing/set-up');
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-antithesis-'));
 const store = join(folder, 'store');
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { RunResults } from '#cli';
-import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
+import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 
 const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 

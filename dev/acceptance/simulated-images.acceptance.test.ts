@@ -2,13 +2,13 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import type { RunResults } from '../harness/report/write-report.ts';
-import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
+import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import type { RunResults } from '../../harness/report/write-report.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-simulated-images-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
-cpSync(join(import.meta.dirname, '../examples/systems/my-kv'), join(folder, 'my-kv'), { recursive: true });
+cpSync(join(import.meta.dirname, '../../examples/systems/my-kv'), join(folder, 'my-kv'), { recursive: true });
 writeFileSync(
   join(folder, 'kv.yaml'),
   'compose: ./services.yaml\nservices: [first, second]\nport: 80\nregister: { read: "GET /kv/{key}", write: "PUT /kv/{key} {value}" }',

@@ -6,11 +6,11 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fileTextOrNull, unwrapped } from '#foundation';
-import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
-import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
-import { wholeSummary } from './testing/whole-summary.ts';
+import { type Ended, type Started, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { wholeSummary } from '../../cli/testing/whole-summary.ts';
+import { programs, python } from '../../harness/environments/simulated/testing/simulate.ts';
 
-const examples = join(import.meta.dirname, '../examples/systems');
+const examples = join(import.meta.dirname, '../../examples/systems');
 const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
 const calm = '--nemesis none --rate 30 --time-limit';
 const patience = { timeout: 120_000 };
