@@ -30,7 +30,7 @@ export type DeclaredCheck = Readonly<{
   /** Further arguments of `run`. */
   options?: readonly string[];
   workload?: string;
-  /** The row of the long test. Absent: that test has a row of a similar key. */
+  /** How its broken store hides. Absent: the keys take the ways in turn. */
   sample?: Hiding;
   /** The rows in which no run can tell the broken store from a correct one. The manual states them as limits. */
   limits?: readonly Hiding[];

@@ -57,7 +57,7 @@ const budget = { runs: 12, least: 650_000 } as const;
 export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
   const ofScene = await explainScene(run, request);
   if (ofScene !== null) return ofScene;
-  const { workers, isOwnPage, remedy = '"shrink" makes them all.' } = request;
+  const { workers, isOwnPage, remedy = '"shrink" finishes them.' } = request;
   using lab = request.begun ?? (await openExperiments(run, request));
   const { found, lines } = lab;
   const questions = { ...request, found };

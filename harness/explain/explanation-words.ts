@@ -158,7 +158,7 @@ function gapSentence(gap: Gap, remedy: string, hasTrigger: boolean): string {
     case 'cut-short':
       return `A time limit or Ctrl-C has stopped the experiments. ${gap.hasControl ? '' : withoutControl[hasTrigger ? 'besideTrigger' : 'alone']}${remedy}`;
     case 'ended-early':
-      return 'The experiments ended when the kind of trigger was clear. "shrink" makes them all.';
+      return 'The experiments ended when the kind of trigger was clear. "shrink" finishes them.';
     case 'not-again':
       return 'The run did not fail again, so no experiment was possible. "replay" shows what has changed.';
     case 'not-repeated':

@@ -37,7 +37,7 @@ const plays = { failures: 8, least: 12, most: 100, withLeader: 8 } as const;
  */
 export async function explainScene(run: FailingRun, request: ExplainSceneRequest): Promise<ExplainedFailure | null> {
   const { plan, open } = run;
-  const { violation, runner, isOwnPage, remedy = '"shrink" makes them all.' } = request;
+  const { violation, runner, isOwnPage, remedy = '"shrink" finishes them.' } = request;
   const found = await storedScene(run, violation);
   if (found === null) return null;
   using lab = new Laboratory(request);
