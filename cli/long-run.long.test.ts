@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 test('nodes of a long run restart from snapshots, and the verdict needs their archives', async () => {

@@ -49,7 +49,7 @@ function stepLines(
 }
 
 /** The words come from the file itself, because it may have harsher or fewer faults than the explanation. */
-function instructions(plan: RunPlan, count: number, kind: string | undefined): readonly string[] {
+export function instructions(plan: RunPlan, count: number, kind: string | undefined): readonly string[] {
   const steps = plan.schedule.slice(0, count).map((step, index) => ({ index, step }));
   const live = steps.flatMap(({ index, step }) => (step.isMuted === true ? [] : index));
   const words = roundWords({ steps, live, spanMs: 0 }, plan);

@@ -30,6 +30,11 @@ const runs = { least: 3, withoutRate: 10, beforeMuting: 2 } as const;
 /** Each run that passes shows it. */
 export const passSubject: string = partSubject('enough runs');
 const wholeSubject = partSubject('all steps in one run');
+const unknownReach: WantedProof = {
+  subject: partSubject('whether the runs reach the code of the bug'),
+  isRequired: false,
+  why: 'only a file from "export --test" records that code',
+};
 
 /** The runs after which the bug would have shown in 99 of 100 tests. A rate from few runs may be luck, so Laplace's rule corrects it. */
 export function neededRuns(rate: Rate | null): number {
@@ -113,6 +118,7 @@ export function fileEvidence(file: Demands, all: readonly SeenRun[], needed: num
     ...checks.map((check) =>
       required(listedCheck(check), `no run made the check "${check}", which the file lists under "checks"`),
     ),
+    ...(hasBug(file) && reached === null ? [unknownReach] : []),
     // The failing runs were few, so a place that all of them had may still be missed now and then.
     ...reachProofs(
       reached ?? {},

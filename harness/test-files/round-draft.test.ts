@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rateIfAsOften, roundDraft } from './round-draft.ts';
+import { roundDraft } from './round-draft.ts';
 
 const draft = {
   system: 'kv.yaml',
@@ -25,17 +25,4 @@ test('amounts go to the nearest round number, limits go up, and positions stay',
 
 test('a round draft has no other form, so it costs no run', () => {
   expect(roundDraft(roundDraft(draft) ?? draft)).toBeNull();
-});
-
-test.each([
-  { failed: 2, runs: 2, outcomes: [true, true], rate: { failed: 2, runs: 2 } },
-  { failed: 2, runs: 2, outcomes: [false], rate: null },
-  { failed: 2, runs: 2, outcomes: [true, null], rate: null },
-  { failed: 1, runs: 3, outcomes: [false, true, true], rate: { failed: 2, runs: 3 } },
-  { failed: 1, runs: 3, outcomes: [false, false, false], rate: null },
-  { failed: 1, runs: 8, outcomes: [], rate: null },
-])('after $failed of $runs, the round runs $outcomes give the rate $rate', async ({ outcomes, rate, ...wanted }) => {
-  const seeds: number[] = [];
-  const found = await rateIfAsOften(wanted, async (seed) => outcomes[seeds.push(seed) - 1] ?? null);
-  expect([found, seeds.length]).toEqual([rate, outcomes.length]);
 });

@@ -1,4 +1,3 @@
-import type { Rate } from '../triage/failure-rates.ts';
 import type { Draft } from './drafts-of-run.ts';
 import type { WrittenStep } from './test-file.ts';
 
@@ -12,8 +11,6 @@ const limitKeys = ['within', 'strikeWithin'] as const;
 const limitOptions: readonly string[] = ['op-timeout', 'time-limit'];
 /** A link cannot lose all messages. */
 const percentMax = 90;
-/** A rate from more runs is that of a rare failure, and measuring it again would slow the hunt down. */
-const runsMax = 3;
 
 /** The draft with round times, rates and sizes. Only runs can tell whether it still fails. Null: its numbers are round already. Pure. */
 export function roundDraft(draft: Draft): Draft | null {
@@ -27,23 +24,6 @@ export function roundDraft(draft: Draft): Draft | null {
     steps: draft.steps.map(roundStep),
   };
   return JSON.stringify(round) === JSON.stringify(draft) ? null : round;
-}
-
-/**
- * The rate of as many runs as `wanted` has, if they fail at least as often. Null: they do not, or `fails` gave null for an interrupt. The
- * first run that rules it out is the last.
- */
-export async function rateIfAsOften(
-  wanted: Rate,
-  fails: (seed: number) => Promise<boolean | null>,
-): Promise<Rate | null> {
-  if (wanted.runs > runsMax) return null;
-  let passed = 0;
-  for (let seed = 1; seed <= wanted.runs; seed++) {
-    const hasFailed = await fails(seed);
-    if (hasFailed === null || (!hasFailed && ++passed > wanted.runs - wanted.failed)) return null;
-  }
-  return { failed: wanted.runs - passed, runs: wanted.runs };
 }
 
 function roundStep(step: WrittenStep): WrittenStep {

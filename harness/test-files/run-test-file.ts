@@ -22,10 +22,10 @@ import {
   untestedText,
   verdictOf,
 } from '../verdict/index.ts';
+import { instructions } from './file-header.ts';
 import { type FileRun, fileRun } from './file-run.ts';
 import { fileEvidence, hasBug, isRecorded, neededRuns, passSubject, spoilingSteps, stepWords } from './file-verdict.ts';
 import type { OpenTestFile } from './open-test-file.ts';
-import type { WrittenStep } from './test-file.ts';
 
 /** `seed`: that of the first run. `runs` null: as many as the recorded rate needs. `onFailure` gets the run that fails the test. */
 export type TestFileContext = LaboratoryContext &
@@ -170,11 +170,12 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const directory = verdict === 'valid' && !keepsPass ? null : (shown?.attempt.directory ?? null);
   lab.settle(directory, true);
   const sorted = findings.toSorted((one, other) => Number(isExcused(one)) - Number(isExcused(other)));
+  const { plan, owners } = file.plan(context.seed);
   const result = {
     file: file.path,
     verdict,
     limits: [],
-    steps: file.plan(context.seed).owners === null ? [] : file.steps.map(stepText),
+    steps: owners === null ? [] : instructions(plan, file.steps.length, file.failure[0]),
     runs: all.length,
     step: null,
     violations: [],
@@ -208,19 +209,10 @@ function passWords(
   { missing }: CommandVerdict,
   { runs }: Evidence,
 ): Pick<TestedFile, 'sentence' | 'limits'> {
-  const { failed, reached } = file;
-  const limits = [
-    untestedText(missing) ?? [],
-    hasBug(file) && reached === null
-      ? 'the file records no reach, so these runs may have missed the code of the bug'
-      : [],
-  ].flat();
+  const { failed } = file;
+  const limits = [untestedText(missing) ?? []].flat();
   const rate = failed === null ? [] : [`with the bug, ${failed.failed} of ${failed.runs} failed`];
   return { sentence: [`no violation in ${counted(runs.passed, 'run')}`, ...rate, ...limits].join('; '), limits };
-}
-
-function stepText({ fault, at: [place] = [] }: WrittenStep): string {
-  return place === undefined ? fault : `${fault} at ${place}`;
 }
 
 function unknownText(judged: CommandVerdict, evidence: Evidence): string {

@@ -5,7 +5,7 @@ import { longCrash, longFunction } from '../report/testing/long-failure.ts';
 import type { TestedFile } from './run-test-file.ts';
 import { testedFilesText } from './tested-files-text.ts';
 
-const noReach = 'the file records no reach';
+const noReach = 'whether the runs reach the code';
 const passed: TestedFile = {
   file: 'faults/a.yaml',
   verdict: 'valid',
@@ -60,7 +60,7 @@ test('one file that passes says once what it has not shown', () => {
 test('of thirty files, those that need attention come first', () => {
   const text = textOf(...times(10, passed), ...times(10, unknown), ...times(10, failed));
   expect(text).toMatch(/^INVALID: of 30 test files, 10 passed, 10 failed and 10 ended unknown\.\nFailed: +invalid-20/);
-  expect(text).toMatch(/^Unknown: +unknown-10.yaml: step 1[^]*^Not tested: 10 files: the file records no reach/m);
+  expect(text).toMatch(/^Unknown: +unknown-10.yaml: step 1[^]*^Not tested: 10 files: whether the runs reach the code/m);
   expect(text).toContain('\nReproduce: npx ballotproof replay tries/1\n');
 });
 

@@ -13,9 +13,10 @@ import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { type Draft, explainedDraft } from './drafts-of-run.ts';
 import { failedChecks } from './failed-checks.ts';
+import { ownRate, rateIfAsOften } from './file-rate.ts';
 import { fileRun } from './file-run.ts';
 import { type OpenTestFile, openTestFile } from './open-test-file.ts';
-import { rateIfAsOften, roundDraft } from './round-draft.ts';
+import { roundDraft } from './round-draft.ts';
 import { testFileText } from './test-file-text.ts';
 import { writeSceneTest } from './write-scene-test.ts';
 
@@ -68,9 +69,10 @@ async function testOf(
   const home = runFiles(existsSync(runFiles(directory).test) ? source : directory);
   const path = home.test;
   const draft = explained === undefined ? null : await explainedDraft(run, { path, system, explained });
+  const exporting = `Try: npx ballotproof export ${shellQuoted(directory)} --test FILE`;
   if (explained === undefined || draft === null || existsSync(path)) {
     const why = explanations.length === 0 ? 'it has no explanation' : 'no steps are known that bring it back';
-    return { whyNoTest: `${why}. Try: npx ballotproof export ${shellQuoted(directory)} --test FILE` };
+    return { whyNoTest: `${why}. ${exporting}` };
   }
   const { profile } = system.open(run.plan);
   if (profile.command !== undefined) return { whyNoTest: 'a test file needs a definition, and this system has none.' };
@@ -87,38 +89,43 @@ async function testOf(
   const open = (one: Draft): Promise<OpenTestFile> =>
     openTestFile(path, { load: async () => system, text: testFileText(one) });
   const { plan } = (await open(found)).plan(0);
-  const round = trying && (await failingRoundDraft(found, open, trying));
-  writeFileSync(path, testFileText(round ?? found, { sentence, explained, plan }));
+  const tried = trying === null ? found : await triedDraft(found, open, trying);
+  if (tried === null) return { whyNoTest: `its steps did not fail as a file. ${exporting}` };
+  writeFileSync(path, testFileText(tried, { sentence, explained, plan }));
   return { test: path };
 }
 
-/** The draft with round numbers and their own rate. Null: it has no such form, or that fails less often. */
-async function failingRoundDraft(
+/** The draft with the rate of its own runs, and with round numbers if those fail as often. Null: it does not fail. */
+async function triedDraft(
   found: Draft,
   open: (draft: Draft) => Promise<OpenTestFile>,
   trying: Trying,
 ): Promise<Draft | null> {
   const { runner, others } = trying;
-  const draft = roundDraft(found);
-  if (draft === null) return null;
+  const round = roundDraft(found);
   using lab = new Laboratory(trying);
   const [kind = ''] = found.failure ?? [];
   const recorded = { kind, check: '', place: kind };
-  const fails = async (seed: number): Promise<boolean | null> => {
+  const fails = async (draft: Draft, seed: number): Promise<boolean | null> => {
     const { attempt } = (await fileRun(await open(draft), lab, { seed, endsEarly: true })) ?? {};
     if (attempt === undefined) return null;
     lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
     const hasFailed = attempt.violations?.some((one) => isSameViolation(recorded, one)) === true;
     (runner.log ?? runner.say)(
-      `the test file with round numbers, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
+      `the test file${draft === round ? ' with round numbers' : ''}, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
     );
     return hasFailed;
   };
   try {
-    const failed = await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, fails);
-    return failed && { ...draft, failed };
+    const asOften =
+      round && (await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, (seed) => fails(round, seed)));
+    if (round !== null && asOften !== null) return { ...round, failed: asOften };
+    // A scene is written as it was played, and a file without a rate claims none.
+    if (found.failed === undefined || found.scene !== undefined) return found;
+    const failed = await ownRate(found.failed, (seed) => fails(found, seed));
+    return failed && { ...found, failed };
   } catch (error) {
-    if (error instanceof OperatingError) return null;
+    if (error instanceof OperatingError) return found;
     throw error;
   }
 }
