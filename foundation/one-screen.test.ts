@@ -28,6 +28,14 @@ test('a long item is wrapped between words, and can be joined again', () => {
   expect(unwrapped(text)).toBe(`Trigger:    ${sentence}\n            second\n`);
 });
 
+test('a long name moves to the next line whole, and a count takes room only from the last line', () => {
+  const name = 'x'.repeat(100);
+  expect(unwrapped(oneScreen([[{ label: 'Code', items: [`never ran: ${name}`] }]]))).toContain(name);
+  const words = 'a '.repeat(80).trim();
+  const [first] = linesOf(oneScreen([[{ label: 'Details', items: [words, 'more'], itemsMax: 1 }]]));
+  expect(first?.length).toBeGreaterThan(screenSize.columns - 2);
+});
+
 test('a command is never wrapped or cut', () => {
   const command = `run ${'--flag value '.repeat(100)}--seed 1`;
   expect(oneScreen([[{ label: 'Reproduce', items: [command], isToCopy: true }]])).toBe(`Reproduce: ${command}\n`);

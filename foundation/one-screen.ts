@@ -134,7 +134,9 @@ function wrapped(start: string, text: string, room: Room): readonly string[] {
   while (indent.length + rest.length + end.length > columns) {
     const width = Math.max(1, columns - indent.length - end.length);
     if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, width - 1)}…${end}`];
-    const words = firstWords(rest, width);
+    // Only the last line needs room for the end.
+    const free = columns - indent.length;
+    const words = firstWords(rest, rest.length > free ? Math.max(1, free) : width, columns - hanging.length);
     lines.push(`${indent}${words}`);
     rest = rest.slice(words.length).trimStart();
     indent = hanging;
@@ -142,12 +144,17 @@ function wrapped(start: string, text: string, room: Room): readonly string[] {
   return [...lines, `${indent}${rest}${end}`];
 }
 
-/** A word is only split if it would leave half of the line empty, and never inside a character. A number keeps its unit. */
-function firstWords(text: string, room: number): string {
+/**
+ * A word is only split if it would leave half of the line empty and does not fit `nextRoom` either, and never inside a character. A number
+ * keeps its unit.
+ */
+function firstWords(text: string, room: number, nextRoom = 0): string {
   const last = text.lastIndexOf(' ', room);
   const isBeforeUnit = last > 0 && /^\d (?:m?s\b|%)/.test(text.slice(last - 1, last + 4));
   const space = isBeforeUnit ? text.lastIndexOf(' ', last - 1) : last;
-  if (space > room / 2) return text.slice(0, space).trimEnd();
+  const fitsNextLine = space > 0 && /^\S*/.exec(text.slice(last + 1, last + nextRoom + 2))?.[0].length !== nextRoom + 1;
+  if (space > room / 2 || (nextRoom > 0 && fitsNextLine && text.slice(0, space).trim() !== ''))
+    return text.slice(0, space).trimEnd();
   const start = text.slice(0, Math.max(room, 2));
   return /[\uD800-\uDBFF]$/.test(start) ? start.slice(0, -1) : start;
 }

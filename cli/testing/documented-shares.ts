@@ -7,7 +7,6 @@ export type Share = 'tutorial' | 'first' | 'cheap' | 'acceptance';
 const listedPages: Readonly<Record<string, Share>> = {
   'docs/tutorial.md': 'tutorial',
   'README.md': 'first',
-  'docs/your-own-system.md': 'first',
   'docs/paxos/hunting.md': 'cheap',
   'docs/paxos/replay.md': 'cheap',
 };

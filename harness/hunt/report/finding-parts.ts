@@ -35,7 +35,9 @@ export function failureParts(failure: ReportedFailure, label: string | null): re
 export function stepsParts(failure: ReportedFailure, isCrowded: boolean): readonly AnswerPart[] {
   const { sentence, explanations } = failure;
   const explained = explanations.find(({ enough }) => enough !== null) ?? explanations[0];
-  const parts = explained === undefined ? [unexplainedPart(failure)] : explanationParts(explained);
+  const told = explained === undefined ? [] : explanationParts(explained);
+  const hasSteps = told.some(({ label }) => label !== 'Not known');
+  const parts = hasSteps ? told : [unexplainedPart(failure), ...told];
   return [
     ...parts.map((part) => (isCrowded ? { ...part, items: part.items.slice(0, part.itemsMin) } : part)),
     codePart(failureWords(sentence)),
