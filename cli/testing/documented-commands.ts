@@ -9,12 +9,13 @@ export type DocumentedCommand = Readonly<{
 }>;
 
 /**
- * Every command line in a text: a whole line (also after `$`, `Example:`, `Reproduce:` or `Repeat:`) and inline code.
+ * Every command line in a text: a whole line (also after `$`, `Example:` or `Reproduce:`) and inline code. A sample of
+ * output that leaves out a part of its command has none.
  * `npm start -- …` counts as `ballotproof run register …`.
  */
 export function documentedCommands(file: string, text: string): DocumentedCommand[] {
   return text.split('\n').flatMap((content, index) => {
-    const own = /^\s*(?:\$ |Example: |Reproduce: |Repeat: )?((?:npx |npm start|ballotproof ).*)$/.exec(content)?.[1];
+    const own = /^\s*(?:\$ |Example: |Reproduce: (?!.*…))?((?:npx |npm start|ballotproof ).*)$/.exec(content)?.[1];
     const inline = Array.from(
       content.matchAll(/`((?:npx )?ballotproof [^`]+|npm start[^`]*)`/g),
       ([, code = '']) => code,
