@@ -186,6 +186,14 @@ test('a finding without experiments names its faults, and the command that finds
   expect(screen).not.toContain('retest');
 });
 
+test('a finding whose experiments were cut short names its faults too', () => {
+  const cutShort: Explained = { ...explained, trigger: null, enough: null, gap: 'A time limit has stopped them.' };
+  const lost = finding('Lost write.', 'new', { explanations: [cutShort], workload: 'set', faults: ['kill'] });
+  expect(screenOf(failed([lost]))).toMatch(
+    /^Steps: +Run the workload set with the faults .*kill.*\nNot known: +A time/m,
+  );
+});
+
 test('a race names the waiting thread and its rival', () => {
   const race: Explained = {
     ...explained,
