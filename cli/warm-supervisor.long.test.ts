@@ -9,6 +9,8 @@ import { readSimulationRecord } from '../harness/run/simulation-record.ts';
 import { tinyRun } from './testing/tiny-runs.ts';
 import { type TinyStore, tinyStore } from './testing/tiny-store.ts';
 
+// These tests run alone: a warm supervisor is replaced whenever the mounts of the machine change, and other tests mount disks.
+
 /** The ids of their `unshare`. */
 function supervisors(): readonly string[] {
   const children = readFileSync(`/proc/self/task/${process.pid}/children`, 'latin1').match(/\d+/g) ?? [];
