@@ -26,6 +26,14 @@ test('a replay of the built-in node shows the rows before the violation, unless 
   expect(stdout).toMatch(/earlier rows are hidden[^]*═ +picking: [^]*^VIOLATION of picking/m);
 });
 
+test('a shrunk scenario shows the end of its diagram on one screen', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-shrink-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const { stdout } = await callBallotproof('shrink', scenario, '--keep', 'rule', '--store', folder);
+  expectOneScreen(stdout);
+  expect(stdout).toMatch(/earlier rows are hidden; --svg[^]*═ +picking: [^]*^VIOLATION of picking/m);
+});
+
 test('a shrunk scenario whose diagram goes to a file fits one screen', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-shrink-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

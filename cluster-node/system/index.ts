@@ -39,6 +39,7 @@ export { playOnCluster, refuseUnplayable, triesText } from './replay/play/play-o
 export { playedText } from './replay/play/played-report.ts';
 export { repeatablePaxosRun } from './replay/repeatable-paxos-run.ts';
 export { type ReplayOptions, replay } from './replay/replay.ts';
+export { sizeText } from './replay/scenario-lines.ts';
 export { shrinkRun } from './shrink/shrink-run.ts';
-export { shrunkReport, shrunkSvg, shrunkText, sizeText } from './shrink/shrunk-report.ts';
+export { shrunkReport, shrunkSvg, shrunkText } from './shrink/shrunk-report.ts';
 export { paxosSimulation } from './simulated/paxos-simulation.ts';

@@ -110,7 +110,7 @@ describe('a hunt', () => {
       /^VALID: 1 of 5 seeds tried, starting at 1; 0 failed\n/,
     );
     expect(huntText(huntReport(tally, { ...circumstances, wanted: 1 }, nowhere))).toMatch(
-      /^VALID: 1 seeds, starting at 1; /,
+      /^VALID: 1 seed, starting at 1; /,
     );
     tally.add({ seed: 2, kind: 'unfinished' });
     expect(verdict()).toBe('unknown');

@@ -1,15 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import { diagramRows, diagramSvg, diagramText, eventsAround, type RecordedEvent } from '#cluster-node/simulator';
-import { screenSize, wholeAnswer } from '#foundation';
+import { type AnswerPart, counted, screenSize, wholeAnswer } from '#foundation';
 import type { DiagramRequest } from './diagram-options.ts';
 
-/** `before`, `after`: the sentences around the diagram. */
+/** `before`, `after`: the sentences around the diagram. `last`: the commands to copy. `forMore`: how to see the hidden rows. */
 type Surroundings = Readonly<{
   names: readonly string[];
   title: string;
   before?: readonly string[];
   after?: readonly string[];
+  last?: readonly AnswerPart[];
+  forMore?: string;
 }>;
+
+const forMoreInReplay = 'use --rows to show more, or --around to select others';
 
 /**
  * An answer with the requested part of a run as a text diagram. Unless the user has asked for a part, the diagram has the last rows that
@@ -18,18 +22,19 @@ type Surroundings = Readonly<{
 export function withDiagram(
   events: readonly RecordedEvent[],
   { around, rows: rowsMax, isWhole, svg, isAsked }: DiagramRequest,
-  { names, title, before = [], after = [] }: Surroundings,
+  { names, title, before = [], after = [], last = [], forMore = forMoreInReplay }: Surroundings,
 ): string {
   const rows = diagramRows(eventsAround(events, around, isWhole), names);
   if (svg !== undefined) writeFileSync(svg, diagramSvg(rows.slice(-rowsMax), names, title));
   const textWith = (count: number): string => {
     const left = rows.length - count;
-    const hidden = `${left} earlier rows are hidden; use --rows to show more, or --around to select others.`;
+    const hidden = `${counted(left, 'earlier row')} ${left === 1 ? 'is' : 'are'} hidden; ${forMore}.`;
     return wholeAnswer([
       [
         { items: [...before, ...(left > 0 ? [hidden] : [])] },
         { items: diagramText(rows.slice(-count), names), isToCopy: true },
         { items: after },
+        ...last,
       ],
     ]);
   };

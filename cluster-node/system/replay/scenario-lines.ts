@@ -1,24 +1,18 @@
 import { type SimOutcome, type SimScenario } from '#cluster-node/simulator';
+import { counted } from '#foundation';
 import { systemText } from '#quorums';
 
 /** Description of the scenario. */
-export function headLines({
-  because,
-  seed,
-  system,
-  reads,
-  mutant,
-  operations,
-  faults,
-  messages,
-}: SimScenario): string[] {
+export function headLines(scenario: SimScenario): string[] {
+  const { because, seed, system, reads, mutant } = scenario;
   const broken = mutant === null ? 'the correct protocol' : `the broken protocol ${mutant}`;
   const safety = reads === 'local' ? ' (unsafe)' : '';
-  return [
-    because,
-    `${systemText(system)}, ${broken}, reads by ${reads}${safety}, seed ${seed}: ` +
-      `${operations.length} operations, ${faults.length} faults, ${messages.length} message rules`,
-  ];
+  return [because, `${systemText(system)}, ${broken}, reads by ${reads}${safety}, seed ${seed}: ${sizeText(scenario)}`];
+}
+
+/** The size of a scenario in words. */
+export function sizeText({ operations, faults, messages }: SimScenario): string {
+  return `${counted(operations.length, 'operation')}, ${counted(faults.length, 'fault')} and ${counted(messages.length, 'message rule')}`;
 }
 
 /** Description of the outcome. */

@@ -1,18 +1,10 @@
-import {
-  diagramRows,
-  diagramSvg,
-  diagramText,
-  eventsAround,
-  recordRun,
-  type SimScenario,
-} from '#cluster-node/simulator';
-import { counted, shellQuoted, toCopy, wholeAnswer } from '#foundation';
+import { diagramRows, diagramSvg, eventsAround, recordRun } from '#cluster-node/simulator';
+import { shellQuoted, toCopy, wholeAnswer } from '#foundation';
 import { systemJson } from '#quorums';
-import { headLines, outcomeLines } from '../replay/scenario-lines.ts';
+import { parseDiagramOptions } from '../diagram/diagram-options.ts';
+import { withDiagram } from '../diagram/with-diagram.ts';
+import { headLines, outcomeLines, sizeText } from '../replay/scenario-lines.ts';
 import { type ShrunkRun } from './shrink-run.ts';
-
-/** Maximum number of diagram rows. */
-const rowsMax = 150;
 
 /** The result of `shrink` as plain data. */
 export function shrunkReport({ shrunk, file, tookMs }: ShrunkRun): object {
@@ -27,36 +19,31 @@ export function shrunkSvg({ shrunk: { scenario } }: ShrunkRun): string {
   return diagramSvg(diagramRows(eventsAround(events, null, false), names), names, scenario.because);
 }
 
-/** The small scenario as text, with its diagram. `svg`: the file that has the diagram instead (default: none). */
+/** The small scenario on one screen, with the end of its diagram. `svg`: the file that has the diagram instead (default: none). */
 export function shrunkText({ before, shrunk, file, tookMs }: ShrunkRun, svg?: string): string {
   const { scenario, outcome, violation, runs, isMinimal } = shrunk;
-  const { names, events } = recordRun(scenario);
-  const rows = svg === undefined ? diagramRows(eventsAround(events, null, false), names) : [];
-  const left = Math.max(0, rows.length - rowsMax);
-  const head = [
-    ...headLines(scenario),
-    ...(left === 0 ? [] : [`${left} earlier rows are hidden; "replay" shows them.`]),
-  ];
-  const outcomes = [
-    ...outcomeLines(outcome),
+  const head = headLines(scenario);
+  const after = [
+    ...outcomeLines({ ...outcome, violation: outcome.violation && withFirstSentence(outcome.violation) }),
     ...(violation.fingerprint === outcome.violation?.fingerprint
       ? []
-      : [`Preserved violation, which real nodes can show: ${violation.judge}: ${violation.message}`]),
+      : [
+          `Preserved violation, which real nodes can show: ${violation.judge}: ${withFirstSentence(violation).message}`,
+        ]),
     `From ${sizeText(before)} to ${sizeText(scenario)} in ${runs} runs and ${(tookMs / 1000).toFixed(1)} s; ` +
       (isMinimal ? 'nothing more can be removed.' : 'stopped early: more may be removable.'),
   ];
-  return wholeAnswer([
-    [
-      { items: head },
-      { items: svg === undefined ? diagramText(rows.slice(left), names) : [], isToCopy: true },
-      { items: outcomes },
-      toCopy('Diagram', svg),
-      toCopy('Reproduce', `npx ballotproof replay ${shellQuoted(file)}`),
-    ],
-  ]);
+  const last = [toCopy('Diagram', svg), toCopy('Reproduce', `npx ballotproof replay ${shellQuoted(file)}`)];
+  if (svg !== undefined) return wholeAnswer([[{ items: [...head, ...after] }, ...last]]);
+  const { names, events } = recordRun(scenario);
+  return withDiagram(
+    events.map((event) => (event.kind === 'violation' ? withFirstSentence(event) : event)),
+    parseDiagramOptions({}, names),
+    { names, title: scenario.because, before: head, after, last, forMore: '--svg FILE draws all' },
+  );
 }
 
-/** The size of a scenario in words. */
-export function sizeText({ operations, faults, messages }: SimScenario): string {
-  return `${counted(operations.length, 'operation')}, ${counted(faults.length, 'fault')} and ${counted(messages.length, 'message rule')}`;
+/** A checker may add a long proof, which would leave no room for the diagram. `replay` and `--json` have the whole message. */
+function withFirstSentence<Told extends Readonly<{ message: string }>>(told: Told): Told {
+  return { ...told, message: told.message.replace(/(?<=\.) [A-Z][^]*/, '') };
 }
