@@ -1,19 +1,55 @@
-import { readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { StoreFull } from '#foundation';
 import type { HuntedSystem } from '#harness/hunt';
-import { compactingStore } from '../testing/compacting-store.ts';
+import { runAndReport, type TestRunner } from '#harness/runner';
+import { withTestFiles } from '#harness/test-files';
+import { loadSystem } from '#systems';
+import { type CompactingStore, compactingStore } from '../testing/compacting-store.ts';
 
-test('a hunt writes round numbers into its test file after it has seen them fail', {
-  tags: ['simulator', 'python3', 'cc'],
-  timeout: 300_000,
-}, async () => {
-  using store = compactingStore();
-  const faults = '--when function=save_values --nemesis crash --nemesis-interval 0.31 --rate 40 --concurrency 2';
-  const words = `--environment sim ${faults} --seed 1 --workers 1 --json`.split(' ');
-  const { stdout, stderr } = await store.call('hunt', '--system', join(store.folder, 'compacting.yaml'), ...words);
-  const { failures }: HuntedSystem = JSON.parse(stdout);
-  const text = readFileSync(failures[0]?.test ?? '', 'utf8');
-  expect(stderr).toContain('the test file with round numbers, run 1: it fails');
-  expect(text).toMatch(/^# Steps:\n# +1\. Kill .*save_values[^]*nemesis-interval: 0\.3,/m);
+describe('the test file of a hunt', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
+  let store: CompactingStore;
+  let hunt: Readonly<{ report: HuntedSystem; stderr: string; path: string; text: string }>;
+  const definition = (): string => join(store.folder, 'compacting.yaml');
+  beforeAll(async () => {
+    store = compactingStore();
+    const faults = '--when function=save_values --nemesis crash --nemesis-interval 0.31 --rate 40 --concurrency 2';
+    const words = `--environment sim ${faults} --seed 1 --workers 1 --json`.split(' ');
+    const { stdout, stderr } = await store.call('hunt', '--system', definition(), ...words);
+    const report: HuntedSystem = JSON.parse(stdout);
+    const path = report.failures[0]?.test ?? '';
+    hunt = { report, stderr, path, text: readFileSync(path, 'utf8') };
+  }, 300_000);
+  afterAll(() => store[Symbol.dispose]());
+
+  /** Repeats the last step of the hunt, with these trial runs. */
+  async function writeAgain(run: TestRunner['run']): Promise<Readonly<{ whyNoTest: unknown; said: string }>> {
+    rmSync(hunt.path, { force: true });
+    const said: string[] = [];
+    const runner = { stop: new AbortController().signal, say: (line: string) => void said.push(line), run };
+    const context = { runner, store: join(store.folder, 'store') };
+    const { failures } = await withTestFiles(hunt.report, await loadSystem(definition()), context);
+    return { whyNoTest: failures[0]?.whyNoTest, said: said.join('\n') };
+  }
+
+  test('has round numbers after they were seen to fail', () => {
+    expect(hunt.stderr).toContain('the test file with round numbers, run 1: it fails');
+    expect(hunt.text).toMatch(/^# Steps:\n# +1\. Kill .*save_values[^]*nemesis-interval: 0\.3,/m);
+  });
+
+  test('is written with a warning if no trial run can be made', async () => {
+    const { said } = await writeAgain(() => Promise.reject(new StoreFull('the disk is full')));
+    expect(said).toMatch(/could not be tried, so it may fail less often than it says: the disk is full/);
+    expect(readFileSync(hunt.path, 'utf8')).toContain('nemesis-interval: 0.31');
+  });
+
+  test('is not written if all its trial runs pass', async () => {
+    copyFileSync(join(store.folder, 'fixed'), join(store.folder, 'buggy'));
+    const never = new AbortController().signal;
+    const options = { store: join(store.folder, 'store'), stop: never, abandon: never, observe: () => undefined };
+    const { whyNoTest } = await writeAgain((planned, more) => runAndReport(planned, { ...options, ...more }));
+    expect(whyNoTest).toMatch(/^its steps did not fail as a file\. Try: npx ballotproof export /);
+    expect(existsSync(hunt.path)).toBe(false);
+  });
 });

@@ -14,7 +14,7 @@ import { readPlan } from '../run/stored-run.ts';
 import { type Draft, explainedDraft } from './drafts-of-run.ts';
 import { failedChecks } from './failed-checks.ts';
 import { ownRate, rateIfAsOften } from './file-rate.ts';
-import { fileRun } from './file-run.ts';
+import { type FileRun, fileRun } from './file-run.ts';
 import { type OpenTestFile, openTestFile } from './open-test-file.ts';
 import { roundDraft } from './round-draft.ts';
 import { testFileText } from './test-file-text.ts';
@@ -106,8 +106,15 @@ async function triedDraft(
   using lab = new Laboratory(trying);
   const [kind = ''] = found.failure ?? [];
   const recorded = { kind, check: '', place: kind };
+  // The finding is known already, so a run that cannot be made counts as an interrupted one.
+  const trialRun = (file: OpenTestFile, seed: number): Promise<FileRun | null> =>
+    fileRun(file, lab, { seed, endsEarly: true }).catch((error: unknown) => {
+      if (!(error instanceof OperatingError)) throw error;
+      runner.say(`the test file could not be tried, so it may fail less often than it says: ${errorLine(error)}`);
+      return null;
+    });
   const fails = async (draft: Draft, seed: number): Promise<boolean | null> => {
-    const { attempt } = (await fileRun(await open(draft), lab, { seed, endsEarly: true })) ?? {};
+    const { attempt } = (await trialRun(await open(draft), seed)) ?? {};
     if (attempt === undefined) return null;
     lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
     const hasFailed = attempt.violations?.some((one) => isSameViolation(recorded, one)) === true;
@@ -116,18 +123,12 @@ async function triedDraft(
     );
     return hasFailed;
   };
-  try {
-    const asOften =
-      round && (await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, (seed) => fails(round, seed)));
-    if (round !== null && asOften !== null) return { ...round, failed: asOften };
-    // A scene is written as it was played, and a file without a rate claims none.
-    if (found.failed === undefined || found.scene !== undefined) return found;
-    const failed = await ownRate(found.failed, (seed) => fails(found, seed));
-    return failed && { ...found, failed };
-  } catch (error) {
-    if (error instanceof OperatingError) return found;
-    throw error;
-  }
+  const asOften = round && (await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, (seed) => fails(round, seed)));
+  if (round !== null && asOften !== null) return { ...round, failed: asOften };
+  // A scene is written as it was played, and a file without a rate claims none.
+  if (found.failed === undefined || found.scene !== undefined) return found;
+  const failed = await ownRate(found.failed, (seed) => fails(found, seed));
+  return failed && { ...found, failed };
 }
 
 /** Steps that failed once, and then in none of their further runs, would pass with the bug. */
