@@ -17,7 +17,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   return oneScreen([
     [{ items: reason }, { label: 'Warning', items: warnings }],
     failed === undefined
-      ? evidenceParts(certificate)
+      ? evidenceParts(certificate, answer.reason)
       : [...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
     // Its last line is a command.
     [
@@ -33,12 +33,12 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   ]);
 }
 
-function evidenceParts(certificate: Certificate): readonly AnswerPart[] {
+function evidenceParts(certificate: Certificate, reason: string): readonly AnswerPart[] {
   const { counterexample, contestedPicks, denseHunt, trials, phases, crashes, rules } = certificate;
-  const hasRules = trials.length > 0 && rules.length > 0;
+  const ofRules = trials.length > 0 && rules.length > 0 ? [testedRulesSentence(rules), weakRulesSentence(rules)] : [];
   const needsPhases = phases !== null && phases.needs !== 'phase2' && counterexample.length === 0;
   return [
-    { label: 'Rules', items: hasRules ? [testedRulesSentence(rules), weakRulesSentence(rules)] : [] },
+    { label: 'Rules', items: ofRules.filter((sentence) => !reason.includes(sentence)) },
     { label: 'Votes', items: contestedPicks === null ? [] : [contestedPicks.sentence] },
     { label: 'Hunt', items: denseHunt?.lines.slice(0, 2) ?? [], itemsMin: 0 },
     { label: 'Phases', items: needsPhases ? [phases.sentences.join(' ')] : [] },
