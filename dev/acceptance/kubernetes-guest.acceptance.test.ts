@@ -67,9 +67,8 @@ test('a pod security level refuses what it has to, and is named', async () => {
     stderr: expect.stringContaining('security level "restricted"'),
   });
   await enforce('baseline');
-  expect((await cluster.ballotproof(`doctor --namespace ${namespace}`)).stdout).toMatch(
-    /^partitions +absent .*level "baseline"/m,
-  );
+  const { stdout } = await cluster.ballotproof(`doctor --namespace ${namespace}`);
+  expect(stdout.replaceAll(/\n +/g, ' ')).toMatch(/^partitions +absent .*level "baseline"/m);
   expect(await cluster.ballotproof(run(namespace, '--nemesis partition'))).toMatchObject({
     exitCode: 254,
     stderr: expect.stringContaining('security level "baseline"'),

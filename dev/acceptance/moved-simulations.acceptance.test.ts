@@ -85,7 +85,8 @@ test.each([failing, `hunt ${simulated}`, `systems check ./my-kv-process.yaml --e
 );
 
 test('doctor says that simulations move', async () => {
-  expect((await start('doctor')).stdout).toMatch(/^environment sim +untried .*move into a privileged container/m);
+  const rows = (await start('doctor')).stdout.replaceAll(/\n +/g, ' ');
+  expect(rows).toMatch(/^environment sim +untried .*move into a privileged container/m);
 }, 300_000);
 
 test('a seed gives the same run in the container as outside, and its failure replays in both', async () => {

@@ -1,6 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { oneLine, screenSize } from '#foundation';
 import { endProcessGroup } from './end-process-group.ts';
 
 /** The directory of package.json. */
@@ -33,7 +34,7 @@ export type ShellOptions = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** Starts the programs of one test and prints their commands. Disposing it ends those that still run. */
+/** Starts the programs of one test, and prints their commands and answers. Disposing it ends those that still run. */
 export class Shell implements AsyncDisposable {
   readonly directory: string;
   readonly signal: AbortSignal;
@@ -64,6 +65,7 @@ export class Shell implements AsyncDisposable {
     if (pid !== undefined) this.#noteStart(pid);
     const ended = child.then(({ exitCode, stdout, stderr, durationMs }) => {
       if (pid !== undefined) this.#noteEnd(pid);
+      console.log(`  status ${exitCode} after ${Math.round(durationMs / 1000)} s${lastScreen(stdout)}`);
       return { status: exitCode, stdout, stderr, durationMs };
     });
     return { pid, kill: (name) => void child.kill(name), ended };
@@ -87,4 +89,10 @@ export class Shell implements AsyncDisposable {
     this.#running.delete(pid);
     rmSync(join(this.#runningDirectory, String(pid)), { force: true });
   }
+}
+
+/** The last lines that a program printed, for the log. JSON is left out, because its end says little. */
+function lastScreen(stdout: string): string {
+  const lines = stdout === '' || stdout.startsWith('{') ? [] : stdout.split('\n').slice(-screenSize.lines);
+  return lines.map((line) => `\n    ${oneLine(line, 2 * screenSize.columns)}`).join('');
 }
