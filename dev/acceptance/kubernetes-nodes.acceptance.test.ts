@@ -20,7 +20,8 @@ function testFromOutside(): void {
   afterAll(() => rmSync(folder, { recursive: true }));
   const run = (namespace: string, options: string): string =>
     `run register --environment kubernetes --namespace ${namespace} --store ${folder}/${namespace} --rate 50 ${options}`;
-  const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 36';
+  // Some seeds draw a partition while all nodes are dead, which cannot take effect.
+  const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 36 --seed 2';
 
   test('etcd on two hosts is valid under partitions, kills and pauses, and its serializable reads are not', async () => {
     const namespace = await cluster.namespace();
