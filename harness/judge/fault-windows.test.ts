@@ -162,3 +162,13 @@ test('faults are described briefly, with the nodes or links that they target', (
   expect(describeFault(halves).targets).toBe('n1 | n2, bridged by n3');
   expect(describeFault(kill).targets).toBe('n2 n4');
 });
+
+test.for([
+  [7, 'after n2 acknowledged a write'],
+  [null, 'after n2 answered a request'],
+] as const)('a fault that follows a request with the value %s comes %s', ([value, words]) => {
+  const request: Op = { index: 0, process: 0, type: 'invoke', f: 'visit', value, timeNs: 0 };
+  const cue = { on: 'write', node: 'n2', waitedMs: 10 } as const;
+  const cued = line(1, { phase: 'inject', window: 0, fault: kill, target: 'minority', cue });
+  expect(faultWindows([request, cued]).map((window) => window.cue)).toEqual([words]);
+});

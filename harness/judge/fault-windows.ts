@@ -33,7 +33,17 @@ export type FaultWindow = Readonly<{
 export function faultWindows(ops: readonly Op[]): readonly FaultWindow[] {
   const lastNs = ops.at(-1)?.timeNs ?? 0;
   const byWindow = Map.groupBy(nemesisLines(ops), ({ event }) => event.window);
-  return [...byWindow.values()].flatMap((lines) => windowOf(lines, lastNs) ?? []);
+  const texts = eventTexts(ops);
+  return [...byWindow.values()].flatMap((lines) => windowOf(lines, lastNs, texts) ?? []);
+}
+
+type EventTexts = Readonly<Record<keyof typeof cueTexts, string>>;
+
+/** If a workload only reads, its reads count as the event `write`. So the word "write" needs a request that has a value. */
+function eventTexts(ops: readonly Op[]): EventTexts {
+  const isRequest = ({ process, type }: Op): boolean => process !== 'nemesis' && type === 'invoke';
+  const mayOnlyRead = ops.some(isRequest) && !ops.some((op) => isRequest(op) && op.value !== null);
+  return mayOnlyRead ? { ...cueTexts, write: 'answered a request' } : cueTexts;
 }
 
 /** `isUnready`: nothing of the fault is left, but a node does not get ready. */
@@ -80,7 +90,7 @@ function nemesisLines(ops: readonly Op[]): readonly Line[] {
   });
 }
 
-function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
+function windowOf(lines: readonly Line[], lastNs: number, texts: EventTexts): FaultWindow | null {
   const [first] = lines;
   if (first === undefined) return null;
   const number = first.event.window + 1;
@@ -117,7 +127,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     kind,
     fault,
     text: `${describeFault(fault).text}${leaderText(first.event)}`,
-    ...cueOf(first.event),
+    ...cueOf(first.event, texts),
     ...powerlessIn(lines),
     outcome: proof.outcome,
     evidence: proof.evidence,
@@ -146,12 +156,12 @@ function leaderText(event: WindowEvent): string {
   return event.fault.kind === 'overlap' ? ` (the leader is ${event.leader})` : ' (the leader)';
 }
 
-function cueOf(event: WindowEvent): Pick<FaultWindow, 'cue'> {
+function cueOf(event: WindowEvent, texts: EventTexts): Pick<FaultWindow, 'cue'> {
   const { on, node = null, name, exchange } = (event.phase === 'inject' ? event.cue : undefined) ?? {};
   if (exchange !== undefined) return { cue: `after ${answeredText(exchange)}` };
   return on === undefined || node === null
     ? {}
-    : { cue: `after ${node} ${cueTexts[on]}${name === undefined ? '' : ` ${name}`}` };
+    : { cue: `after ${node} ${texts[on]}${name === undefined ? '' : ` ${name}`}` };
 }
 
 type Proof = Readonly<{
