@@ -51,7 +51,7 @@ export function passingTwinSentence({ trigger, directories }: Conclusion): strin
 export function differenceWords(difference: Difference): string {
   switch (difference.kind) {
     case 'muted':
-      return 'Without this step, and with everything before it unchanged';
+      return 'Without this fault, and with everything before it unchanged';
     case 'one-part':
       return `With only the ${difference.fault} of these faults`;
     case 'kill':

@@ -81,7 +81,7 @@ test('a red screen leads with the first new finding, its steps and its code, and
   expect(screen).toMatch(/^Steps: +1\. Pause the leader\.\n +2\. Kill a follower/m);
   expect(screen).toMatch(/^Code: +WriteAheadJournalWithRecovery::handle_incomplete_record_at_the_end \(store.cc:57\)/m);
   expect(screen).toMatch(/^Also: +new \(f00000000005\): n1 crashed/m);
-  expect(screen).not.toContain('Without this step');
+  expect(screen).not.toContain('Without this fault');
   expect(screen).toMatch(/^Known: +4 findings/m);
   expect(screen).toContain(`\nReproduce: ${failed[4]?.reproduce}\nAfter a fix: npx ballotproof retest ${files.test}\n`);
 });

@@ -116,7 +116,7 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
 function provokingParts(explained: Explained): readonly ExplainedPart[] {
   const { scene, trigger, enough } = explained;
   if (scene !== undefined)
-    return [{ label: 'Scene', lines: [scene.title, ...(enough === null ? [] : [rateSentence(enough)])] }];
+    return [{ label: 'Scene', lines: [scene.title, ...(enough === null ? [] : [sceneRateSentence(enough)])] }];
   const steps = { label: 'Steps', lines: stepLines(explained) };
   const parts = trigger === null ? [steps] : [steps, triggerPart(trigger)];
   // Without steps to follow, the trigger says more.
@@ -131,7 +131,7 @@ function stepLines(explained: Explained): readonly string[] {
       ...enough.steps.map(
         (step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1, kind })}`,
       ),
-      [rateSentence(enough), ...controlLines(explained, enough)].join(' '),
+      [repetitionSentence(enough), rateSentence(enough), ...controlLines(explained, enough)].join(' '),
     ];
   if (freshRunsInVain === null) return [];
   return [
@@ -174,12 +174,21 @@ function controlLines(
   ];
 }
 
-function rateSentence({ rounds, seeds, failedSeeds }: Enough): string {
-  const how = `In a fresh cluster${rounds === 1 ? '' : `, done up to ${rounds} times in a row`}`;
-  if (seeds.length === 0) return `${how}, that failed once. There was no time to measure how often it does.`;
+/** The steps name only faults, so a reader has to be told about the clients. */
+function repetitionSentence({ rounds }: Enough): string {
+  return `Keep the clients busy${rounds === 1 ? ' meanwhile' : `, and repeat the steps up to ${rounds} times`}.`;
+}
+
+function rateSentence({ seeds, failedSeeds }: Enough): string {
+  if (seeds.length === 0) return 'A fresh cluster then failed once. There was no time to measure how often it does.';
   if (failedSeeds.length === 0)
-    return `${how}, that failed once, but in none of ${counted(seeds.length, 'further run')}.`;
-  return `${how}, that fails ${failedSeeds.length} of ${counted(seeds.length, 'run')}.`;
+    return `A fresh cluster then failed once, but in none of ${counted(seeds.length, 'further run')}.`;
+  return `A fresh cluster then fails ${failedSeeds.length} of ${counted(seeds.length, 'run')}.`;
+}
+
+/** A scene has its own requests. */
+function sceneRateSentence(enough: Enough): string {
+  return `Play it ${enough.rounds === 1 ? 'once' : `up to ${enough.rounds} times`}. ${rateSentence(enough)}`;
 }
 
 /** The whole explanation for a text file, with the labels in a column. */

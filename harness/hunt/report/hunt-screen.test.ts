@@ -26,7 +26,7 @@ const explained: Explained = {
     window: 8,
     text: `a kill of n1 just before the write of data/journal in ${type}::append (journal.cc:50) < main`,
     atMs: 15_251,
-    twins: ['Without this step, and with everything before it unchanged, the run passes.'],
+    twins: ['Without this fault, and with everything before it unchanged, the run passes.'],
   },
   enough: {
     steps: ['a kill of a node just before a write to the disk'],
@@ -128,9 +128,9 @@ test('a finding says what has failed, how to provoke it, where, and what to type
   expect(screenOf(failed([lost], { store: 'my store' }))).toBe(`INVALID: n1 crashed with SIGSEGV.
 
 Steps:      1. Kill a node just before a write to the disk. Then start it again.
-            In a fresh cluster, done up to 8 times in a row, that fails 2 of 2 runs.
+            Keep the clients busy, and repeat the steps up to 8 times. A fresh cluster then fails 2 of 2 runs.
 Trigger:    a kill of n1 just before the write of data/journal in WriteAheadJournalWithRecovery::append (journal.cc:50) < main, at 15.25 s.
-            Without this step, and with everything before it unchanged, the run passes.
+            Without this fault, and with everything before it unchanged, the run passes.
 Code:       put (kv.c:8), called by serve
 
 Page: /store/hunt.html

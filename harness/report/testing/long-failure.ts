@@ -18,7 +18,7 @@ export const longExplained: Explained = {
     text: `a kill of n1 just before the write of data/journal in ${longFunction} (store.cc:50) < ${journal}::serve_one_client_request < main`,
     atMs: 15_251,
     twins: [
-      'Without this step, and with everything before it unchanged, the run passes.',
+      'Without this fault, and with everything before it unchanged, the run passes.',
       'If the node ends just after that write, the run passes.',
     ],
   },
