@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { oneLine, screenSize } from '#foundation';
+import { screenSize } from '#foundation';
 import { endProcessGroup } from './end-process-group.ts';
 
 /** The directory of package.json. */
@@ -94,5 +94,5 @@ export class Shell implements AsyncDisposable {
 /** The last lines that a program printed, for the log. JSON is left out, because its end says little. */
 function lastScreen(stdout: string): string {
   const lines = stdout === '' || stdout.startsWith('{') ? [] : stdout.split('\n').slice(-screenSize.lines);
-  return lines.map((line) => `\n    ${oneLine(line, 2 * screenSize.columns)}`).join('');
+  return lines.map((line) => `\n    ${line}`).join('');
 }
