@@ -206,7 +206,9 @@ test('a race names the waiting thread and its rival', () => {
     enough: { steps: ['threads that wait in flush'], rounds: 1, seeds: [1], failedSeeds: [1] },
   };
   const failures = [finding('Stale read.', 'new', { explanations: [race] }), finding('Lost write.', 'new')];
-  expect(screenOf(failed(failures))).toMatch(/1\. Delay the threads that run in flush\.[^]*another thread runs get/);
+  expect(screenOf(failed(failures))).toMatch(
+    /1\. Make threads sleep for a moment in flush\.[^]*another thread runs get/,
+  );
 });
 
 test('a finding that may be new leads an unknown answer', () => {
