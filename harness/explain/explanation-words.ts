@@ -12,7 +12,6 @@ import { roundWords, triggerWords } from './step-words.ts';
 /** `lines`: each question that was asked, with its answer. `remedy`: what to do if the experiments were cut short. */
 type Asking = Readonly<{ lines: readonly string[]; remedy: string }>;
 
-const withoutWait = 'Without this wait, and with everything before it unchanged, the run passes.';
 /** A passing run shows that the trigger matters in this run. It does not show that other runs need any fault. */
 const withoutControl = {
   alone: 'The failure may need no fault at all. ',
@@ -44,7 +43,9 @@ export function explanationWords(concluded: Conclusion, { lines, remedy }: Askin
 /** The sentence about the passing twin that is stored; null: there is none. */
 export function passingTwinSentence({ trigger, directories }: Conclusion): string | null {
   if (directories.passingTwin === null) return null;
-  return trigger?.kind === 'step' ? `${differenceWords(trigger.nearest)}, the run passes.` : withoutWait;
+  return trigger?.kind === 'step'
+    ? `${differenceWords(trigger.nearest)}, the run passes.`
+    : withoutSleep(trigger?.hold.forMs);
 }
 
 /** The beginning of a sentence about a twin. */
@@ -94,21 +95,32 @@ function stepTrigger({ step, call, plan, isOfShortRun, otherCase, twins }: StepT
   };
 }
 
-function holdTrigger({ hold: { node, atMs, traits, stack, others, related, sharesMemory } }: HoldTrigger): Trigger {
-  const moment = moments.find(([trait]) => (traits & trait) !== 0)?.[1];
+function holdTrigger({ hold }: HoldTrigger): Trigger {
+  const { node, atMs, forMs, traits, stack, others, related, sharesMemory } = hold;
   const places = [...new Set(others.map((frame) => stackText([frame])))].join(', ');
   const rivals = others.length === 1 ? 'another thread runs' : 'other threads run';
-  const relation = sharesMemory ? 'uses the same memory in' : 'has come from';
+  const relation = sharesMemory ? 'shares memory with that code, and uses it in' : 'has come from';
   return {
     window: 0,
-    text: `a thread of ${node} waits in ${stackText(stack)}${moment === undefined ? '' : `, ${moment}`}`,
+    text: `a thread of ${node} waits in ${stackText(stack)}${momentWords(traits)}`,
     atMs: Math.round(atMs),
     twins: [
       ...(places === '' ? [] : [`Meanwhile ${rivals} ${places}.`]),
-      ...(related === null ? [] : [`The first thread ${relation} ${stackText([related])}.`]),
-      withoutWait,
+      ...(related === null ? [] : [`The sleeping thread ${relation} ${stackText([related])}.`]),
+      withoutSleep(forMs),
     ],
   };
+}
+
+function withoutSleep(forMs: number | undefined): string {
+  const length = forMs === undefined ? '' : ` of ${Number(forMs.toPrecision(2))} ms`;
+  return `Without this sleep${length}, and with everything before it unchanged, the run passes.`;
+}
+
+/** Where in its line a thread is delayed, with a comma before it. Empty: that is not known. */
+function momentWords(traits: number): string {
+  const moment = moments.find(([trait]) => (traits & trait) !== 0)?.[1];
+  return moment === undefined ? '' : `, ${moment}`;
 }
 
 function stepsWords(steps: EnoughRound | EnoughHolds): readonly string[] {
@@ -116,7 +128,8 @@ function stepsWords(steps: EnoughRound | EnoughHolds): readonly string[] {
   const { sites, last, during } = steps;
   const placeOf = (site: string): string =>
     site === last?.site ? stackText(last.stack.slice(0, 1)) : shortName(functionOfSite(site));
-  const waits = `threads that wait in ${[...new Set(sites.map(placeOf))].join(' and in ')}`;
+  const moment = sites.length === 1 && last && sites[0] === last.site ? momentWords(last.traits) : '';
+  const waits = `threads that wait in ${[...new Set(sites.map(placeOf))].join(' and in ')}${moment}`;
   if (during === null) return [waits];
   if (during.enough !== null) return [`${waits}, during ${stepsWords(during.enough.steps).join('; then ')}`];
   return [`${waits}, during the faults of the run${during.trigger ? ` up to ${triggerOf(during.trigger).text}` : ''}`];

@@ -207,7 +207,7 @@ test('a race names the waiting thread and its rival', () => {
   };
   const failures = [finding('Stale read.', 'new', { explanations: [race] }), finding('Lost write.', 'new')];
   expect(screenOf(failed(failures))).toMatch(
-    /1\. Make threads sleep for a moment in flush\.[^]*another thread runs get/,
+    /1\. Make each thread sleep for a moment in flush\.[^]*another thread runs get/,
   );
 });
 
