@@ -64,7 +64,7 @@ async function observeWrites(system: QuorumSystem, cluster: ObservedCluster, tri
   if (first.isSeen !== true || predicted === 'no progress') return rowOf(cluster, predicted, first);
   const lasted = await cluster.lastingWrites(waitMs, isPromised ? promisedWrites : undefined);
   const stop = `writes stopped after ${lasted.writes + 1}`;
-  const sentence = lasted.hasStopped ? stop : `${first.sentence}, and ${lasted.writes} more followed`;
+  const sentence = lasted.hasStopped ? stop : `${first.sentence}, then ${lasted.writes} more`;
   return { ...rowOf(cluster, predicted, { ...lasted, sentence }), resumedAfterMs: Math.round(first.afterMs) };
 }
 
