@@ -107,14 +107,17 @@ async function triedDraft(
   const [kind = ''] = found.failure ?? [];
   const recorded = { kind, check: '', place: kind };
   // The finding is known already, so a run that cannot be made counts as an interrupted one.
-  const trialRun = (file: OpenTestFile, seed: number): Promise<FileRun | null> =>
-    fileRun(file, lab, { seed, endsEarly: true }).catch((error: unknown) => {
+  const trialRun = async (draft: Draft, seed: number): Promise<FileRun | null> => {
+    try {
+      return await fileRun(await open(draft), lab, { seed, endsEarly: true });
+    } catch (error) {
       if (!(error instanceof OperatingError)) throw error;
       runner.say(`the test file could not be tried, so it may fail less often than it says: ${errorLine(error)}`);
       return null;
-    });
+    }
+  };
   const fails = async (draft: Draft, seed: number): Promise<boolean | null> => {
-    const { attempt } = (await trialRun(await open(draft), seed)) ?? {};
+    const { attempt } = (await trialRun(draft, seed)) ?? {};
     if (attempt === undefined) return null;
     lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
     const hasFailed = attempt.violations?.some((one) => isSameViolation(recorded, one)) === true;
