@@ -1,0 +1,19 @@
+/**
+ * How a node gets a round. `owned`: each round belongs to one node from the start, as in Paxos. `elected`: a round belongs to whoever wins
+ * its vote, as in Raft and ZooKeeper, so any two phase-1 quorums have to share a node too.
+ */
+export type Rounds = 'owned' | 'elected';
+
+/**
+ * What an operator can set. `sizes`: the quorums of each phase, freely. `weights`: the members with their weights and groups, of which a
+ * quorum is always more than half. `members`: only the members, of which a quorum is always a majority.
+ */
+export type Settable = 'sizes' | 'weights' | 'members';
+
+/** What the software does with its quorums. Safety, the rules that apply, the controls and the steps of a change follow from it. */
+export type QuorumModel = Readonly<{
+  /** Absent: not stated. The calculation is then that for owned rounds, and answers warn wherever elections would need more. */
+  rounds?: Rounds;
+  /** Absent: not stated, so any quorums are passed on to the nodes. */
+  settable?: Settable;
+}>;
