@@ -36,6 +36,7 @@ export { storedSetting } from './nodes/stored-settings.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';
+export { quorumModelOf, takesQuorums } from './quorums/quorum-model.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
 export { declaresMembers } from './roles/declared-roles.ts';

@@ -44,6 +44,7 @@ import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
+import { takesQuorums } from './quorums/quorum-model.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaredRoles, declaresMembers } from './roles/declared-roles.ts';
 import { hasVolumes, planRoles } from './roles/plan-roles.ts';
@@ -211,9 +212,9 @@ export function capabilitiesOf(
     simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
     container: canRunInContainers(definition),
     leader: roles.some((role) => role.definition.leader !== undefined),
-    quorums: quorums !== undefined,
+    quorums: takesQuorums(definition),
     'known-quorums': followsQuorums && (quorums !== undefined || needs === 'majority'),
-    'quorum-change': followsQuorums && quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
+    'quorum-change': followsQuorums && takesQuorums(definition) && definition.changeQuorums !== undefined && isOwn,
     clock: definition.containers === undefined || !hasContainers,
     'clock-rate': isVirtual,
     deduplication: definition.deduplicates === true,

@@ -184,7 +184,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'without',
     'yaml workloads',
   ],
-  'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums'],
+  'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums', 'quorumModel'],
   'excuses findings of hunts, which search/excuses.long.test.ts crosses with each command': ['known'],
   'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
 };

@@ -16,8 +16,9 @@ export function planDeclaredQuorums(
 ): QuorumSystem | null {
   if (asked.quorums !== undefined) requireCapabilities(system, ['quorums'], '--quorums');
   if (asked.unsafeQuorums === true) requireCapabilities(system, ['quorums'], '--unsafe-quorums');
-  if (definition.quorums === undefined) return null;
-  const quorums = readQuorumSystem(asked.quorums ?? definition.quorums);
+  const named = asked.quorums ?? definition.quorums;
+  if (named === undefined) return null;
+  const quorums = readQuorumSystem(named);
   const count = nodeNames(quorums).length;
   if (asked.nodes !== undefined && wholeNumber('--nodes', asked.nodes, 1, nodeSetNodesMax) !== count) {
     throw new UsageError(
@@ -35,7 +36,8 @@ export function planDeclaredQuorums(
  * do.
  */
 export function unpassable(quorums: QuorumSystem, name: string, definition: SystemDefinition): string | null {
-  const own = readQuorumSystem(definition.quorums ?? '');
+  if (definition.quorums === undefined) return null;
+  const own = readQuorumSystem(definition.quorums);
   const sizes = Object.keys(quorumSettings(own)).filter((key) => key !== 'quorums');
   const used = definition.usedQuorumPlaceholders ?? (sizes.length > 0 ? sizes : ['quorums']);
   const missing = used.find((key) => !Object.hasOwn(quorumSettings(quorums), key));

@@ -85,6 +85,20 @@ export const dataKeys: is.Shape = {
     'The quorums of a Paxos system, as a quorum file or as sizes. `5/3/3/4` means 5 nodes, with quorums of 3 in phase 1, 3 in classic rounds and 4 in fast rounds. It replaces `nodes` and `needs`.',
     '`--quorums` overrides it. The settings then have `phase1`, `classic` and `fast` (the sizes), and `quorums` (the content of a quorum file).',
   ),
+  quorumModel: optional(
+    fields({
+      rounds: optional(
+        word('owned', 'elected'),
+        'Whether each round has one owner, as in Paxos, or is won by a vote, as in Raft and ZooKeeper.',
+      ),
+      settable: optional(
+        word('sizes', 'weights', 'members'),
+        'What an operator can set: the size of each quorum, the weights and groups of which a quorum has more than half, or only the members.',
+        'With `weights` or `members`, `needs: majority` can take the place of `quorums`.',
+      ),
+    }),
+    'What your software does with its quorums. It decides which quorums are safe, and how `quorum certify` tests and changes them.',
+  ),
   changeQuorums: optional(
     word('rolling-restart'),
     'How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one.',

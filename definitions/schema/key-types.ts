@@ -55,6 +55,16 @@ export type DefinitionData = Readonly<{
    * and `fast` (the sizes), and `quorums` (the content of a quorum file).
    */
   quorums?: string;
+  /** What your software does with its quorums. It decides which quorums are safe, and how `quorum certify` tests and changes them. */
+  quorumModel?: Readonly<{
+    /** Whether each round has one owner, as in Paxos, or is won by a vote, as in Raft and ZooKeeper. */
+    rounds?: 'owned' | 'elected';
+    /**
+     * What an operator can set: the size of each quorum, the weights and groups of which a quorum has more than half, or only the
+     * members. With `weights` or `members`, `needs: majority` can take the place of `quorums`.
+     */
+    settable?: 'sizes' | 'weights' | 'members';
+  }>;
   /** How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one. */
   changeQuorums?: 'rolling-restart';
   /**

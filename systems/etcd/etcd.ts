@@ -96,6 +96,7 @@ export const etcd: SystemDefinition = defineSystem({
   leaderLog: 'became leader at term',
   digest: stateHash,
   needs: 'majority',
+  quorumModel: { rounds: 'elected', settable: 'members' },
   promisesRecovery: true,
   actions: etcdActions,
   members: etcdMembers,

@@ -75,6 +75,7 @@ export const zookeeper: SystemDefinition = defineSystem({
     return zxid !== undefined && { term: BigInt(zxid) >> 32n };
   },
   needs: 'majority',
+  quorumModel: { rounds: 'elected', settable: 'weights' },
   promisesRecovery: true,
   // The servers lag only briefly, so clients must read and write often to see it.
   load: { concurrency: '4n', rate: '2000' },
