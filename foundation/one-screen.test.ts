@@ -56,6 +56,31 @@ test('optional items go first, from the end, and the screen counts them', () => 
   expect(wholeAnswer(answer)).toMatch(/step 30\n[^]*seven\n$/);
 });
 
+test('a part that is never cut keeps its items and words, and the others give way', () => {
+  const items = [...numbered(14, 'figure'), numbered(60, 'word').join(' ')];
+  const text = oneScreen([[{ items: numbered(30, 'row') }], [{ items, isNeverCut: true }]]);
+  expect(linesOf(text)).toHaveLength(24);
+  expect(unwrapped(text)).toContain(`more)\n${items.join('\n')}\n`);
+});
+
+test('a heading is not left without a row', () => {
+  const below = (lines: number, part: AnswerPart): string[] =>
+    linesOf(oneScreen([[{ items: numbered(lines, 'line') }, part]])).slice(-2);
+  const table = { items: ['heading', ...numbered(3, 'row')], hasHeading: true };
+  expect(below(23, { ...table, itemsMin: 0 })).toEqual(['line 22', 'line 23']);
+  expect(below(23, { ...table, itemsMin: 1 })).toEqual(['heading', 'row 1 (and 2 more)']);
+  expect(below(22, { items: ['first', 'Steps:', 'step'], itemsMin: 1 })).toEqual(['line 22', 'first (and 2 more)']);
+});
+
+test('a line that is cut does not end with a label', () => {
+  const text = 'All went well. Thin rules: keep-promise, write-back.';
+  expect([22, 30, 42].map((columns) => oneLine(text, columns))).toEqual([
+    'All went well. …',
+    'All went well. …',
+    'All went well. Thin rules: keep-promise,…',
+  ]);
+});
+
 test('a part may show fewer items than there is room for', () => {
   const answer = [[{ label: 'Keys', items: numbered(5, 'key'), itemsMax: 2 }]];
   expect(oneScreen(answer)).toBe('Keys:       key 1\n            key 2 (and 3 more)\n');

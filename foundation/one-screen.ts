@@ -18,6 +18,10 @@ export type AnswerPart = Readonly<{
   itemsMax?: number;
   /** The items are commands or paths. Each gets the label, as in `Page: PATH`, and is never wrapped or cut. */
   isToCopy?: boolean;
+  /** The command exists for this part, so it keeps all its items and words, and the other parts give way. Keep it short. */
+  isNeverCut?: boolean;
+  /** The first item is the heading of a table, and is shown only with a row. An item that ends with a colon is a heading anyway. */
+  hasHeading?: boolean;
 }>;
 
 /** Groups of parts, with an empty line between them. */
@@ -33,12 +37,12 @@ const continued = ' '.repeat(labelWidth + 2);
 
 /**
  * The text of an answer, in 24 lines of 120 columns. If the answer is longer, it loses its optional items, beginning at the end. After
- * that it loses its empty lines, the ends of long items, and at last the items of its longest parts. Only items to copy may be wider.
- * `freeLines`: the room to leave for lines that the command prints afterwards.
+ * that it loses its empty lines, the ends of long items, and at last the items of its longest parts. Only items to copy may be wider,
+ * and only parts that are never cut may make it longer. `freeLines`: the room to leave for lines that the command prints afterwards.
  */
 export function oneScreen(answer: Answer, freeLines = 0): string {
   let lines: readonly string[] = [];
-  for (const layout of tighterLayouts(answer.flat())) {
+  for (const layout of tighterLayouts(answer.flat().filter(({ isNeverCut }) => isNeverCut !== true))) {
     lines = linesOf(answer, layout);
     if (lines.length <= screenSize.lines - freeLines) break;
   }
@@ -104,8 +108,9 @@ function linesOf(answer: Answer, layout: Layout): readonly string[] {
 }
 
 function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly string[] {
-  const { label, items, isToCopy = false } = part;
-  const shown = items.slice(0, counts.get(part) ?? items.length);
+  const { label, items, isToCopy = false, isNeverCut = false } = part;
+  const shown = items.slice(0, withoutLoneHeading(part, counts.get(part) ?? items.length));
+  const linesMax = isNeverCut ? Number.POSITIVE_INFINITY : itemLinesMax;
   const head = label === undefined ? '' : `${label}: `;
   const more = `(and ${items.length - shown.length} more)`;
   const isCut = shown.length > 0 && shown.length < items.length;
@@ -118,8 +123,16 @@ function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly
   return shown.flatMap((item, at) => {
     const start = label === undefined ? '' : (at === 0 ? head : '').padEnd(labelWidth);
     const end = isCut && at === shown.length - 1 ? ` ${more}` : '';
-    return wrapped(start, item, { linesMax: itemLinesMax, columns: screenSize.columns, end });
+    return wrapped(start, item, { linesMax, columns: screenSize.columns, end });
   });
+}
+
+/** The number of items to show in place of `count`. A heading goes with its last row, or keeps that row if nothing else would be left. */
+function withoutLoneHeading({ items, hasHeading = false, itemsMin }: AnswerPart, count: number): number {
+  const isContent = (item: string, at: number): boolean => !item.endsWith(':') && !(hasHeading && at === 0);
+  if (count === 0 || count === items.length) return count;
+  const fewer = items.slice(0, count).findLastIndex(isContent) + 1;
+  return fewer > 0 || itemsMin === 0 ? fewer : items.findIndex(isContent) + 1 || count;
 }
 
 type Room = Readonly<{ linesMax: number; columns: number; end?: string; hanging?: string }>;
@@ -133,7 +146,7 @@ function wrapped(start: string, text: string, room: Room): readonly string[] {
   let rest = visibleText(flat);
   while (indent.length + rest.length + end.length > columns) {
     const width = Math.max(1, columns - indent.length - end.length);
-    if (lines.length + 1 >= linesMax) return [...lines, `${indent}${firstWords(rest, width - 1)}…${end}`];
+    if (lines.length + 1 >= linesMax) return [...lines, `${indent}${lastLine(rest, width - 1)}…${end}`];
     // Only the last line needs room for the end.
     const free = columns - indent.length;
     const words = firstWords(rest, rest.length > free ? Math.max(1, free) : width, columns - hanging.length);
@@ -142,6 +155,15 @@ function wrapped(start: string, text: string, room: Room): readonly string[] {
     indent = hanging;
   }
   return [...lines, `${indent}${rest}${end}`];
+}
+
+/** The start of a text that is cut. It does not end with words that only announce the rest, as in `Rules not tested:`. */
+function lastLine(text: string, room: number): string {
+  const words = firstWords(text, room);
+  const sentenceEnd = words.lastIndexOf('. ');
+  const colon = text.indexOf(': ', sentenceEnd);
+  const isLabel = colon >= words.length - 1 && !text.slice(sentenceEnd + 1, colon).includes('. ');
+  return sentenceEnd > 0 && isLabel ? words.slice(0, sentenceEnd + 2) : words.replace(/:$/, '');
 }
 
 /**

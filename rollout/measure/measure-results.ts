@@ -78,8 +78,8 @@ export function measuredText({
   const figures = crashes === undefined ? [] : [['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)];
   return oneScreen([
     [{ items: [sentences[outcome], ...found, ...notes] }],
-    [{ items: comparisonTable(rows) }],
-    [{ items: textTable(figures), itemsMin: 0 }],
+    [{ items: comparisonTable(rows), hasHeading: true }],
+    [{ items: textTable(figures), isNeverCut: true }],
     zoneParts(zones),
   ]);
 }
@@ -135,7 +135,7 @@ function zoneParts(zones: ZonesKept | null): readonly AnswerPart[] {
   const { items, ...part } = zonesPart(zones);
   const source = 'This table is computed from the quorums. Test it with "run --nemesis kill@zone".';
   return [
-    { ...part, items: [...items, source], itemsMin: 0 },
+    { ...part, items: [...items, source], itemsMin: 0, hasHeading: true },
     { items: lost === null ? [] : [`Before you change: ${lost}.`] },
   ];
 }
