@@ -33,6 +33,7 @@ export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } 
 export { projectSources } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { storedSetting } from './nodes/stored-settings.ts';
+export { type ChangeMethod, changeMethodOf } from './quorums/change-method.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';

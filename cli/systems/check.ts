@@ -144,7 +144,7 @@ function declarationsOf(
   loaded: LoadedDefinition,
   { environment, workload, isOnlyWorkload, set }: Asked,
 ): Declarations & Readonly<{ leftOut: readonly CheckFinding[] }> {
-  const { upgrade, versions, changeQuorums, deduplicates = false, hunt, settings } = loaded.definition;
+  const { upgrade, versions, quorums, changeQuorums, deduplicates = false, hunt, settings } = loaded.definition;
   const offer = testedDefinition(loaded).plan({ environment, workload, set }, 'register');
   const isSet = (key: string): boolean => set.some((one) => one.startsWith(`${key}=`)) || Boolean(settings?.[key]);
   const workloads = isOnlyWorkload ? [] : offer.workloads.filter((name) => name !== workload);
@@ -152,7 +152,8 @@ function declarationsOf(
     ...Object.keys({ ...offer.actions, ...offer.customFaults }),
     ...(declaresMembers(loaded.definition) ? ['remove-member', 'replace-member'] : []),
     ...(upgrade !== undefined || (versions !== undefined && isSet('upgrade')) ? ['upgrade'] : []),
-    ...(changeQuorums === undefined ? [] : ['quorum-change']),
+    // Without "quorums", only the options of a run can say what changes.
+    ...(changeQuorums === undefined || quorums === undefined ? [] : ['quorum-change']),
   ]);
   const isWanted = (name: string): boolean => hunt?.without?.includes(name) !== true;
   const leftOut = [

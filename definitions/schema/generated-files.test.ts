@@ -30,7 +30,7 @@ const rules = {
     operations: anyKeyOf('eventually', 'promisesRecovery'),
     ...needing('client', keysOfProgram),
     processes: anyKeyOf('command', 'process'),
-    changeQuorums: anyKeyOf('quorums', 'roles'),
+    changeQuorums: anyKeyOf('quorums', 'quorumModel', 'roles'),
     ...needing('compose', ['profiles']),
   },
 };

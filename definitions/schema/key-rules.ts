@@ -32,6 +32,7 @@ export function brokenRules(keys: Keys): readonly BrokenRule[] {
     ...roleRules(keys),
     ...originRules(keys),
     ...nodeRules(keys),
+    ...quorumRules(keys),
     ...proposerRules(keys),
     ...settingRules(keys),
     ...alarmRules(keys),
@@ -70,19 +71,9 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
 }
 
 function* nodeRules(keys: Keys): Iterable<BrokenRule> {
-  const { needs, nodes = nodesDefault, quorums, changeQuorums, processes, command } = keys;
+  const { needs, nodes = nodesDefault, quorums, processes, command } = keys;
   if (typeof needs === 'number' && needs > nodes && quorums === undefined && !isExternal(keys))
     yield broken('needs', `needs has to be a whole number from 1 to ${nodes}, not "${needs}".`, 'modules');
-  if (
-    changeQuorums !== undefined &&
-    [keys, ...Object.values(keys.roles ?? {})].every((own) => own.quorums === undefined)
-  )
-    yield broken('changeQuorums', '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".');
-  if (changeQuorums !== undefined && isExternal(keys))
-    yield broken(
-      'changeQuorums',
-      '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.',
-    );
   if (keys.localRead !== undefined && keys.agreeSeconds === undefined)
     yield broken(
       'localRead',
@@ -98,6 +89,34 @@ function* nodeRules(keys: Keys): Iterable<BrokenRule> {
     if (/^(n\d+|one|minority|majority|all|leader|zone)$/.test(name))
       yield broken('processes', `"${name}" is already a fault target; give the process another name.`);
   }
+}
+
+function* quorumRules(keys: Keys): Iterable<BrokenRule> {
+  const { quorumModel, changeQuorums, roles = {} } = keys;
+  const levels = [keys, ...Object.values(roles)];
+  const hasQuorums = levels.some(({ quorums }) => quorums !== undefined);
+  // A module that extends a bundled definition inherits both keys, whatever its nodes are and need.
+  if ((quorumModel?.settable ?? 'sizes') !== 'sizes') {
+    if (!hasQuorums && levels.every(({ needs }) => needs !== 'majority'))
+      yield broken(
+        'quorumModel',
+        '"quorumModel" has no effect without "quorums" or "needs: majority"; add one of them, or remove it.',
+        'modules',
+      );
+    return;
+  }
+  if (quorumModel !== undefined && !hasQuorums)
+    yield broken(
+      'quorumModel',
+      '"quorumModel" needs "quorums"; add it, such as "quorums: 5/3/3". With "needs: majority", write "settable: members" or "settable: weights" in the model instead.',
+    );
+  if (changeQuorums !== undefined && !hasQuorums)
+    yield broken('changeQuorums', '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".');
+  if (changeQuorums !== undefined && isExternal(keys))
+    yield broken(
+      'changeQuorums',
+      '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.',
+    );
 }
 
 function* proposerRules(keys: Keys): Iterable<BrokenRule> {
