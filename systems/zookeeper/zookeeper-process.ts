@@ -3,6 +3,7 @@ import { advertisedAddress, giveUp, listeningPort, requireProgram, type Settings
 import { scriptQuoted } from '#foundation';
 import type { LocalNode } from '#interfaces';
 import { commonLines, mainClass, snapshotLines, syncLines } from './configuration.ts';
+import { ensemble } from './ensemble.ts';
 
 const debianJars = '/usr/share/java';
 /** A small JVM that starts quickly, and takes host names from a file instead of the network. */
@@ -18,13 +19,14 @@ export function zookeeperProcess(at: LocalNode, settings: Settings): string {
     node === at.name
       ? `${ownHost(at)}:${listeningPort(at, 'quorum')}:${listeningPort(at, 'election')}`
       : `${advertisedAddress(at, 'quorum', node)}:${advertisedAddress(at, 'election', node).split(':')[1]}`;
+  const { id, lines } = ensemble(at, settings, server);
   const configuration = [
     ...commonLines,
     ...snapshotLines(settings),
     'dataDir=./zookeeper',
     `clientPortAddress=${at.address}`,
     `clientPort=${at.port}`,
-    ...at.all.map((node, index) => `server.${index + 1}=${server(node)}`),
+    ...lines,
   ];
   const { check, classPath } = jars === '' ? fromDebian(version !== '') : fromFolder(resolve(jars));
   return [
@@ -32,7 +34,7 @@ export function zookeeperProcess(at: LocalNode, settings: Settings): string {
     requireProgram('java', 'the Debian package default-jre-headless'),
     `cd ${scriptQuoted(at.data)} || exit`,
     '[ -d zookeeper ] || mkdir zookeeper',
-    `echo ${at.index + 1} >zookeeper/myid`,
+    `echo ${id} >zookeeper/myid`,
     `echo ${at.address} localhost >hosts`,
     ...syncLines(settings, 'zookeeper'),
     writeLines('zoo.cfg', configuration),

@@ -1,6 +1,7 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import { commonLines, mainClass, snapshotLines, syncLines } from './configuration.ts';
+import { ensemble } from './ensemble.ts';
 import { idSession } from './id-session.ts';
 import { leaseSession } from './lease-session.ts';
 import { registerSession } from './register-session.ts';
@@ -9,6 +10,7 @@ import { askServer } from './zookeeper-client.ts';
 import { zookeeperProcess } from './zookeeper-process.ts';
 
 const directory = '/data';
+const inContainer = (node: string): string => `${node}:2888:3888`;
 
 /** https://zookeeper.apache.org */
 export const zookeeper: SystemDefinition = defineSystem({
@@ -40,22 +42,22 @@ export const zookeeper: SystemDefinition = defineSystem({
     faults: ['power'],
     onlyWith: { power: ['recovery=log'] },
   },
-  files: ({ all }, settings) => ({
+  files: (at, settings) => ({
     '/etc/zookeeper.cfg': [
       ...commonLines,
       ...snapshotLines(settings),
       `dataDir=${directory}`,
       'clientPort=2181',
-      ...all.map((node, index) => `server.${index + 1}=${node}:2888:3888`),
+      ...ensemble(at, settings, inContainer).lines,
       '',
     ].join('\n'),
   }),
-  command: ({ index }, settings) => {
+  command: (at, settings) => {
     const { jars = '' } = settings;
     if (jars !== '')
       throw new UsageError('--set jars does not work in containers; use --environment process, or --image.');
     return [
-      `mkdir -p ${directory} && echo ${index + 1} >${directory}/myid`,
+      `mkdir -p ${directory} && echo ${ensemble(at, settings, inContainer).id} >${directory}/myid`,
       ...syncLines(settings, directory),
       // The vendor's archive has its libraries beside its scripts. A distribution has them with those of other programs, among them
       // several loggers. The first one wins, and this one writes to standard error.
