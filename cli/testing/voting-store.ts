@@ -1,0 +1,55 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Rounds } from '#quorums';
+
+const switches = {
+  /** A node also elects a candidate that is behind. */
+  ignoresLogs: 'IGNORES_LOGS',
+  /** A node takes the longer log for the newer one, whatever their terms are. */
+  comparesLengths: 'COMPARES_LENGTHS',
+  /** A node stores its term, but not whom it has elected in it. */
+  forgetsVote: 'FORGETS_VOTE',
+  /** A power failure loses entries that a node has acknowledged. */
+  neverSyncs: 'NEVER_SYNCS',
+} as const;
+
+export type VotingBug = keyof typeof switches;
+
+export type VotingStoreOptions = Readonly<{
+  /** How the nodes really get their terms (default: elected). The definition states a model only in `lines`. */
+  rounds?: Rounds;
+  /** With `weights`, the nodes get `{quorums}`, and a quorum is always more than half of the weight (default: sizes). */
+  takes?: 'sizes' | 'weights';
+  bug?: VotingBug;
+  /** Further lines of the definition. */
+  lines?: string;
+}>;
+
+/** Builds voting-store.c in `folder`, and returns the path of its definition, whose quorums are 3/2/2. A test needs the tag `cc`. */
+export function buildVotingStore(folder: string, options: VotingStoreOptions = {}): string {
+  const { rounds = 'elected', takes = 'sizes', bug, lines = '' } = options;
+  mkdirSync(folder, { recursive: true });
+  const flags = [
+    `-DOWNS_TERMS=${Number(rounds === 'owned')}`,
+    ...Object.entries(switches).map(([name, macro]) => `-D${macro}=${Number(name === bug)}`),
+  ];
+  execFileSync('cc', ['-O1', ...flags, '-o', join(folder, 'server'), join(import.meta.dirname, 'voting-store.c')]);
+  const definition = join(folder, 'voting.yaml');
+  writeFileSync(
+    definition,
+    `process: exec ./server {index} {port} {port:peer} {data} {nodes:peer} ${takes === 'sizes' ? '{phase1} {classic}' : '{quorums}'}
+ports: { peer: 7000 }
+quorums: 3/2/2
+changeQuorums: rolling-restart
+leader: GET /status -> leader
+notLeader: [503]
+fail: [503]
+register:
+  read: GET /{key|number}
+  write: PUT /{key|number}/{value}
+${lines}
+`,
+  );
+  return definition;
+}
